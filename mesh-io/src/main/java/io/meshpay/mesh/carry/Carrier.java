@@ -47,6 +47,7 @@ public final class Carrier<N> {
   private static final long ANSWER_MICROS = TimeUnit.SECONDS.toMicros(3);
   private static final long NEVER = Long.MIN_VALUE / 2;
   private static final long INTRODUCTION_MICROS = TimeUnit.SECONDS.toMicros(30);
+  private static final long GREETING_MICROS = TimeUnit.SECONDS.toMicros(1);
   private static final long TIDY_MICROS = TimeUnit.MINUTES.toMicros(1);
 
   /** Where it is. */
@@ -57,6 +58,12 @@ public final class Carrier<N> {
   private static final class Neighbour {
     /** What it has been told, by the number of the last change. */
     long toldUntil;
+
+    /** When it last wanted to be told all anew. */
+    long greetedMicros = NEVER;
+
+    /** Up to this change it no longer has what it has brought itself. */
+    long forgottenUntil;
 
     /** When it was told whom this meets. */
     long introducedMicros = NEVER;
@@ -74,6 +81,7 @@ public final class Carrier<N> {
   private final Surroundings<N> surroundings;
   private final Consumer<CarriedPayment> onChange;
   private final CarryStore store;
+  private final CarriedList greeting;
 
   /** Whom payments are for that this brings to their end: accounts, and an authority. */
   private final Set<Integer> self = new HashSet<>();
@@ -107,6 +115,7 @@ public final class Carrier<N> {
     this.surroundings = surroundings;
     this.onChange = onChange;
     store = new CarryStore(settings.paymentsMax(), this::endMicros);
+    greeting = new CarriedList(committee.epoch(), List.of(), List.of(), List.of());
   }
 
   /** From now on payments of this account, and to it, end here. */
@@ -192,13 +201,23 @@ public final class Carrier<N> {
     }
   }
 
+  /**
+   * Has those who are near tell all that they have. For a carrier that has just begun: its radio
+   * may have been their neighbour for long, and been told everything while nobody listened.
+   */
+  public void greet(Collection<N> near) {
+    near.forEach(each -> surroundings.send(each, greeting));
+  }
+
   /** Tells who it is and whom it meets; the other offers what it may be good for. */
   private void introduce(N to, long nowMicros) {
     for (int each : self) {
       encounters.met(each, nowMicros);
     }
-    surroundings.send(
-        to, new CarriedList(committee.epoch(), List.of(), List.of(), encounters.tell(nowMicros)));
+    List<CarriedList.Chance> chances = encounters.tell(nowMicros);
+    if (!chances.isEmpty()) {
+      surroundings.send(to, new CarriedList(committee.epoch(), List.of(), List.of(), chances));
+    }
   }
 
   private void tell(N to, Neighbour neighbour, long nowMicros) {
@@ -209,7 +228,8 @@ public final class Carrier<N> {
         each = each.newer) {
       looked++;
       neighbour.toldUntil = each.change;
-      int copies = to.equals(each.learnedFrom) ? -1 : copiesFor(each, neighbour);
+      boolean isKnown = to.equals(each.learnedFrom) && each.change > neighbour.forgottenUntil;
+      int copies = isKnown ? -1 : copiesFor(each, neighbour);
       if (copies >= 0) {
         offered.add(offer(each, copies, nowMicros));
       }
@@ -259,10 +279,21 @@ public final class Carrier<N> {
   /** Takes what a neighbour sends, who may be anybody. */
   public void onMessage(N from, Message message, long nowMicros) {
     switch (message) {
+      case CarriedList list when list.equals(greeting) -> onGreeting(from, nowMicros);
       case CarriedList list when list.epoch() == committee.epoch() -> onList(from, list, nowMicros);
       case Gossip gossip when gossip.epoch() == committee.epoch() ->
           onGossip(from, gossip, nowMicros);
       default -> {}
+    }
+  }
+
+  private void onGreeting(N from, long nowMicros) {
+    Neighbour neighbour = neighbours.get(from);
+    if (neighbour != null && nowMicros - neighbour.greetedMicros >= GREETING_MICROS) {
+      neighbour.greetedMicros = nowMicros;
+      neighbour.toldUntil = 0;
+      neighbour.forgottenUntil = store.changes();
+      tell(from, neighbour, nowMicros);
     }
   }
 
@@ -379,36 +410,21 @@ public final class Carrier<N> {
     }
   }
 
-  /** Whether there was a vote that wasn't known. */
+  /** Whether there was a vote that wasn't known. One that is known is never replaced. */
   private boolean merge(CarriedPayment payment, TransferCertificate given) {
     long before = payment.votes();
-    long valid = 0;
-    boolean areAllValid = true;
     for (SignedLeaf vote : given.votes()) {
-      boolean isMember = vote.authority() < committee.members().size();
-      long bit = isMember ? 1L << vote.authority() : 0;
-      if ((bit & (before | valid)) != 0 || (isMember && check.isVote(payment.digest(), vote))) {
-        areAllValid &= (valid & bit) == 0;
-        valid |= bit;
-      } else {
-        areAllValid = false;
-      }
-    }
-    if ((valid & ~before) == 0 || payment.isCertified()) {
-      return false;
-    }
-    if (areAllValid && (before & ~valid) == 0) {
-      payment.take(given, isQuorum(valid)); // As it is: it needn't be copied.
-      return true;
-    }
-    for (SignedLeaf vote : given.votes()) {
-      if (vote.authority() < committee.members().size()
-          && (valid & ~payment.votes() & 1L << vote.authority()) != 0
-          && !payment.isCertified()) {
+      if (!payment.isCertified()
+          && vote.authority() < committee.members().size()
+          && !payment.hasVoteOf(vote.authority())
+          && check.isVote(payment.digest(), vote)) {
         payment.add(vote, isQuorum(payment.votes() | 1L << vote.authority()));
       }
     }
-    return true;
+    if (payment.known().equals(given)) {
+      payment.take(given, payment.isCertified()); // A simulated crowd then shares one copy.
+    }
+    return payment.votes() != before;
   }
 
   private long lifeMicros(boolean isCertified) {

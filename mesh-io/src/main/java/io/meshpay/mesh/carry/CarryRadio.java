@@ -33,6 +33,9 @@ public final class CarryRadio implements AutoCloseable {
   /** So that what comes together is told together. */
   private static final long TELL_MICROS = TimeUnit.MILLISECONDS.toMicros(50);
 
+  /** Who comes into reach later than so long after the start takes this one for new by himself. */
+  private static final long GREET_MICROS = TimeUnit.SECONDS.toMicros(10);
+
   private static final Logger LOG = LoggerFactory.getLogger(CarryRadio.class);
 
   /**
@@ -60,6 +63,7 @@ public final class CarryRadio implements AutoCloseable {
   // The thread's own.
   private Collection<InetSocketAddress> near = List.of();
   private long lookAtMicros;
+  private long greetUntilMicros;
   private long tellAtMicros = Long.MAX_VALUE;
 
   private CarryRadio(Means means, CarryPlace place, Consumer<CarriedPayment> onChange) {
@@ -119,6 +123,8 @@ public final class CarryRadio implements AutoCloseable {
       try (CarrySocket open = CarrySocket.open(place)) {
         socket = open;
         wasWell = true;
+        near = List.of();
+        greetUntilMicros = nowMicros() + GREET_MICROS;
         while (!isClosed()) {
           turn(open);
         }
@@ -154,7 +160,11 @@ public final class CarryRadio implements AutoCloseable {
     long now = nowMicros();
     if (now >= lookAtMicros) {
       lookAtMicros = now + LOOK_MICROS;
+      Collection<InetSocketAddress> before = near;
       near = open.near();
+      if (now < greetUntilMicros) {
+        carrier.greet(near.stream().filter(each -> !before.contains(each)).toList());
+      }
       neighbours = near.size();
       tellAtMicros = now;
     }

@@ -82,7 +82,13 @@ public final class CarryingAuthority {
 
   private static boolean isPassing(ErrorMessage error) {
     return switch (error.code()) {
-      case SEQUENCE_TOO_HIGH, INSUFFICIENT_BALANCE, UNKNOWN_ACCOUNT, OVERLOADED, NOT_VOTING -> true;
+      case SEQUENCE_TOO_HIGH,
+          MISSING_PREDECESSOR,
+          INSUFFICIENT_BALANCE,
+          UNKNOWN_ACCOUNT,
+          OVERLOADED,
+          NOT_VOTING ->
+          true;
       default -> false;
     };
   }

@@ -1,6 +1,7 @@
 package io.meshpay.mesh.carry;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -160,6 +161,63 @@ final class CarrierTest {
     assertEquals(0, taken.votes());
     give(liar, honest, new TransferCertificate(1, order(2), List.of()));
     assertEquals(1, honest.carrier.size());
+  }
+
+  @Test
+  void aGoodVoteIsNeverReplacedByAForgedOne() {
+    TransferOrder order = order(0);
+    List<SignedLeaf> good = committee.certificate(order, 0, 1, 2).votes();
+    SignedLeaf forged0 = committee.vote(0, order(1).digest());
+    SignedLeaf forged1 = committee.vote(1, order(1).digest());
+    for (List<SignedLeaf> given :
+        List.of(
+            List.of(forged0, good.get(1), good.get(2)),
+            List.of(forged1, good.get(1), good.get(2)),
+            good.reversed())) {
+      Somebody liar = new Somebody();
+      Somebody honest = new Somebody();
+      honest.carrier.addVote(honest.carrier.add(order, nowMicros), good.getFirst());
+      offer(liar, honest, order.digest(), 0b111);
+      give(liar, honest, new TransferCertificate(1, order, given));
+      assertEquals(new TransferCertificate(1, order, good), certificate(honest, order));
+    }
+  }
+
+  @Test
+  void whoBeginsAnewIsToldEverythingAgainButNotAllTheTime() {
+    Somebody one = new Somebody();
+    Somebody other = new Somebody();
+    var _ = one.carrier.add(order(0), nowMicros);
+    var _ = other.carrier.add(order(1), nowMicros);
+    one.meet(other);
+    other.heard.clear();
+    other.carrier.greet(List.of(one));
+    other.carrier.greet(List.of(one));
+    assertEquals(1, other.heard.size());
+    assertEquals(2, assertInstanceOf(CarriedList.class, other.heard.getFirst()).offered().size());
+  }
+
+  @Test
+  void aCertificateThatOvertakesTheOneBeforeItIsExecutedAfterIt() {
+    Somebody authority = new Somebody();
+    List<Message.Request> requests = new ArrayList<>();
+    CarryingAuthority desk = new CarryingAuthority(3, authority.carrier, requests::add);
+    for (TransferOrder order : List.of(order(1), order(0))) {
+      CarriedPayment payment = authority.carrier.add(order, nowMicros);
+      committee
+          .certificate(order, 0, 1, 2)
+          .votes()
+          .forEach(vote -> authority.carrier.addVote(payment, vote));
+      desk.onChange(payment);
+    }
+    desk.onAnswer(
+        new ErrorMessage(requests.get(0).requestId(), ErrorCode.MISSING_PREDECESSOR, 3, 0));
+    Digest first = order(0).digest();
+    desk.onAnswer(
+        new ConfirmationResponse(
+            requests.get(1).requestId(), first, committee.acknowledgement(3, first)));
+    assertEquals(3, requests.size());
+    assertEquals(order(1), ((ConfirmationRequest) requests.getLast()).certificate().order());
   }
 
   private void offer(Somebody from, Somebody to, Digest order, long votes) {
