@@ -148,6 +148,28 @@
     <data name="path" id="4" type="varDataEncoding"/>
   </sbe:message>
 
+  <sbe:message name="ChainRequest" id="33" description="CHAIN_REQUEST: a transfer that authorities pass on to each other.">
+    <field name="requestId" id="1" type="int64"/>
+    <field name="epoch" id="2" type="int64"/>
+    <field name="order" id="3" type="TransferOrder"/>
+    <group name="votes" id="4" dimensionType="groupSizeEncoding">
+      <field name="vote" id="1" type="SignedLeaf"/>
+      <data name="path" id="2" type="varDataEncoding"/>
+    </group>
+  </sbe:message>
+
+  <sbe:message name="ChainResponse" id="34" description="CHAIN_RESPONSE: the votes that were lacking, and who has executed it.">
+    <field name="requestId" id="1" type="int64"/>
+    <group name="votes" id="2" dimensionType="groupSizeEncoding">
+      <field name="vote" id="1" type="SignedLeaf"/>
+      <data name="path" id="2" type="varDataEncoding"/>
+    </group>
+    <group name="acknowledgements" id="3" dimensionType="groupSizeEncoding">
+      <field name="acknowledgement" id="1" type="SignedLeaf"/>
+      <data name="path" id="2" type="varDataEncoding"/>
+    </group>
+  </sbe:message>
+
   <!-- Reading state. -->
 
   <sbe:message name="SyncRequest" id="7" description="SYNC_REQUEST: certificates of one account, in sequence.">

@@ -175,7 +175,14 @@ final class AuthorityParts {
             right::withdraw);
     closing.add("links to authorities", millis -> VertxFutures.await(peers.close(), millis));
     FrameReceiver requests =
-        pipeline.receiver(Map.of(Service.HISTORY, history, Service.PEERS, peers.messages()));
+        pipeline.receiver(
+            Map.of(
+                Service.HISTORY,
+                history,
+                Service.PEERS,
+                peers.messages(),
+                Service.CHAINS,
+                peers.chainMessages()));
     MeshServer tcp =
         NetworkPart.listen(
             network,

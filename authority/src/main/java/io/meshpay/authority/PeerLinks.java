@@ -6,8 +6,8 @@ import io.meshpay.mesh.discovery.MeshDiscovery;
 import io.meshpay.mesh.link.AuthorityLink;
 import io.meshpay.mesh.link.Ways;
 import io.meshpay.mesh.security.MeshSecurity;
-import io.meshpay.protocol.committee.AuthorityMember;
 import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.committee.Endpoint;
 import io.meshpay.protocol.layout.MalformedMessageException;
 import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.message.MessageCodec;
@@ -15,7 +15,11 @@ import io.meshpay.protocol.message.MessageLimits;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
@@ -34,14 +38,16 @@ final class PeerLinks {
 
   private final Committee committee;
   private final int self;
-  private final MeshNetwork network;
-  private final @Nullable MeshSecurity security;
+  private final Ways ways;
   private final MeshDiscovery discovery;
   private final Context context;
   private final Events events;
 
   /** By authority; null for this one, and none before they are opened. */
   private final List<@Nullable AuthorityLink> links = new ArrayList<>();
+
+  /** To those that were sent a datagram; where no payment goes in a chain there are none. */
+  private final Map<Integer, AuthorityLink> datagramLinks = new HashMap<>();
 
   /** What was sent last: heartbeats go to one authority after the other. */
   private @Nullable Message sent;
@@ -62,44 +68,54 @@ final class PeerLinks {
       Events events) {
     this.committee = committee;
     this.self = self;
-    this.network = network;
-    this.security = security;
+
     this.discovery = discovery;
     this.context = context;
     this.events = events;
-  }
 
-  void open() {
     int messageBytesMax = MessageLimits.of(committee).messageBytesMax();
     MeshLimits limits =
         MeshLimits.DEFAULT.withFrameBytesMax(
             Math.max(MeshLimits.DEFAULT.frameBytesMax(), messageBytesMax));
-    Ways ways = new Ways(network, limits, security);
-    for (AuthorityMember member : committee.members()) {
-      int authority = links.size();
-      links.add(
-          authority == self
-              ? null
-              : new AuthorityLink(
-                  authority,
-                  () -> discovery.find(authority, member.endpoint()),
-                  false,
-                  ways,
-                  context,
-                  new LinkEvents()));
+    ways = new Ways(network, limits, security);
+  }
+
+  void open() {
+    for (int authority = 0; authority < committee.members().size(); authority++) {
+      links.add(authority == self ? null : open(authority, false, new ConnectionEvents()));
     }
-    links.stream().filter(link -> link != null).forEach(AuthorityLink::open);
+  }
+
+  private AuthorityLink open(int authority, boolean isUdp, AnswerEvents listener) {
+    Endpoint configured = committee.members().get(authority).endpoint();
+    AuthorityLink link =
+        new AuthorityLink(
+            authority, () -> discovery.find(authority, configured), isUdp, ways, context, listener);
+    link.open();
+    return link;
   }
 
   /** Sends a message if there is a way just now. */
   void send(int authority, Message message) {
-    AuthorityLink link = links.get(authority);
+    sendBy(links.get(authority), message);
+  }
+
+  /**
+   * Sends a message by UDP, which needs no acknowledgement; until there is a way for that, by TCP.
+   */
+  void sendDatagram(int authority, Message message) {
+    AuthorityLink link =
+        datagramLinks.computeIfAbsent(authority, _ -> open(authority, true, new AnswerEvents()));
+    sendBy(link.isReachable() ? link : links.get(authority), message);
+  }
+
+  private void sendBy(@Nullable AuthorityLink link, Message message) {
     if (link != null && link.isReachable()) {
       if (!message.equals(sent)) {
         encoded = new UnsafeBuffer(MessageCodec.encode(message));
         sent = message;
       }
-      link.send(encoded, encoded.capacity(), true);
+      link.send(encoded, encoded.capacity(), false);
       link.flush();
     }
   }
@@ -121,17 +137,17 @@ final class PeerLinks {
   }
 
   Future<Void> close() {
-    List<Future<Void>> closing = new ArrayList<>();
-    for (AuthorityLink link : links) {
-      if (link != null) {
-        link.stop();
-        closing.add(link.close());
-      }
-    }
-    return Future.join(closing).mapEmpty();
+    Stream<AuthorityLink> all =
+        Stream.concat(links.stream().filter(Objects::nonNull), datagramLinks.values().stream());
+    return Future.join(all.map(PeerLinks::end).toList()).mapEmpty();
   }
 
-  private final class LinkEvents implements AuthorityLink.Events {
+  private static Future<Void> end(AuthorityLink link) {
+    link.stop();
+    return link.close();
+  }
+
+  private class AnswerEvents implements AuthorityLink.Events {
     @Override
     public void onFrame(int authority, DirectBuffer buffer, int offset, int length) {
       try {
@@ -144,7 +160,21 @@ final class PeerLinks {
     }
 
     @Override
+    public void onConnected(int authority) {}
+
+    /** Whoever sends that is faulty, and is asked again like one who doesn't answer. */
+    @Override
+    public void onMalformed(int authority) {}
+  }
+
+  private final class ConnectionEvents extends AnswerEvents {
+    /** It may have moved, or been started anew and forgotten the session of the datagrams. */
+    @Override
     public void onConnected(int authority) {
+      AuthorityLink stale = datagramLinks.remove(authority);
+      if (stale != null) {
+        var _ = end(stale);
+      }
       events.onConnected(authority);
     }
 
@@ -152,9 +182,5 @@ final class PeerLinks {
     public void onUnreachable(int authority) {
       events.onUnreachable(authority);
     }
-
-    /** Whoever sends that is faulty, and is asked again like one who doesn't answer. */
-    @Override
-    public void onMalformed(int authority) {}
   }
 }

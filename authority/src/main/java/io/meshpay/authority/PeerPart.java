@@ -4,6 +4,8 @@ import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.authority.config.AuthorityFiles;
 import io.meshpay.authority.data.EquivocationFile;
 import io.meshpay.authority.data.PeerPositions;
+import io.meshpay.authority.peer.ChainMessages;
+import io.meshpay.authority.peer.Chains;
 import io.meshpay.authority.peer.CommitteeView;
 import io.meshpay.authority.peer.Equivocation;
 import io.meshpay.authority.peer.EquivocationView;
@@ -59,6 +61,7 @@ final class PeerPart {
   private final OwnPipeline own;
   private final Peers peers;
   private final EquivocationWatch equivocations;
+  private final Chains chains;
 
   private volatile CommitteeView view = CommitteeView.NONE;
   private volatile EquivocationView equivocators = EquivocationView.NONE;
@@ -132,6 +135,14 @@ final class PeerPart {
             settings.beatMicros(),
             peers::isHeard,
             surroundings);
+    chains = new Chains(files.committee(), files.index(), this.own, peers::isHeard, surroundings);
+  }
+
+  /** Takes the payments that are to go from one authority to the next. */
+  MessageHandler chainMessages() {
+    return new ChainMessages(
+        (request, answer) -> execute(() -> chains.onRequest(request, answer)),
+        own::onAnsweringThread);
   }
 
   /** Takes what comes from other authorities by this one's own port. */
@@ -251,7 +262,9 @@ final class PeerPart {
   }
 
   private void planWake() {
-    long dueMicros = Math.min(peers.wakeAtMicros(), equivocations.wakeAtMicros());
+    long dueMicros =
+        Math.min(
+            chains.wakeAtMicros(), Math.min(peers.wakeAtMicros(), equivocations.wakeAtMicros()));
     if (dueMicros >= wakeAtMicros) {
       return;
     }
@@ -268,6 +281,7 @@ final class PeerPart {
                         wakeAtMicros = Long.MAX_VALUE;
                         peers.onTime();
                         equivocations.onTime();
+                        chains.onTime();
                       }
                     }));
   }
@@ -310,10 +324,15 @@ final class PeerPart {
     Future.join(closing).<Void>mapEmpty().onComplete(done);
   }
 
-  private final class Surroundings implements Peers.Surroundings {
+  private final class Surroundings implements Peers.Surroundings, Chains.Surroundings {
     @Override
     public void send(int authority, Message message) {
       links.send(authority, message);
+    }
+
+    @Override
+    public void sendDatagram(int authority, Message message) {
+      links.sendDatagram(authority, message);
     }
 
     @Override
@@ -351,6 +370,7 @@ final class PeerPart {
           () -> {
             peers.onAnswer(authority, answer);
             equivocations.onAnswer(authority, answer);
+            chains.onAnswer(authority, answer);
           });
     }
 

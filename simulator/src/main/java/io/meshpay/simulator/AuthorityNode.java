@@ -68,6 +68,8 @@ final class AuthorityNode implements Node {
               Map.of(
                   Service.HISTORY,
                   history,
+                  Service.CHAINS,
+                  peers.chainMessages(),
                   Service.PEERS,
                   new PeerMessages(peers::onHeartbeat, peers::onGossip)));
     }

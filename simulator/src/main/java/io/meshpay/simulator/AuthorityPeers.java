@@ -1,22 +1,29 @@
 package io.meshpay.simulator;
 
+import io.meshpay.authority.peer.ChainMessages;
+import io.meshpay.authority.peer.Chains;
 import io.meshpay.authority.peer.Equivocation;
 import io.meshpay.authority.peer.EquivocationWatch;
 import io.meshpay.authority.peer.OwnPipeline;
 import io.meshpay.authority.peer.Peers;
 import io.meshpay.pipeline.Pipeline;
+import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.SignatureVerifier;
 import io.meshpay.protocol.crypto.Signer;
+import io.meshpay.protocol.message.ConfirmationRequest;
 import io.meshpay.protocol.message.Gossip;
 import io.meshpay.protocol.message.Heartbeat;
 import io.meshpay.protocol.message.Message;
+import io.meshpay.protocol.message.TransferRequest;
 import io.meshpay.protocol.order.Order;
+import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.value.PublicKey;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** How an authority looks after the others: the product's part for that, woken by the timeline. */
-final class AuthorityPeers implements Peers.Surroundings {
+final class AuthorityPeers implements Peers.Surroundings, Chains.Surroundings {
   /** What a story tells of an authority that has found out. */
   static final String STALE = "finds that its data is an old copy, and votes no more";
 
@@ -25,6 +32,8 @@ final class AuthorityPeers implements Peers.Surroundings {
   private final Pipeline pipeline;
   private final Peers peers;
   private final EquivocationWatch equivocations;
+  private final Chains chains;
+  private final ChainMessages chainMessages;
   private long wakeAtMicros = Long.MAX_VALUE;
   private boolean isDecided;
 
@@ -53,6 +62,18 @@ final class AuthorityPeers implements Peers.Surroundings {
             world.peerSettings().beatMicros(),
             peers::isHeard,
             this);
+    chains = new Chains(committee, node.id(), new Witnessed(own), peers::isHeard, this);
+    chainMessages =
+        new ChainMessages(
+            chains::onRequest,
+            task -> {
+              own.onAnsweringThread(task);
+              node.planTurn();
+            });
+  }
+
+  ChainMessages chainMessages() {
+    return chainMessages;
   }
 
   void start() {
@@ -103,6 +124,7 @@ final class AuthorityPeers implements Peers.Surroundings {
   void onAnswer(int authority, Message.Response answer) {
     peers.onAnswer(authority, answer);
     equivocations.onAnswer(authority, answer);
+    chains.onAnswer(authority, answer);
   }
 
   /** Plans what it is time for next; to be called whenever something has happened. */
@@ -113,7 +135,9 @@ final class AuthorityPeers implements Peers.Surroundings {
       pipeline.setVoting(true);
     }
     pipeline.setWithdrawing(peers.view().contact().allowsWithdrawals());
-    long dueMicros = Math.min(peers.wakeAtMicros(), equivocations.wakeAtMicros());
+    long dueMicros =
+        Math.min(
+            chains.wakeAtMicros(), Math.min(peers.wakeAtMicros(), equivocations.wakeAtMicros()));
     if (dueMicros < wakeAtMicros) {
       wakeAtMicros = dueMicros;
       world.timeline().after(dueMicros - nowMicros(), () -> wake(dueMicros));
@@ -125,6 +149,7 @@ final class AuthorityPeers implements Peers.Surroundings {
       wakeAtMicros = Long.MAX_VALUE;
       peers.onTime();
       equivocations.onTime();
+      chains.onTime();
       node.planTurn();
       planWake();
     }
@@ -154,6 +179,11 @@ final class AuthorityPeers implements Peers.Surroundings {
   }
 
   @Override
+  public void sendDatagram(int authority, Message message) {
+    send(authority, message);
+  }
+
+  @Override
   public long nowMicros() {
     return world.timeline().nowMicros();
   }
@@ -167,5 +197,35 @@ final class AuthorityPeers implements Peers.Surroundings {
   public void retrieved(int authority, long certificates) {
     String from = world.host(authority).name();
     world.story().tell(node.name(), "has got " + certificates + " certificates from " + from);
+  }
+
+  /** What chains have the pipeline do counts like what wallets ask, and are told. */
+  private final class Witnessed implements Chains.Own {
+    private final OwnPipeline own;
+
+    Witnessed(OwnPipeline own) {
+      this.own = own;
+    }
+
+    @Override
+    public void vote(long epoch, TransferOrder order, Consumer<Message.Response> answer) {
+      own.vote(epoch, order, witness(new TransferRequest(0, epoch, order), answer));
+      node.planTurn();
+    }
+
+    @Override
+    public void execute(Certificate certificate, Consumer<Message.Response> answer) {
+      own.execute(certificate, witness(new ConfirmationRequest(0, certificate), answer));
+      node.planTurn();
+    }
+
+    private Consumer<Message.Response> witness(Message request, Consumer<Message.Response> answer) {
+      world.witness().asked(Messages.encode(request));
+      return response -> {
+        world.witness().answered(node.id(), Messages.encode(response));
+        answer.accept(response);
+        planWake();
+      };
+    }
   }
 }

@@ -10,6 +10,8 @@ import io.meshpay.protocol.message.AccountInfo;
 import io.meshpay.protocol.message.AccountInfoRequest;
 import io.meshpay.protocol.message.AccountInfoResponse;
 import io.meshpay.protocol.message.Balance;
+import io.meshpay.protocol.message.ChainRequest;
+import io.meshpay.protocol.message.ChainResponse;
 import io.meshpay.protocol.message.ConfirmationRequest;
 import io.meshpay.protocol.message.ConfirmationResponse;
 import io.meshpay.protocol.message.ErrorMessage;
@@ -35,6 +37,7 @@ import io.meshpay.protocol.value.Signature;
 import io.meshpay.simulator.Network.Node;
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -225,6 +228,7 @@ final class Liar implements Node {
             digest,
             sign(Domain.ACKNOWLEDGEMENT_ROOT, new LeafHash().acknowledgement(digest), lie));
       }
+      case ChainRequest asked -> endChain(asked, lie);
       case AccountInfoRequest asked -> {
         Balance rich = new Balance(1, BigInteger.valueOf(random.nextInt(2000)), BigInteger.ZERO);
         AccountInfo info =
@@ -248,6 +252,19 @@ final class Liar implements Node {
               world.witness().certificates().values().stream().limit(random.nextInt(3)).toList());
       default -> refusal(request);
     };
+  }
+
+  /** Turns a chain back, with a quorum or without, and tells nobody else. */
+  private ChainResponse endChain(ChainRequest asked, Lie lie) {
+    Digest digest = asked.order().digest();
+    SignedLeaf vote = sign(Domain.VOTE_ROOT, digest, lie);
+    SignedLeaf acknowledgement =
+        sign(Domain.ACKNOWLEDGEMENT_ROOT, new LeafHash().acknowledgement(digest), lie);
+    int times = random.nextBoolean() ? 1 : random.nextInt(4);
+    return new ChainResponse(
+        asked.requestId(),
+        Collections.nCopies(times, vote),
+        Collections.nCopies(times, acknowledgement));
   }
 
   private SignedLeaf sign(Domain domain, Digest leaf, Lie lie) {

@@ -9,6 +9,8 @@ import io.meshpay.protocol.layout.MalformedMessageException;
 import io.meshpay.protocol.message.AccountInfo;
 import io.meshpay.protocol.message.AccountInfoRequest;
 import io.meshpay.protocol.message.AccountInfoResponse;
+import io.meshpay.protocol.message.ChainRequest;
+import io.meshpay.protocol.message.ChainResponse;
 import io.meshpay.protocol.message.ConfirmationRequest;
 import io.meshpay.protocol.message.ConfirmationResponse;
 import io.meshpay.protocol.message.ErrorMessage;
@@ -119,6 +121,9 @@ final class Messages {
       case SettlementResponse given -> describe(given.receipt());
       case ConfirmationRequest asked -> "certificate of " + describe(asked.certificate().order());
       case ConfirmationResponse given -> "has executed " + brief(given.orderDigest());
+      case ChainRequest asked ->
+          "chain with " + asked.votes().size() + " votes for " + describe(asked.order());
+      case ChainResponse given -> "chain returns with " + given.votes().size() + " votes";
       case AccountInfoRequest asked -> "how is " + brief(asked.account()) + "?";
       case AccountInfoResponse given -> describe(given.info());
       case ErrorMessage refusal -> "refuses: " + refusal.code() + ", " + refusal.detail();

@@ -8,6 +8,7 @@ import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.Signer;
 import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.protocol.layout.MalformedMessageException;
+import io.meshpay.protocol.message.ChainRequest;
 import io.meshpay.protocol.message.ConfirmationRequest;
 import io.meshpay.protocol.message.MessageCodec;
 import io.meshpay.protocol.message.TransferRequest;
@@ -69,6 +70,12 @@ final class Thief implements Node {
     TransferOrder order = anyOrder();
     if (random.nextInt(4) == 0) {
       forge(authorities, order);
+    }
+    if (random.nextInt(4) == 0) {
+      // With the votes for this order, or for another one.
+      List<SignedLeaf> given =
+          List.copyOf(votes.getOrDefault(anyOrder().digest(), Map.of()).values());
+      send(random.nextInt(authorities), Messages.encode(new ChainRequest(0, 1, order, given)));
     }
     for (int authority = 0; authority < authorities; authority++) {
       if (random.nextInt(3) != 0) {

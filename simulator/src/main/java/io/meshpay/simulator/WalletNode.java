@@ -119,7 +119,8 @@ final class WalletNode implements Node {
         new FlowRunner(
             committee,
             AnswerCheck.of(check),
-            new FlowRunner.Setup(world.timeline()::nowMicros, random.nextLong()),
+            new FlowRunner.Setup(world.timeline()::nowMicros, random.nextLong())
+                .withThrift(random.nextBoolean()),
             this::send);
     Person owner =
         new Person(world.timeline(), person -> live(person, runner, verifier), new Owner());

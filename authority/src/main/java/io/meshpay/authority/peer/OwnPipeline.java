@@ -8,6 +8,7 @@ import io.meshpay.protocol.message.ConfirmationResponse;
 import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.message.MessageCodec;
 import io.meshpay.protocol.message.Settlement;
+import io.meshpay.protocol.message.TransferRequest;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.transport.FrameReceiver;
@@ -35,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * of this very authority, which its data must have as well: if it hasn't, the data is an older
  * copy, and would let it vote twice.
  */
-public final class OwnPipeline implements OwnState, OwnVotes {
+public final class OwnPipeline implements OwnState, OwnVotes, Chains.Own {
   private final Pipeline pipeline;
   private final AccountView view;
   private final int messageBytesMax;
@@ -55,14 +56,19 @@ public final class OwnPipeline implements OwnState, OwnVotes {
   private long conflictsSeen;
 
   /**
-   * A certificate that the pipeline has, and hasn't answered.
+   * A request that the pipeline has, and hasn't answered.
    *
    * @param isVoteLost whether it has a vote of this authority that its data lacks
    */
   private record Execution(
       @Nullable Order order,
       CompletableFuture<Boolean> isVoteLost,
-      Consumer<Message.Response> answer) {}
+      Consumer<Message.Response> answer) {
+    /** One without any vote. */
+    Execution(Consumer<Message.Response> answer) {
+      this(null, CompletableFuture.completedFuture(false), answer);
+    }
+  }
 
   /**
    * @param self this authority's index
@@ -174,7 +180,6 @@ public final class OwnPipeline implements OwnState, OwnVotes {
 
   @Override
   public void execute(Certificate certificate, Consumer<Message.Response> answer) {
-    long requestId = ++requestIds;
     Order order = certificate.order();
     boolean hasOwnVote = certificate.votes().stream().anyMatch(vote -> vote.authority() == self);
     // Read before the certificate is executed, as both go the same way.
@@ -182,17 +187,30 @@ public final class OwnPipeline implements OwnState, OwnVotes {
         hasOwnVote
             ? pipeline.read(ledger -> lacksVote(ledger, order))
             : CompletableFuture.completedFuture(false);
-    awaited.put(requestId, new Execution(order, isVoteLost, answer));
-    byte[] request = MessageCodec.encode(new ConfirmationRequest(requestId, certificate));
-    receiver.onFrame(answers, new UnsafeBuffer(request), 0, request.length);
+    ask(
+        new ConfirmationRequest(++requestIds, certificate),
+        new Execution(order, isVoteLost, answer));
   }
 
   @Override
   public void settle(Settlement receipt, Consumer<Message.Response> answer) {
-    long requestId = ++requestIds;
-    awaited.put(requestId, new Execution(null, CompletableFuture.completedFuture(false), answer));
-    byte[] request = MessageCodec.encode(receipt.withRequestId(requestId));
-    receiver.onFrame(answers, new UnsafeBuffer(request), 0, request.length);
+    ask(receipt.withRequestId(++requestIds), new Execution(answer));
+  }
+
+  @Override
+  public void vote(long epoch, TransferOrder order, Consumer<Message.Response> answer) {
+    ask(new TransferRequest(++requestIds, epoch, order), new Execution(answer));
+  }
+
+  private void ask(Message.Request request, Execution execution) {
+    awaited.put(request.requestId(), execution);
+    byte[] bytes = MessageCodec.encode(request);
+    receiver.onFrame(answers, new UnsafeBuffer(bytes), 0, bytes.length);
+  }
+
+  /** Runs a task on the thread that answers messages, unless the pipeline is full. */
+  public void onAnsweringThread(Runnable task) {
+    var _ = pipeline.read(_ -> task, Runnable::run);
   }
 
   /** Whether withdrawals get this authority's vote, see {@link Contact#allowsWithdrawals}. */

@@ -70,7 +70,9 @@ public final class CommitteeBench {
             null,
             null);
     return new CommitteeBench(
-        new FlowPlan(load, 1, false, null, null, new LinkedHashMap<>()), figures, progress);
+        new FlowPlan(load, 1, ClientOptions.ofThisMachine(), new LinkedHashMap<>()),
+        figures,
+        progress);
   }
 
   /**
@@ -132,11 +134,7 @@ public final class CommitteeBench {
             wallets,
             plan.clients(),
             plan.threads(),
-            ClientOptions.ofThisMachine()
-                .withInterface(plan.interfaceName())
-                .withUdp(plan.isUdp())
-                .withMeshKeys(plan.meshKeys())
-                .withMetrics(clients),
+            plan.network().withMetrics(clients),
             progress,
             System::nanoTime)) {
       noteFewAccounts(payers);
@@ -211,7 +209,7 @@ public final class CommitteeBench {
       progress.note("Some certificates haven't reached every authority.");
     }
     long confirmed = payers.confirmed();
-    if (plan.meshKeys() != null) {
+    if (plan.network().meshKeys() != null) {
       // Each authority alone is only asked in the clear, which these don't take.
       return new LoadResult.StateCheck(
           LoadResult.StateCheck.UNKNOWN,
@@ -308,7 +306,10 @@ public final class CommitteeBench {
     settings.put("authorities", committee.members().size());
     settings.put("wallets", payers.accounts());
     settings.put("token", token.symbol());
-    settings.put("transport", plan.isUdp() ? "udp" : "tcp");
+    settings.put("transport", plan.network().usesDatagrams() ? "udp" : "tcp");
+    if (plan.network().isThrifty()) {
+      settings.put("thrift", "on");
+    }
     settings.put("network", payers.transport());
     settings.put("clients", plan.clients());
     settings.put("connections", payers.connected());

@@ -2,6 +2,8 @@ package io.meshpay.cli.bench;
 
 import io.meshpay.cli.cluster.LocalCommittee;
 import io.meshpay.client.committee.CommitteeFile;
+import io.meshpay.client.net.ClientOptions;
+import io.meshpay.client.net.Thrift;
 import io.meshpay.mesh.security.MeshKeyFile;
 import io.meshpay.mesh.security.MeshKeys;
 import io.meshpay.protocol.committee.Committee;
@@ -37,6 +39,13 @@ final class FlowOptions {
 
   @Option(names = "--udp", description = "By UDP where a message fits into a datagram.")
   private boolean isUdp;
+
+  @Option(
+      names = "--thrift",
+      paramLabel = "auto|on|off",
+      defaultValue = "AUTO",
+      description = Thrift.HELP)
+  private Thrift thrift;
 
   @Option(
       names = "--interface",
@@ -106,7 +115,13 @@ final class FlowOptions {
       throw new IllegalArgumentException(
           "a throw-away committee has no token but " + LocalCommittee.TOKEN.symbol());
     }
-    return new FlowPlan(load, clients, isUdp, interfaceName, meshKeys(), settings);
+    ClientOptions network =
+        ClientOptions.ofThisMachine()
+            .withInterface(interfaceName)
+            .withUdp(isUdp)
+            .withThrift(thrift)
+            .withMeshKeys(meshKeys());
+    return new FlowPlan(load, clients, network, settings);
   }
 
   private @Nullable MeshKeys meshKeys() {

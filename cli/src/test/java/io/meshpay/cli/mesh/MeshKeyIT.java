@@ -40,7 +40,7 @@ final class MeshKeyIT {
     Path logs = folder.resolve("logs");
     try (LocalCluster cluster = files.start(logs)) {
       files.startGateway(cluster, 1, logs);
-      for (String by : List.of("--transport=auto", "--udp")) {
+      for (String by : List.of("--transport=auto", "--udp", "--thrift=on")) {
         CommandRun paid =
             wallet(committee, "pay", 1, "--timeout=30", "--to", address, "--amount", "1", by);
         assertEquals(ExitCode.DONE, paid.exitCode(), paid.err());

@@ -2,6 +2,7 @@ package io.meshpay.client.command;
 
 import io.meshpay.client.flow.FlowSettings;
 import io.meshpay.client.net.ClientOptions;
+import io.meshpay.client.net.Thrift;
 import io.meshpay.mesh.security.MeshKeyFile;
 import io.meshpay.mesh.security.MeshKeys;
 import io.meshpay.mesh.transport.TransportChoice;
@@ -44,6 +45,13 @@ public final class NetworkOptions {
   boolean isUdp;
 
   @Option(
+      names = "--thrift",
+      paramLabel = "auto|on|off",
+      defaultValue = "AUTO",
+      description = Thrift.HELP)
+  Thrift thrift;
+
+  @Option(
       names = "--interface",
       paramLabel = "NAME",
       description = "The network interface to use, such as mesh0.")
@@ -56,6 +64,7 @@ public final class NetworkOptions {
         .withTransport(transport)
         .withInterface(interfaceName)
         .withUdp(isUdp)
+        .withThrift(thrift)
         .withMeshKeys(committee == null ? null : meshKeys(committee));
   }
 

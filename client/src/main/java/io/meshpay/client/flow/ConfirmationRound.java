@@ -1,10 +1,12 @@
 package io.meshpay.client.flow;
 
+import io.meshpay.protocol.certificate.SignedLeaf;
 import io.meshpay.protocol.delivery.Courier;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.message.ConfirmationResponse;
 import io.meshpay.protocol.message.ErrorMessage;
 import io.meshpay.protocol.message.Message;
+import java.util.List;
 
 /** Delivers one certificate and collects the acknowledgements. */
 final class ConfirmationRound {
@@ -43,14 +45,30 @@ final class ConfirmationRound {
       return;
     }
     switch (message) {
-      case ConfirmationResponse response when isAcknowledgement(peer, response, isTrusted) -> {
-        peer.isAcknowledged = true;
-        peer.delivery.stop();
-        acknowledgedPower += peer.power;
-      }
+      case ConfirmationResponse response when isAcknowledgement(peer, response, isTrusted) ->
+          take(peer);
       case ErrorMessage error -> onRefused(peer, error, nowMicros);
       default -> peer.invalid();
     }
+  }
+
+  /** Takes the acknowledgements that a chain has brought, as far as they verify. */
+  void onChain(List<SignedLeaf> brought, Peer[] peers) {
+    for (SignedLeaf leaf : brought) {
+      Peer peer = leaf.authority() < peers.length ? peers[leaf.authority()] : null;
+      if (peer == null
+          || peer.isAcknowledged
+          || !subject.check().isAcknowledgement(subject.digest(), leaf)) {
+        return;
+      }
+      take(peer);
+    }
+  }
+
+  private void take(Peer peer) {
+    peer.isAcknowledged = true;
+    peer.delivery.stop();
+    acknowledgedPower += peer.power;
   }
 
   private boolean isAcknowledgement(Peer peer, ConfirmationResponse response, boolean isTrusted) {

@@ -4,7 +4,10 @@ import io.meshpay.client.flow.Progress.Step;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.delivery.Courier;
+import io.meshpay.protocol.error.ErrorCode;
+import io.meshpay.protocol.message.ChainResponse;
 import io.meshpay.protocol.message.ConfirmationRequest;
+import io.meshpay.protocol.message.ErrorMessage;
 import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.order.TransferOrder;
@@ -30,6 +33,8 @@ import org.jspecify.annotations.Nullable;
  *       its refusal counts only when nothing is left to bring.
  *   <li>Acknowledgements that come after the user was told success only end the delivery to the one
  *       that sent them, and aren't verified.
+ *   <li>A {@linkplain #ofChain thrifty} payment first asks one authority alone, to do all of that
+ *       with the others. Whatever is lacking after that is done as above.
  * </ul>
  */
 public final class PaymentFlow implements Flow {
@@ -49,6 +54,9 @@ public final class PaymentFlow implements Flow {
   private final RequestSender desk;
   private final VoteRound votes;
   private final ConfirmationRound confirmations;
+
+  /** Null unless it is thrifty. */
+  private @Nullable ChainRound chain;
 
   private Phase phase = Phase.VOTING;
   private @Nullable Certificate certificate;
@@ -93,6 +101,26 @@ public final class PaymentFlow implements Flow {
       TransferOrder order) {
     return new PaymentFlow(
         new PaymentContext(committee, check, settings, order), evidence, firstRequestId);
+  }
+
+  /**
+   * Pays with as few messages as it can.
+   *
+   * @param health of all that the same client sends
+   * @see #ofOrder
+   */
+  public static PaymentFlow ofChain(
+      Committee committee,
+      AnswerCheck check,
+      Evidence evidence,
+      FlowSettings settings,
+      long firstRequestId,
+      TransferOrder order,
+      AuthorityHealth health) {
+    PaymentContext subject = new PaymentContext(committee, check, settings, order);
+    PaymentFlow flow = new PaymentFlow(subject, evidence, firstRequestId);
+    flow.chain = new ChainRound(subject, order, health, firstRequestId, flow.effects);
+    return flow;
   }
 
   /**
@@ -144,10 +172,21 @@ public final class PaymentFlow implements Flow {
     startedMicros = nowMicros;
     certifiedMicros = nowMicros;
     deadlineMicros = nowMicros + settings.deadlineMicros();
-    for (Peer peer : peers) {
-      desk.ask(peer, nowMicros);
+    if (chain == null || !chain.begin(nowMicros)) {
+      askAll(nowMicros);
     }
     return Effect.take(effects);
+  }
+
+  private void askAll(long nowMicros) {
+    for (Peer peer : peers) {
+      // One that is being brought certificates is asked when it has them.
+      if (owesAnswer(peer)
+          && !peer.delivery.isBeingServed()
+          && !peer.delivery.awaitsPredecessor()) {
+        desk.ask(peer, nowMicros);
+      }
+    }
   }
 
   @Override
@@ -158,7 +197,13 @@ public final class PaymentFlow implements Flow {
     Peer peer = peers[authority];
     peer.isSilent = false;
     long id = message.requestId() - firstRequestId;
-    if (id == RequestSender.VOTE_ID) {
+    if (chain != null && chain.isAwaited()) {
+      if (id == RequestSender.CHAIN_ID && chain.isAwaitedFrom(authority)) {
+        onChainAnswer(chain, message, nowMicros);
+      }
+    } else if (chain != null && id == RequestSender.CERTIFICATE_ID) {
+      onCertificateAnswer(chain, peer, message, nowMicros);
+    } else if (id == RequestSender.VOTE_ID) {
       if (phase == Phase.VOTING) {
         onVoteAnswer(peer, message, nowMicros);
       }
@@ -172,17 +217,61 @@ public final class PaymentFlow implements Flow {
     return Effect.take(effects);
   }
 
+  /** The chain's last authority has brought the certificate to those who weren't asked. */
+  private void onChainAnswer(ChainRound awaited, Message.Response message, long nowMicros) {
+    if (message instanceof ChainResponse response) {
+      votes.onChain(response.votes());
+      if (votes.isQuorum()) {
+        certify(votes.certificate(nowMicros), nowMicros);
+        confirmations.onChain(response.acknowledgements(), peers);
+      }
+    }
+    awaited.end(confirmations.isQuorum(), nowMicros);
+    if (confirmations.isQuorum()) {
+      end(new PaymentOutcome.Confirmed(certificate(), times(nowMicros)));
+    } else {
+      askAll(nowMicros);
+    }
+  }
+
   private void onVoteAnswer(Peer peer, Message.Response message, long nowMicros) {
+    if (chain != null
+        && message instanceof ErrorMessage error
+        && error.code() == ErrorCode.SEQUENCE_ALREADY_USED) {
+      peer.spent = error;
+      chain.askForCertificate(peer);
+    } else {
+      weigh(peer, message, nowMicros);
+    }
+  }
+
+  private void onCertificateAnswer(
+      ChainRound asked, Peer peer, Message.Response message, long nowMicros) {
+    ErrorMessage spent = peer.spent;
+    if (phase != Phase.VOTING || spent == null) {
+      return;
+    }
+    peer.spent = null;
+    Certificate found = asked.certificateIn(message);
+    if (found == null) {
+      weigh(peer, spent, nowMicros);
+    } else {
+      certify(found, nowMicros);
+      askAll(nowMicros);
+    }
+  }
+
+  private void weigh(Peer peer, Message.Response message, long nowMicros) {
     PaymentOutcome.Refused refused = votes.onAnswer(peer, message, nowMicros);
     if (refused != null) {
       end(refused);
     } else if (votes.isQuorum()) {
-      certify(nowMicros);
+      certify(votes.certificate(nowMicros), nowMicros);
+      askAll(nowMicros);
     }
   }
 
-  private void certify(long nowMicros) {
-    Certificate made = votes.certificate(nowMicros);
+  private void certify(Certificate made, long nowMicros) {
     certifiedMicros = nowMicros;
     confirm(made);
     effects.add(new Effect.Persist(made));
@@ -190,10 +279,6 @@ public final class PaymentFlow implements Flow {
       peer.beginAnew();
       peer.pauses = 0;
       peer.lastRefusal = null;
-      // One that is being brought certificates is asked when it has them.
-      if (!peer.delivery.isBeingServed() && !peer.delivery.awaitsPredecessor()) {
-        desk.ask(peer, nowMicros);
-      }
     }
   }
 
@@ -223,6 +308,10 @@ public final class PaymentFlow implements Flow {
   public List<Effect> onTime(long nowMicros) {
     if (nowMicros >= deadlineMicros) {
       onDeadline(nowMicros);
+    }
+    if (chain != null && chain.isAwaited() && chain.untilMicros() <= nowMicros) {
+      chain.end(false, nowMicros);
+      askAll(nowMicros);
     }
     for (Peer peer : peers) {
       if (dueAtMicros(peer) <= nowMicros) {
@@ -283,7 +372,7 @@ public final class PaymentFlow implements Flow {
     if (phase == Phase.ENDED) {
       return NEVER;
     }
-    long earliest = deadlineMicros;
+    long earliest = chain != null && chain.isAwaited() ? chain.untilMicros() : deadlineMicros;
     for (Peer peer : peers) {
       earliest = Math.min(earliest, dueAtMicros(peer));
     }
@@ -292,9 +381,15 @@ public final class PaymentFlow implements Flow {
 
   /** When something is due to be sent to this authority; {@link #NEVER} if it owes no answer. */
   private long dueAtMicros(Peer peer) {
-    boolean owesNothing =
-        phase == Phase.ENDED || peer.isAcknowledged || (phase == Phase.VOTING && peer.vote != null);
-    return owesNothing ? NEVER : desk.dueAtMicros(peer);
+    return owesAnswer(peer) ? desk.dueAtMicros(peer) : NEVER;
+  }
+
+  private boolean owesAnswer(Peer peer) {
+    return switch (phase) {
+      case VOTING -> peer.vote == null && (chain == null || !chain.isAwaited());
+      case CONFIRMING, DELIVERING -> !peer.isAcknowledged;
+      case ENDED -> false;
+    };
   }
 
   @Override

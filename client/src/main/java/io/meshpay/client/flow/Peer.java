@@ -3,6 +3,7 @@ package io.meshpay.client.flow;
 import io.meshpay.protocol.certificate.SignedLeaf;
 import io.meshpay.protocol.delivery.Recipient;
 import io.meshpay.protocol.error.ErrorCode;
+import io.meshpay.protocol.message.ErrorMessage;
 import org.jspecify.annotations.Nullable;
 
 /** Where a payment stands with one authority. */
@@ -18,6 +19,9 @@ final class Peer extends Respondent {
   @Nullable ErrorCode refusal;
 
   long refusalDetail;
+
+  /** Its word that the number is spent, while it is being asked by which payment. */
+  @Nullable ErrorMessage spent;
 
   /** What is brought to it before the payment's own request. */
   final Recipient delivery;

@@ -25,8 +25,14 @@ final class RequestSender {
   /** The id of the request for a confirmation. */
   static final int CONFIRMATION_ID = 1;
 
+  /** The id of the request that authorities pass on. */
+  static final int CHAIN_ID = 2;
+
+  /** The id of the request for a certificate that authorities have made. */
+  static final int CERTIFICATE_ID = 3;
+
   /** The first id of what a courier brings. */
-  static final int CATCH_UP_ID = 2;
+  static final int CATCH_UP_ID = 4;
 
   private final PaymentContext subject;
   private final FlowSettings settings;

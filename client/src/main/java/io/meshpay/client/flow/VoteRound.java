@@ -73,6 +73,17 @@ final class VoteRound {
     return null;
   }
 
+  /** Takes the votes that a chain has brought, as far as they verify. */
+  void onChain(List<SignedLeaf> brought) {
+    for (SignedLeaf vote : brought) {
+      Peer voter = vote.authority() < peers.length ? peers[vote.authority()] : null;
+      if (voter == null || voter.vote != null || !isVote(voter, subject.digest(), vote)) {
+        return;
+      }
+      take(voter, vote);
+    }
+  }
+
   private boolean isVote(Peer peer, Digest orderDigest, SignedLeaf vote) {
     return orderDigest.equals(subject.digest())
         && vote.authority() == peer.authority

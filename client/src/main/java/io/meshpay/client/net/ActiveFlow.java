@@ -1,7 +1,9 @@
 package io.meshpay.client.net;
 
+import io.meshpay.client.flow.AccountQuery;
 import io.meshpay.client.flow.Flow;
 import io.meshpay.client.flow.HistoryOutcome;
+import io.meshpay.client.flow.PaymentFlow;
 import io.meshpay.client.flow.PaymentOutcome;
 import io.meshpay.client.flow.Progress;
 import io.meshpay.client.flow.QueryOutcome;
@@ -26,6 +28,8 @@ abstract class ActiveFlow {
 
   /** The earliest time that the wake queue has for it; {@link Flow#NEVER} if none. */
   long queuedAtMicros = Flow.NEVER;
+
+  long startedMicros;
 
   private ActiveFlow(Flow flow, FlowListener listener) {
     this.flow = flow;
@@ -146,6 +150,11 @@ abstract class ActiveFlow {
     }
     before = null;
     next = null;
+  }
+
+  /** Whether it asks authorities alone, which answer as soon as they can. */
+  boolean tellsWhoIsNear() {
+    return flow instanceof PaymentFlow || flow instanceof AccountQuery;
   }
 
   void reportProgress() {

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param microClock microseconds that never go back
  * @param metrics where clients are counted together; null if nobody looks
  * @param meshKeys of the mesh that the committee is on; null if it has none
+ * @param thrift whether airtime is saved
  */
 public record ClientOptions(
     TransportChoice transport,
@@ -28,7 +29,8 @@ public record ClientOptions(
     RandomGenerator random,
     LongSupplier microClock,
     @Nullable ClientMetrics metrics,
-    @Nullable MeshKeys meshKeys) {
+    @Nullable MeshKeys meshKeys,
+    Thrift thrift) {
   /** On a mesh without a key. */
   public ClientOptions(
       TransportChoice transport,
@@ -38,7 +40,7 @@ public record ClientOptions(
       RandomGenerator random,
       LongSupplier microClock,
       @Nullable ClientMetrics metrics) {
-    this(transport, interfaceName, isUdp, flowsMax, random, microClock, metrics, null);
+    this(transport, interfaceName, isUdp, flowsMax, random, microClock, metrics, null, Thrift.AUTO);
   }
 
   /** TCP over the best transport of this machine, with its clock and its randomness. */
@@ -56,36 +58,60 @@ public record ClientOptions(
   /** The same over another transport. */
   public ClientOptions withTransport(TransportChoice other) {
     return new ClientOptions(
-        other, interfaceName, isUdp, flowsMax, random, microClock, metrics, meshKeys);
+        other, interfaceName, isUdp, flowsMax, random, microClock, metrics, meshKeys, thrift);
   }
 
   /** The same bound to a network interface, or to none at null. */
   public ClientOptions withInterface(@Nullable String name) {
     return new ClientOptions(
-        transport, name, isUdp, flowsMax, random, microClock, metrics, meshKeys);
+        transport, name, isUdp, flowsMax, random, microClock, metrics, meshKeys, thrift);
   }
 
   /** The same over UDP, or not. */
   public ClientOptions withUdp(boolean isOverUdp) {
     return new ClientOptions(
-        transport, interfaceName, isOverUdp, flowsMax, random, microClock, metrics, meshKeys);
+        transport,
+        interfaceName,
+        isOverUdp,
+        flowsMax,
+        random,
+        microClock,
+        metrics,
+        meshKeys,
+        thrift);
   }
 
   /** The same with another limit of flows. */
   public ClientOptions withFlowsMax(int flows) {
     return new ClientOptions(
-        transport, interfaceName, isUdp, flows, random, microClock, metrics, meshKeys);
+        transport, interfaceName, isUdp, flows, random, microClock, metrics, meshKeys, thrift);
   }
 
   /** The same counted together with all other clients of these metrics. */
   public ClientOptions withMetrics(ClientMetrics shared) {
     return new ClientOptions(
-        transport, interfaceName, isUdp, flowsMax, random, microClock, shared, meshKeys);
+        transport, interfaceName, isUdp, flowsMax, random, microClock, shared, meshKeys, thrift);
   }
 
   /** The same for a mesh with a key, or without one at null. */
   public ClientOptions withMeshKeys(@Nullable MeshKeys keys) {
     return new ClientOptions(
-        transport, interfaceName, isUdp, flowsMax, random, microClock, metrics, keys);
+        transport, interfaceName, isUdp, flowsMax, random, microClock, metrics, keys, thrift);
+  }
+
+  /** The same with airtime saved, or not. */
+  public ClientOptions withThrift(Thrift other) {
+    return new ClientOptions(
+        transport, interfaceName, isUdp, flowsMax, random, microClock, metrics, meshKeys, other);
+  }
+
+  /** Whether airtime is saved, on this machine. */
+  public boolean isThrifty() {
+    return thrift.isOn(interfaceName);
+  }
+
+  /** Whether messages go by UDP where they fit, for either reason. */
+  public boolean usesDatagrams() {
+    return isUdp || isThrifty();
   }
 }

@@ -80,7 +80,8 @@ public final class CommitteeClient implements CommitteeFlows, AutoCloseable {
                 counters,
                 metrics == null ? outcome -> {} : metrics::ended,
                 options.flowsMax(),
-                options.random().nextLong()),
+                options.random().nextLong(),
+                options.isThrifty()),
             this::send);
   }
 
@@ -122,7 +123,7 @@ public final class CommitteeClient implements CommitteeFlows, AutoCloseable {
       ClientLoop loop,
       @Nullable ClientLoops own) {
     CommitteeClient client = new CommitteeClient(committee, check, options, loop, own);
-    client.context.runOnContext(now -> client.connect(options.isUdp()));
+    client.context.runOnContext(now -> client.connect(options.usesDatagrams()));
     return client;
   }
 

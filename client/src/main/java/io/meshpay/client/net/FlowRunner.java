@@ -3,6 +3,7 @@ package io.meshpay.client.net;
 import io.meshpay.client.flow.AccountQuery;
 import io.meshpay.client.flow.AnswerCheck;
 import io.meshpay.client.flow.ArrivalWatch;
+import io.meshpay.client.flow.AuthorityHealth;
 import io.meshpay.client.flow.Effect;
 import io.meshpay.client.flow.Evidence;
 import io.meshpay.client.flow.Flow;
@@ -68,18 +69,25 @@ public final class FlowRunner implements CommitteeFlows {
    * @param flowsMax how many flows may be under way at once, see {@link ClientOptions#flowsMax()}
    * @param firstFlow where the flows' numbers start: any value, which nobody can guess who can't
    *     read the requests
+   * @param isThrifty whether payments go in chains, see {@link Thrift}
    */
   public record Setup(
       LongSupplier microClock,
       ClientCounters counters,
       Consumer<PaymentOutcome> outcomes,
       int flowsMax,
-      long firstFlow) {
+      long firstFlow,
+      boolean isThrifty) {
     static final int FLOWS_MAX = 1 << 16;
 
     /** One that counts for itself alone, with the usual limit. */
     public Setup(LongSupplier microClock, long firstFlow) {
-      this(microClock, new ClientCounters(), outcome -> {}, FLOWS_MAX, firstFlow);
+      this(microClock, new ClientCounters(), outcome -> {}, FLOWS_MAX, firstFlow, false);
+    }
+
+    /** The same with chains, or without. */
+    public Setup withThrift(boolean isOn) {
+      return new Setup(microClock, counters, outcomes, flowsMax, firstFlow, isOn);
     }
   }
 
@@ -106,6 +114,9 @@ public final class FlowRunner implements CommitteeFlows {
   private final ClientCounters counters;
   private final Consumer<PaymentOutcome> outcomes;
   private final int flowsMax;
+
+  /** Null unless it is thrifty. */
+  private final @Nullable AuthorityHealth health;
 
   /** One for each authority, and for each gateway behind them. */
   private final List<RepeatBudget> repeats = new ArrayList<>();
@@ -140,6 +151,7 @@ public final class FlowRunner implements CommitteeFlows {
     counters = setup.counters();
     outcomes = setup.outcomes();
     flowsMax = setup.flowsMax();
+    health = setup.isThrifty() ? new AuthorityHealth(committee) : null;
     nextFlow = setup.firstFlow();
     oldestFlow = nextFlow;
     for (int i = 0; i < committee.members().size() + committee.gateways().size(); i++) {
@@ -155,9 +167,11 @@ public final class FlowRunner implements CommitteeFlows {
   @Override
   public void pay(
       TransferOrder order, Evidence evidence, FlowSettings settings, PaymentListener listener) {
+    long id = nextFirstRequestId();
     PaymentFlow flow =
-        PaymentFlow.ofOrder(
-            committee, check, share(evidence), settings, nextFirstRequestId(), order);
+        health == null
+            ? PaymentFlow.ofOrder(committee, check, share(evidence), settings, id, order)
+            : PaymentFlow.ofChain(committee, check, share(evidence), settings, id, order, health);
     begin(ActiveFlow.of(flow, listener));
   }
 
@@ -245,7 +259,8 @@ public final class FlowRunner implements CommitteeFlows {
       active.precede(payments.get(OrderNumber.of(payment, 1)));
     }
     counters.flowStarted();
-    step(active, active.flow.start(microClock.getAsLong()));
+    active.startedMicros = microClock.getAsLong();
+    step(active, active.flow.start(active.startedMicros));
   }
 
   private static long number(ActiveFlow active) {
@@ -285,6 +300,9 @@ public final class FlowRunner implements CommitteeFlows {
     }
     long now = microClock.getAsLong();
     boolean isBack = repeats.get(authority).answered(now);
+    if (health != null && active.tellsWhoIsNear()) {
+      health.answered(authority, active.startedMicros, now);
+    }
     step(active, active.flow.onMessage(authority, response, now));
     ActiveFlow next = active.next();
     if (next != null && active.flow.isDelivered(authority)) {

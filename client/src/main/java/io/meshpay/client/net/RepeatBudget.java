@@ -6,8 +6,7 @@ import java.util.concurrent.TimeUnit;
  * How many requests that it hasn't answered an authority is sent again: as many as it has answered
  * others, and a few each second on top. So who is alive behind a bad link is asked until it has
  * heard; who is away or can't keep up isn't kept busy, nor the air, by what it has been sent
- * already. It is all that has to be known of an authority's health: each request goes to all of
- * them at once, so nobody waits for one that is slow.
+ * already.
  *
  * <p>The idea, and the ten a second, are Finagle's
  * (https://finagle.github.io/blog/2016/02/08/retry-budgets). That lets a fifth of all requests be

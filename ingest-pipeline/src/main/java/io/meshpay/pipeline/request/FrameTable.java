@@ -7,6 +7,8 @@ import io.meshpay.protocol.sbe.AccountInfoRequestDecoder;
 import io.meshpay.protocol.sbe.AccountInfoResponseDecoder;
 import io.meshpay.protocol.sbe.ArrivalRequestDecoder;
 import io.meshpay.protocol.sbe.ArrivalResponseDecoder;
+import io.meshpay.protocol.sbe.ChainRequestDecoder;
+import io.meshpay.protocol.sbe.ChainResponseDecoder;
 import io.meshpay.protocol.sbe.ConfirmationRequestDecoder;
 import io.meshpay.protocol.sbe.ConfirmationResponseDecoder;
 import io.meshpay.protocol.sbe.ErrorDecoder;
@@ -59,6 +61,7 @@ public final class FrameTable {
           ArrivalRequestDecoder.TEMPLATE_ID ->
           Service.HISTORY;
       case HeartbeatDecoder.TEMPLATE_ID, GossipDecoder.TEMPLATE_ID -> Service.PEERS;
+      case ChainRequestDecoder.TEMPLATE_ID -> Service.CHAINS;
       case TransferResponseDecoder.TEMPLATE_ID,
           ConfirmationResponseDecoder.TEMPLATE_ID,
           WithdrawalResponseDecoder.TEMPLATE_ID,
@@ -68,6 +71,7 @@ public final class FrameTable {
           AccountInfoResponseDecoder.TEMPLATE_ID,
           SettlementResponseDecoder.TEMPLATE_ID,
           ArrivalResponseDecoder.TEMPLATE_ID,
+          ChainResponseDecoder.TEMPLATE_ID,
           ErrorDecoder.TEMPLATE_ID ->
           Nobody.ANSWER;
       // Deposits, what is for gateways, and where authorities say that they are.

@@ -6,5 +6,7 @@ public enum Service implements Destination {
   HISTORY,
 
   /** Hears of the other authorities. */
-  PEERS
+  PEERS,
+  /** Passes payments on from one authority to the next. */
+  CHAINS
 }

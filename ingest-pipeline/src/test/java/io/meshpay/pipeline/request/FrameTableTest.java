@@ -10,6 +10,7 @@ import io.meshpay.protocol.certificate.WithdrawalCertificate;
 import io.meshpay.protocol.message.AccountInfoRequest;
 import io.meshpay.protocol.message.ArrivalRequest;
 import io.meshpay.protocol.message.CarriedList;
+import io.meshpay.protocol.message.ChainRequest;
 import io.meshpay.protocol.message.ConfirmationRequest;
 import io.meshpay.protocol.message.Deposit;
 import io.meshpay.protocol.message.DiscoveryRequest;
@@ -59,7 +60,7 @@ final class FrameTableTest {
         }
       }
     }
-    assertEquals(27, kinds.size(), () -> "messages of the protocol: " + kinds);
+    assertEquals(29, kinds.size(), () -> "messages of the protocol: " + kinds);
   }
 
   private static Destination destination(Message message) {
@@ -77,6 +78,7 @@ final class FrameTableTest {
       case Settlement _ -> RequestKind.SETTLEMENT;
       case Deposit _, VoidRequest _ -> Nobody.UNSUPPORTED;
       case Heartbeat _, Gossip _ -> Service.PEERS;
+      case ChainRequest _ -> Service.CHAINS;
       case PeerDiscovery _, DiscoveryRequest _, CarriedList _ -> Nobody.UNSUPPORTED;
       case Message.Response _ -> Nobody.ANSWER;
     };

@@ -139,7 +139,9 @@ final class PayingClients implements AutoCloseable {
     ClientLoops loops = ClientLoops.open(options, threads);
     PayingClients opened =
         new PayingClients(
-            loops, options.metrics(), options.isUdp() ? 0 : clients * committee.members().size());
+            loops,
+            options.metrics(),
+            options.usesDatagrams() ? 0 : clients * committee.members().size());
     List<AnswerCheck> checks = new ArrayList<>();
     for (int i = 0; i < clients; i++) {
       if (i < threads) {

@@ -51,6 +51,10 @@ public final class AuthorityLink {
   private static final Logger LOG = LoggerFactory.getLogger(AuthorityLink.class);
   private static final long RECONNECT_MILLIS_MIN = 50;
   private static final long RECONNECT_MILLIS_MAX = 2_000;
+
+  /** So long datagrams alone are tried; a firewall may let nothing but connections through. */
+  private static final long DATAGRAMS_ALONE_MILLIS = 2_000;
+
   private static final long NO_TIMER = -1;
 
   private final int authority;
@@ -95,7 +99,16 @@ public final class AuthorityLink {
   public void open() {
     if (isUdp) {
       openDatagrams();
+      context
+          .owner()
+          .setTimer(DATAGRAMS_ALONE_MILLIS, _ -> context.runOnContext(_ -> connectInstead()));
     } else {
+      connect();
+    }
+  }
+
+  private void connectInstead() {
+    if (datagrams == null) {
       connect();
     }
   }
@@ -108,11 +121,12 @@ public final class AuthorityLink {
   /** Queues a message until {@link #flush}; drops it if there is no way. */
   public void send(DirectBuffer buffer, int length, boolean overStream) {
     @Nullable Link link = datagrams;
-    if (link == null || overStream || length > link.messageBytesMax()) {
+    boolean needsStream = !isUdp || overStream || (link != null && length > link.messageBytesMax());
+    if (needsStream) {
+      connect();
+    }
+    if (needsStream || link == null) {
       link = stream;
-      if (link == null) {
-        connect();
-      }
     }
     if (link == null || length > link.messageBytesMax()) {
       events.onUnsent(authority);
@@ -233,7 +247,9 @@ public final class AuthorityLink {
       }
     } else if (link == null) {
       LOG.debug("no UDP to authority {}", authority, cause);
-      connect();
+      if (!(cause instanceof SilentException)) {
+        connect();
+      }
     } else if (datagrams != null) {
       var _ = link.close(); // It has moved twice.
     } else {

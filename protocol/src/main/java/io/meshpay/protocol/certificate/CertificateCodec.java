@@ -1,8 +1,6 @@
 package io.meshpay.protocol.certificate;
 
-import static io.meshpay.protocol.layout.Layout.GROUP_DIMENSION_BYTES;
 import static io.meshpay.protocol.layout.Layout.HEADER_BYTES;
-import static io.meshpay.protocol.layout.Layout.VAR_DATA_LENGTH_BYTES;
 
 import io.meshpay.protocol.layout.Layout;
 import io.meshpay.protocol.layout.MalformedMessageException;
@@ -17,9 +15,6 @@ import io.meshpay.protocol.sbe.TransferCertificateDecoder;
 import io.meshpay.protocol.sbe.TransferCertificateEncoder;
 import io.meshpay.protocol.sbe.WithdrawalCertificateDecoder;
 import io.meshpay.protocol.sbe.WithdrawalCertificateEncoder;
-import java.nio.ByteOrder;
-import java.util.ArrayList;
-import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
@@ -34,11 +29,7 @@ final class CertificateCodec {
           case WithdrawalCertificate _ -> WithdrawalCertificateEncoder.BLOCK_LENGTH;
           case DepositCertificate _ -> DepositCertificateEncoder.BLOCK_LENGTH;
         };
-    int length = HEADER_BYTES + block + GROUP_DIMENSION_BYTES;
-    for (SignedLeaf vote : certificate.votes()) {
-      length += SignedLeaf.BYTES + vote.pathEncodedLength();
-    }
-    return length;
+    return HEADER_BYTES + block + LeafGroup.encodedLength(certificate.votes());
   }
 
   static int encode(Certificate certificate, MutableDirectBuffer buffer, int offset) {
@@ -75,7 +66,7 @@ final class CertificateCodec {
             yield encoder.limit();
           }
         };
-    return encodeVotes(certificate.votes(), buffer, votes) - offset;
+    return LeafGroup.encode(certificate.votes(), buffer, votes) - offset;
   }
 
   static Certificate decode(DirectBuffer buffer, int offset, int length)
@@ -92,7 +83,7 @@ final class CertificateCodec {
         yield new TransferCertificate(
             decoder.epoch(),
             TransferOrder.read(buffer, decoder.order().offset()),
-            decodeVotes(buffer, decoder.limit()));
+            LeafGroup.decode(buffer, decoder.limit()));
       }
       case WithdrawalCertificateDecoder.TEMPLATE_ID -> {
         WithdrawalCertificateDecoder decoder =
@@ -105,7 +96,7 @@ final class CertificateCodec {
                 decoder.quorumProof().quorum()),
             decoder.createdAtMicros(),
             decoder.expiresAtMicros(),
-            decodeVotes(buffer, decoder.limit()));
+            LeafGroup.decode(buffer, decoder.limit()));
       }
       default -> {
         DepositCertificateDecoder decoder =
@@ -113,34 +104,8 @@ final class CertificateCodec {
         yield new DepositCertificate(
             decoder.epoch(),
             DepositOrder.read(buffer, decoder.order().offset()),
-            decodeVotes(buffer, decoder.limit()));
+            LeafGroup.decode(buffer, decoder.limit()));
       }
     };
-  }
-
-  /** Writes the group of votes, the same in all three documents, and gives the position after. */
-  private static int encodeVotes(List<SignedLeaf> votes, MutableDirectBuffer buffer, int position) {
-    buffer.putShort(position, (short) SignedLeaf.BYTES, ByteOrder.LITTLE_ENDIAN);
-    buffer.putShort(position + Short.BYTES, (short) votes.size(), ByteOrder.LITTLE_ENDIAN);
-    int next = position + GROUP_DIMENSION_BYTES;
-    for (SignedLeaf vote : votes) {
-      vote.encode(buffer, next);
-      next = vote.encodePath(buffer, next + SignedLeaf.BYTES);
-    }
-    return next;
-  }
-
-  private static List<SignedLeaf> decodeVotes(DirectBuffer buffer, int position) {
-    int count = Layout.groupCount(buffer, position);
-    List<SignedLeaf> votes = new ArrayList<>();
-    int next = position + GROUP_DIMENSION_BYTES;
-    for (int i = 0; i < count; i++) {
-      int pathLength = next + SignedLeaf.BYTES;
-      int path = pathLength + VAR_DATA_LENGTH_BYTES;
-      int pathBytes = Layout.unsignedShort(buffer, pathLength);
-      votes.add(SignedLeaf.read(buffer, next, path, pathBytes));
-      next = path + pathBytes;
-    }
-    return votes;
   }
 }

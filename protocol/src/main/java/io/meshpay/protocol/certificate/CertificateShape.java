@@ -4,7 +4,6 @@ import static io.meshpay.protocol.layout.Layout.BAD_PATH;
 import static io.meshpay.protocol.layout.Layout.BAD_TEXT;
 import static io.meshpay.protocol.layout.Layout.HEADER_BYTES;
 import static io.meshpay.protocol.layout.Layout.TRAILING_BYTES;
-import static io.meshpay.protocol.layout.Layout.TRUNCATED;
 import static io.meshpay.protocol.layout.Layout.UNKNOWN_TEMPLATE;
 import static io.meshpay.protocol.layout.Layout.VAR_DATA_LENGTH_BYTES;
 
@@ -48,7 +47,7 @@ public final class CertificateShape {
             buffer, offset + HEADER_BYTES + WithdrawalCertificateDecoder.orderEncodingOffset())) {
       return BAD_TEXT;
     }
-    int last = votes(buffer, votes, end);
+    int last = LeafGroup.check(buffer, votes, end);
     if (last < 0) {
       return last;
     }
@@ -72,23 +71,5 @@ public final class CertificateShape {
       case DepositCertificateDecoder.TEMPLATE_ID -> DepositCertificateDecoder.BLOCK_LENGTH;
       default -> UNKNOWN_TEMPLATE;
     };
-  }
-
-  private static int votes(DirectBuffer buffer, int position, int end) {
-    int next = Layout.groupDimension(buffer, position, end, SignedLeaf.BYTES);
-    if (next < 0) {
-      return next;
-    }
-    int count = Layout.groupCount(buffer, position);
-    for (int i = 0; i < count; i++) {
-      if (end - next < SignedLeaf.BYTES) {
-        return TRUNCATED;
-      }
-      next = path(buffer, next + SignedLeaf.BYTES, end);
-      if (next < 0) {
-        return next;
-      }
-    }
-    return next;
   }
 }

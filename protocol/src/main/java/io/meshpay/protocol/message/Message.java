@@ -20,6 +20,7 @@ public sealed interface Message
           SettlementRequest,
           VoidRequest,
           ArrivalRequest,
+          ChainRequest,
           DiscoveryRequest {
     /** Chosen by the sender, any value; tells the answers on one link apart. */
     long requestId();
@@ -36,6 +37,7 @@ public sealed interface Message
           ExecutionsResponse,
           SettlementResponse,
           ArrivalResponse,
+          ChainResponse,
           ErrorMessage {
     /** The request's. */
     long requestId();

@@ -20,6 +20,8 @@ import io.meshpay.protocol.sbe.AccountInfoResponseDecoder;
 import io.meshpay.protocol.sbe.ArrivalRequestDecoder;
 import io.meshpay.protocol.sbe.ArrivalResponseDecoder;
 import io.meshpay.protocol.sbe.CarriedListDecoder;
+import io.meshpay.protocol.sbe.ChainRequestDecoder;
+import io.meshpay.protocol.sbe.ChainResponseDecoder;
 import io.meshpay.protocol.sbe.ConfirmationRequestDecoder;
 import io.meshpay.protocol.sbe.ConfirmationResponseDecoder;
 import io.meshpay.protocol.sbe.DepositDecoder;
@@ -89,7 +91,9 @@ final class MessageDecoding {
       case DiscoveryRequestDecoder.TEMPLATE_ID -> decoding.discoveryRequest();
       case HeartbeatDecoder.TEMPLATE_ID -> decoding.heartbeat();
       case GossipDecoder.TEMPLATE_ID -> decoding.gossip();
-      case CarriedListDecoder.TEMPLATE_ID -> decoding.carriedList();
+      case CarriedListDecoder.TEMPLATE_ID -> MeshMessageCodec.carriedList(buffer, offset);
+      case ChainRequestDecoder.TEMPLATE_ID -> MeshMessageCodec.chainRequest(buffer, offset);
+      case ChainResponseDecoder.TEMPLATE_ID -> MeshMessageCodec.chainResponse(buffer, offset);
       case DepositDecoder.TEMPLATE_ID -> decoding.deposit();
       case SettlementDecoder.TEMPLATE_ID -> SettlementBlock.read(buffer, offset + HEADER_BYTES);
       case SettlementRequestDecoder.TEMPLATE_ID -> decoding.settlementRequest();
@@ -272,30 +276,6 @@ final class MessageDecoding {
     DiscoveryRequestDecoder decoder =
         new DiscoveryRequestDecoder().wrapAndApplyHeader(buffer, offset, header);
     return new DiscoveryRequest(decoder.requestId(), decoder.epoch());
-  }
-
-  private CarriedList carriedList() {
-    CarriedListDecoder decoder =
-        new CarriedListDecoder().wrapAndApplyHeader(buffer, offset, header);
-    List<CarriedList.Offered> offered = new ArrayList<>();
-    for (CarriedListDecoder.OfferedDecoder each : decoder.offered()) {
-      offered.add(
-          new CarriedList.Offered(
-              each.order(),
-              each.votes(),
-              (int) each.recipient(),
-              each.ageMinutes(),
-              each.copies()));
-    }
-    List<Long> wanted = new ArrayList<>();
-    for (CarriedListDecoder.WantedDecoder each : decoder.wanted()) {
-      wanted.add(each.order());
-    }
-    List<CarriedList.Chance> chances = new ArrayList<>();
-    for (CarriedListDecoder.ChancesDecoder each : decoder.chances()) {
-      chances.add(new CarriedList.Chance((int) each.destination(), each.chance()));
-    }
-    return new CarriedList(decoder.epoch(), offered, wanted, chances);
   }
 
   private Heartbeat heartbeat() {

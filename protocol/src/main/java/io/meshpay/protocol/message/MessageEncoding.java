@@ -12,7 +12,6 @@ import io.meshpay.protocol.sbe.AccountInfoRequestEncoder;
 import io.meshpay.protocol.sbe.AccountInfoResponseEncoder;
 import io.meshpay.protocol.sbe.ArrivalRequestEncoder;
 import io.meshpay.protocol.sbe.ArrivalResponseEncoder;
-import io.meshpay.protocol.sbe.CarriedListEncoder;
 import io.meshpay.protocol.sbe.ConfirmationRequestEncoder;
 import io.meshpay.protocol.sbe.ConfirmationResponseEncoder;
 import io.meshpay.protocol.sbe.DepositEncoder;
@@ -78,7 +77,9 @@ final class MessageEncoding {
       case DiscoveryRequest request -> put(request);
       case Heartbeat heartbeat -> put(heartbeat);
       case Gossip gossip -> put(gossip);
-      case CarriedList list -> put(list);
+      case CarriedList list -> MeshMessageCodec.put(list, buffer, offset);
+      case ChainRequest request -> MeshMessageCodec.put(request, buffer, offset);
+      case ChainResponse response -> MeshMessageCodec.put(response, buffer, offset);
       case Deposit deposit -> put(deposit);
       case Settlement settlement -> put(settlement);
       case SettlementRequest request -> put(request);
@@ -267,31 +268,6 @@ final class MessageEncoding {
     discovery.signature().copyTo(buffer, signature);
     byte[] endpoint = discovery.endpoint().getBytes(StandardCharsets.US_ASCII);
     return putVarData(endpoint, encoder.limit());
-  }
-
-  private int put(CarriedList list) {
-    CarriedListEncoder encoder =
-        new CarriedListEncoder().wrapAndApplyHeader(buffer, offset, header).epoch(list.epoch());
-    CarriedListEncoder.OfferedEncoder offered = encoder.offeredCount(list.offered().size());
-    for (CarriedList.Offered each : list.offered()) {
-      offered
-          .next()
-          .order(each.order())
-          .votes(each.votes())
-          .recipient(Integer.toUnsignedLong(each.recipient()))
-          .ageMinutes(each.ageMinutes())
-          .copies((short) each.copies());
-    }
-    CarriedListEncoder.WantedEncoder wanted = encoder.wantedCount(list.wanted().size());
-    list.wanted().forEach(order -> wanted.next().order(order));
-    CarriedListEncoder.ChancesEncoder chances = encoder.chancesCount(list.chances().size());
-    for (CarriedList.Chance each : list.chances()) {
-      chances
-          .next()
-          .destination(Integer.toUnsignedLong(each.destination()))
-          .chance((short) each.chance());
-    }
-    return encoder.limit();
   }
 
   private int put(Heartbeat heartbeat) {

@@ -11,6 +11,7 @@ import static io.meshpay.protocol.layout.Layout.UNKNOWN_VALUE;
 import static io.meshpay.protocol.layout.Layout.VAR_DATA_LENGTH_BYTES;
 
 import io.meshpay.protocol.certificate.CertificateShape;
+import io.meshpay.protocol.certificate.LeafGroup;
 import io.meshpay.protocol.committee.Endpoint;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.layout.Layout;
@@ -21,6 +22,8 @@ import io.meshpay.protocol.sbe.AccountInfoResponseDecoder;
 import io.meshpay.protocol.sbe.ArrivalRequestDecoder;
 import io.meshpay.protocol.sbe.ArrivalResponseDecoder;
 import io.meshpay.protocol.sbe.CarriedListDecoder;
+import io.meshpay.protocol.sbe.ChainRequestDecoder;
+import io.meshpay.protocol.sbe.ChainResponseDecoder;
 import io.meshpay.protocol.sbe.ConfirmationRequestDecoder;
 import io.meshpay.protocol.sbe.ConfirmationResponseDecoder;
 import io.meshpay.protocol.sbe.DepositDecoder;
@@ -141,6 +144,8 @@ public final class MessageShape {
       case VoidRequestDecoder.TEMPLATE_ID -> VoidRequestDecoder.BLOCK_LENGTH;
       case ArrivalRequestDecoder.TEMPLATE_ID -> ArrivalRequestDecoder.BLOCK_LENGTH;
       case ArrivalResponseDecoder.TEMPLATE_ID -> ArrivalResponseDecoder.BLOCK_LENGTH;
+      case ChainRequestDecoder.TEMPLATE_ID -> ChainRequestDecoder.BLOCK_LENGTH;
+      case ChainResponseDecoder.TEMPLATE_ID -> ChainResponseDecoder.BLOCK_LENGTH;
       case ErrorDecoder.TEMPLATE_ID -> ErrorDecoder.BLOCK_LENGTH;
       default -> UNKNOWN_TEMPLATE;
     };
@@ -167,6 +172,8 @@ public final class MessageShape {
       case CarriedListDecoder.TEMPLATE_ID -> carriedList(buffer, next, end);
       case SettlementDecoder.TEMPLATE_ID, SettlementResponseDecoder.TEMPLATE_ID ->
           isOutcome(buffer, offset) ? next : UNKNOWN_VALUE;
+      case ChainRequestDecoder.TEMPLATE_ID -> LeafGroup.check(buffer, next, end);
+      case ChainResponseDecoder.TEMPLATE_ID -> chainResponse(buffer, next, end);
       case ErrorDecoder.TEMPLATE_ID -> error(buffer, offset, next, end);
       default -> next;
     };
@@ -201,6 +208,11 @@ public final class MessageShape {
     int next = Layout.groupDimension(buffer, position, end, entryBytes);
     int bytes = next < 0 ? 0 : Layout.groupCount(buffer, position) * entryBytes;
     return next >= 0 && end - next < bytes ? TRUNCATED : next + bytes;
+  }
+
+  private static int chainResponse(DirectBuffer buffer, int position, int end) {
+    int votes = LeafGroup.check(buffer, position, end);
+    return votes < 0 ? votes : LeafGroup.check(buffer, votes, end);
   }
 
   private static int carriedList(DirectBuffer buffer, int position, int end) {

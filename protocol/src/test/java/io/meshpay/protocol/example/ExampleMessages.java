@@ -24,6 +24,8 @@ import io.meshpay.protocol.message.ArrivalRequest;
 import io.meshpay.protocol.message.ArrivalResponse;
 import io.meshpay.protocol.message.Balance;
 import io.meshpay.protocol.message.CarriedList;
+import io.meshpay.protocol.message.ChainRequest;
+import io.meshpay.protocol.message.ChainResponse;
 import io.meshpay.protocol.message.ConfirmationRequest;
 import io.meshpay.protocol.message.ConfirmationResponse;
 import io.meshpay.protocol.message.Deposit;
@@ -127,6 +129,15 @@ public final class ExampleMessages {
         VoidRequest.sign(REQUEST_ID, Example.withdrawalCertificate(), ALICE, CONTEXT));
     messages.put("arrival-request", new ArrivalRequest(REQUEST_ID, BOB.publicKey(), 0, 30_000));
     messages.put("arrival-response", new ArrivalResponse(REQUEST_ID, 2, 3));
+    messages.put(
+        "chain-request",
+        new ChainRequest(REQUEST_ID, EPOCH, TRANSFER, List.of(Example.vote(3, TRANSFER))));
+    messages.put(
+        "chain-response",
+        new ChainResponse(
+            REQUEST_ID,
+            List.of(Example.vote(0, TRANSFER)),
+            List.of(confirmationResponse().acknowledgement())));
     messages.put(
         "error",
         new ErrorMessage(

@@ -1,0 +1,171 @@
+package io.meshpay.client.flow;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+import io.meshpay.client.testing.FakeAuthority;
+import io.meshpay.client.testing.FlowHarness;
+import io.meshpay.client.testing.FlowHarness.Answering;
+import io.meshpay.protocol.certificate.Certificate;
+import io.meshpay.protocol.certificate.SignedLeaf;
+import io.meshpay.protocol.certificate.TransferCertificate;
+import io.meshpay.protocol.error.ErrorCode;
+import io.meshpay.protocol.message.ChainRequest;
+import io.meshpay.protocol.message.ChainResponse;
+import io.meshpay.protocol.message.ConfirmationRequest;
+import io.meshpay.protocol.message.Message;
+import io.meshpay.protocol.message.SyncRequest;
+import io.meshpay.protocol.message.SyncResponse;
+import io.meshpay.protocol.message.TransferRequest;
+import io.meshpay.protocol.order.TransferOrder;
+import io.meshpay.testing.TestCommittee;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** A payment that is given to one authority, and all that may come of that. */
+final class PaymentChainTest {
+  private final PaymentFixture payment = new PaymentFixture();
+  private final TestCommittee committee = payment.committee;
+  private final TransferCertificate certificate = committee.certificate(payment.order, 0, 1, 2);
+  private final List<SignedLeaf> acknowledgements =
+      IntStream.range(0, 3)
+          .mapToObj(i -> committee.acknowledgement(i, payment.order.digest()))
+          .toList();
+  private final AuthorityHealth health = new AuthorityHealth(committee.committee());
+
+  /** The first authority is the nearest. */
+  private FlowHarness pay() {
+    health.answered(0, 0, 1);
+    return payment.run(
+        PaymentFlow.ofChain(
+            committee.committee(),
+            AnswerCheck.of(committee.committee()),
+            Evidence.NONE,
+            PaymentFixture.SETTINGS,
+            0,
+            payment.order,
+            health));
+  }
+
+  private void chainReturns(List<SignedLeaf> votes, List<SignedLeaf> acknowledged) {
+    payment.replace(
+        0,
+        request ->
+            List.of(
+                request instanceof ChainRequest
+                    ? new ChainResponse(request.requestId(), votes, acknowledged)
+                    : payment.authorities.getFirst().answer(request)));
+  }
+
+  /**
+   * An authority that has executed something under the payment's number, and says nothing of
+   * chains.
+   */
+  private void hasExecuted(int authority, Certificate executed) {
+    FakeAuthority honest = payment.authorities.get(authority);
+    honest.answer(new ConfirmationRequest(0, executed));
+    payment.replace(
+        authority,
+        request ->
+            switch (request) {
+              case ChainRequest _ -> List.of();
+              case SyncRequest asked ->
+                  List.of(
+                      new SyncResponse(asked.requestId(), asked.account(), 1, List.of(executed)));
+              default -> List.of(honest.answer(request));
+            });
+  }
+
+  private static List<Integer> askedWith(Class<?> kind, FlowHarness run) {
+    return run.effects().stream()
+        .filter(effect -> effect instanceof Effect.Send send && kind.isInstance(send.request()))
+        .map(effect -> ((Effect.Send) effect).authority())
+        .toList();
+  }
+
+  @Test
+  void oneRequestDoesItAll() {
+    chainReturns(certificate.votes(), acknowledgements);
+    FlowHarness run = pay();
+    assertEquals(certificate, payment.assertConfirmed(run));
+    assertEquals(List.of(0), askedWith(Message.Request.class, run));
+    assertEquals(0, health.choose(run.nowMicros()));
+  }
+
+  @Test
+  void anAuthorityThatKnowsNoChainsCostsNoTime() {
+    FlowHarness run = pay();
+    assertEquals(
+        0, assertInstanceOf(PaymentOutcome.Confirmed.class, run.payment()).times().orderMicros());
+    assertEquals(AuthorityHealth.NOBODY, health.choose(run.nowMicros()));
+  }
+
+  @Test
+  void afterASilenceAllAreAsked() {
+    payment.replace(0, Answering.SILENT);
+    assertEquals(
+        PaymentFixture.SETTINGS.retryMicros(),
+        assertInstanceOf(PaymentOutcome.Confirmed.class, pay().payment()).times().orderMicros());
+  }
+
+  @Test
+  void aVoteCountsOnce() {
+    chainReturns(Collections.nCopies(3, certificate.votes().getFirst()), acknowledgements);
+    FlowHarness run = pay();
+    payment.assertConfirmed(run);
+    assertEquals(List.of(1, 2, 3), askedWith(TransferRequest.class, run));
+  }
+
+  @Test
+  void acknowledgementsAreNoVotes() {
+    chainReturns(acknowledgements, acknowledgements);
+    assertEquals(List.of(0, 1, 2, 3), askedWith(TransferRequest.class, pay()));
+  }
+
+  @Test
+  void votesAreNoAcknowledgements() {
+    chainReturns(certificate.votes(), certificate.votes());
+    FlowHarness run = pay();
+    assertEquals(certificate, payment.assertConfirmed(run));
+    assertEquals(List.of(0, 1, 2, 3), askedWith(ConfirmationRequest.class, run));
+  }
+
+  /** Two votes are all that is left to be had. */
+  @Test
+  void aCertificateThatNeverCameBackIsFetched() {
+    hasExecuted(0, certificate);
+    payment.replace(1, Answering.SILENT);
+    assertEquals(certificate, payment.assertConfirmed(pay()));
+  }
+
+  @Test
+  void aNumberThatAnotherPaymentHasSpentIsRefused() {
+    TransferOrder other =
+        committee.order(PaymentFixture.ALICE, PaymentFixture.BOB.publicKey(), 31, 0);
+    IntStream.range(0, 4).forEach(i -> hasExecuted(i, committee.certificate(other, 0, 1, 2)));
+    FlowHarness run = pay();
+    assertEquals(
+        ErrorCode.SEQUENCE_ALREADY_USED,
+        assertInstanceOf(PaymentOutcome.Refused.class, run.payment()).code());
+    assertNull(run.persisted());
+  }
+
+  @Test
+  void theNearestIsWhoAnsweredTheLatestQuestionFirstUnlessItsChainsBreak() {
+    long second = 1_000_000;
+    assertEquals(AuthorityHealth.NOBODY, health.choose(0));
+    health.answered(0, 0, 1);
+    health.answered(3, 10, 15);
+    health.answered(1, 10, 16);
+    assertEquals(3, health.choose(second));
+    health.chainBroke(3, second);
+    health.chainBroke(3, second);
+    assertEquals(1, health.choose(2 * second - 1));
+    assertEquals(3, health.choose(2 * second));
+    health.chainBroke(3, 2 * second);
+    assertEquals(1, health.choose(4 * second - 1));
+  }
+}
