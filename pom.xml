@@ -78,6 +78,7 @@
     <jackson.version>3.2.0</jackson.version>
     <jfr-converter.version>4.5</jfr-converter.version>
     <picocli.version>4.7.7</picocli.version>
+    <jline.version>4.6.0</jline.version>
     <commons-csv.version>1.14.1</commons-csv.version>
     <fastexcel.version>0.20.2</fastexcel.version>
     <iban4j.version>3.2.11-RELEASE</iban4j.version>
@@ -256,6 +257,16 @@
         <groupId>info.picocli</groupId>
         <artifactId>picocli</artifactId>
         <version>${picocli.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.jline</groupId>
+        <artifactId>jline-reader</artifactId>
+        <version>${jline.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.jline</groupId>
+        <artifactId>jline-terminal-ffm</artifactId>
+        <version>${jline.version}</version>
       </dependency>
       <dependency>
         <groupId>com.google.zxing</groupId>

@@ -247,6 +247,22 @@
     <field name="epoch" id="2" type="int64"/>
   </sbe:message>
 
+  <sbe:message name="SurveyRequest" id="35" description="SURVEY_REQUEST: asks nodes of the mesh what they do and whom they hear.">
+    <field name="requestId" id="1" type="int64"/>
+    <field name="services" id="2" type="uint16"/>
+  </sbe:message>
+
+  <sbe:message name="SurveyResponse" id="36" description="SURVEY_RESPONSE: what a node says of itself; not signed.">
+    <field name="requestId" id="1" type="int64"/>
+    <field name="services" id="2" type="uint16"/>
+    <field name="carriedPayments" id="3" type="uint16"/>
+    <field name="mac" id="4" type="int64"/>
+    <group name="neighbours" id="5" dimensionType="groupSizeEncoding">
+      <field name="mac" id="1" type="int64"/>
+      <field name="signalDbm" id="2" type="int8"/>
+    </group>
+  </sbe:message>
+
   <sbe:message name="Heartbeat" id="12" description="HEARTBEAT: an authority is alive, and how far it is.">
     <field name="epoch" id="1" type="int64"/>
     <field name="authority" id="2" type="uint16"/>

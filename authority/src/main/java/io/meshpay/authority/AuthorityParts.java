@@ -222,7 +222,7 @@ final class AuthorityParts {
                   files, security, requests, messageBytesMax, CarryPlace.on(interfaceName));
       if (carried != null) {
         closing.add("carrier", _ -> carried.close());
-        carried.show(new MeshMetrics(registry));
+        carried.show(new MeshMetrics(registry), peers.discovery());
       }
     }
     right.begin(); // Last of all: a start that fails before leaves the data new.

@@ -9,6 +9,7 @@ import io.meshpay.mesh.carry.CarryPlace;
 import io.meshpay.mesh.carry.CarryRadio;
 import io.meshpay.mesh.carry.CarrySettings;
 import io.meshpay.mesh.carry.CarryingAuthority;
+import io.meshpay.mesh.discovery.MeshDiscovery;
 import io.meshpay.mesh.security.MeshSecurity;
 import io.meshpay.protocol.buffer.Buffers;
 import io.meshpay.protocol.certificate.CertificateCheck;
@@ -73,7 +74,8 @@ final class CarryPart implements Link, AutoCloseable {
   }
 
   /** Shows how much there is to do. */
-  void show(MeshMetrics metrics) {
+  void show(MeshMetrics metrics, MeshDiscovery discovery) {
+    discovery.showCarrier(radio::payments);
     metrics.add(radio);
   }
 

@@ -36,11 +36,10 @@ final class MeshPart implements AutoCloseable {
   /** Null for a cable, or another kind of Wi-Fi. */
   private static @Nullable MeshWatch watch(String interfaceName) {
     try {
-      MeshInterface opened = MeshInterface.open(interfaceName);
-      if (opened.isForMesh()) {
-        return new MeshWatch(opened, () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+      MeshInterface opened = MeshInterface.openIfMesh(interfaceName);
+      if (opened != null) {
+        return MeshWatch.follow(opened, () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
       }
-      opened.close();
     } catch (IOException noWifi) {
       Authority.LOG.debug("{} is no mesh interface", interfaceName, noWifi);
     }

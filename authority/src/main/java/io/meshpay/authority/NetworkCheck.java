@@ -8,7 +8,6 @@ import io.meshpay.authority.reach.QuestionWatch;
 import io.meshpay.authority.status.Fallbacks;
 import io.meshpay.mesh.MeshNetwork;
 import io.meshpay.mesh.discovery.MeshDiscovery;
-import io.meshpay.mesh.discovery.NodeDirectory;
 import io.meshpay.mesh.link.Ways;
 import io.meshpay.mesh.security.MeshSecurity;
 import io.meshpay.mesh.transport.MeshVertx;
@@ -20,7 +19,6 @@ import io.meshpay.node.run.VertxSettings;
 import io.meshpay.protocol.committee.AuthorityMember;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Endpoint;
-import io.meshpay.protocol.crypto.SignatureVerifiers;
 import io.meshpay.protocol.crypto.Signer;
 import io.meshpay.protocol.message.MessageLimits;
 import io.meshpay.protocol.transport.FrameReceiver;
@@ -30,7 +28,6 @@ import io.vertx.core.Future;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SplittableRandom;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
@@ -201,12 +198,7 @@ final class NetworkCheck {
 
   /** Who is on a mesh says itself where. */
   private void listen() throws InterruptedException {
-    MeshDiscovery discovery =
-        new MeshDiscovery(
-            new NodeDirectory(committee, SignatureVerifiers.ready()),
-            config.mesh().networkInterface(),
-            new SplittableRandom(),
-            security.toAll());
+    MeshDiscovery discovery = MeshDiscovery.of(security, config.mesh().networkInterface());
     try {
       discovery.start(null, _ -> {});
       boolean _ = discovery.awaitAll(LISTEN_MILLIS);

@@ -20,7 +20,6 @@ import io.meshpay.node.run.VertxFutures;
 import io.meshpay.node.run.VertxSettings;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Endpoint;
-import io.meshpay.protocol.crypto.SignatureVerifiers;
 import io.meshpay.protocol.transport.FrameReceiver;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
@@ -57,8 +56,7 @@ final class NetworkPart {
     } catch (IOException e) {
       throw CommitteeFiles.unreadable(MeshKeyFile.beside(config.committee()), "mesh key", e);
     }
-    return new MeshSecurity(
-        committee, keys, SignatureVerifiers.ready(), new SecureRandom(), System::nanoTime);
+    return MeshSecurity.of(committee, keys);
   }
 
   static MeshLimits limits(AuthorityConfig.Mesh config, int messageBytesMax) {

@@ -17,7 +17,6 @@ import io.meshpay.authority.peer.Peers;
 import io.meshpay.mesh.MeshNetwork;
 import io.meshpay.mesh.discovery.Announcer;
 import io.meshpay.mesh.discovery.MeshDiscovery;
-import io.meshpay.mesh.discovery.NodeDirectory;
 import io.meshpay.mesh.security.MeshSecurity;
 import io.meshpay.pipeline.admission.MessageHandler;
 import io.meshpay.protocol.crypto.SignatureVerifier;
@@ -32,7 +31,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SplittableRandom;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -98,12 +96,7 @@ final class PeerPart {
     context = network.loops().getFirst();
     notes = new EquivocationNotes(config.name(), new EquivocationFile(folder), context);
     SignatureVerifier verifier = SignatureVerifiers.best();
-    discovery =
-        new MeshDiscovery(
-            new NodeDirectory(files.committee(), SignatureVerifiers.ready()),
-            config.mesh().networkInterface(),
-            new SplittableRandom(),
-            security.toAll());
+    discovery = MeshDiscovery.of(security, config.mesh().networkInterface());
     links =
         new PeerLinks(
             files.committee(),

@@ -8,6 +8,7 @@ import io.meshpay.cli.demo.DemoCommand;
 import io.meshpay.cli.lab.LabCommand;
 import io.meshpay.cli.mesh.MeshCommand;
 import io.meshpay.cli.monitor.MonitorCommand;
+import io.meshpay.cli.shell.ShellCommand;
 import io.meshpay.client.command.CarryCommand;
 import io.meshpay.client.command.WalletCommand;
 import io.meshpay.gateway.command.GatewayCommand;
@@ -35,7 +36,7 @@ import picocli.CommandLine.ScopeType;
       "",
       "Exit codes: 0 done, 1 refused or a check failed, 2 wrong usage, 3 no quorum or unreachable."
     })
-public final class MeshPayCommand {
+public final class MeshPayCommand implements ShellCommand.Commands {
   private static final List<Class<?>> COMMANDS =
       List.of(
           DemoCommand.class,
@@ -46,6 +47,7 @@ public final class MeshPayCommand {
           GatewayCommand.class,
           AuditCommand.class,
           MeshCommand.class,
+          ShellCommand.class,
           LabCommand.class,
           BenchCommand.class,
           MonitorCommand.class,
@@ -83,6 +85,11 @@ public final class MeshPayCommand {
         .setParameterExceptionHandler(failures::onWrongUsage)
         .setExecutionExceptionHandler(failures::onFailure)
         .setExecutionStrategy(MeshPayCommand::execute);
+  }
+
+  @Override
+  public CommandLine create(String... arguments) {
+    return commandLine(arguments);
   }
 
   /** {@code --version} stands in the help of every command, and says the same everywhere. */

@@ -6,10 +6,13 @@ import io.meshpay.mesh.discovery.NodeDirectory.Verdict;
 import io.meshpay.mesh.security.Refusal;
 import io.meshpay.mesh.security.RefusalCounts;
 import io.meshpay.mesh.wifi.MeshWatch;
+import io.meshpay.mesh.wifi.PathSearches;
 import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.FunctionTimer;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.Locale;
+import java.util.concurrent.TimeUnit;
 
 /**
  * What an authority tells of the mesh that it is on, under {@code meshpay_mesh_…}. docs/mesh.md
@@ -18,6 +21,9 @@ import java.util.Locale;
 public final class MeshMetrics {
   /** Ways with more hops count as ones with so many. */
   private static final int HOPS_MAX = 8;
+
+  /** IEEE 802.11-2020, 14.9. */
+  private static final double METRIC_SECONDS = 10.24e-6;
 
   private final MeterRegistry registry;
 
@@ -74,6 +80,33 @@ public final class MeshMetrics {
     FunctionCounter.builder("meshpay.mesh.path.changes", watch, mesh -> mesh.view().pathChanges())
         .description("How often a way to another radio has become another one.")
         .register(registry);
+    addDelivery(watch);
+  }
+
+  private void addDelivery(MeshWatch watch) {
+    FunctionCounter.builder(
+            "meshpay.mesh.sent.frames", watch, mesh -> mesh.delivery().sentPackets())
+        .description("Frames for a neighbour, those that were passed on too.")
+        .register(registry);
+    FunctionCounter.builder(
+            "meshpay.mesh.failed.frames", watch, mesh -> mesh.delivery().failedPackets())
+        .description("Frames that a neighbour never acknowledged.")
+        .register(registry);
+    Gauge.builder("meshpay.mesh.hop", watch, mesh -> mesh.delivery().hopMetric() * METRIC_SECONDS)
+        .baseUnit("seconds")
+        .description("How long a hop of the ways in use takes, as the kernel reckons it.")
+        .register(registry);
+    for (PathSearches.Cause cause : PathSearches.Cause.values()) {
+      FunctionTimer.builder(
+              "meshpay.mesh.path.search",
+              watch.searches(),
+              searches -> searches.total(cause).count(),
+              searches -> searches.total(cause).millis(),
+              TimeUnit.MILLISECONDS)
+          .tag("cause", cause.name().toLowerCase(Locale.ROOT))
+          .description("How long it took to find a new way, or one instead of a broken one.")
+          .register(registry);
+    }
   }
 
   private static long paths(MeshWatch.View view, int hops) {

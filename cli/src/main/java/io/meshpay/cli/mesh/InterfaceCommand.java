@@ -9,6 +9,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
+import tools.jackson.databind.node.ObjectNode;
 
 /** What all commands about a mesh interface have in common. */
 abstract class InterfaceCommand implements Callable<Integer> {
@@ -18,22 +19,36 @@ abstract class InterfaceCommand implements Callable<Integer> {
       names = "--interface",
       paramLabel = "NAME",
       defaultValue = "mesh0",
-      description = "The Wi-Fi interface (default: ${DEFAULT-VALUE}).")
+      description = "The network interface (default: ${DEFAULT-VALUE}).")
   String interfaceName;
 
   @Option(names = "--json", description = "Print the result as one line of JSON.")
   boolean isJson;
 
+  /** For a result that is bad news. */
+  int exitCode = ExitCode.DONE;
+
+  /** How others are known, for programs. */
+  static ObjectNode result(boolean isOverlay) {
+    return Output.object().put("network", isOverlay ? "overlay" : "802.11s");
+  }
+
+  /** The same for people. */
+  String overlayNote() {
+    return interfaceName
+        + " is in no IEEE 802.11s mesh, so others are known by an overlay: who answers by UDP, and how soon.";
+  }
+
   /** Does what the command is for, and tells what came of it. */
-  abstract void run(MeshInterface mesh, Output output)
-      throws IOException, CommandFailure, InterruptedException;
+  abstract void run(Output output) throws IOException, CommandFailure, InterruptedException;
 
   @Override
   public final Integer call() throws InterruptedException {
     Output output = new Output(spec.commandLine().getOut(), spec.commandLine().getErr(), isJson);
-    try (MeshInterface mesh = MeshInterface.open(interfaceName)) {
-      run(mesh, output);
-      return ExitCode.DONE;
+    try {
+      int _ = MeshInterface.requireIndex(interfaceName);
+      run(output);
+      return exitCode;
     } catch (CommandFailure failure) {
       output.failure(failure, Output.object());
       return failure.exitCode();

@@ -18,6 +18,9 @@ import picocli.CommandLine.Command;
       MeshPeersCommand.class,
       MeshPathsCommand.class,
       MeshDiscoverCommand.class,
+      MeshAuthoritiesCommand.class,
+      MeshTopologyCommand.class,
+      MeshBundlesCommand.class,
       MeshKeyCommand.class
     })
 public final class MeshCommand {}

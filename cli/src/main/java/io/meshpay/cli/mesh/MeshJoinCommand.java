@@ -2,26 +2,28 @@ package io.meshpay.cli.mesh;
 
 import io.meshpay.client.command.CommandFailure;
 import io.meshpay.client.command.Output;
+import io.meshpay.client.command.PassphraseOption;
 import io.meshpay.mesh.wifi.MeshInterface;
 import io.meshpay.mesh.wifi.MeshParameter;
 import io.meshpay.mesh.wifi.MeshSetup;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code meshpay mesh join}. */
 @Command(
     name = "join",
-    description = {
-      "Leave whatever network a radio is in, and join a mesh. Needs root's rights.",
-      "There is no encryption by this: for a mesh with a password use wpa_supplicant, see"
-          + " docs/mesh.md."
-    },
+    description = "Leave whatever network a radio is in, and join a mesh. Needs root's rights.",
     mixinStandardHelpOptions = true,
     footer = {
       "",
@@ -35,6 +37,10 @@ import picocli.CommandLine.Option;
       "  and gate-announcements, retry-, confirm- and holding-millis, path-tries-max, link-seconds"
     })
 final class MeshJoinCommand extends InterfaceCommand {
+  private static final int JUST_STARTED_SECONDS = 120;
+  private static final int STAGGER_SECONDS = 10;
+  private static final int STAGGER_SECONDS_MAX = 3_600;
+
   @Option(
       names = "--id",
       paramLabel = "ID",
@@ -56,22 +62,80 @@ final class MeshJoinCommand extends InterfaceCommand {
       description = "A parameter of the mesh, see below; may be repeated.")
   private Map<String, Integer> wanted = new LinkedHashMap<>();
 
+  @Option(
+      names = "--password-file",
+      paramLabel = "FILE",
+      description =
+          "Its first line is the mesh's password (SAE), which takes wpa_supplicant. Without it"
+              + " the mesh is open.")
+  private @Nullable Path passwordFile;
+
+  @Option(
+      names = "--stagger",
+      paramLabel = "SECONDS",
+      description =
+          "First wait for a random part of this time: radios that join all at once drown each"
+              + " other. Take half a second for each radio (default: "
+              + STAGGER_SECONDS
+              + " in the first two minutes after the machine's start, then 0).")
+  private @Nullable Integer staggerSeconds;
+
   @Override
-  void run(MeshInterface mesh, Output output) throws IOException, CommandFailure {
+  void run(Output output) throws IOException, CommandFailure, InterruptedException {
     MeshSetup setup;
     try {
       setup = new MeshSetup(id, MeshSetup.frequencyMhz(channel), parameters());
     } catch (IllegalArgumentException e) {
       throw CommandFailure.usage(String.valueOf(e.getMessage()));
     }
-    mesh.join(setup);
+    String password = password();
+    try (MeshInterface mesh = MeshInterface.open(interfaceName)) {
+      stagger(output);
+      if (password == null) {
+        mesh.join(setup);
+      } else {
+        mesh.join(setup, password);
+      }
+    }
     output.result(
         Output.object()
             .put("status", "joined")
-            .put("interface", mesh.name())
+            .put("interface", interfaceName)
             .put("id", id)
             .put("frequencyMhz", setup.frequencyMhz()),
-        "%s is in the mesh \"%s\" on channel %d.".formatted(mesh.name(), id, channel));
+        "%s is in the mesh \"%s\" on channel %d.".formatted(interfaceName, id, channel));
+  }
+
+  private @Nullable String password() throws CommandFailure {
+    try {
+      return passwordFile == null ? null : new String(PassphraseOption.read(passwordFile));
+    } catch (IOException e) {
+      throw CommandFailure.of(e);
+    }
+  }
+
+  /**
+   * Of the broadcasts that it has passed on, Linux remembers three for each low byte of their
+   * numbers (mesh_rmc_check in net/mac80211/mesh.c). Radios that begin together have the same
+   * numbers, so theirs go round and round.
+   */
+  private void stagger(Output output) throws IOException, CommandFailure, InterruptedException {
+    int seconds = staggerSeconds != null ? staggerSeconds : isJustStarted() ? STAGGER_SECONDS : 0;
+    if (seconds < 0 || seconds > STAGGER_SECONDS_MAX) {
+      throw CommandFailure.usage("--stagger is 0 to " + STAGGER_SECONDS_MAX + ", not " + seconds);
+    }
+    if (seconds > 0) {
+      // Not by the clock: boards without a battery all start with the same time.
+      long millis = new SecureRandom().nextLong(TimeUnit.SECONDS.toMillis(seconds));
+      output.note(
+          "meshpay: waiting %.1f s, so that not all radios join at once".formatted(millis / 1e3));
+      TimeUnit.MILLISECONDS.sleep(millis);
+    }
+  }
+
+  private static boolean isJustStarted() throws IOException {
+    return Double.parseDouble(Files.readString(Path.of("/proc/uptime")).split(" ")[0])
+        < JUST_STARTED_SECONDS;
   }
 
   private Map<MeshParameter, Integer> parameters() {

@@ -12,10 +12,12 @@ import picocli.CommandLine.Command;
     mixinStandardHelpOptions = true)
 final class MeshLeaveCommand extends InterfaceCommand {
   @Override
-  void run(MeshInterface mesh, Output output) throws IOException {
-    mesh.leave();
+  void run(Output output) throws IOException {
+    try (MeshInterface mesh = MeshInterface.open(interfaceName)) {
+      mesh.leave();
+    }
     output.result(
-        Output.object().put("status", "left").put("interface", mesh.name()),
-        mesh.name() + " is in no mesh, and off.");
+        Output.object().put("status", "left").put("interface", interfaceName),
+        interfaceName + " is in no mesh, and off.");
   }
 }

@@ -16,10 +16,9 @@ import tools.jackson.databind.node.ObjectNode;
     name = "paths",
     description = "List the ways to other radios that were in use lately, and their hops.",
     mixinStandardHelpOptions = true)
-final class MeshPathsCommand extends InterfaceCommand {
+final class MeshPathsCommand extends KernelCommand {
   @Override
-  void run(MeshInterface mesh, Output output) throws IOException {
-    ObjectNode json = Output.object();
+  void show(MeshInterface mesh, ObjectNode json, Output output) throws IOException {
     ArrayNode paths = json.putArray("paths");
     List<String> lines = new ArrayList<>();
     lines.add("%-17s  %-17s  %4s  %7s  %s".formatted("to", "by", "hops", "metric", "state"));

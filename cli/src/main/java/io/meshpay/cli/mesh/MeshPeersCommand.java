@@ -21,10 +21,9 @@ import tools.jackson.databind.node.ObjectNode;
       "A radio that was switched off stays in the list for long: look at when it was heard. The"
           + " metric is what a frame to it costs, in units of 10.24 µs of airtime."
     })
-final class MeshPeersCommand extends InterfaceCommand {
+final class MeshPeersCommand extends KernelCommand {
   @Override
-  void run(MeshInterface mesh, Output output) throws IOException {
-    ObjectNode json = Output.object();
+  void show(MeshInterface mesh, ObjectNode json, Output output) throws IOException {
     ArrayNode peers = json.putArray("peers");
     List<String> lines = new ArrayList<>();
     lines.add(

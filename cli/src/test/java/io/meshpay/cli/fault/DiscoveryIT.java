@@ -20,6 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import picocli.CommandLine;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Machines that know no address of each other, as on a mesh: authorities find each other by what
@@ -92,6 +94,18 @@ final class DiscoveryIT {
     wallet(1, "pay", "--to", address(2), "--amount", "12.50");
     String balance = wallet(2, "balance");
     assertTrue(balance.contains("112.50"), balance);
+  }
+
+  @Test
+  void aCableIsAnOverlayWithMeasuredCosts() {
+    List<String> arguments =
+        new ArrayList<>(List.of("mesh", "authorities", "--seconds=6", "--json"));
+    arguments.addAll(committeeOn(Machines.device(0)));
+    JsonNode found = JsonMapper.shared().readTree(call(arguments));
+    assertEquals("overlay", found.path("network").asString());
+    List<Long> costs = found.findValues("roundTripMicros").stream().map(JsonNode::asLong).toList();
+    assertEquals(AUTHORITIES, costs.size(), found::toString);
+    assertEquals(costs.stream().sorted().toList(), costs);
   }
 
   /** Buyer and seller hear nobody but a helper, who hears the authorities. */

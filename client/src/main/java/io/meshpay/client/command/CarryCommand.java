@@ -10,6 +10,7 @@ import io.meshpay.mesh.carry.CarryPlace;
 import io.meshpay.mesh.carry.CarryRadio;
 import io.meshpay.mesh.carry.CarrySettings;
 import io.meshpay.mesh.carry.Forwarding;
+import io.meshpay.mesh.discovery.MeshDiscovery;
 import io.meshpay.mesh.security.MeshSecurity;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.address.InvalidAddressException;
@@ -25,7 +26,6 @@ import io.meshpay.protocol.value.PublicKey;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
@@ -135,15 +135,25 @@ public final class CarryCommand extends WalletSubcommand {
           "say where others are: --interface mesh0, or --neighbour HOST:PORT");
     }
     Committee committee = committeeOption.read();
+    MeshSecurity security =
+        MeshSecurity.of(committee, NetworkOptions.meshKeys(committeeOption.file()));
+    try (MeshDiscovery discovery = MeshDiscovery.of(security, interfaceName)) {
+      return run(output, security, discovery);
+    }
+  }
+
+  private int run(Output output, MeshSecurity security, MeshDiscovery discovery)
+      throws CommandFailure, IOException, WalletException {
+    Committee committee = security.committee();
     if (walletFile == null) {
-      try (CarryRadio radio = open(committee)) {
+      try (CarryRadio radio = open(security, discovery)) {
         return carry(output, committee, radio, null, null);
       }
     }
     try (Wallet wallet = Wallet.open(WalletOption.storage(walletFile))) {
       wallet.checkLedger(committee);
       TransferOrder wanted = wanted(committee, wallet);
-      try (CarryRadio radio = open(committee)) {
+      try (CarryRadio radio = open(security, discovery)) {
         radio.execute(
             carrier -> {
               carrier.ownAccount(wallet.account());
@@ -156,22 +166,20 @@ public final class CarryCommand extends WalletSubcommand {
     }
   }
 
-  private CarryRadio open(Committee committee) throws CommandFailure {
-    MeshSecurity security =
-        new MeshSecurity(
-            committee,
-            NetworkOptions.meshKeys(committeeOption.file()),
-            SignatureVerifiers.ready(),
-            new SecureRandom(),
-            System::nanoTime);
-    return CarryRadio.open(
-        new CarryRadio.Means(
-            committee,
-            security.toAll(),
-            CarryCheck.of(new CertificateCheck(committee, SignatureVerifiers.best())),
-            CarrySettings.DEFAULT.with(forwarding)),
-        new CarryPlace(interfaceName, port, addresses()),
-        this::onChange);
+  private CarryRadio open(MeshSecurity security, MeshDiscovery discovery) throws CommandFailure {
+    Committee committee = security.committee();
+    CarryRadio radio =
+        CarryRadio.open(
+            new CarryRadio.Means(
+                committee,
+                security.toAll(),
+                CarryCheck.of(new CertificateCheck(committee, SignatureVerifiers.best())),
+                CarrySettings.DEFAULT.with(forwarding)),
+            new CarryPlace(interfaceName, port, addresses()),
+            this::onChange);
+    discovery.showCarrier(radio::payments);
+    discovery.start(null, _ -> {});
+    return radio;
   }
 
   private List<InetSocketAddress> addresses() throws CommandFailure {

@@ -3,24 +3,20 @@ package io.meshpay.client.net;
 import io.meshpay.mesh.MeshLimits;
 import io.meshpay.mesh.MeshNetwork;
 import io.meshpay.mesh.discovery.MeshDiscovery;
-import io.meshpay.mesh.discovery.NodeDirectory;
 import io.meshpay.mesh.link.Ways;
 import io.meshpay.mesh.security.MeshKeys;
 import io.meshpay.mesh.security.MeshSecurity;
 import io.meshpay.mesh.transport.MeshVertx;
 import io.meshpay.protocol.committee.Committee;
-import io.meshpay.protocol.crypto.SignatureVerifiers;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.internal.ContextInternal;
-import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.BooleanSupplier;
@@ -73,11 +69,7 @@ public final class ClientLoop {
 
   /** Any thread. */
   MeshSecurity security(Committee committee) {
-    return securities.computeIfAbsent(
-        committee,
-        nodes ->
-            new MeshSecurity(
-                nodes, meshKeys, SignatureVerifiers.ready(), new SecureRandom(), System::nanoTime));
+    return securities.computeIfAbsent(committee, nodes -> MeshSecurity.of(nodes, meshKeys));
   }
 
   Context context() {
@@ -90,12 +82,8 @@ public final class ClientLoop {
   }
 
   private MeshDiscovery discover(Committee committee) {
-    MeshDiscovery discovery =
-        new MeshDiscovery(
-            new NodeDirectory(committee, SignatureVerifiers.ready()),
-            interfaceName,
-            new SplittableRandom(),
-            security(committee).toAll());
+    MeshDiscovery discovery = MeshDiscovery.of(security(committee), interfaceName);
+    discovery.showClient();
     discovery.start(null, node -> context.runOnContext(_ -> moved(committee, node)));
     return discovery;
   }

@@ -21,7 +21,6 @@ import io.meshpay.gateway.withdrawal.ReceiptTeller;
 import io.meshpay.gateway.withdrawal.WithdrawalPart;
 import io.meshpay.mesh.discovery.Announcer;
 import io.meshpay.mesh.discovery.MeshDiscovery;
-import io.meshpay.mesh.discovery.NodeDirectory;
 import io.meshpay.mesh.security.MeshSecurity;
 import io.meshpay.mesh.transport.MeshVertx;
 import io.meshpay.mesh.transport.TransportUnavailableException;
@@ -34,12 +33,9 @@ import io.meshpay.node.run.VertxSettings;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Endpoint;
 import io.meshpay.protocol.committee.GatewayMember;
-import io.meshpay.protocol.crypto.SignatureVerifiers;
 import io.meshpay.protocol.crypto.SigningKey;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
-import java.security.SecureRandom;
-import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -153,13 +149,7 @@ public final class RunningGateway implements AutoCloseable {
 
     Endpoint place = places.withdrawals();
     if (place != null) {
-      MeshSecurity security =
-          new MeshSecurity(
-              committee,
-              means.options().meshKeys(),
-              SignatureVerifiers.ready(),
-              new SecureRandom(),
-              System::nanoTime);
+      MeshSecurity security = MeshSecurity.of(committee, means.options().meshKeys());
       int port = desk.listen(committee, place, security, means.node());
       withdrawals = new Endpoint(place.host(), port);
       MeshDiscovery discovery = announce(security, port);
@@ -187,12 +177,7 @@ public final class RunningGateway implements AutoCloseable {
   /** Says on a mesh where it is. */
   private MeshDiscovery announce(MeshSecurity security, int port) {
     Committee committee = means.committee();
-    MeshDiscovery discovery =
-        new MeshDiscovery(
-            new NodeDirectory(committee, SignatureVerifiers.ready()),
-            means.options().interfaceName(),
-            new SplittableRandom(),
-            security.toAll());
+    MeshDiscovery discovery = MeshDiscovery.of(security, means.options().interfaceName());
     discovery.start(
         new Announcer(
             committee,

@@ -22,6 +22,7 @@ import io.meshpay.protocol.sbe.MessageHeaderDecoder;
 import io.meshpay.protocol.sbe.SettlementDecoder;
 import io.meshpay.protocol.sbe.SettlementRequestDecoder;
 import io.meshpay.protocol.sbe.SettlementResponseDecoder;
+import io.meshpay.protocol.sbe.SurveyResponseDecoder;
 import io.meshpay.protocol.sbe.SyncRequestDecoder;
 import io.meshpay.protocol.sbe.SyncResponseDecoder;
 import io.meshpay.protocol.sbe.TransferCertificateDecoder;
@@ -72,6 +73,7 @@ public final class FrameTable {
           SettlementResponseDecoder.TEMPLATE_ID,
           ArrivalResponseDecoder.TEMPLATE_ID,
           ChainResponseDecoder.TEMPLATE_ID,
+          SurveyResponseDecoder.TEMPLATE_ID,
           ErrorDecoder.TEMPLATE_ID ->
           Nobody.ANSWER;
       // Deposits, what is for gateways, and where authorities say that they are.

@@ -24,6 +24,7 @@ import io.meshpay.protocol.message.MessageShape;
 import io.meshpay.protocol.message.PeerDiscovery;
 import io.meshpay.protocol.message.Settlement;
 import io.meshpay.protocol.message.SettlementRequest;
+import io.meshpay.protocol.message.SurveyRequest;
 import io.meshpay.protocol.message.SyncRequest;
 import io.meshpay.protocol.message.TransferRequest;
 import io.meshpay.protocol.message.VoidRequest;
@@ -60,7 +61,7 @@ final class FrameTableTest {
         }
       }
     }
-    assertEquals(29, kinds.size(), () -> "messages of the protocol: " + kinds);
+    assertEquals(31, kinds.size(), () -> "messages of the protocol: " + kinds);
   }
 
   private static Destination destination(Message message) {
@@ -79,7 +80,8 @@ final class FrameTableTest {
       case Deposit _, VoidRequest _ -> Nobody.UNSUPPORTED;
       case Heartbeat _, Gossip _ -> Service.PEERS;
       case ChainRequest _ -> Service.CHAINS;
-      case PeerDiscovery _, DiscoveryRequest _, CarriedList _ -> Nobody.UNSUPPORTED;
+      case PeerDiscovery _, DiscoveryRequest _, SurveyRequest _, CarriedList _ ->
+          Nobody.UNSUPPORTED;
       case Message.Response _ -> Nobody.ANSWER;
     };
   }

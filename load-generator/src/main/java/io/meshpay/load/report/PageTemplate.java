@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
  * it escapes for the place, with {@link #forHtml} or {@link #forScript}. Inserted text is not
  * looked through for places again.
  */
-final class PageTemplate {
+public final class PageTemplate {
   private static final Pattern PLACE = Pattern.compile("\\{\\{([A-Za-z]+)}}");
 
   private final String text;
@@ -44,7 +44,7 @@ final class PageTemplate {
   }
 
   /** Escapes a text for the content of an element, or of an attribute in quotes. */
-  static String forHtml(String text) {
+  public static String forHtml(String text) {
     return text.replace("&", "&amp;")
         .replace("<", "&lt;")
         .replace(">", "&gt;")

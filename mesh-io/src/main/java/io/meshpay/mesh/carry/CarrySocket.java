@@ -2,7 +2,6 @@ package io.meshpay.mesh.carry;
 
 import io.meshpay.mesh.wifi.MeshInterface;
 import io.meshpay.mesh.wifi.MeshNeighbour;
-import io.meshpay.mesh.wifi.Radios;
 import java.io.IOException;
 import java.net.Inet6Address;
 import java.net.InetAddress;
@@ -45,9 +44,6 @@ final class CarrySocket implements AutoCloseable {
   /** One machine can greet from as many addresses as it likes. */
   private static final int HEARD_MAX = 256;
 
-  /** A radio that was switched off keeps its link for a long time. */
-  private static final long SILENT_MILLIS_MAX = 10_000;
-
   private final CarryPlace place;
   private final DatagramChannel channel;
   private final Selector selector;
@@ -67,21 +63,9 @@ final class CarrySocket implements AutoCloseable {
     if (name != null && through == null) {
       throw new IOException("there is no network interface " + name);
     }
-    mesh = name == null ? null : mesh(name);
+    mesh = name == null ? null : MeshInterface.openIfMesh(name);
     channel = DatagramChannel.open();
     selector = Selector.open();
-  }
-
-  private static @Nullable MeshInterface mesh(String name) throws IOException {
-    if (!Radios.isRadio(name)) {
-      return null;
-    }
-    MeshInterface radio = MeshInterface.open(name);
-    if (radio.isForMesh()) {
-      return radio;
-    }
-    radio.close();
-    return null;
   }
 
   static CarrySocket open(CarryPlace place) throws IOException {
@@ -114,8 +98,7 @@ final class CarrySocket implements AutoCloseable {
     MeshInterface radio = mesh;
     if (link != null && radio != null) {
       for (MeshNeighbour each : radio.neighbours()) {
-        if (each.link() == MeshNeighbour.Link.ESTABLISHED
-            && each.inactiveMillis() <= SILENT_MILLIS_MAX) {
+        if (each.isThere()) {
           near.add(at(each.mac().toLinkLocal().getAddress(), link));
         }
       }

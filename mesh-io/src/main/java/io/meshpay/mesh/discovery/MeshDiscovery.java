@@ -2,18 +2,21 @@ package io.meshpay.mesh.discovery;
 
 import io.meshpay.mesh.discovery.NodeDirectory.Verdict;
 import io.meshpay.mesh.security.GroupCipher;
-import io.meshpay.protocol.buffer.Buffers;
+import io.meshpay.mesh.security.MeshSecurity;
 import io.meshpay.protocol.committee.Endpoint;
-import io.meshpay.protocol.layout.MalformedMessageException;
+import io.meshpay.protocol.crypto.SignatureVerifiers;
 import io.meshpay.protocol.message.DiscoveryRequest;
-import io.meshpay.protocol.message.Message;
-import io.meshpay.protocol.message.MessageCodec;
 import io.meshpay.protocol.message.PeerDiscovery;
+import io.meshpay.protocol.message.SurveyRequest;
 import java.io.IOException;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.IntConsumer;
+import java.util.function.IntSupplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -28,8 +31,6 @@ import org.slf4j.LoggerFactory;
  * that was heard by all serves whoever asks within a second.
  */
 public final class MeshDiscovery implements AutoCloseable {
-  /** The UDP port that all nodes share. */
-  public static final int PORT = 7399;
 
   static final long ANNOUNCE_MILLIS = TimeUnit.SECONDS.toMillis(10);
   private static final long ANSWER_MILLIS = TimeUnit.SECONDS.toMillis(1);
@@ -52,6 +53,7 @@ public final class MeshDiscovery implements AutoCloseable {
   private final RandomGenerator random;
   private final @Nullable GroupCipher cipher;
   private final AtomicLongArray verdicts = new AtomicLongArray(Verdict.values().length);
+  private final SurveyAnswers surveys = new SurveyAnswers();
   private final CountDownLatch complete = new CountDownLatch(1);
   private @Nullable Thread thread;
   private volatile @Nullable MulticastSocket socket;
@@ -82,6 +84,15 @@ public final class MeshDiscovery implements AutoCloseable {
     this.cipher = cipher;
   }
 
+  /** One with this machine's verifier and randomness. */
+  public static MeshDiscovery of(MeshSecurity security, @Nullable String interfaceName) {
+    return new MeshDiscovery(
+        new NodeDirectory(security.committee(), SignatureVerifiers.ready()),
+        interfaceName,
+        new SplittableRandom(),
+        security.toAll());
+  }
+
   /** Whether others can be found by an interface: not by the loopback's. */
   public static boolean isPossible(String interfaceName) {
     return MulticastSocket.isPossible(interfaceName);
@@ -94,6 +105,9 @@ public final class MeshDiscovery implements AutoCloseable {
    * @param onNews is told on a thread of this which node is somewhere new
    */
   public void start(@Nullable Announcer announcer, IntConsumer onNews) {
+    if (announcer != null) {
+      surveys.offer(NodeService.ofMember(directory.committee(), announcer.node()));
+    }
     String through = interfaceName;
     if (through != null && MulticastSocket.isPossible(through)) {
       Thread started =
@@ -104,6 +118,28 @@ public final class MeshDiscovery implements AutoCloseable {
       thread = started;
       started.start();
     }
+  }
+
+  /** From now on it tells surveys that a wallet is here. */
+  public void showClient() {
+    surveys.offer(NodeService.CLIENT);
+  }
+
+  /** From now on it tells surveys that payments are carried here, and how many. */
+  public void showCarrier(IntSupplier payments) {
+    surveys.carry(payments);
+  }
+
+  /** The members that have said where they are, by their places in the committee; any thread. */
+  public Map<Integer, Endpoint> announced() {
+    Map<Integer, Endpoint> found = new TreeMap<>();
+    for (int node = 0; node < directory.size(); node++) {
+      NodeDirectory.Place place = directory.place(node, nowMillis());
+      if (place != null) {
+        found.put(node, place.endpoint());
+      }
+    }
+    return found;
   }
 
   /**
@@ -137,7 +173,7 @@ public final class MeshDiscovery implements AutoCloseable {
   private void run(String through, @Nullable Announcer announcer, IntConsumer onNews) {
     boolean wasWell = true;
     while (!isClosed) {
-      try (MulticastSocket open = MulticastSocket.open(through, PORT)) {
+      try (MulticastSocket open = MulticastSocket.open(through, MulticastSocket.PORT, cipher)) {
         socket = open;
         long now = nowMillis();
         announceAt = now;
@@ -176,9 +212,9 @@ public final class MeshDiscovery implements AutoCloseable {
       ask(open, now);
     }
     long due = Math.min(askAt, announcer == null ? Long.MAX_VALUE : announceAt);
-    byte[] datagram = open.receive(Math.min(due - now, LOOK_MILLIS));
-    if (datagram != null) {
-      receive(datagram, open.interfaceName(), onNews, nowMillis());
+    MulticastSocket.Received received = open.receive(Math.min(due - now, LOOK_MILLIS));
+    if (received != null) {
+      receive(received, open, onNews, nowMillis());
     }
   }
 
@@ -189,7 +225,7 @@ public final class MeshDiscovery implements AutoCloseable {
       address = current;
       announcedAt = now;
       announceAt = now + ANNOUNCE_MILLIS + random.nextInt(SPREAD_MILLIS);
-      send(open, self.announce(current));
+      open.sendToAll(self.announce(current));
     }
   }
 
@@ -197,32 +233,19 @@ public final class MeshDiscovery implements AutoCloseable {
   private void ask(MulticastSocket open, long now) throws IOException {
     boolean isToAsk = asks < ASKS_MAX && !directory.isComplete(now);
     if (isToAsk) {
-      send(open, new DiscoveryRequest(random.nextLong(), directory.committee().epoch()));
+      open.sendToAll(new DiscoveryRequest(random.nextLong(), directory.committee().epoch()));
     }
     askAt = isToAsk ? now + (ASK_MILLIS << asks) : Long.MAX_VALUE;
     asks++;
   }
 
-  private void send(MulticastSocket open, Message message) throws IOException {
-    byte[] frame = MessageCodec.encode(message);
-    open.send(cipher == null ? frame : cipher.seal(frame));
-  }
-
-  private void receive(byte[] datagram, String through, IntConsumer onNews, long now) {
-    byte[] frame = cipher == null ? datagram : cipher.open(Buffers.of(datagram), datagram.length);
-    if (frame == null) {
-      return; // The cipher has counted it.
-    }
-    Message message;
-    try {
-      message = MessageCodec.decode(Buffers.of(frame), 0, frame.length);
-    } catch (MalformedMessageException e) {
-      count(Verdict.FORGED, 1);
-      return;
-    }
-    switch (message) {
+  private void receive(
+      MulticastSocket.Received received, MulticastSocket open, IntConsumer onNews, long now) {
+    switch (received.message()) {
+      case null -> count(Verdict.FORGED, 1);
+      case SurveyRequest request -> surveys.answer(request, received.from(), open, now);
       case PeerDiscovery said -> {
-        Verdict verdict = directory.take(said, through, now);
+        Verdict verdict = directory.take(said, open.interfaceName(), now);
         count(verdict, 1);
         if (verdict == Verdict.NEWS) {
           onNews.accept(said.authority());

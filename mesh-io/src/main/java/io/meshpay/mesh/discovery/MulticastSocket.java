@@ -1,5 +1,11 @@
 package io.meshpay.mesh.discovery;
 
+import io.meshpay.mesh.security.GroupCipher;
+import io.meshpay.mesh.wifi.MacAddress;
+import io.meshpay.protocol.buffer.Buffers;
+import io.meshpay.protocol.layout.MalformedMessageException;
+import io.meshpay.protocol.message.Message;
+import io.meshpay.protocol.message.MessageCodec;
 import java.io.IOException;
 import java.net.Inet6Address;
 import java.net.InetAddress;
@@ -12,6 +18,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -23,25 +30,43 @@ final class MulticastSocket implements AutoCloseable {
   /** A group of the link that nobody has registered (RFC 4291, section 2.7), "mesh" in ASCII. */
   private static final String GROUP = "ff12::6d65:7368";
 
-  static final int BYTES_MAX = 1_400;
+  /** The UDP port that all nodes share. */
+  static final int PORT = 7399;
+
+  private static final int BYTES_MAX = 1_400;
+
+  /**
+   * What came.
+   *
+   * @param message null if it is none
+   */
+  record Received(InetSocketAddress from, @Nullable Message message) {}
 
   private final String interfaceName;
+  private final @Nullable GroupCipher cipher;
   private final DatagramChannel channel;
   private final Selector selector;
   private final InetSocketAddress group;
-  private final ByteBuffer received = ByteBuffer.allocate(BYTES_MAX);
+  private final byte[] datagram = new byte[BYTES_MAX];
+  private final ByteBuffer received = ByteBuffer.wrap(datagram);
 
-  private MulticastSocket(String interfaceName, int port) throws IOException {
+  private MulticastSocket(String interfaceName, @Nullable GroupCipher cipher) throws IOException {
+    this.cipher = cipher;
     this.interfaceName = interfaceName;
     NetworkInterface through = requireInterface(interfaceName);
     channel = DatagramChannel.open(StandardProtocolFamily.INET6);
     selector = Selector.open();
     byte[] address = InetAddress.ofLiteral(GROUP).getAddress();
-    group = new InetSocketAddress(Inet6Address.getByAddress(null, address, through), port);
+    group = new InetSocketAddress(Inet6Address.getByAddress(null, address, through), PORT);
   }
 
-  static MulticastSocket open(String interfaceName, int port) throws IOException {
-    MulticastSocket socket = new MulticastSocket(interfaceName, port);
+  /**
+   * @param port {@link #PORT} to hear what is said to everybody, 0 for answers alone
+   * @param cipher of the mesh; null if it has no key
+   */
+  static MulticastSocket open(String interfaceName, int port, @Nullable GroupCipher cipher)
+      throws IOException {
+    MulticastSocket socket = new MulticastSocket(interfaceName, cipher);
     try {
       socket.join(port);
       return socket;
@@ -80,7 +105,7 @@ final class MulticastSocket implements AutoCloseable {
   private static NetworkInterface requireInterface(String name) throws IOException {
     @Nullable NetworkInterface found = NetworkInterface.getByName(name);
     if (found == null) {
-      throw new IOException("there is no network interface " + name);
+      throw new IOException("there is no network interface " + name + " that is switched on");
     }
     return found;
   }
@@ -98,28 +123,41 @@ final class MulticastSocket implements AutoCloseable {
     return addresses.isEmpty() ? null : addresses.getFirst().getHostAddress().replaceAll("%.*", "");
   }
 
-  void send(byte[] message) throws IOException {
-    var _ = channel.send(ByteBuffer.wrap(message), group);
+  /** The hardware address of the interface; zeros if it has none, as a tunnel hasn't. */
+  MacAddress ownMac() throws IOException {
+    byte[] mac = requireInterface(interfaceName).getHardwareAddress();
+    return mac == null || mac.length != MacAddress.BYTES ? new MacAddress(0) : MacAddress.of(mac);
   }
 
-  /** Waits for a datagram; null if none came in time. */
-  byte @Nullable [] receive(long millisMax) throws IOException {
-    byte[] next = poll();
-    if (next == null) {
+  void sendToAll(Message message) throws IOException {
+    send(group, message);
+  }
+
+  void send(InetSocketAddress to, Message message) throws IOException {
+    byte[] frame = MessageCodec.encode(message);
+    var _ = channel.send(ByteBuffer.wrap(cipher == null ? frame : cipher.seal(frame)), to);
+  }
+
+  /** Waits for a datagram; null if none came in time, or a stranger's, which the cipher counts. */
+  @Nullable Received receive(long millisMax) throws IOException {
+    InetSocketAddress from = (InetSocketAddress) channel.receive(received.clear());
+    if (from == null) {
       selector.select(Math.max(1, millisMax));
       selector.selectedKeys().clear();
-      next = poll();
+      from = (InetSocketAddress) channel.receive(received.clear());
     }
-    return next;
+    return from == null ? null : read(from, Arrays.copyOf(datagram, received.position()));
   }
 
-  private byte @Nullable [] poll() throws IOException {
-    if (channel.receive(received.clear()) == null) {
-      return null;
+  private @Nullable Received read(InetSocketAddress from, byte[] bytes) {
+    byte[] frame = cipher == null ? bytes : cipher.open(Buffers.of(bytes), bytes.length);
+    try {
+      return frame == null
+          ? null
+          : new Received(from, MessageCodec.decode(Buffers.of(frame), 0, frame.length));
+    } catch (MalformedMessageException e) {
+      return new Received(from, null);
     }
-    byte[] datagram = new byte[received.flip().remaining()];
-    received.get(datagram);
-    return datagram;
   }
 
   /** Has a thread that waits here go on. */

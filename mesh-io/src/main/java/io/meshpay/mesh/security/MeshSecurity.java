@@ -6,6 +6,7 @@ import io.meshpay.mesh.OwnLink;
 import io.meshpay.mesh.wifi.Radios;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.SignatureVerifier;
+import io.meshpay.protocol.crypto.SignatureVerifiers;
 import io.meshpay.protocol.crypto.Signer;
 import io.meshpay.protocol.transport.FrameReceiver;
 import io.vertx.core.Future;
@@ -59,6 +60,12 @@ public final class MeshSecurity {
     for (int node = 0; node < nodes; node++) {
       begunAnewNanos.set(node, NEVER);
     }
+  }
+
+  /** One with this machine's verifier, randomness and clock. */
+  public static MeshSecurity of(Committee committee, @Nullable MeshKeys mesh) {
+    return new MeshSecurity(
+        committee, mesh, SignatureVerifiers.ready(), new SecureRandom(), System::nanoTime);
   }
 
   /**
@@ -132,7 +139,7 @@ public final class MeshSecurity {
     return mesh;
   }
 
-  Committee committee() {
+  public Committee committee() {
     return committee;
   }
 

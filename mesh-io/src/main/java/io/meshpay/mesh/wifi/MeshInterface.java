@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A Wi-Fi interface of this machine, to join an IEEE 802.11s mesh with, and to see who is there.
@@ -50,11 +51,7 @@ public final class MeshInterface implements MeshWatch.Mesh {
    * @param name such as {@code wlan0}
    */
   public static MeshInterface open(String name) throws IOException {
-    int index = KernelSocket.interfaceIndex(name);
-    if (index == 0) {
-      throw new IOException(
-          "there is no network interface " + name + "; this machine has " + interfaceNames());
-    }
+    int index = requireIndex(name);
     KernelSocket route = KernelSocket.open(Protocol.ROUTE);
     try {
       return new MeshInterface(name, index, KernelSocket.open(Protocol.GENERIC), route);
@@ -62,6 +59,33 @@ public final class MeshInterface implements MeshWatch.Mesh {
       route.close();
       throw e;
     }
+  }
+
+  /** Opens an interface if it is one of a mesh; null for a cable, or another kind of Wi-Fi. */
+  public static @Nullable MeshInterface openIfMesh(String name) throws IOException {
+    if (!Radios.isRadio(name)) {
+      return null;
+    }
+    MeshInterface radio = open(name);
+    boolean isForMesh = false;
+    try {
+      isForMesh = radio.isForMesh();
+    } finally {
+      if (!isForMesh) {
+        radio.close();
+      }
+    }
+    return isForMesh ? radio : null;
+  }
+
+  /** The kernel's number of any interface; fails with those that there are. */
+  public static int requireIndex(String name) throws IOException {
+    int index = KernelSocket.interfaceIndex(name);
+    if (index == 0) {
+      throw new IOException(
+          "there is no network interface " + name + "; this machine has " + interfaceNames());
+    }
+    return index;
   }
 
   private static String interfaceNames() throws IOException {
@@ -81,6 +105,7 @@ public final class MeshInterface implements MeshWatch.Mesh {
    * else is there. That needs a radio whose driver can do it.
    */
   public void join(MeshSetup setup) throws IOException {
+    new Supplicant(name).stop();
     if (type() != Nl80211.InterfaceType.MESH_POINT) {
       // Linux changes what an interface is only while it is off.
       power(false);
@@ -103,8 +128,16 @@ public final class MeshInterface implements MeshWatch.Mesh {
         MeshParameter.write(setup.parameters(), request));
   }
 
+  /** Joins a mesh with a password (SAE), by a {@code wpa_supplicant} that runs until it is left. */
+  public void join(MeshSetup setup, String password) throws IOException, InterruptedException {
+    leave();
+    // Linux takes parameters only of who is in a mesh (ENOLINK, nl80211_update_mesh_config).
+    new Supplicant(name).start(setup, password, () -> set(setup.parameters()));
+  }
+
   /** Leaves the mesh, and makes the interface what it is for other networks. */
   public void leave() throws IOException {
+    new Supplicant(name).stop();
     leaveMesh();
     power(false);
     execute(
@@ -117,7 +150,7 @@ public final class MeshInterface implements MeshWatch.Mesh {
     try {
       wifi.execute("leaving the mesh", command(Nl80211.Command.LEAVE_MESH));
     } catch (NetlinkException e) {
-      boolean isInNone = e.errno().equals(Errno.NOTCONN) || e.errno().equals(Errno.NETDOWN);
+      boolean isInNone = List.of(Errno.NOTCONN, Errno.NETDOWN, Errno.OPNOTSUPP).contains(e.errno());
       if (!isInNone) {
         throw explained(e);
       }
@@ -150,6 +183,22 @@ public final class MeshInterface implements MeshWatch.Mesh {
         .map(MeshPath::read)
         .filter(Objects::nonNull)
         .toList();
+  }
+
+  /** A socket on which the kernel tells of radios that come and go, to be closed. */
+  NetlinkSocket listen() throws IOException {
+    Integer group = wifi.group(Nl80211.EVENTS);
+    if (group == null) {
+      throw new IOException("this Linux tells of no stations");
+    }
+    KernelSocket events = KernelSocket.open(Protocol.GENERIC);
+    try {
+      events.listenTo(group);
+      return events;
+    } catch (IOException e) {
+      events.close();
+      throw e;
+    }
   }
 
   /** How it is set, as far as this Linux tells. */

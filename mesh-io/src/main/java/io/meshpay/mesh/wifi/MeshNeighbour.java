@@ -23,6 +23,9 @@ public record MeshNeighbour(
     long metric,
     long sentPackets,
     long failedPackets) {
+  /** Radios send a beacon each second. */
+  private static final long SILENT_MILLIS_MAX = 10_000;
+
   /** How far two radios are with becoming peers (enum nl80211_plink_state, in its order). */
   public enum Link {
     LISTENING,
@@ -41,6 +44,11 @@ public record MeshNeighbour(
     private static Link of(long number) {
       return number >= 0 && number < values().length ? values()[(int) number] : LISTENING;
     }
+  }
+
+  /** Whether frames are exchanged with it, and it was heard lately. */
+  public boolean isThere() {
+    return link == Link.ESTABLISHED && inactiveMillis <= SILENT_MILLIS_MAX;
   }
 
   /** Reads one of the kernel's list; null if it isn't what this kernel should say. */

@@ -1,5 +1,6 @@
 package io.meshpay.mesh.wifi;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -18,5 +19,14 @@ public final class Radios {
    */
   public static boolean isRadio(@Nullable String name) {
     return name != null && Files.exists(INTERFACES.resolve(name).resolve("phy80211"));
+  }
+
+  /** Such as {@code phy0}: unlike an interface's name, no other network namespace has it. */
+  static String nameOfHardware(String name) {
+    try {
+      return Files.readString(INTERFACES.resolve(name).resolve("phy80211/name")).strip();
+    } catch (IOException noRadio) {
+      return "none";
+    }
   }
 }

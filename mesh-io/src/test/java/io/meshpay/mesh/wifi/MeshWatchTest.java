@@ -18,8 +18,8 @@ final class MeshWatchTest implements MeshWatch.Mesh {
   private long now;
   private final MeshWatch watch = new MeshWatch(this, () -> now);
 
-  private static MeshNeighbour neighbour(MacAddress mac, Link link) {
-    return new MeshNeighbour(mac, link, 0, -30, 1, 0, 0);
+  private MeshNeighbour neighbour(MacAddress mac, Link link) {
+    return new MeshNeighbour(mac, link, 0, -30, 1, 10L * looks, looks);
   }
 
   private static MeshPath path(MacAddress to, int hops, boolean isActive, int changes) {
@@ -86,5 +86,27 @@ final class MeshWatchTest implements MeshWatch.Mesh {
     assertEquals(2, later().pathChanges());
     isGone = true; // The radio was pulled out.
     assertEquals(new MeshWatch.View(0, Map.of(), 0, 2), later());
+  }
+
+  @Test
+  void itLooksOftenWhileAWayIsSoughtAndTellsHealingFromConvergence() {
+    List<MeshPath> sought = List.of(new MeshPath(FAR, NEAR, 0, 0, 0, false, true, 0));
+    for (int millis : new int[] {50, 300}) {
+      paths = sought;
+      later();
+      paths = List.of(path(FAR, 2, true, 0));
+      now += millis;
+      watch.view();
+    }
+    assertEquals(new PathSearches.Total(1, 50), watch.searches().total(PathSearches.Cause.NEW));
+    assertEquals(new PathSearches.Total(1, 300), watch.searches().total(PathSearches.Cause.BROKEN));
+  }
+
+  @Test
+  void framesAreCountedFromTheFirstLookOn() {
+    paths = List.of(path(FAR, 3, true, 0));
+    later();
+    later();
+    assertEquals(new MeshWatch.Delivery(20, 2, 100), watch.delivery());
   }
 }

@@ -11,6 +11,10 @@ import io.meshpay.protocol.sbe.ChainResponseDecoder;
 import io.meshpay.protocol.sbe.ChainResponseEncoder;
 import io.meshpay.protocol.sbe.MessageHeaderDecoder;
 import io.meshpay.protocol.sbe.MessageHeaderEncoder;
+import io.meshpay.protocol.sbe.SurveyRequestDecoder;
+import io.meshpay.protocol.sbe.SurveyRequestEncoder;
+import io.meshpay.protocol.sbe.SurveyResponseDecoder;
+import io.meshpay.protocol.sbe.SurveyResponseEncoder;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.DirectBuffer;
@@ -65,6 +69,30 @@ final class MeshMessageCodec {
     return encoder.limit();
   }
 
+  static int put(SurveyRequest request, MutableDirectBuffer buffer, int offset) {
+    return new SurveyRequestEncoder()
+        .wrapAndApplyHeader(buffer, offset, new MessageHeaderEncoder())
+        .requestId(request.requestId())
+        .services(request.services())
+        .limit();
+  }
+
+  static int put(SurveyResponse response, MutableDirectBuffer buffer, int offset) {
+    SurveyResponseEncoder encoder =
+        new SurveyResponseEncoder()
+            .wrapAndApplyHeader(buffer, offset, new MessageHeaderEncoder())
+            .requestId(response.requestId())
+            .services(response.services())
+            .carriedPayments(response.carriedPayments())
+            .mac(response.mac());
+    SurveyResponseEncoder.NeighboursEncoder neighbours =
+        encoder.neighboursCount(response.neighbours().size());
+    response
+        .neighbours()
+        .forEach(each -> neighbours.next().mac(each.mac()).signalDbm(each.signalDbm()));
+    return encoder.limit();
+  }
+
   static ChainRequest chainRequest(DirectBuffer buffer, int offset) {
     ChainRequestDecoder decoder =
         new ChainRequestDecoder().wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder());
@@ -105,5 +133,26 @@ final class MeshMessageCodec {
       chances.add(new CarriedList.Chance((int) each.destination(), each.chance()));
     }
     return new CarriedList(decoder.epoch(), offered, wanted, chances);
+  }
+
+  static SurveyRequest surveyRequest(DirectBuffer buffer, int offset) {
+    SurveyRequestDecoder decoder =
+        new SurveyRequestDecoder().wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder());
+    return new SurveyRequest(decoder.requestId(), decoder.services());
+  }
+
+  static SurveyResponse surveyResponse(DirectBuffer buffer, int offset) {
+    SurveyResponseDecoder decoder =
+        new SurveyResponseDecoder().wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder());
+    List<SurveyResponse.Heard> neighbours = new ArrayList<>();
+    for (SurveyResponseDecoder.NeighboursDecoder each : decoder.neighbours()) {
+      neighbours.add(new SurveyResponse.Heard(each.mac(), each.signalDbm()));
+    }
+    return new SurveyResponse(
+        decoder.requestId(),
+        decoder.services(),
+        decoder.carriedPayments(),
+        decoder.mac(),
+        neighbours);
   }
 }

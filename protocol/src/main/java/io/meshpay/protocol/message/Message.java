@@ -21,6 +21,7 @@ public sealed interface Message
           VoidRequest,
           ArrivalRequest,
           ChainRequest,
+          SurveyRequest,
           DiscoveryRequest {
     /** Chosen by the sender, any value; tells the answers on one link apart. */
     long requestId();
@@ -38,6 +39,7 @@ public sealed interface Message
           SettlementResponse,
           ArrivalResponse,
           ChainResponse,
+          SurveyResponse,
           ErrorMessage {
     /** The request's. */
     long requestId();

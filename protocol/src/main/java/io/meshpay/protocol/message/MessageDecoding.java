@@ -40,6 +40,8 @@ import io.meshpay.protocol.sbe.PeerDiscoveryDecoder;
 import io.meshpay.protocol.sbe.SettlementDecoder;
 import io.meshpay.protocol.sbe.SettlementRequestDecoder;
 import io.meshpay.protocol.sbe.SettlementResponseDecoder;
+import io.meshpay.protocol.sbe.SurveyRequestDecoder;
+import io.meshpay.protocol.sbe.SurveyResponseDecoder;
 import io.meshpay.protocol.sbe.SyncRequestDecoder;
 import io.meshpay.protocol.sbe.SyncResponseDecoder;
 import io.meshpay.protocol.sbe.TransferRequestDecoder;
@@ -94,6 +96,8 @@ final class MessageDecoding {
       case CarriedListDecoder.TEMPLATE_ID -> MeshMessageCodec.carriedList(buffer, offset);
       case ChainRequestDecoder.TEMPLATE_ID -> MeshMessageCodec.chainRequest(buffer, offset);
       case ChainResponseDecoder.TEMPLATE_ID -> MeshMessageCodec.chainResponse(buffer, offset);
+      case SurveyRequestDecoder.TEMPLATE_ID -> MeshMessageCodec.surveyRequest(buffer, offset);
+      case SurveyResponseDecoder.TEMPLATE_ID -> MeshMessageCodec.surveyResponse(buffer, offset);
       case DepositDecoder.TEMPLATE_ID -> decoding.deposit();
       case SettlementDecoder.TEMPLATE_ID -> SettlementBlock.read(buffer, offset + HEADER_BYTES);
       case SettlementRequestDecoder.TEMPLATE_ID -> decoding.settlementRequest();

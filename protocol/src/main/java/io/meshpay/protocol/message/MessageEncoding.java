@@ -80,6 +80,8 @@ final class MessageEncoding {
       case CarriedList list -> MeshMessageCodec.put(list, buffer, offset);
       case ChainRequest request -> MeshMessageCodec.put(request, buffer, offset);
       case ChainResponse response -> MeshMessageCodec.put(response, buffer, offset);
+      case SurveyRequest request -> MeshMessageCodec.put(request, buffer, offset);
+      case SurveyResponse response -> MeshMessageCodec.put(response, buffer, offset);
       case Deposit deposit -> put(deposit);
       case Settlement settlement -> put(settlement);
       case SettlementRequest request -> put(request);

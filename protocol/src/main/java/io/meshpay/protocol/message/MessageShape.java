@@ -42,6 +42,8 @@ import io.meshpay.protocol.sbe.PeerDiscoveryDecoder;
 import io.meshpay.protocol.sbe.SettlementDecoder;
 import io.meshpay.protocol.sbe.SettlementRequestDecoder;
 import io.meshpay.protocol.sbe.SettlementResponseDecoder;
+import io.meshpay.protocol.sbe.SurveyRequestDecoder;
+import io.meshpay.protocol.sbe.SurveyResponseDecoder;
 import io.meshpay.protocol.sbe.SyncRequestDecoder;
 import io.meshpay.protocol.sbe.SyncResponseDecoder;
 import io.meshpay.protocol.sbe.TransferRequestDecoder;
@@ -83,6 +85,7 @@ public final class MessageShape {
   private static final int OFFERED_BYTES = CarriedListDecoder.OfferedDecoder.sbeBlockLength();
   private static final int WANTED_BYTES = CarriedListDecoder.WantedDecoder.sbeBlockLength();
   private static final int CHANCE_BYTES = CarriedListDecoder.ChancesDecoder.sbeBlockLength();
+  private static final int HEARD_BYTES = SurveyResponseDecoder.NeighboursDecoder.sbeBlockLength();
   private static final int SETTLED = Outcome.SETTLED.value();
   private static final int VOIDED = Outcome.VOIDED.value();
   private static final int NO_ORDER = OrderKind.NONE.value();
@@ -146,6 +149,8 @@ public final class MessageShape {
       case ArrivalResponseDecoder.TEMPLATE_ID -> ArrivalResponseDecoder.BLOCK_LENGTH;
       case ChainRequestDecoder.TEMPLATE_ID -> ChainRequestDecoder.BLOCK_LENGTH;
       case ChainResponseDecoder.TEMPLATE_ID -> ChainResponseDecoder.BLOCK_LENGTH;
+      case SurveyRequestDecoder.TEMPLATE_ID -> SurveyRequestDecoder.BLOCK_LENGTH;
+      case SurveyResponseDecoder.TEMPLATE_ID -> SurveyResponseDecoder.BLOCK_LENGTH;
       case ErrorDecoder.TEMPLATE_ID -> ErrorDecoder.BLOCK_LENGTH;
       default -> UNKNOWN_TEMPLATE;
     };
@@ -174,6 +179,7 @@ public final class MessageShape {
           isOutcome(buffer, offset) ? next : UNKNOWN_VALUE;
       case ChainRequestDecoder.TEMPLATE_ID -> LeafGroup.check(buffer, next, end);
       case ChainResponseDecoder.TEMPLATE_ID -> chainResponse(buffer, next, end);
+      case SurveyResponseDecoder.TEMPLATE_ID -> group(buffer, next, end, HEARD_BYTES);
       case ErrorDecoder.TEMPLATE_ID -> error(buffer, offset, next, end);
       default -> next;
     };

@@ -46,6 +46,8 @@ import io.meshpay.protocol.message.PeerDiscovery;
 import io.meshpay.protocol.message.Settlement;
 import io.meshpay.protocol.message.SettlementRequest;
 import io.meshpay.protocol.message.SettlementResponse;
+import io.meshpay.protocol.message.SurveyRequest;
+import io.meshpay.protocol.message.SurveyResponse;
 import io.meshpay.protocol.message.SyncRequest;
 import io.meshpay.protocol.message.SyncResponse;
 import io.meshpay.protocol.message.TransferRequest;
@@ -138,6 +140,15 @@ public final class ExampleMessages {
             REQUEST_ID,
             List.of(Example.vote(0, TRANSFER)),
             List.of(confirmationResponse().acknowledgement())));
+    messages.put("survey-request", new SurveyRequest(REQUEST_ID, 15));
+    messages.put(
+        "survey-response",
+        new SurveyResponse(
+            REQUEST_ID,
+            5,
+            12,
+            0x020000000100L,
+            List.of(new SurveyResponse.Heard(0x020000000200L, (byte) -60))));
     messages.put(
         "error",
         new ErrorMessage(

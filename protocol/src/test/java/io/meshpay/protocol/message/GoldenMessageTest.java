@@ -28,7 +28,7 @@ import org.junit.jupiter.api.TestFactory;
 final class GoldenMessageTest {
   /** Documents have 20 to 23, and 19 is free. */
   private final IntStream templatesOfMessages =
-      IntStream.concat(IntStream.rangeClosed(1, 18), IntStream.rangeClosed(24, 34));
+      IntStream.concat(IntStream.rangeClosed(1, 18), IntStream.rangeClosed(24, 36));
 
   @Test
   void everyMessageHasAnExample() {

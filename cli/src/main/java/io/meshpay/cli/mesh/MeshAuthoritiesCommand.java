@@ -1,0 +1,46 @@
+package io.meshpay.cli.mesh;
+
+import io.meshpay.mesh.discovery.NodeService;
+import io.meshpay.protocol.committee.AuthorityMember;
+import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.error.ExitCode;
+import java.util.List;
+import java.util.Set;
+import picocli.CommandLine.Command;
+import tools.jackson.databind.node.ObjectNode;
+
+/** {@code meshpay mesh authorities}. */
+@Command(
+    name = "authorities",
+    description = "Show which authorities are in reach, and whether they are enough to pay.",
+    mixinStandardHelpOptions = true,
+    footer = {"", "Exit codes: 0 a quorum is in reach, 3 none is."})
+final class MeshAuthoritiesCommand extends SurveyCommand {
+  @Override
+  Set<NodeService> wanted() {
+    return Set.of(NodeService.AUTHORITY);
+  }
+
+  @Override
+  List<String> show(Found found, ObjectNode json) {
+    Committee committee = found.committee();
+    List<String> lines =
+        PeerText.members(found, committee.members().size(), json.putArray("authorities"));
+    List<String> answered =
+        found.map().peers().stream().flatMap(peer -> peer.members().stream()).toList();
+    long power =
+        committee.members().stream()
+            .filter(member -> answered.contains(member.name()))
+            .mapToLong(AuthorityMember::votingPower)
+            .sum();
+    json.put("powerInReach", power).put("quorum", committee.quorum());
+    lines.add(
+        "%d of %d votes are in reach, and a payment needs %d."
+            .formatted(power, committee.totalPower(), committee.quorum()));
+    if (power < committee.quorum()) {
+      exitCode = ExitCode.NO_QUORUM;
+      lines.add("Others can carry one there: carry --help");
+    }
+    return lines;
+  }
+}

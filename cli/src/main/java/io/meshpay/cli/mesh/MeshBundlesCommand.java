@@ -1,0 +1,35 @@
+package io.meshpay.cli.mesh;
+
+import io.meshpay.mesh.discovery.MeshPeer;
+import io.meshpay.mesh.discovery.NodeService;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import picocli.CommandLine.Command;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** {@code meshpay mesh bundles}. */
+@Command(
+    name = "bundles",
+    description = "Show who carries payments for others, and how many.",
+    mixinStandardHelpOptions = true)
+final class MeshBundlesCommand extends SurveyCommand {
+  @Override
+  Set<NodeService> wanted() {
+    return Set.of(NodeService.CARRIER);
+  }
+
+  @Override
+  List<String> show(Found found, ObjectNode json) {
+    ArrayNode carriers = json.putArray("carriers");
+    List<String> lines = new ArrayList<>(List.of(PeerText.heading("payments")));
+    for (MeshPeer peer : found.map().peers()) {
+      if (peer.services().contains(NodeService.CARRIER)) {
+        PeerText.put(carriers.addObject(), peer);
+        lines.add(PeerText.row(peer.title(), peer, peer.carriedPayments()));
+      }
+    }
+    return carriers.isEmpty() ? List.of("Nobody in reach carries payments.") : lines;
+  }
+}

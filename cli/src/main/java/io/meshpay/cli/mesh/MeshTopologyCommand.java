@@ -1,0 +1,54 @@
+package io.meshpay.cli.mesh;
+
+import io.meshpay.client.command.CommandFailure;
+import io.meshpay.mesh.discovery.MeshMap;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** {@code meshpay mesh topology}. */
+@Command(
+    name = "topology",
+    description = {
+      "Draw who hears whom, as seen from here.",
+      "Each node that runs MeshPay tells of its neighbours; of other radios only the hops are known."
+    },
+    mixinStandardHelpOptions = true)
+final class MeshTopologyCommand extends SurveyCommand {
+  @Option(names = "--svg", paramLabel = "FILE", description = "Write it as a picture, too.")
+  private @Nullable Path picture;
+
+  @Override
+  List<String> show(Found found, ObjectNode json) throws CommandFailure {
+    MeshMap map = found.map();
+    ArrayNode nodes = json.put("self", map.self().mac().toString()).putArray("nodes");
+    map.peers().forEach(peer -> PeerText.put(nodes.addObject(), peer));
+    ArrayNode edges = json.putArray("edges");
+    for (MeshMap.Edge edge : map.edges()) {
+      ObjectNode each =
+          edges
+              .addObject()
+              .put("one", edge.one().toString())
+              .put("other", edge.other().toString())
+              .put("hops", edge.hops());
+      if (edge.signalDbm() != 0) {
+        each.put("signalDbm", edge.signalDbm());
+      }
+    }
+    TopologyTree tree = new TopologyTree(map);
+    if (picture != null) {
+      try {
+        Files.writeString(picture, TopologyPicture.svg(map, tree));
+      } catch (IOException e) {
+        throw CommandFailure.of(e);
+      }
+    }
+    return tree.lines();
+  }
+}

@@ -1,0 +1,87 @@
+package io.meshpay.cli.mesh;
+
+import io.meshpay.client.command.CommandFailure;
+import io.meshpay.client.command.CommitteeOption;
+import io.meshpay.client.command.NetworkOptions;
+import io.meshpay.client.command.Output;
+import io.meshpay.mesh.discovery.MeshDiscovery;
+import io.meshpay.mesh.discovery.MeshMap;
+import io.meshpay.mesh.discovery.MeshSurvey;
+import io.meshpay.mesh.discovery.NodeService;
+import io.meshpay.mesh.security.MeshSecurity;
+import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.committee.Endpoint;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import tools.jackson.databind.node.ObjectNode;
+
+/** A command that asks the others on a mesh, and shows something of their answers. */
+abstract class SurveyCommand extends InterfaceCommand {
+  private static final int SECONDS_MAX = 600;
+
+  @Mixin private CommitteeOption committeeOption;
+
+  @Option(
+      names = "--seconds",
+      paramLabel = "N",
+      defaultValue = "2",
+      description = "How long to listen (default: ${DEFAULT-VALUE}).")
+  private int seconds;
+
+  /**
+   * @param announced where members have signed that they are, by their places in the committee
+   */
+  record Found(Committee committee, Map<Integer, Endpoint> announced, MeshMap map) {}
+
+  /** Who is asked; on a large mesh each answer takes its air. */
+  Set<NodeService> wanted() {
+    return EnumSet.allOf(NodeService.class);
+  }
+
+  /** Fills the result for programs, and gives that for people. */
+  abstract List<String> show(Found found, ObjectNode json) throws CommandFailure;
+
+  @Override
+  final void run(Output output) throws IOException, CommandFailure, InterruptedException {
+    if (seconds < 1 || seconds > SECONDS_MAX) {
+      throw CommandFailure.usage("--seconds is 1 to " + SECONDS_MAX + ", not " + seconds);
+    }
+    Found found = survey(committeeOption.read());
+    ObjectNode json = result(found.map.isOverlay());
+    List<String> lines = new ArrayList<>(show(found, json));
+    if (found.map.isOverlay()) {
+      lines.addFirst(overlayNote());
+    }
+    if (found.announced.isEmpty()) {
+      output.note(
+          "meshpay: no member of the committee is heard. If some are near, see whether the"
+              + " newest mesh.key lies beside "
+              + committeeOption.file());
+    }
+    output.result(json, lines.toArray(String[]::new));
+  }
+
+  private Found survey(Committee committee)
+      throws IOException, CommandFailure, InterruptedException {
+    MeshSecurity security =
+        MeshSecurity.of(committee, NetworkOptions.meshKeys(committeeOption.file()));
+    try (MeshDiscovery discovery = MeshDiscovery.of(security, interfaceName)) {
+      discovery.start(null, _ -> {});
+      MeshSurvey survey =
+          MeshSurvey.take(
+              interfaceName, security.toAll(), wanted(), TimeUnit.SECONDS.toMillis(seconds));
+      Map<Integer, Endpoint> announced = discovery.announced();
+      List<MeshMap.Member> members = new ArrayList<>();
+      announced.forEach(
+          (node, endpoint) -> members.add(MeshMap.Member.of(committee, node, endpoint)));
+      return new Found(committee, announced, MeshMap.of(survey, members));
+    }
+  }
+}

@@ -1,0 +1,86 @@
+package io.meshpay.cli.mesh;
+
+import static java.util.Objects.requireNonNull;
+
+import io.meshpay.load.report.PageTemplate;
+import io.meshpay.mesh.discovery.MeshMap;
+import io.meshpay.mesh.discovery.MeshPeer;
+import io.meshpay.mesh.discovery.NodeService;
+import io.meshpay.mesh.wifi.MacAddress;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** A mesh as SVG: this machine on the left, and a column for each step away from it. */
+final class TopologyPicture {
+  private static final int COLUMN_PIXELS = 190;
+  private static final int ROW_PIXELS = 84;
+
+  private record Spot(int x, int y) {}
+
+  private TopologyPicture() {}
+
+  static String svg(MeshMap map, TopologyTree tree) {
+    Map<Integer, List<TopologyTree.Branch>> columns =
+        tree.branches().stream().collect(Collectors.groupingBy(TopologyTree.Branch::depth));
+    int rows = columns.values().stream().mapToInt(List::size).max().orElseThrow();
+    Map<MacAddress, Spot> spots = new HashMap<>();
+    columns.forEach(
+        (depth, column) -> {
+          int top = (rows - column.size() + 1) * ROW_PIXELS / 2;
+          for (int row = 0; row < column.size(); row++) {
+            spots.put(
+                column.get(row).peer().mac(),
+                new Spot(depth * COLUMN_PIXELS + COLUMN_PIXELS / 2, top + row * ROW_PIXELS));
+          }
+        });
+    StringBuilder drawn = new StringBuilder();
+    for (MeshMap.Edge edge : map.edges()) {
+      drawn.append(
+          line(
+              edge,
+              requireNonNull(spots.get(edge.one())),
+              requireNonNull(spots.get(edge.other()))));
+    }
+    for (MeshPeer peer : map.peers()) {
+      drawn.append(node(peer, tree.title(peer), requireNonNull(spots.get(peer.mac()))));
+    }
+    return """
+        <svg xmlns="http://www.w3.org/2000/svg" width="%s" height="%s" text-anchor="middle">
+        <title>Who hears whom</title>
+        <style>
+        path { fill: none; stroke: #8a94a0; stroke-width: 1.5 }
+        text { font: 12px sans-serif; fill: #1c2430; stroke: #fff; stroke-width: 4; paint-order: stroke }
+        circle { fill: #8a94a0 } .authority { fill: #1667c9 } .gateway { fill: #c76a00 }
+        .carrier, .client { fill: #1f8a4c } .far { stroke-dasharray: 5 }
+        </style>
+        <rect width="100%%" height="100%%" fill="#fff"/>
+        %s</svg>
+        """
+        .formatted(columns.size() * COLUMN_PIXELS, rows * ROW_PIXELS + ROW_PIXELS / 4, drawn);
+  }
+
+  private static String line(MeshMap.Edge edge, Spot from, Spot to) {
+    // Within a column it bends, or it would go through the nodes between.
+    int bend = from.x == to.x ? Math.min(COLUMN_PIXELS, Math.abs(from.y - to.y) * 2 / 3) : 0;
+    Spot middle = new Spot((from.x + to.x) / 2 + bend, (from.y + to.y) / 2);
+    String path =
+        "<path class=\"%s\" d=\"M%s %s Q%s %s %s %s\"/>\n"
+            .formatted(
+                edge.hops() > 1 ? "far" : "near", from.x, from.y, middle.x, middle.y, to.x, to.y);
+    return edge.hops() > 1 ? path + text(middle, -6, edge.hops() + " hops") : path;
+  }
+
+  private static String node(MeshPeer peer, String title, Spot spot) {
+    String kind = peer.services().stream().findFirst().map(NodeService::text).orElse("relay");
+    return "<circle class=\"%s\" cx=\"%s\" cy=\"%s\" r=\"11\"/>\n".formatted(kind, spot.x, spot.y)
+        + text(spot, 26, title)
+        + text(spot, 40, peer.mac().toString());
+  }
+
+  private static String text(Spot spot, int belowPixels, String text) {
+    return "<text x=\"%s\" y=\"%s\">%s</text>\n"
+        .formatted(spot.x, spot.y + belowPixels, PageTemplate.forHtml(text));
+  }
+}

@@ -1,0 +1,133 @@
+package io.meshpay.cli.mesh;
+
+import static java.util.Objects.requireNonNull;
+
+import io.meshpay.mesh.discovery.MeshMap;
+import io.meshpay.mesh.discovery.MeshPeer;
+import io.meshpay.mesh.wifi.MacAddress;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** A mesh as a tree that grows from this machine, for a terminal. Edges beside it are named. */
+final class TopologyTree {
+  /**
+   * A machine's place.
+   *
+   * @param stem the edge that leads to it; null for this machine, and where none is known
+   */
+  record Branch(MeshPeer peer, int depth, MeshMap.@Nullable Edge stem, List<Branch> twigs) {}
+
+  private final MeshMap map;
+  private final Map<MacAddress, Map<MacAddress, MeshMap.Edge>> edges = new HashMap<>();
+
+  /** In the order of a breadth-first search. */
+  private final Map<MacAddress, Branch> branches = new LinkedHashMap<>();
+
+  TopologyTree(MeshMap map) {
+    this.map = map;
+    for (MeshMap.Edge edge : map.edges()) {
+      around(edge.one()).put(edge.other(), edge);
+      around(edge.other()).put(edge.one(), edge);
+    }
+    for (MeshPeer peer : map.peers()) {
+      if (!branches.containsKey(peer.mac())) {
+        grow(peer);
+      }
+    }
+  }
+
+  private Map<MacAddress, MeshMap.Edge> around(MacAddress mac) {
+    return edges.computeIfAbsent(mac, _ -> new TreeMap<>());
+  }
+
+  private void grow(MeshPeer root) {
+    Deque<Branch> open = new ArrayDeque<>(List.of(add(root, 0, null)));
+    while (!open.isEmpty()) {
+      Branch branch = open.remove();
+      for (MeshPeer peer : map.peers()) {
+        MeshMap.Edge edge = around(branch.peer.mac()).get(peer.mac());
+        if (edge != null && !branches.containsKey(peer.mac())) {
+          branch.twigs.add(add(peer, branch.depth + 1, edge));
+        }
+      }
+      open.addAll(branch.twigs);
+    }
+  }
+
+  private Branch add(MeshPeer peer, int depth, MeshMap.@Nullable Edge stem) {
+    Branch branch = new Branch(peer, depth, stem, new ArrayList<>());
+    branches.put(peer.mac(), branch);
+    return branch;
+  }
+
+  Collection<Branch> branches() {
+    return branches.values();
+  }
+
+  String title(MeshPeer peer) {
+    if (!peer.equals(map.self())) {
+      return peer.title();
+    }
+    return peer.members().isEmpty() ? "here" : peer.title() + " (here)";
+  }
+
+  List<String> lines() {
+    List<String> lines = new ArrayList<>();
+    branches().stream()
+        .filter(branch -> branch.stem == null)
+        .forEach(root -> draw(root, "", "", lines));
+    return lines;
+  }
+
+  private void draw(Branch branch, String lead, String indent, List<String> lines) {
+    lines.add(
+        "%s%s %s  %s"
+            .formatted(lead, title(branch.peer), branch.peer.mac(), remarks(branch))
+            .stripTrailing());
+    for (int i = 0; i < branch.twigs.size(); i++) {
+      boolean isLast = i == branch.twigs.size() - 1;
+      draw(
+          branch.twigs.get(i),
+          indent + (isLast ? "└─ " : "├─ "),
+          indent + (isLast ? "   " : "│  "),
+          lines);
+    }
+  }
+
+  private String remarks(Branch branch) {
+    List<String> remarks = new ArrayList<>();
+    MeshMap.Edge stem = branch.stem;
+    if (stem != null) {
+      if (stem.hops() > 1) {
+        remarks.add(stem.hops() + " hops further");
+      }
+      if (stem.signalDbm() != 0) {
+        remarks.add(stem.signalDbm() + " dBm");
+      }
+      if (branch.peer.roundTripMicros() != null) {
+        remarks.add(PeerText.roundTrip(branch.peer));
+      }
+    }
+    List<String> beside = new ArrayList<>();
+    around(branch.peer.mac())
+        .forEach(
+            (mac, edge) -> {
+              Branch other = requireNonNull(branches.get(mac));
+              if (!edge.equals(branch.stem) && !edge.equals(other.stem)) {
+                beside.add(other.peer.members().isEmpty() ? mac.toString() : other.peer.title());
+              }
+            });
+    if (!beside.isEmpty()) {
+      remarks.add("also hears " + String.join(", ", beside));
+    }
+    return String.join("; ", remarks);
+  }
+}

@@ -1,0 +1,178 @@
+package io.meshpay.cli.shell;
+
+import static java.util.Objects.requireNonNull;
+
+import io.meshpay.protocol.error.ExitCode;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jline.reader.Parser;
+import org.jline.reader.SyntaxError;
+import org.jline.reader.impl.DefaultParser;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+
+/** What the lines of a shell mean, whoever types them. */
+final class ShellSession {
+  /** Their commands need only their own names. */
+  private static final List<String> GROUPS = List.of("wallet", "mesh");
+
+  private static final String HELP = "help";
+  private static final List<String> ENDS = List.of("exit", "quit");
+
+  private final ShellCommand.Commands commands;
+  private final PrintWriter out;
+  private final PrintWriter err;
+  private final Parser parser = new DefaultParser().eofOnUnclosedQuote(true);
+  private final Map<String, String> presets = new LinkedHashMap<>();
+
+  /** By the word that a line begins with. */
+  private final Map<String, CommandLine> known = new LinkedHashMap<>();
+
+  private boolean isEnded;
+
+  ShellSession(ShellCommand.Commands commands, PrintWriter out, PrintWriter err) {
+    this.commands = commands;
+    this.out = out;
+    this.err = err;
+    Map<String, CommandLine> all = commands.create().getSubcommands();
+    for (String name : GROUPS) {
+      CommandLine group = requireNonNull(all.get(name));
+      known.put(name, group);
+      known.putAll(group.getSubcommands());
+    }
+    known.put("carry", requireNonNull(all.get("carry")));
+  }
+
+  /** Gives an option to each command that has it, unless its line does; nothing at null. */
+  void preset(String option, @Nullable Object value) {
+    if (value != null) {
+      presets.put(option, value.toString());
+    }
+  }
+
+  Parser parser() {
+    return parser;
+  }
+
+  boolean isEnded() {
+    return isEnded;
+  }
+
+  /** Runs lines until one fails: what follows may count on it. */
+  int runScript(BufferedReader lines) throws IOException {
+    int exitCode = ExitCode.DONE;
+    while (exitCode == ExitCode.DONE && !isEnded) {
+      exitCode = run(Objects.requireNonNullElse(lines.readLine(), ENDS.getFirst()));
+    }
+    return exitCode;
+  }
+
+  /** Runs a line, and gives its exit code. */
+  int run(String line) {
+    String text = line.strip();
+    if (text.isEmpty() || text.startsWith("#")) {
+      return ExitCode.DONE;
+    }
+    try {
+      return run(parser.parse(text, 0, Parser.ParseContext.ACCEPT_LINE).words());
+    } catch (SyntaxError e) {
+      return refuse("a quotation mark isn't closed");
+    }
+  }
+
+  private int run(List<String> words) {
+    String first = words.getFirst();
+    List<String> rest = new ArrayList<>(words.subList(1, words.size()));
+    if (ENDS.contains(first)) {
+      isEnded = true;
+      return ExitCode.DONE;
+    }
+    if (first.equals(HELP)) {
+      rest.remove(HELP);
+      return rest.isEmpty()
+          ? help()
+          : run(Stream.concat(rest.stream(), Stream.of("--help")).toList());
+    }
+    CommandLine command = known.get(first);
+    if (command == null) {
+      return refuse("there is no command " + first + "; help lists them");
+    }
+    CommandSpec called = innermost(command, rest).getCommandSpec();
+    // Without the launcher's own name.
+    List<String> arguments = new ArrayList<>(List.of(called.qualifiedName().split(" ")));
+    arguments.removeFirst();
+    presets.forEach(
+        (option, value) -> {
+          boolean isTyped =
+              rest.stream().anyMatch(word -> word.equals(option) || word.startsWith(option + "="));
+          if (called.findOption(option) != null && !isTyped) {
+            arguments.add(option + "=" + value);
+          }
+        });
+    arguments.addAll(rest);
+    String[] all = arguments.toArray(String[]::new);
+    return commands.create(all).setOut(out).setErr(err).execute(all);
+  }
+
+  /** Takes the names of commands within this one from the beginning of the words. */
+  private static CommandLine innermost(CommandLine command, List<String> words) {
+    CommandLine inner = words.isEmpty() ? null : command.getSubcommands().get(words.getFirst());
+    if (inner == null) {
+      return command;
+    }
+    words.removeFirst();
+    return innermost(inner, words);
+  }
+
+  private int help() {
+    known.forEach(
+        (name, command) -> {
+          if (!GROUPS.contains(name)) {
+            out.printf(
+                "  %-12s %s%n", name, command.getCommandSpec().usageMessage().description()[0]);
+          }
+        });
+    out.println("help COMMAND has its options, --json prints for programs, exit or Ctrl-D ends.");
+    out.flush();
+    return ExitCode.DONE;
+  }
+
+  private int refuse(String why) {
+    err.println("meshpay: " + why);
+    err.flush();
+    return ExitCode.USAGE;
+  }
+
+  /** What may follow these words. */
+  List<String> following(List<String> words) {
+    if (words.isEmpty() || words.equals(List.of(HELP))) {
+      return Stream.of(known.keySet(), List.of(HELP), ENDS).flatMap(Collection::stream).toList();
+    }
+    CommandLine command = known.get(words.getFirst());
+    if (command == null) {
+      return List.of();
+    }
+    CommandSpec called =
+        innermost(command, new ArrayList<>(words.subList(1, words.size()))).getCommandSpec();
+    OptionSpec last = called.optionsMap().get(words.getLast());
+    if (last != null && last.arity().min() > 0) {
+      return List.of();
+    }
+    return called.subcommands().isEmpty()
+        ? called.options().stream()
+            .filter(option -> !option.hidden())
+            .map(OptionSpec::longestName)
+            .toList()
+        : List.copyOf(called.subcommands().keySet());
+  }
+}

@@ -1,0 +1,91 @@
+package io.meshpay.mesh.discovery;
+
+import io.meshpay.mesh.security.GroupCipher;
+import io.meshpay.mesh.wifi.MacAddress;
+import io.meshpay.mesh.wifi.MeshInterface;
+import io.meshpay.mesh.wifi.MeshNeighbour;
+import io.meshpay.mesh.wifi.MeshPath;
+import io.meshpay.protocol.message.SurveyRequest;
+import io.meshpay.protocol.message.SurveyResponse;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Who has answered on a network, and what the kernel knows of it just after that. Where that is no
+ * IEEE 802.11s mesh, but a cable or batman-adv, say, the answers are all there is: an
+ * <em>overlay</em>, in which everybody is a neighbour and costs the time that his answer takes.
+ *
+ * @param own the address of this machine's interface
+ */
+public record MeshSurvey(
+    MacAddress own,
+    boolean isOverlay,
+    List<Answer> answers,
+    List<MeshNeighbour> neighbours,
+    List<MeshPath> paths) {
+  /** A multicast isn't repeated when it gets lost, and the first answer has to find its way. */
+  private static final int ROUNDS = 3;
+
+  /** One machine can answer from as many addresses as it likes. */
+  private static final int ANSWERS_MAX = ROUNDS * 4_096;
+
+  /** What a process has said, and how soon. */
+  public record Answer(InetAddress from, SurveyResponse said, long roundTripMicros) {}
+
+  /**
+   * Asks, and listens for so long.
+   *
+   * @param cipher of the mesh; null if it has no key
+   * @param wanted who is to answer
+   */
+  public static MeshSurvey take(
+      String interfaceName, @Nullable GroupCipher cipher, Set<NodeService> wanted, long millis)
+      throws IOException, InterruptedException {
+    try (MeshInterface mesh = MeshInterface.openIfMesh(interfaceName);
+        MulticastSocket socket = MulticastSocket.open(interfaceName, 0, cipher)) {
+      if (!MulticastSocket.isPossible(interfaceName) || socket.ownAddress() == null) {
+        throw new IOException(
+            "nobody can be found by "
+                + interfaceName
+                + ": that takes multicast and a link-local IPv6 address");
+      }
+      List<Answer> answers =
+          ask(socket, NodeService.toBits(wanted), TimeUnit.MILLISECONDS.toNanos(millis) / ROUNDS);
+      return mesh == null
+          ? new MeshSurvey(socket.ownMac(), true, answers, List.of(), List.of())
+          : new MeshSurvey(socket.ownMac(), false, answers, mesh.neighbours(), mesh.paths());
+    }
+  }
+
+  private static List<Answer> ask(MulticastSocket socket, int services, long roundNanos)
+      throws IOException, InterruptedException {
+    List<Answer> answers = new ArrayList<>();
+    List<Long> askedNanos = new ArrayList<>();
+    for (int round = 0; round < ROUNDS; round++) {
+      askedNanos.add(System.nanoTime());
+      socket.sendToAll(new SurveyRequest(round, services));
+      long endNanos = System.nanoTime() + roundNanos;
+      for (long left = roundNanos; left > 0; left = endNanos - System.nanoTime()) {
+        if (Thread.interrupted()) {
+          throw new InterruptedException();
+        }
+        MulticastSocket.Received received = socket.receive(TimeUnit.NANOSECONDS.toMillis(left));
+        if (received != null
+            && received.message() instanceof SurveyResponse said
+            && said.requestId() >= 0
+            && said.requestId() <= round
+            && answers.size() < ANSWERS_MAX) {
+          long nanos = System.nanoTime() - askedNanos.get((int) said.requestId());
+          answers.add(
+              new Answer(received.from().getAddress(), said, TimeUnit.NANOSECONDS.toMicros(nanos)));
+        }
+      }
+    }
+    return answers;
+  }
+}

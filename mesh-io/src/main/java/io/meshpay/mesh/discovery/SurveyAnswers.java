@@ -1,0 +1,78 @@
+package io.meshpay.mesh.discovery;
+
+import io.meshpay.mesh.wifi.MeshInterface;
+import io.meshpay.mesh.wifi.MeshNeighbour;
+import io.meshpay.protocol.message.SurveyRequest;
+import io.meshpay.protocol.message.SurveyResponse;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** What this process tells a {@link MeshSurvey}. One thread answers, any may add to it. */
+final class SurveyAnswers {
+  private static final Logger LOG = LoggerFactory.getLogger(SurveyAnswers.class);
+
+  /** As many as fit into a datagram. */
+  private static final int NEIGHBOURS_MAX = 128;
+
+  private static final int PAYMENTS_MAX = 0xFFFF;
+
+  /** One short question makes everybody speak. */
+  private static final long PAUSE_MILLIS = 100;
+
+  private final Set<NodeService> services = ConcurrentHashMap.newKeySet();
+  private volatile IntSupplier carried = () -> 0;
+  private long silentUntilMillis = Long.MIN_VALUE;
+
+  void offer(NodeService service) {
+    services.add(service);
+  }
+
+  void carry(IntSupplier payments) {
+    carried = payments;
+    offer(NodeService.CARRIER);
+  }
+
+  void answer(
+      SurveyRequest request, InetSocketAddress asker, MulticastSocket socket, long nowMillis) {
+    int offered = NodeService.toBits(services);
+    // Who isn't on the link may have written anybody's address into it.
+    if ((offered & request.services()) == 0
+        || !asker.getAddress().isLinkLocalAddress()
+        || nowMillis < silentUntilMillis) {
+      return;
+    }
+    silentUntilMillis = nowMillis + PAUSE_MILLIS;
+    try {
+      socket.send(
+          asker,
+          new SurveyResponse(
+              request.requestId(),
+              offered,
+              Math.min(carried.getAsInt(), PAYMENTS_MAX),
+              socket.ownMac().bits(),
+              neighbours(socket.interfaceName())));
+    } catch (IOException e) {
+      LOG.debug("{} gets no answer to its survey", asker, e);
+    }
+  }
+
+  private static List<SurveyResponse.Heard> neighbours(String interfaceName) throws IOException {
+    try (MeshInterface mesh = MeshInterface.openIfMesh(interfaceName)) {
+      return mesh == null
+          ? List.of()
+          : mesh.neighbours().stream()
+              .filter(MeshNeighbour::isThere)
+              .sorted(Comparator.comparingInt(MeshNeighbour::signalDbm).reversed())
+              .limit(NEIGHBOURS_MAX)
+              .map(each -> new SurveyResponse.Heard(each.mac().bits(), (byte) each.signalDbm()))
+              .toList();
+    }
+  }
+}

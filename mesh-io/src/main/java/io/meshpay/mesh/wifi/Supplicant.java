@@ -1,0 +1,132 @@
+package io.meshpay.mesh.wifi;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HexFormat;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+
+/** The {@code wpa_supplicant} of one interface: Linux leaves passwords (SAE) to that program. */
+final class Supplicant {
+  private static final String PROGRAM = "wpa_supplicant";
+
+  /** Emptied by each start of the machine. */
+  private static final Path FOLDER = Path.of("/run/meshpay-wifi");
+
+  private static final long SECONDS_MAX = 30;
+  private static final long LOOK_MILLIS = 200;
+
+  /** Something that fails until the mesh is joined. */
+  interface Trial {
+    void make() throws IOException;
+  }
+
+  private final String interfaceName;
+  private final Path settings;
+  private final Path pid;
+
+  Supplicant(String interfaceName) {
+    this.interfaceName = interfaceName;
+    settings = FOLDER.resolve(interfaceName + "-" + Radios.nameOfHardware(interfaceName) + ".conf");
+    pid = Path.of(settings + ".pid");
+  }
+
+  /**
+   * In the words of wpa_supplicant.conf. Texts are hexadecimal, so that any character may be in
+   * them.
+   */
+  static String settings(MeshSetup setup, String password) {
+    return String.format(
+        Locale.ROOT,
+        """
+        user_mpm=1
+        network={
+          ssid=%s
+          sae_password=%s
+          mode=5
+          frequency=%3$d
+          scan_freq=%3$d
+          key_mgmt=SAE
+          ieee80211w=2
+        }
+        """,
+        hex(setup.id()),
+        hex(password),
+        setup.frequencyMhz());
+  }
+
+  private static String hex(String text) {
+    return HexFormat.of().formatHex(text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Starts it, and returns when the trial has succeeded. */
+  void start(MeshSetup setup, String password, Trial joined)
+      throws IOException, InterruptedException {
+    Files.createDirectories(
+        FOLDER, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+    Files.writeString(settings, settings(setup, password));
+    try {
+      launch();
+      await(joined);
+    } catch (IOException e) {
+      stop();
+      throw e;
+    }
+  }
+
+  private void launch() throws IOException, InterruptedException {
+    Process process;
+    try {
+      process =
+          new ProcessBuilder(
+                  PROGRAM, "-B", "-Dnl80211", "-i" + interfaceName, "-c" + settings, "-P" + pid)
+              .redirectErrorStream(true)
+              .start();
+    } catch (IOException e) {
+      throw new IOException(
+          "a password needs " + PROGRAM + " on the PATH: apt-get install wpasupplicant", e);
+    }
+    String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    if (process.waitFor() != 0) {
+      throw new IOException(PROGRAM + " refuses: " + said.strip().replace("\n", "; "));
+    }
+  }
+
+  private static void await(Trial joined) throws IOException, InterruptedException {
+    for (long waited = 0; ; waited += LOOK_MILLIS) {
+      try {
+        joined.make();
+        return;
+      } catch (IOException notYet) {
+        if (waited >= TimeUnit.SECONDS.toMillis(SECONDS_MAX)) {
+          throw new IOException(
+              PROGRAM + " hasn't joined the mesh in " + SECONDS_MAX + " s; " + notYet.getMessage(),
+              notYet);
+        }
+      }
+      TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
+    }
+  }
+
+  /** Ends the one that was started here, if there is one. */
+  void stop() throws IOException {
+    if (Files.exists(pid)) {
+      // Its number may be another's by now.
+      ProcessHandle.of(Long.parseLong(Files.readString(pid).strip()))
+          .filter(process -> process.info().commandLine().orElse("").contains(pid.toString()))
+          .ifPresent(Supplicant::end);
+      Files.deleteIfExists(pid);
+    }
+    if (Files.exists(settings)) {
+      Files.delete(settings);
+    }
+  }
+
+  private static void end(ProcessHandle process) {
+    process.destroy();
+    process.onExit().completeOnTimeout(process, SECONDS_MAX, TimeUnit.SECONDS).join();
+  }
+}
