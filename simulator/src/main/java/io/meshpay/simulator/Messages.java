@@ -45,7 +45,7 @@ import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Messages as bytes, and in a few words. */
-final class Messages {
+public final class Messages {
   /** Enough to tell accounts and orders of one run apart. */
   private static final int SHORT_DIGITS = 8;
 
@@ -70,7 +70,7 @@ final class Messages {
   }
 
   /** Reads a request that a node has let in. */
-  static Message.Request request(DirectBuffer buffer, int offset, int length) {
+  public static Message.Request request(DirectBuffer buffer, int offset, int length) {
     return (Message.Request) wellFormed(buffer, offset, length);
   }
 

@@ -3,6 +3,7 @@ package io.meshpay.simulator;
 import io.meshpay.pipeline.AnsweringMember;
 import io.meshpay.pipeline.FailureListeners;
 import io.meshpay.pipeline.PipelineLimits;
+import io.meshpay.pipeline.request.Service;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.SignatureVerifier;
 import io.meshpay.protocol.crypto.Signer;
@@ -92,7 +93,13 @@ public final class StandingCommittee {
                   },
                   failure -> {}));
       opened.pipeline().setVoting(true);
-      receiver = opened.pipeline().receiver(Map.of());
+      receiver =
+          opened
+              .pipeline()
+              .receiver(
+                  Map.of(
+                      Service.HISTORY,
+                      new JournalAnswers(storage::openReader, opened.pipeline()::durablePosition)));
     }
 
     List<Message.Response> ask(byte[] request) {

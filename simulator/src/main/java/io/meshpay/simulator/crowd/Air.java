@@ -1,5 +1,7 @@
 package io.meshpay.simulator.crowd;
 
+import java.util.function.IntPredicate;
+
 /**
  * What all radios share. One frame at a time goes by where it can be heard: while a node sends,
  * everybody near it or near the receiver waits. So a crowded place has no more room than a single
@@ -18,6 +20,11 @@ final class Air {
   private static final int SERVICE_AND_TAIL_BITS = 22;
   private static final int SYMBOL_BITS = 96;
   private static final double SYMBOL_MICROS = 4;
+
+  /** A request for a path has 69 bytes, and goes to all at 6 Mbit/s, unacknowledged: 24 symbols. */
+  private static final int SEARCH_BYTES = 69;
+
+  static final double SEARCH_MICROS = 34 + 67.5 + 20 + 24 * SYMBOL_MICROS;
 
   /** What waits longer is dropped, as radios keep few frames. */
   private static final double WAIT_MICROS_MAX = 1_000_000;
@@ -67,6 +74,19 @@ final class Air {
     bytes += payloadBytes + OVERHEAD_BYTES;
     usedMicros += takes;
     return Math.round(end);
+  }
+
+  /** These radios repeat a request for a path, and each hears all its neighbours do so. */
+  void flood(IntPredicate isReached, long nowMicros) {
+    for (int node = 0; node < freeAtMicros.length; node++) {
+      if (isReached.test(node) && freeAtMicros[node] - nowMicros <= WAIT_MICROS_MAX) {
+        double takes = (plane.near(node).size() + 1) * SEARCH_MICROS;
+        occupy(node, Math.max((double) nowMicros, freeAtMicros[node]) + takes, takes);
+        frames++;
+        bytes += SEARCH_BYTES;
+        usedMicros += SEARCH_MICROS;
+      }
+    }
   }
 
   private void occupy(int node, double until, double takes) {

@@ -43,7 +43,7 @@ final class Crowd {
   private static final int CONNECTION_LOOK_SECONDS = 10;
 
   /** A payment that somebody wants to make. */
-  private record Wish(int payer, int payee, long atMicros) {}
+  private record Wish(int payer, int payee, long atMicros, int hops) {}
 
   private final CrowdSettings settings;
   private final Chance chance;
@@ -53,6 +53,10 @@ final class Crowd {
   private final StandingCommittee committee;
   private final Plane plane;
   private final Air air;
+
+  /** Null where payments are carried. */
+  private final @Nullable RoutedPayments routed;
+
   private final CarryCheck check;
   private final List<Node> nodes = new ArrayList<>();
   private final List<Walker> walkers = new ArrayList<>();
@@ -86,6 +90,11 @@ final class Crowd {
     check =
         new Remembering(
             CarryCheck.of(new CertificateCheck(committee.committee(), committee.verifier())));
+    routed =
+        settings.paying() == Paying.CARRY
+            ? null
+            : new RoutedPayments(
+                settings, committee, new Paths(settings, plane, air, timeline), timeline);
     result = new CrowdResult.Builder(settings);
     placeAuthorities();
     SplittableRandom walks = chance.of("walks");
@@ -97,7 +106,7 @@ final class Crowd {
     }
   }
 
-  /** Evenly over the field. */
+  /** Evenly over the field, or in its middle. */
   private void placeAuthorities() {
     int columns = (int) Math.ceil(Math.sqrt(settings.authorities()));
     int rows = Math.ceilDiv(settings.authorities(), columns);
@@ -105,8 +114,8 @@ final class Crowd {
       int row = i / columns;
       plane.put(
           i,
-          (i % columns + 0.5) / columns * settings.widthMetres(),
-          (row + 0.5) / rows * settings.heightMetres());
+          (settings.isTogether() ? 0.5 : (i % columns + 0.5) / columns) * settings.widthMetres(),
+          (settings.isTogether() ? 0.5 : (row + 0.5) / rows) * settings.heightMetres());
     }
   }
 
@@ -151,8 +160,10 @@ final class Crowd {
       if (authority == null) {
         carrier.ownAccount(account());
       }
-      timeline.after(
-          chance.of("phases").nextLong(SECOND_MICROS) * (id + 1) % SECOND_MICROS, this::look);
+      if (routed == null) {
+        timeline.after(
+            chance.of("phases").nextLong(SECOND_MICROS) * (id + 1) % SECOND_MICROS, this::look);
+      }
     }
 
     private Signer signer() {
@@ -203,18 +214,16 @@ final class Crowd {
 
     private void onCertified(CarriedPayment payment) {
       if (payment.digest().equals(pending)) {
-        pending = null;
-        nextNumber++;
+        paid();
       }
       if (payment.order().recipient().equals(account())) {
-        Wish wish = open.remove(nameOf(payment.digest()));
-        if (wish != null) {
-          result.accepted(timeline.nowMicros() - wish.atMicros());
-          if (recording != null) {
-            recording.paid(wish.payer(), wish.payee(), wish.atMicros(), timeline.nowMicros());
-          }
-        }
+        accept(payment.digest());
       }
+    }
+
+    private void paid() {
+      pending = null;
+      nextNumber++;
     }
 
     boolean mayPay() {
@@ -233,8 +242,20 @@ final class Crowd {
               nextNumber,
               clock.epochMicros());
       pending = order.digest();
-      open.put(nameOf(order.digest()), new Wish(id, payee, timeline.nowMicros()));
-      var _ = carrier.add(order, timeline.nowMicros());
+      open.put(
+          nameOf(order.digest()),
+          new Wish(id, payee, timeline.nowMicros(), routed == null ? Paths.NONE : routed.hops(id)));
+      if (routed == null) {
+        var _ = carrier.add(order, timeline.nowMicros());
+      } else {
+        routed.pay(
+            id,
+            order,
+            () -> {
+              paid();
+              accept(order.digest()); // He shows it to the payee.
+            });
+      }
     }
 
     @Override
@@ -253,6 +274,17 @@ final class Crowd {
     }
   }
 
+  /** The payee has the certificate. */
+  private void accept(Digest order) {
+    Wish wish = open.remove(nameOf(order));
+    if (wish != null) {
+      result.accepted(timeline.nowMicros() - wish.atMicros(), wish.hops());
+      if (recording != null) {
+        recording.paid(wish.payer(), wish.payee(), wish.atMicros(), timeline.nowMicros());
+      }
+    }
+  }
+
   private static long nameOf(Digest order) {
     return ByteBuffer.wrap(order.toBytes()).getLong();
   }
@@ -267,7 +299,7 @@ final class Crowd {
       // All happens in what was planned.
     }
     for (int i = 0; i < settings.nodes(); i++) {
-      result.busy(air.busyMicros(i) / endMicros);
+      result.busy(Math.min(1, air.busyMicros(i) / endMicros));
     }
     return result.build(air, open.size(), timeline.digest());
   }
@@ -279,6 +311,9 @@ final class Crowd {
       plane.put(settings.authorities() + i, walker.x(), walker.y());
     }
     plane.look();
+    if (routed != null) {
+      routed.look();
+    }
     long second = timeline.nowMicros() / SECOND_MICROS;
     if (second % CONNECTION_LOOK_SECONDS == 0) {
       int quorum = Math.toIntExact(committee.committee().quorum());

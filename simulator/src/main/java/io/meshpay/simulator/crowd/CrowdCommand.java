@@ -104,6 +104,18 @@ public final class CrowdCommand implements Callable<Integer> {
               + " those whom they are for (default: ${DEFAULT-VALUE}).")
   private Forwarding forwarding;
 
+  @Option(
+      names = "--paying",
+      paramLabel = "carry|thrifty|direct",
+      defaultValue = "carry",
+      description =
+          "They carry each other's payments, or pay by the mesh's paths as wallets do, with"
+              + " --thrift or without (default: ${DEFAULT-VALUE}).")
+  private Paying paying;
+
+  @Option(names = "--together", description = "All authorities stand in the middle of the field.")
+  private boolean isTogether;
+
   @Option(names = "--seed", paramLabel = "N", description = "By default any.")
   private @Nullable Long seed;
 
@@ -161,6 +173,8 @@ public final class CrowdCommand implements Callable<Integer> {
           paymentsPerSecond,
           minutes,
           walking,
+          paying,
+          isTogether,
           CarrySettings.DEFAULT.with(forwarding),
           seed == null ? new SplittableRandom().nextInt(Integer.MAX_VALUE) : seed);
     } catch (IllegalArgumentException wrong) {

@@ -1,9 +1,14 @@
 package io.meshpay.simulator.crowd;
 
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -13,6 +18,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param accepted those whose payee has got the certificate
  * @param nobodyPaid payments that nobody could begin, as those who were asked had one under way
  * @param times how long the accepted ones took, from the signature to the payee
+ * @param byHops the same by how far the nearest authority was; nothing of carried payments
  * @param connectedShare of the people who had a way to a quorum of authorities at any moment
  * @param busyMean the share of time in which the air was taken, over all places with a radio
  * @param busyMax the same where it was taken most
@@ -24,6 +30,7 @@ record CrowdResult(
     int accepted,
     int nobodyPaid,
     Times times,
+    Map<Integer, Times> byHops,
     double connectedShare,
     double busyMean,
     double busyMax,
@@ -56,6 +63,7 @@ record CrowdResult(
     private int nobodyPaid;
     private int accepted;
     private long[] micros = new long[1024];
+    private final Map<Integer, LongStream.Builder> microsByHops = new HashMap<>();
     private double connected;
     private int looks;
     private double busy;
@@ -73,7 +81,10 @@ record CrowdResult(
       nobodyPaid++;
     }
 
-    void accepted(long afterMicros) {
+    void accepted(long afterMicros, int hops) {
+      if (hops != Paths.NONE) {
+        microsByHops.computeIfAbsent(hops, _ -> LongStream.builder()).add(afterMicros);
+      }
       if (accepted == micros.length) {
         micros = Arrays.copyOf(micros, 2 * accepted);
       }
@@ -95,12 +106,15 @@ record CrowdResult(
         throw new IllegalStateException(
             begun + " payments were begun, " + accepted + " accepted, and " + open + " are open");
       }
+      Map<Integer, Times> byHops = new TreeMap<>();
+      microsByHops.forEach((hops, some) -> byHops.put(hops, Times.of(some.build().toArray())));
       return new CrowdResult(
           settings,
           begun,
           accepted,
           nobodyPaid,
           Times.of(Arrays.copyOf(micros, accepted)),
+          byHops,
           connected / Math.max(1, looks),
           busy / settings.nodes(),
           busyMax,
@@ -129,7 +143,7 @@ record CrowdResult(
         Locale.ROOT,
         """
         %,d of %,d payments accepted, %.1f %%
-        half of them within %.1f s, 95 %% within %.1f s, 99 %% within %.1f s
+        half of them within %.2f s, 95 %% within %.2f s, 99 %% within %.2f s%s
         %.1f %% of the people had a way to a quorum of authorities at any moment
         each payment took %,.1f KiB and %.1f ms of air, all frames of all radios together
         the air was taken %.1f %% of the time, and %.1f %% in the busiest place%s%s""",
@@ -139,6 +153,7 @@ record CrowdResult(
         times.p50,
         times.p95,
         times.p99,
+        hopLines(),
         100 * connectedShare,
         kibibytesPerPayment(),
         airMillisPerPayment(),
@@ -153,6 +168,21 @@ record CrowdResult(
                 Locale.ROOT,
                 "%n%,d more payments weren't begun, as their payers had one under way",
                 nobodyPaid));
+  }
+
+  private String hopLines() {
+    StringBuilder lines = new StringBuilder();
+    byHops.forEach(
+        (hops, some) ->
+            lines.append(
+                String.format(
+                    Locale.ROOT,
+                    "%n  over %2d hops %.2f, %.2f and %.2f s",
+                    hops,
+                    some.p50,
+                    some.p95,
+                    some.p99)));
+    return lines.toString();
   }
 
   ObjectNode json() {
@@ -173,6 +203,15 @@ record CrowdResult(
         .put("airBusyMean", busyMean)
         .put("airBusyMax", busyMax)
         .put("framesDropped", dropped);
+    ArrayNode rows =
+        json.put("paying", settings.paying().name().toLowerCase(Locale.ROOT)).putArray("byHops");
+    byHops.forEach(
+        (hops, some) ->
+            rows.addObject()
+                .put("hops", hops)
+                .put("p50Seconds", some.p50)
+                .put("p95Seconds", some.p95)
+                .put("p99Seconds", some.p99));
     return json;
   }
 }

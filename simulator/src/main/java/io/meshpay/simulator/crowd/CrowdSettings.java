@@ -10,6 +10,7 @@ import io.meshpay.mesh.carry.CarrySettings;
  * @param rangeMetres how far radios hear each other
  * @param paymentsPerSecond of all people together
  * @param minutes how long they pay; after that they walk on for half as long again
+ * @param isTogether whether the authorities stand in the middle, or all over the field
  */
 record CrowdSettings(
     int people,
@@ -20,6 +21,8 @@ record CrowdSettings(
     double paymentsPerSecond,
     int minutes,
     Walking walking,
+    Paying paying,
+    boolean isTogether,
     CarrySettings carry,
     long seed) {
   static final int PEOPLE_MAX = 20_000;

@@ -6,10 +6,19 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.mesh.carry.CarrySettings;
 import io.meshpay.mesh.carry.Forwarding;
+import io.meshpay.protocol.crypto.Signer;
+import io.meshpay.protocol.order.TransferOrder;
+import io.meshpay.simulator.Chance;
+import io.meshpay.simulator.StandingCommittee;
+import io.meshpay.simulator.Timeline;
 import io.meshpay.testing.Seed;
 import java.io.IOException;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 final class CrowdTest {
@@ -26,6 +35,8 @@ final class CrowdTest {
         0.5,
         3,
         Walking.WAYPOINT,
+        Paying.CARRY,
+        false,
         CarrySettings.DEFAULT.with(forwarding),
         seed);
   }
@@ -73,5 +84,42 @@ final class CrowdTest {
     assertEquals(Math.round(2 * Air.micros(500)), air.send(1, 0, 500, 0));
     assertEquals(0, plane.connected(1, 2));
     assertEquals(1, plane.connected(1, 1));
+  }
+
+  /** The lab's line: four authorities that hear each other, and a payer four hops away. */
+  @ParameterizedTest
+  @CsvSource({"DIRECT, 64", "THRIFTY, 14"})
+  void aPaymentOverFourHopsTakesItsFrames(Paying paying, int frames) throws IOException {
+    CrowdSettings line =
+        new CrowdSettings(
+            4, 4, 200, 10, 35, 1, 1, Walking.WAYPOINT, paying, true, CarrySettings.DEFAULT, 1);
+    Plane plane = new Plane(8, 200, 10, 35);
+    IntStream.range(4, 8).forEach(node -> plane.put(node, 30.0 * (node - 3), 0));
+    plane.look();
+    Air air = new Air(plane, 8);
+    Timeline timeline = new Timeline();
+    StandingCommittee committee = StandingCommittee.open(4, 4, new Chance(1), () -> 0);
+    Paths paths = new Paths(line, plane, air, timeline);
+    paths.look();
+    Signer payer = committee.signer(0);
+    TransferOrder order =
+        TransferOrder.sign(
+            payer,
+            committee.committee().signingContext(),
+            new UUID(1, 1),
+            payer.publicKey(),
+            1,
+            1,
+            0,
+            0);
+    AtomicInteger paid = new AtomicInteger();
+    new RoutedPayments(line, committee, paths, timeline).pay(7, order, paid::incrementAndGet);
+    while (timeline.next()) {
+      // Until all is said.
+    }
+    assertEquals(1, paid.get());
+    int ofBalance = 8 * 4;
+    int ofSearches = 8 * (paying == Paying.THRIFTY ? 4 + 3 : 4);
+    assertEquals(frames + ofBalance + ofSearches, air.frames());
   }
 }

@@ -1,0 +1,100 @@
+package io.meshpay.simulator.crowd;
+
+import io.meshpay.simulator.Timeline;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/**
+ * The mesh's ways between an authority and anybody: the shortest ones, of 31 hops at most as in
+ * Linux. One that wasn't used within its life must be found first, by a request that every radio
+ * repeats (HWMP, IEEE 802.11-2020, 14.10) and an answer along the way.
+ */
+final class Paths {
+  /** Instead of a number of hops. */
+  static final int NONE = -1;
+
+  private static final int HOPS_MAX = 31;
+
+  /** As {@code mesh join} sets it. */
+  private static final long LIFE_MICROS = TimeUnit.SECONDS.toMicros(1);
+
+  private final Plane plane;
+  private final Air air;
+  private final Timeline timeline;
+
+  // By authority and node.
+  private final int[][] hops;
+  private final int[][] nextHop;
+  private final long[][] foundAtMicros;
+
+  Paths(CrowdSettings settings, Plane plane, Air air, Timeline timeline) {
+    this.plane = plane;
+    this.air = air;
+    this.timeline = timeline;
+    hops = new int[settings.authorities()][settings.nodes()];
+    nextHop = new int[settings.authorities()][settings.nodes()];
+    foundAtMicros = new long[settings.authorities()][settings.nodes()];
+    Stream.of(foundAtMicros).forEach(row -> Arrays.fill(row, -LIFE_MICROS));
+  }
+
+  /** People have moved. */
+  void look() {
+    for (int authority = 0; authority < hops.length; authority++) {
+      int[] from = hops[authority];
+      Arrays.fill(from, NONE);
+      from[authority] = 0;
+      Deque<Integer> open = new ArrayDeque<>(List.of(authority));
+      while (!open.isEmpty() && from[open.getFirst()] < HOPS_MAX) {
+        int node = open.remove();
+        for (Integer near : plane.near(node)) {
+          if (from[near] == NONE) {
+            from[near] = from[node] + 1;
+            nextHop[authority][near] = node;
+            open.add(near);
+          }
+        }
+      }
+    }
+  }
+
+  int hops(int authority, int node) {
+    return hops[authority][node];
+  }
+
+  /** Sends a message of so many bytes, from an authority or to one. It may get lost. */
+  void send(int from, int to, int bytes, Runnable arrives) {
+    int authority = Math.min(from, to);
+    int other = Math.max(from, to);
+    if (hops[authority][other] == NONE) {
+      return;
+    }
+    long now = timeline.nowMicros();
+    if (now >= foundAtMicros[authority][other] + LIFE_MICROS) {
+      air.flood(node -> hops[authority][node] != NONE, now);
+      foundAtMicros[authority][other] =
+          now + Math.round(2 * hops[authority][other] * Air.SEARCH_MICROS);
+    }
+    List<Integer> way =
+        Stream.iterate(other, node -> nextHop[authority][node])
+            .limit(hops[authority][other] + 1L)
+            .toList();
+    timeline.after(
+        foundAtMicros[authority][other] - now,
+        () -> pass(from == other ? way : way.reversed(), 0, bytes, arrives));
+  }
+
+  private void pass(List<Integer> way, int at, int bytes, Runnable arrives) {
+    if (at == way.size() - 1) {
+      arrives.run();
+      return;
+    }
+    long there = air.send(way.get(at), way.get(at + 1), bytes, timeline.nowMicros());
+    if (there >= 0) {
+      timeline.after(there - timeline.nowMicros(), () -> pass(way, at + 1, bytes, arrives));
+    }
+  }
+}

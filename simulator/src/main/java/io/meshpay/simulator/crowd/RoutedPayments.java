@@ -1,0 +1,256 @@
+package io.meshpay.simulator.crowd;
+
+import io.meshpay.authority.peer.Chains;
+import io.meshpay.client.flow.AnswerCheck;
+import io.meshpay.client.flow.Evidence;
+import io.meshpay.client.flow.Flow;
+import io.meshpay.client.flow.FlowSettings;
+import io.meshpay.client.flow.PaymentOutcome;
+import io.meshpay.client.flow.QueryOutcome;
+import io.meshpay.client.net.FlowRunner;
+import io.meshpay.client.net.PaymentListener;
+import io.meshpay.client.net.QueryListener;
+import io.meshpay.protocol.certificate.Certificate;
+import io.meshpay.protocol.message.ChainRequest;
+import io.meshpay.protocol.message.ConfirmationRequest;
+import io.meshpay.protocol.message.Message;
+import io.meshpay.protocol.message.MessageCodec;
+import io.meshpay.protocol.message.TransferRequest;
+import io.meshpay.protocol.order.TransferOrder;
+import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.simulator.Messages;
+import io.meshpay.simulator.StandingCommittee;
+import io.meshpay.simulator.Timeline;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
+
+/** Payments by the mesh's paths: the client's own flows, and the authorities' own chains. */
+final class RoutedPayments {
+  private static final int HEARTBEAT_BYTES = 138;
+
+  private final StandingCommittee committee;
+  private final Paths paths;
+  private final Timeline timeline;
+  private final boolean isThrifty;
+  private final AnswerCheck check;
+  private final List<Authority> authorities;
+
+  /** By the nodes that have paid. */
+  private final Map<Integer, Payer> payers = new HashMap<>();
+
+  RoutedPayments(
+      CrowdSettings settings, StandingCommittee committee, Paths paths, Timeline timeline) {
+    this.committee = committee;
+    this.paths = paths;
+    this.timeline = timeline;
+    isThrifty = settings.paying() == Paying.THRIFTY;
+    check = AnswerCheck.of(committee.committee(), committee.verifier());
+    authorities = IntStream.range(0, settings.authorities()).mapToObj(Authority::new).toList();
+  }
+
+  /** A second has gone by. */
+  void look() {
+    paths.look();
+    for (Authority authority : authorities) {
+      timeline.after(TimeUnit.SECONDS.toMicros(authority.id) / authorities.size(), authority::beat);
+    }
+  }
+
+  /** To the nearest authority; {@link Paths#NONE} if no way leads to any. */
+  int hops(int node) {
+    return authorities.stream()
+        .mapToInt(each -> paths.hops(each.id, node))
+        .filter(hops -> hops != Paths.NONE)
+        .min()
+        .orElse(Paths.NONE);
+  }
+
+  /** Asks for the balance and pays, as a wallet does, and tries again until it is paid. */
+  void pay(int node, TransferOrder order, Runnable onPaid) {
+    payers.computeIfAbsent(node, Payer::new).new Attempt(order, onPaid).begin();
+  }
+
+  private void ask(
+      int from, int authority, Message.Request request, Consumer<Message.Response> answer) {
+    Consumer<Message.Response> back =
+        response ->
+            paths.send(
+                authority,
+                from,
+                MessageCodec.encode(response).length,
+                () -> answer.accept(response));
+    paths.send(
+        from,
+        authority,
+        MessageCodec.encode(request).length,
+        () -> authorities.get(authority).serve(request, back));
+  }
+
+  private final class Authority implements Chains.Own, Chains.Surroundings {
+    private final int id;
+    private final Chains chains;
+
+    Authority(int id) {
+      this.id = id;
+      chains =
+          new Chains(
+              committee.committee(), id, this, other -> paths.hops(id, other) != Paths.NONE, this);
+    }
+
+    /** Of heartbeats only their air counts here. */
+    void beat() {
+      chains.onTime();
+      authorities.stream()
+          .filter(other -> other.id != id)
+          .forEach(other -> paths.send(id, other.id, HEARTBEAT_BYTES, () -> {}));
+    }
+
+    void serve(Message.Request request, Consumer<Message.Response> answer) {
+      if (request instanceof ChainRequest chain) {
+        chains.onRequest(chain, answer);
+      } else {
+        committee.ask(id, request).forEach(answer);
+      }
+    }
+
+    @Override
+    public void vote(long epoch, TransferOrder order, Consumer<Message.Response> answer) {
+      serve(new TransferRequest(0, epoch, order), answer);
+    }
+
+    @Override
+    public void execute(Certificate certificate, Consumer<Message.Response> answer) {
+      serve(new ConfirmationRequest(0, certificate), answer);
+    }
+
+    @Override
+    public void sendDatagram(int authority, Message message) {
+      send(authority, message);
+    }
+
+    @Override
+    public void send(int authority, Message message) {
+      ask(id, authority, (Message.Request) message, answer -> chains.onAnswer(authority, answer));
+    }
+
+    @Override
+    public long nowMicros() {
+      return timeline.nowMicros();
+    }
+  }
+
+  private final class Payer implements Evidence {
+    private final int id;
+    private final FlowRunner runner;
+    private final Map<Long, Certificate> paid = new HashMap<>();
+    private long wakeAtMicros = Flow.NEVER;
+
+    Payer(int id) {
+      this.id = id;
+      runner =
+          new FlowRunner(
+              committee.committee(),
+              check,
+              new FlowRunner.Setup(timeline::nowMicros, 0).withThrift(isThrifty),
+              (authority, buffer, length, _) ->
+                  send(authority, Messages.request(buffer, 0, length)));
+    }
+
+    private void send(int authority, Message.Request request) {
+      ask(
+          id,
+          authority,
+          request,
+          answer -> {
+            byte[] frame = MessageCodec.encode(answer);
+            runner.onFrame(authority, new UnsafeBuffer(frame), 0, frame.length);
+            planWake();
+          });
+    }
+
+    private void planWake() {
+      long dueMicros = runner.wakeAtMicros();
+      if (dueMicros < wakeAtMicros) {
+        wakeAtMicros = dueMicros;
+        timeline.after(dueMicros - timeline.nowMicros(), () -> wake(dueMicros));
+      }
+    }
+
+    private void wake(long dueMicros) {
+      if (wakeAtMicros == dueMicros) {
+        wakeAtMicros = Flow.NEVER;
+        runner.onTime();
+        planWake();
+      }
+    }
+
+    @Override
+    public @Nullable Certificate sent(PublicKey payer, long sequenceNumber) {
+      return paid.get(sequenceNumber);
+    }
+
+    /** Everybody has enough from the beginning. */
+    @Override
+    public int receivedCount() {
+      return 0;
+    }
+
+    @Override
+    public @Nullable Certificate received(int index) {
+      return null;
+    }
+
+    private final class Attempt implements QueryListener, PaymentListener {
+      private final TransferOrder order;
+      private final Runnable onPaid;
+
+      Attempt(TransferOrder order, Runnable onPaid) {
+        this.order = order;
+        this.onPaid = onPaid;
+      }
+
+      void begin() {
+        runner.query(order.payer(), FlowSettings.DEFAULT, this);
+        planWake();
+      }
+
+      private void beginAnew() {
+        timeline.after(FlowSettings.DEFAULT.retryMicros(), this::begin);
+      }
+
+      @Override
+      public void onOutcome(QueryOutcome outcome) {
+        if (outcome instanceof QueryOutcome.Answered) {
+          runner.pay(order, Payer.this, FlowSettings.DEFAULT, this);
+        } else {
+          beginAnew();
+        }
+      }
+
+      @Override
+      public void onCertified(Certificate certificate) {
+        paid.put(order.sequenceNumber(), certificate);
+      }
+
+      @Override
+      public void onOutcome(PaymentOutcome outcome) {
+        if (paid.containsKey(order.sequenceNumber())) {
+          onPaid.run();
+        } else {
+          beginAnew();
+        }
+      }
+
+      @Override
+      public void onFailed(Exception cause) {
+        throw new IllegalStateException("a simulated payer has no disk that could fail", cause);
+      }
+    }
+  }
+}
