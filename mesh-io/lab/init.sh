@@ -13,8 +13,11 @@ mount -t tmpfs tmpfs /dev/shm
 mount -t tmpfs tmpfs /run
 mkdir -p /run/netns /run/lock /run/tmp /run/home /run/lab
 mount -t hostfs -o "$lab_folder" none /run/lab
-lab_topology=$(</run/lab/topology)
-export lab_topology
+ln -s /proc/self/fd /dev/fd
+set -a
+# shellcheck source=/dev/null
+. /run/lab/settings
+set +a
 export TMPDIR=/run/tmp
 [ -z "$lab_java" ] || export MESHPAY_JAVA_HOME=$lab_java
 # The mesh needs no firewall, and a JVM many threads.
@@ -24,7 +27,8 @@ ip link set lo up
 cd /run/tmp || exit
 lab=$(dirname "$0")
 export lab
-bash -euo pipefail -c ". \"\$lab/nodes.sh\"; . \"$lab_scenario\""
+# With the console as its terminal, for Ctrl-C and for who edits lines.
+setsid --ctty --wait bash -euo pipefail -c ". \"\$lab/nodes.sh\"; . \"$lab_scenario\"" <>/dev/tty0 >&0 2>&0
 echo $? >/run/lab/result
 sync
 echo o >/proc/sysrq-trigger

@@ -24,6 +24,9 @@ if [ -x "$kernel" ]; then
 fi
 
 [ "$(uname -s)/$(uname -m)" = Linux/x86_64 ] || fail "the lab's kernel runs on Linux on x86-64 alone; this is $(uname -sm)"
+# Debian 12's has room for 2,696 bytes of a processor's registers (arch/x86/um/user-offsets.c), and the machine's own kernel takes
+# only all of them (xstateregs_set in arch/x86/kernel/fpu/regset.c).
+! grep -qw amx_tile /proc/cpuinfo || fail "the lab's kernel doesn't run on processors with AMX; MESHPAY_LAB_KERNEL names one that does"
 missing=()
 for tool in gcc make flex bison bc xz apt-get dpkg-deb; do
   command -v "$tool" >/dev/null || missing+=("$tool")
@@ -39,14 +42,11 @@ package=$(apt-cache depends linux-source 2>/dev/null | sed -n 's/^ *Depends: \(l
 [ -n "$package" ] || fail "apt knows no package linux-source; call apt-get update"
 echo "meshpay lab: fetching $package, 140 MB" >&2
 apt-get download "$package" >/dev/null 2>log || fail "$package can't be fetched: $(tail -n 1 log)"
-echo "meshpay lab: building Linux, once; that takes some five minutes of one core" >&2
+echo "meshpay lab: building Linux, once; that takes five to ten minutes of one core" >&2
 dpkg-deb -x "$package"_*.deb .
 tar xf usr/src/"$package".tar.xz --strip-components=1
 {
-  make ARCH=um defconfig
-  # shellcheck disable=SC2046 # each line is an option and its value
-  ./scripts/config $(grep -v '^#' "$here/kernel.config")
-  make ARCH=um olddefconfig
+  make ARCH=um KCONFIG_ALLCONFIG="$here/kernel.config" allnoconfig
   make ARCH=um -j"$(nproc)" linux
 } >log 2>&1 || {
   cp log "$cache/build.log"

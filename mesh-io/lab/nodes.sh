@@ -21,9 +21,13 @@ make_nodes() {
   for ((i = 1; i <= lab_radios; i++)); do
     ip netns add "node$i"
     ip -n "node$i" link set lo up
+    # There is no router, and all nodes share one kernel's timers: they would ask for one in the same moment, however far apart
+    # they have joined, and start the storm that docs/mesh.md tells of.
+    on "$i" bash -c 'echo 0 >/proc/sys/net/ipv6/conf/default/router_solicitations'
     iw phy "phy$((i - 1))" set netns name "node$i"
     ip -n "node$i" link set "wlan$((i - 1))" name mesh0
     echo 0 >"/sys/kernel/debug/ieee80211/phy$((i - 1))/hwsim/group"
+    [ "$lab_loss/$lab_delay" = 0.0/0 ] || on "$i" tc qdisc add dev mesh0 root netem loss "$lab_loss%" delay "${lab_delay}ms"
   done
 }
 
@@ -73,43 +77,65 @@ meshpay() {
   on "$node" "${lab%/mesh-io/lab}/meshpay" "$@"
 }
 
-# Makes all nodes join one mesh, one after the other: see docs/mesh.md on what happens otherwise. The first joins as an operator
-# would; for the others that takes too long here, and iw asks the kernel the same.
-join_mesh() {
+# Asks the kernel what "meshpay mesh join" does, without the seconds that a JVM takes here.
+join_by_iw() {
+  on "$1" iw dev mesh0 set type mp
+  ip -n "node$1" link set mesh0 up
+  on "$1" iw dev mesh0 mesh join lab freq 2412 NOHT mesh_hwmp_active_path_timeout=1000 mesh_path_refresh_time=700
+}
+
+hear_topology() {
+  # shellcheck disable=SC2086 # a list of words
+  hear $lab_topology
+}
+
+# Makes the nodes, and has them join one mesh one after the other; the first as an operator would.
+form_mesh() {
   local node
-  meshpay 1 mesh join --id lab --channel 1
+  make_nodes
+  hear_topology
+  meshpay 1 mesh join --id lab --channel 1 --stagger 0
   for ((node = 2; node <= lab_radios; node++)); do
-    on "$node" iw dev mesh0 set type mp
-    ip -n "node$node" link set mesh0 up
-    on "$node" iw dev mesh0 mesh join lab freq 2412 NOHT mesh_hwmp_active_path_timeout=1000 mesh_path_refresh_time=700
+    sleep 0.5
+    join_by_iw "$node"
   done
+  say "all $lab_radios radios have joined"
 }
 
-# Founds a committee in /run/committee and starts its authorities on the first nodes.
-start_committee() {
-  local authorities=$1 accounts=$2 node
-  meshpay 1 committee create --dir /run/committee --mesh mesh0 --authorities "$authorities" --accounts "$accounts" --balance 1000 \
-    >/run/lab/committee.log
-  for ((node = 1; node <= authorities; node++)); do
-    # A map for a million accounts takes more memory than four such machines have here.
-    sed -i 's/^accountsMax = [0-9]*/accountsMax = 10000/' "/run/committee/authority-$node/authority.toml"
-    meshpay "$node" authority run --config "/run/committee/authority-$node/authority.toml" >"/run/lab/authority-$node.log" 2>&1 &
-  done
-  for ((node = 1; node <= authorities; node++)); do
-    await 400 "authority $node is ready" is_ready "$node"
-  done
+# Lets those of --roam walk from now on: the file has who hears whom, a line for each second.
+roam() {
+  local groups
+  while read -ra groups; do
+    hear "${groups[@]}"
+    sleep 1
+  done </run/lab/walks &
 }
 
-# Asks an authority by HTTP, without needing curl.
-is_ready() {
-  # shellcheck disable=SC2016 # the other shell's
-  on "$1" bash -c 'exec 3<>/dev/tcp/127.0.0.1/7401 && printf "GET /ready HTTP/1.0\r\n\r\n" >&3 && head -n 1 <&3 | grep -q " 200 "' 2>/dev/null
+# Fails unless a file has a line that matches.
+expect() {
+  grep -Eq "$1" "$2" || {
+    cat "$2"
+    say "that lacks: $1"
+    return 1
+  }
 }
 
-# How many frames all radios have sent, passed on ones too, and their bytes.
+# Seconds since what "seconds" said.
+since() { awk -v earlier="$1" '{ printf "%.2f", $1 - earlier }' /proc/uptime; }
+
+# Notes a figure for "meshpay bench mesh": what it is, under which condition, and its values.
+figure() { echo "$*" >>/run/lab/figures; }
+
+# How many frames all radios have sent, and their bytes: beacons, searches for paths and what was passed on too.
 air() {
   local node
   for ((node = 1; node <= lab_radios; node++)); do
-    on "$node" iw dev mesh0 station dump
-  done | awk '/tx packets/ { frames += $3 } /tx bytes/ { bytes += $3 } END { print frames, bytes }'
+    on "$node" ethtool -S mesh0
+  done | awk '/tx_pkts_nic/ { frames += $2 } /tx_bytes_nic/ { bytes += $2 } END { print frames, bytes }'
 }
+
+# A column of the kernel's path from one node to another: 2 the next hop, 11 the hops.
+path() { on "$1" iw dev mesh0 mpath dump | awk -v to="$(mac "$2")" -v column="$3" '$1 == to { print $column }'; }
+
+# shellcheck source=mesh-io/lab/committee.sh
+. "$lab/committee.sh"

@@ -1,30 +1,31 @@
 # shellcheck shell=bash
-# Payments over one to four hops, and how long they take. Nodes 1 to 4 are authorities that hear each other and node 5; payers are
-# on the line behind them, each one hop further away from all four.
+# Payments over one to four hops, what payers see of the mesh, and a stranger. Nodes 1 to 4 are authorities that hear each other
+# and node 5; payers are on the line behind them, each one hop further away from all four.
 # topology: 1-2-3-4-5 5-6 6-7 7-8
-# shellcheck disable=SC2154 # lab_topology comes from init.sh
+# shellcheck disable=SC2154 # lab_* and committee come from init.sh and nodes.sh
 
-make_nodes
-# shellcheck disable=SC2086 # a list of words
-hear $lab_topology
-join_mesh
-say "all radios have joined"
-start_committee 4 8
-say "the committee is ready"
-
-committee=/run/committee/committee.json
-for payer in 5 6 7 8; do
-  hops=$((payer - 4))
-  wallets=/run/wallets-$hops
-  mkdir "$wallets"
-  mv /run/committee/wallets/000$((2 * hops - 1)).wallet /run/committee/wallets/000$((2 * hops)).wallet "$wallets"
-  payee=$(meshpay "$payer" wallet address --wallet "$wallets/000$((2 * hops)).wallet")
-  say "node $payer pays, $hops hops away"
-  meshpay "$payer" wallet pay --wallet "$wallets/000$((2 * hops - 1)).wallet" --committee "$committee" --interface mesh0 \
-    --timeout 60 --to "$payee" --amount 1
-  meshpay "$payer" mesh discover --committee "$committee"
-  # One payment at a time. What isn't at all authorities when it ends is no failure here, where five JVMs share a processor.
-  meshpay "$payer" bench --committee "$committee" --wallets "$wallets" --interface mesh0 --in-flight 1 --warmup 10 --duration 10 \
-    2>/dev/null | grep -E 'payments/s|^latency|^payment' || true
+form_mesh
+start_committee 4 5
+payee=$(meshpay 5 wallet address --wallet "$(wallet 5)")
+for hops in 1 2 3 4; do
+  say "node $((hops + 4)) pays over $hops hops"
+  {
+    echo "pay --timeout 120 --to $payee --amount 1"
+    [ $hops != 4 ] || printf '%s\n' "authorities --seconds 12" "topology --seconds 6 --svg /run/lab/topology.svg" bundles peers
+    echo paths
+  } | wallet_shell $((hops + 4)) $hops | tee /run/tmp/said
+  # The kernel goes by airtime, and may find a longer way cheaper.
+  expect "^($(mac 1)|$(mac 2)) +[0-9a-f:]+ +[$hops-7] " /run/tmp/said
 done
-say "paid over one to four hops"
+expect "─ authority-[1-4] .* also hears authority" /run/tmp/said
+
+mkdir /run/stranger
+cp "$committee" /run/stranger
+printf '%s\n' "balance --timeout 120" "key create /run/stranger/mesh.key" "discover --committee /run/stranger/committee.json" |
+  wallet_shell 5 5 | tee /run/tmp/said
+expect "1,?004.00" /run/tmp/said
+expect "authority-1 +says nothing" /run/tmp/said
+page 1 /metrics | grep ^meshpay_mesh >/run/lab/metrics
+expect 'refused_total.*stranger.* [1-9]' /run/lab/metrics
+expect 'sent_frames_total.* [1-9]' /run/lab/metrics
+say "all four payments have arrived, and who has another key was refused and counted"

@@ -1,20 +1,16 @@
 # shellcheck shell=bash
-# Twenty nodes whose power comes back: one after the other, half a second apart, as docs/mesh.md says. How long until all reach all?
+# Nodes whose power comes back all at once: each calls "meshpay mesh join", which staggers them.
 # topology: grid:5x4
-# shellcheck disable=SC2154 # lab_* comes from init.sh
+# shellcheck disable=SC2154 # lab_* and committee come from init.sh and nodes.sh
 
 make_nodes
-# shellcheck disable=SC2086 # a list of words
-hear $lab_topology
-started=$(seconds)
+hear_topology
 for ((node = 1; node <= lab_radios; node++)); do
-  on "$node" iw dev mesh0 set type mp
-  ip -n "node$node" link set mesh0 up
-  on "$node" iw dev mesh0 mesh join lab freq 2412 NOHT
-  sleep 0.5
+  meshpay "$node" mesh join --id lab --channel 1 --stagger $((lab_radios / 2)) >/dev/null &
 done
-say "all $lab_radios radios have been started"
+wait
+joined=$(seconds)
 for ((node = 2; node <= lab_radios; node++)); do
   await 60 "node 1 reaches node $node" reaches 1 "$node"
 done
-say "node 1 reaches all others, $(awk -v a="$started" -v b="$(seconds)" 'BEGIN { printf "%.1f", b - a }') s after the first was started"
+say "node 1 has reached all $((lab_radios - 1)) others, $(since "$joined") s after the last one joined"

@@ -3,10 +3,7 @@
 # topology: line:5
 # shellcheck disable=SC2154 # lab_* comes from init.sh
 
-make_nodes
-# shellcheck disable=SC2086 # a list of words
-hear $lab_topology
-join_mesh
+form_mesh
 await 30 "node 2 reaches node 5" reaches 2 5
 on 2 ping -6 -q -i 0.2 "$(ip6 5)%mesh0" >/dev/null & # So that there is a path.
 on 2 "${MESHPAY_JAVA_HOME:?name a JDK 25}/bin/java" --enable-native-access=ALL-UNNAMED -cp "$(</run/lab/classes)" io.meshpay.mesh.wifi.RecordedKernel /run/lab

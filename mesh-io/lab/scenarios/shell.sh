@@ -3,10 +3,8 @@
 # topology: line:5
 # shellcheck disable=SC2154 # lab_topology comes from init.sh
 
-make_nodes
-# shellcheck disable=SC2086 # a list of words
-hear $lab_topology
-join_mesh
+form_mesh
+roam
 cat <<'TEXT'
 
 This is a Linux of its own with a radio for each node; your files are here, read-only.
@@ -17,4 +15,4 @@ This is a Linux of its own with a radio for each node; your files are here, read
 
 TEXT
 echo ". '$lab/nodes.sh'; PS1='lab> '" >/run/tmp/shell
-bash --rcfile /run/tmp/shell -i </dev/console >/dev/console 2>&1 || true
+bash --rcfile /run/tmp/shell -i || true

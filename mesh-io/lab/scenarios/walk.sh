@@ -3,13 +3,8 @@
 # topology: 1-2-3-4 1-5
 # shellcheck disable=SC2154 # lab_topology comes from init.sh
 
-make_nodes
-# shellcheck disable=SC2086 # a list of words
-hear $lab_topology
-join_mesh
-say "all radios have joined"
+form_mesh
 start_committee 4 2
-say "the committee is ready"
 
 # Round and round, for as long as the payer pays.
 (
@@ -24,9 +19,8 @@ say "the committee is ready"
 ) &
 walking=$!
 status=0
-meshpay 5 bench --committee /run/committee/committee.json --wallets /run/committee/wallets --interface mesh0 --in-flight 1 --warmup 5 \
-  --duration 60 >/run/tmp/paid 2>&1 || status=$?
+load 5 /run/committee/wallets --in-flight 1 --warmup 5 --duration 60 >/run/tmp/paid 2>&1 || status=$?
 kill $walking
-grep -E 'payments in|failed|^latency|^payment|^check' /run/tmp/paid || tail -n 20 /run/tmp/paid
+summary /run/tmp/paid
 [ $status = 0 ] || exit $status
 say "no payment was lost"

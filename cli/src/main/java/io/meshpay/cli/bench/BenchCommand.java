@@ -4,6 +4,7 @@ import io.meshpay.cli.cluster.ClusterException;
 import io.meshpay.cli.cluster.LocalCommittee;
 import io.meshpay.cli.console.ResultFile;
 import io.meshpay.cli.console.TemporaryFolder;
+import io.meshpay.cli.lab.MeshBenchCommand;
 import io.meshpay.client.net.NoTransportException;
 import io.meshpay.load.flow.NoQuorumException;
 import io.meshpay.load.metrics.LoadFigures;
@@ -47,6 +48,7 @@ import picocli.CommandLine.Spec;
     subcommands = {
       CompareCommand.class,
       CorpusCommand.class,
+      MeshBenchCommand.class,
       ReportCommand.class,
       RecoveryCommand.class,
       RestartsCommand.class

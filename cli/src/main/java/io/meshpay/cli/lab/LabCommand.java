@@ -1,14 +1,14 @@
 package io.meshpay.cli.lab;
 
-import io.meshpay.cli.cluster.JavaCommand;
 import io.meshpay.cli.console.TemporaryFolder;
 import io.meshpay.protocol.error.ExitCode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -32,20 +32,27 @@ import picocli.CommandLine.Spec;
     footer = {
       "",
       "Scenarios are shell scripts in mesh-io/lab/scenarios:",
-      "  payments   a committee of four, and payers 1 to 4 hops away: how long payments take",
-      "  shell      a mesh to look around in, by hand",
+      "  demo       five authorities, and three payers who walk while they pay",
+      "  payments   payers 1 to 4 hops away from a committee, and a stranger",
+      "  wallet     a committee, and a payer's shell for you",
+      "  shell      a bare mesh to look around in",
+      "  walk       a payer under load who loses all neighbours now and then",
+      "  password   a mesh with a password, and a node with another one",
+      "  power      twenty nodes that are switched on at once",
+      "For figures there is: meshpay bench mesh",
       "",
       "Exit codes: 0 the scenario succeeded, 1 it failed, 2 wrong usage or it can't run here."
     })
 public final class LabCommand implements Callable<Integer> {
-  private static final String TOPOLOGY_LINE = "# topology: ";
+  private static final int WALK_SECONDS = 3_600;
+  private static final int DELAY_MILLIS_MAX = 10_000;
 
   @Spec private CommandSpec spec;
 
   @Parameters(
       arity = "0..1",
       paramLabel = "SCENARIO",
-      defaultValue = "payments",
+      defaultValue = "demo",
       description = "Its name, or a file of your own (default: ${DEFAULT-VALUE}).")
   private String scenarioName;
 
@@ -64,31 +71,45 @@ public final class LabCommand implements Callable<Integer> {
       description = "Places the radios of a random topology (default: ${DEFAULT-VALUE}).")
   private long seed;
 
+  @Option(
+      names = "--roam",
+      paramLabel = "N",
+      description =
+          "The last N nodes of a random topology walk about its field of 150 by 120 m"
+              + " (default: as the scenario has it).")
+  private @Nullable Integer walkers;
+
+  @Option(names = "--loss", paramLabel = "PERCENT", description = "Of what each node sends itself.")
+  private double lossPercent;
+
+  @Option(names = "--delay", paramLabel = "MILLIS", description = "Of what each node sends itself.")
+  private int delayMillis;
+
+  @Option(names = "--keep", description = "Keep the nodes' logs, and say where.")
+  private boolean isKept;
+
   @Override
   public Integer call() throws IOException, InterruptedException {
-    Path scripts = Path.of(System.getProperty(JavaCommand.HOME_PROPERTY, "."), "mesh-io", "lab");
-    if (!Files.isDirectory(scripts)) {
-      spec.commandLine()
-          .getErr()
-          .println("meshpay: the lab is part of the source tree: call it in a git checkout");
-      return ExitCode.USAGE;
+    if (!(lossPercent >= 0 && lossPercent <= 100)
+        || delayMillis < 0
+        || delayMillis > DELAY_MILLIS_MAX) {
+      throw new ParameterException(
+          spec.commandLine(), "--loss is 0 to 100, and --delay 0 to " + DELAY_MILLIS_MAX);
     }
+    Path scripts = Lab.scripts(spec.commandLine());
     Path scenario = scenario(scripts.resolve("scenarios"));
-    Topology radios = topology(scenario);
-    Path kernel = kernel(scripts);
-    if (kernel == null) {
+    List<Topology> seconds = topologies(scenario);
+    Lab lab = Lab.prepare(scripts);
+    if (lab == null) {
       return ExitCode.USAGE;
     }
-    try (TemporaryFolder folder = TemporaryFolder.create("meshpay-lab-", false)) {
-      Files.writeString(folder.path().resolve("topology"), radios.text());
-      return new ProcessBuilder(
-              scripts.resolve("boot.sh").toString(),
-              kernel.toString(),
-              folder.path().toString(),
-              Integer.toString(radios.nodes()),
-              scenario.toAbsolutePath().toString())
-          .inheritIO()
-          .start()
+    try (TemporaryFolder folder = TemporaryFolder.create("meshpay-lab-", isKept)) {
+      if (isKept) {
+        spec.commandLine().getErr().println("meshpay: the logs are in " + folder.path());
+      }
+      Files.write(folder.path().resolve("walks"), seconds.stream().map(Topology::text).toList());
+      Map<String, ?> settings = Map.of("loss", lossPercent, "delay", delayMillis);
+      return Lab.start(lab.boot(scenario, seconds.getFirst(), folder.path(), settings).inheritIO())
           .waitFor();
     }
   }
@@ -113,36 +134,27 @@ public final class LabCommand implements Callable<Integer> {
     }
   }
 
-  private Topology topology(Path scenario) throws IOException {
+  /** One for each second; the last one stays. */
+  private List<Topology> topologies(Path scenario) throws IOException {
     try {
-      String wanted = topology;
-      if (wanted == null) {
-        wanted =
-            Files.readAllLines(scenario).stream()
-                .filter(line -> line.startsWith(TOPOLOGY_LINE))
-                .map(line -> line.substring(TOPOLOGY_LINE.length()))
-                .findFirst()
-                .orElse("line:5");
+      String wanted = topology != null ? topology : Lab.wish(scenario, "topology", "line:5");
+      Topology still = Topology.parse(wanted, seed);
+      boolean isRandom = wanted.startsWith("random");
+      int walking =
+          walkers != null
+              ? walkers
+              : isRandom ? Integer.parseInt(Lab.wish(scenario, "roam", "0")) : 0;
+      if (walking == 0) {
+        return List.of(still);
       }
-      return Topology.parse(wanted, seed);
+      if (!isRandom || walking < 0 || walking > still.nodes()) {
+        throw new IllegalArgumentException(
+            "--roam needs --topology random:N, with N no less than it");
+      }
+      Field field = Field.scatter(still.nodes(), walking, new SplittableRandom(seed));
+      return Stream.generate(field::step).limit(WALK_SECONDS).toList();
     } catch (IllegalArgumentException e) {
       throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
     }
-  }
-
-  /** Null if there is none, which was told by then. */
-  private static @Nullable Path kernel(Path scripts) throws IOException, InterruptedException {
-    String cache = System.getenv("XDG_CACHE_HOME");
-    Path folder =
-        cache == null
-            ? Path.of(System.getProperty("user.home"), ".cache", "meshpay", "lab")
-            : Path.of(cache, "meshpay", "lab");
-    Process build =
-        new ProcessBuilder(scripts.resolve("kernel.sh").toString(), folder.toString())
-            .redirectError(ProcessBuilder.Redirect.INHERIT)
-            .start();
-    String printed =
-        new String(build.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-    return build.waitFor() == 0 ? Path.of(printed) : null;
   }
 }

@@ -22,22 +22,10 @@ record Topology(int nodes, List<List<Integer>> groups) {
   /** Each group takes one of the bits by which the simulation tells who hears whom. */
   static final int GROUPS_MAX = 64;
 
-  private static final int WIDTH_METRES = 150;
-  private static final int HEIGHT_METRES = 120;
-  private static final int RANGE_METRES = 50;
-  private static final int FIELDS_MAX = 10_000;
-
   private static final Pattern SHAPE = Pattern.compile("(line|ring|random):(\\d{1,3})");
   private static final Pattern GRID = Pattern.compile("grid:(\\d{1,3})x(\\d{1,3})");
   private static final Pattern GROUPS =
       Pattern.compile("\\d{1,3}(-\\d{1,3})+( \\d{1,3}(-\\d{1,3})+)*");
-
-  /** A place in metres. */
-  private record Place(double x, double y) {
-    boolean hears(Place other) {
-      return Math.hypot(x - other.x, y - other.y) <= RANGE_METRES;
-    }
-  }
 
   Topology {
     if (nodes < 2 || nodes > NODES_MAX) {
@@ -67,7 +55,7 @@ record Topology(int nodes, List<List<Integer>> groups) {
       return switch (shape.group(1)) {
         case "line" -> new Topology(nodes, pairs(nodes - 1, nodes));
         case "ring" -> new Topology(nodes, pairs(nodes, nodes));
-        default -> random(nodes, new SplittableRandom(seed));
+        default -> Field.scatter(nodes, 0, new SplittableRandom(seed)).step();
       };
     }
     if (GROUPS.matcher(text).matches()) {
@@ -98,6 +86,16 @@ record Topology(int nodes, List<List<Integer>> groups) {
     return new Topology(columns * rows, groups);
   }
 
+  /** Groups of five in a row, each with one node of the next: a hundred are 25 hops long. */
+  static Topology street(int nodes) {
+    return new Topology(
+        nodes,
+        IntStream.iterate(1, first -> first < nodes, first -> first + 4)
+            .mapToObj(
+                first -> IntStream.rangeClosed(first, Math.min(nodes, first + 4)).boxed().toList())
+            .toList());
+  }
+
   private static Topology ofGroups(String text) {
     List<List<Integer>> groups = new ArrayList<>();
     TreeSet<Integer> nodes = new TreeSet<>();
@@ -111,49 +109,6 @@ record Topology(int nodes, List<List<Integer>> groups) {
       throw new IllegalArgumentException("nodes are 1, 2, 3 and so on, without a gap: " + text);
     }
     return new Topology(nodes.size(), groups);
-  }
-
-  /** People on a field, as often as it takes until nobody is alone. */
-  private static Topology random(int nodes, SplittableRandom random) {
-    for (int field = 0; field < FIELDS_MAX; field++) {
-      List<Place> places =
-          IntStream.range(0, nodes)
-              .mapToObj(
-                  _ -> new Place(random.nextDouble(WIDTH_METRES), random.nextDouble(HEIGHT_METRES)))
-              .toList();
-      List<List<Integer>> pairs = heard(places);
-      if (pairs.size() <= GROUPS_MAX && isConnected(nodes, pairs)) {
-        return new Topology(nodes, pairs);
-      }
-    }
-    throw new IllegalArgumentException(
-        nodes + " radios can't be placed at random so that all are reached: take other ones");
-  }
-
-  private static List<List<Integer>> heard(List<Place> places) {
-    List<List<Integer>> pairs = new ArrayList<>();
-    for (int one = 0; one < places.size(); one++) {
-      for (int other = one + 1; other < places.size(); other++) {
-        if (places.get(one).hears(places.get(other))) {
-          pairs.add(List.of(one + 1, other + 1));
-        }
-      }
-    }
-    return pairs;
-  }
-
-  private static boolean isConnected(int nodes, List<List<Integer>> pairs) {
-    TreeSet<Integer> reached = new TreeSet<>(List.of(1));
-    boolean isGrowing = true;
-    while (isGrowing) {
-      isGrowing = false;
-      for (List<Integer> pair : pairs) {
-        if (pair.stream().anyMatch(reached::contains)) {
-          isGrowing |= reached.addAll(pair);
-        }
-      }
-    }
-    return reached.size() == nodes;
   }
 
   /** As the lab's scenarios take it, and {@link #parse}. */

@@ -2,7 +2,11 @@ package io.meshpay.cli.lab;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.meshpay.testing.Seed;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class TopologyTest {
@@ -36,5 +40,18 @@ final class TopologyTest {
         }) {
       assertThrows(IllegalArgumentException.class, () -> groups(wrong), wrong);
     }
+  }
+
+  @Test
+  void walkersChangeWhomTheyHearAndTheOthersDoNot() {
+    Field field = Field.scatter(8, 3, Seed.splittable());
+    List<Topology> seconds = Stream.generate(field::step).limit(600).distinct().toList();
+    assertTrue(seconds.size() > 3);
+    assertEquals(
+        1,
+        seconds.stream()
+            .map(second -> second.groups().stream().filter(pair -> pair.getLast() <= 5).toList())
+            .distinct()
+            .count());
   }
 }

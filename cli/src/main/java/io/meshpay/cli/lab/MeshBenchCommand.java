@@ -1,0 +1,140 @@
+package io.meshpay.cli.lab;
+
+import io.meshpay.cli.console.ResultFile;
+import io.meshpay.cli.console.TemporaryFolder;
+import io.meshpay.protocol.error.ExitCode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** {@code meshpay bench mesh}. */
+@Command(
+    name = "mesh",
+    description = {
+      "Measure in the lab: payments by hops, their air, convergence, healing, formation.",
+      "Runs on Linux' own IEEE 802.11s with simulated radios, see meshpay lab, for a quarter of an"
+          + " hour or more. All nodes share one slow processor, and frames take no airtime."
+    },
+    mixinStandardHelpOptions = true)
+public final class MeshBenchCommand implements Callable<Integer> {
+  private static final int SECONDS_MAX = 600;
+  private static final int DEATHS_MAX = 100;
+
+  @Spec private CommandSpec spec;
+
+  @Option(
+      names = "--duration",
+      paramLabel = "SECONDS",
+      defaultValue = "10",
+      description = "Of each measurement of payments (default: ${DEFAULT-VALUE}).")
+  private int seconds;
+
+  @Option(
+      names = "--deaths",
+      paramLabel = "N",
+      defaultValue = "20",
+      description = "How often a relay dies, at each of two rates (default: ${DEFAULT-VALUE}).")
+  private int deaths;
+
+  @Option(
+      names = "--nodes",
+      paramLabel = "N",
+      split = ",",
+      defaultValue = "10,20,50",
+      description = "Meshes whose formation is timed, 2 to 100 (default: ${DEFAULT-VALUE}).")
+  private List<Integer> sizes;
+
+  @Option(names = "--formation-only", description = "Start no committee.")
+  private boolean isFormationOnly;
+
+  @Option(
+      names = "--json",
+      paramLabel = "FILE",
+      description = "Write the result as JSON, too; - is standard output, instead of the text.")
+  private @Nullable Path json;
+
+  @Option(names = "--html", paramLabel = "FILE", description = "Write it as a page, too.")
+  private @Nullable Path html;
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    checkOptions();
+    Lab lab = Lab.prepare(Lab.scripts(spec.commandLine()));
+    if (lab == null) {
+      return ExitCode.USAGE;
+    }
+    try (TemporaryFolder folder = TemporaryFolder.create("meshpay-lab-", false)) {
+      int exitCode = measure(lab, folder.path());
+      // What was measured before a failure took long enough to be shown.
+      write(new MeshReport(MeshFigures.read(folder.path()), exitCode == ExitCode.DONE));
+      return exitCode;
+    }
+  }
+
+  private void checkOptions() {
+    requireIn("--duration", seconds, 2, SECONDS_MAX);
+    requireIn("--deaths", deaths, 1, DEATHS_MAX);
+    sizes.forEach(nodes -> requireIn("--nodes", nodes, 2, Topology.NODES_MAX));
+    if (html != null && ResultFile.isStandardOutput(html)) {
+      throw new ParameterException(spec.commandLine(), "--html needs the name of a file");
+    }
+    for (Path file : Stream.of(json, html).filter(Objects::nonNull).toList()) {
+      String obstacle = ResultFile.obstacle(file);
+      if (obstacle != null) {
+        throw new ParameterException(spec.commandLine(), obstacle);
+      }
+    }
+  }
+
+  private void requireIn(String option, int value, int least, int most) {
+    if (value < least || value > most) {
+      throw new ParameterException(
+          spec.commandLine(), "%s is %d to %d, not %d".formatted(option, least, most, value));
+    }
+  }
+
+  private int measure(Lab lab, Path folder) throws IOException, InterruptedException {
+    Path payments = lab.scripts().resolve("scenarios/measure.sh");
+    int exitCode =
+        isFormationOnly
+            ? ExitCode.DONE
+            : run(lab, payments, Topology.parse(Lab.wish(payments, "topology", ""), 0), folder);
+    for (int i = 0; i < sizes.size() && exitCode == ExitCode.DONE; i++) {
+      exitCode =
+          run(lab, payments.resolveSibling("formation.sh"), Topology.street(sizes.get(i)), folder);
+    }
+    return exitCode;
+  }
+
+  private int run(Lab lab, Path scenario, Topology radios, Path folder)
+      throws IOException, InterruptedException {
+    Process linux =
+        Lab.start(
+            lab.boot(scenario, radios, folder, Map.of("seconds", seconds, "deaths", deaths))
+                .redirectErrorStream(true));
+    linux.inputReader().lines().forEach(spec.commandLine().getErr()::println);
+    return linux.waitFor();
+  }
+
+  private void write(MeshReport report) throws IOException {
+    boolean isJsonPrinted = json != null && ResultFile.isStandardOutput(json);
+    spec.commandLine().getOut().println(isJsonPrinted ? report.json() : report.text());
+    if (json != null && !isJsonPrinted) {
+      Files.writeString(json, report.json());
+    }
+    if (html != null) {
+      Files.writeString(html, report.html());
+    }
+  }
+}

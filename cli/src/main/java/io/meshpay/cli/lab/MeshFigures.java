@@ -1,0 +1,143 @@
+package io.meshpay.cli.lab;
+
+import io.meshpay.cli.lab.MeshReport.Table;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Reads what the scenarios {@code measure} and {@code formation} leave: the file {@code figures},
+ * and the JSON of each load.
+ */
+final class MeshFigures {
+  /** As the scenario has it. */
+  private static final int SECONDS_PER_DEATH = 5;
+
+  private final Path folder;
+  private final Table payments =
+      new Table(
+          "payments",
+          "One payment at a time; its air is that of all radios, less the idle mesh's",
+          "thrift",
+          "hops",
+          "payments",
+          "p50Millis",
+          "p95Millis",
+          "p99Millis",
+          "frames",
+          "bytes");
+  private final Table idle =
+      new Table("idle", "Without payments", "framesPerSecond", "bytesPerSecond");
+  private final Table throughput =
+      new Table("throughput", "Many at a time, over one hop", "paymentsPerSecond");
+  private final Table convergence =
+      new Table("convergence", "A ping that has to find its path first", "hops", "medianMillis");
+  private final Table healing =
+      new Table(
+          "healing",
+          "The slowest payment after each death of a relay",
+          "paymentsPerSecond",
+          "deaths",
+          "medianMillis",
+          "maxMillis",
+          "failed");
+  private final Table formation =
+      new Table(
+          "formation",
+          "Until the first node reaches the last, with a join every half second",
+          "nodes",
+          "seconds",
+          "hops");
+  private double idleFramesPerSecond;
+  private double idleBytesPerSecond;
+
+  private MeshFigures(Path folder) {
+    this.folder = folder;
+  }
+
+  /** The tables of which something was measured. */
+  static List<Table> read(Path folder) throws IOException {
+    return new MeshFigures(folder).tables();
+  }
+
+  private List<Table> tables() throws IOException {
+    Path figures = folder.resolve("figures");
+    for (String line : Files.exists(figures) ? Files.readAllLines(figures) : List.<String>of()) {
+      String[] words = line.strip().split(" +");
+      take(words[0], words[1], Stream.of(words).skip(2).mapToDouble(Double::parseDouble).toArray());
+    }
+    if (Files.exists(folder.resolve("throughput.json"))) {
+      throughput.add(load("throughput").path("paymentsPerSecond").asDouble());
+    }
+    return Stream.of(payments, idle, throughput, convergence, healing, formation)
+        .filter(table -> !table.rows().isEmpty())
+        .toList();
+  }
+
+  private void take(String kind, String condition, double[] values) throws IOException {
+    switch (kind) {
+      case "air" -> air(condition, values[2] - values[0], values[3] - values[1], values[4]);
+      case "convergence" -> convergence.add(Long.valueOf(condition), median(values));
+      case "healing" -> healing(Long.parseLong(condition), (int) values[0]);
+      case "formation" -> formation.add(Long.valueOf(condition), values[0], (long) values[1]);
+      default -> throw new IOException("the lab has noted an unknown figure: " + kind);
+    }
+  }
+
+  /**
+   * @param name {@code idle}, which comes first, or thrift and hops, such as {@code on-4}
+   */
+  private void air(String name, double frames, double bytes, double seconds) throws IOException {
+    if (name.equals("idle")) {
+      idleFramesPerSecond = frames / seconds;
+      idleBytesPerSecond = bytes / seconds;
+      idle.add(idleFramesPerSecond, Math.round(idleBytesPerSecond));
+      return;
+    }
+    JsonNode run = load(name);
+    JsonNode micros = run.at("/latencyMicros/payment/percentiles");
+    long withWarmUp = run.at("/check/acknowledged").asLong();
+    payments.add(
+        name.split("-")[0],
+        Long.valueOf(name.split("-")[1]),
+        run.path("payments").asLong(),
+        millis(micros.path("50.0")),
+        millis(micros.path("95.0")),
+        millis(micros.path("99.0")),
+        (frames - seconds * idleFramesPerSecond) / withWarmUp,
+        Math.round((bytes - seconds * idleBytesPerSecond) / withWarmUp));
+  }
+
+  private void healing(long rate, int deaths) throws IOException {
+    JsonNode run = load("healing-" + rate);
+    double[] slowest = new double[deaths];
+    for (JsonNode second : run.path("seconds")) {
+      // The first death follows the report of the first second.
+      int death =
+          Math.clamp((second.path("second").asInt() - 2) / SECONDS_PER_DEATH, 0, deaths - 1);
+      slowest[death] = Math.max(slowest[death], millis(second.path("max")));
+    }
+    long failed =
+        run.path("errors").valueStream().mapToLong(JsonNode::asLong).sum()
+            + run.path("dropped").asLong();
+    healing.add(
+        rate, deaths, median(slowest), millis(run.at("/latencyMicros/payment/max")), failed);
+  }
+
+  private JsonNode load(String name) throws IOException {
+    return JsonMapper.shared().readTree(Files.readString(folder.resolve(name + ".json")));
+  }
+
+  private static double millis(JsonNode micros) {
+    return micros.asDouble(0) / 1e3;
+  }
+
+  private static double median(double[] values) {
+    return Arrays.stream(values).sorted().skip(values.length / 2).findFirst().orElse(Double.NaN);
+  }
+}

@@ -1,0 +1,73 @@
+# shellcheck shell=bash
+# Times and air of payments, convergence and healing: for "meshpay bench mesh". Nodes 1 to 4 are authorities, 5 to 8 are one to four
+# hops away from them, and 9 is a second relay beside 6.
+# topology: 1-2-3-4-5 5-6 6-7 7-8 5-9 9-7
+# shellcheck disable=SC2154 # lab_* and committee come from init.sh and nodes.sh
+
+wallets=/run/committee/wallets
+duration=${lab_seconds:-10}
+
+# A ping's time when the path has expired, so that it must be found first.
+converge() {
+  sleep 1.2
+  on "$1" ping -6 -c 1 -W 5 "$(ip6 1)%mesh0" | sed -n 's/.*time=\([0-9.]*\) ms/\1/p'
+}
+
+# Notes what goes on the air during a command.
+count_air() {
+  local name=$1 before started
+  shift
+  before=$(air) started=$(seconds)
+  "$@"
+  figure air "$name" "$before" "$(air)" "$(since "$started")"
+}
+
+measure() {
+  local name=$1 node=$2
+  shift 2
+  say "measuring $name"
+  load "$node" $wallets --warmup $((duration / 2)) --duration "$duration" --json "/run/lab/$name.json" "$@" >/run/tmp/paid 2>&1 || {
+    summary /run/tmp/paid
+    return 1
+  }
+}
+
+# Silences the relay that node 7 uses without a word, every five seconds, while it pays at this rate.
+heal() {
+  local rate=$1 deaths=${lab_deaths:-20} death relay paying
+  rm -f /run/tmp/paid
+  duration=$((5 * deaths + 2))
+  load 7 $wallets --rate "$rate" --warmup 5 --duration $duration --json "/run/lab/healing-$rate.json" >/run/tmp/paid 2>&1 &
+  paying=$!
+  say "measuring $deaths deaths of a relay at $rate payments a second"
+  until grep -qs '^paying' /run/tmp/paid || ! kill -0 $paying; do sleep 0.5; done
+  for ((death = 0; death < deaths; death++)); do
+    sleep 5 &
+    relay=6
+    [[ $(on 7 iw dev mesh0 mpath dump | sort -k 7nr | awk '$11 == 3 { print $2 }') == "$(mac 6)"* ]] || relay=9
+    echo 0 >"/sys/kernel/debug/ieee80211/phy$((relay - 1))/hwsim/group"
+    sleep 3.5
+    hear_topology
+    wait $!
+  done
+  wait $paying || summary /run/tmp/paid
+  figure healing "$rate" "$deaths"
+}
+
+form_mesh
+for hops in 1 2 3 4; do
+  await 60 "a way over $hops hops" reaches $((hops + 4)) 1
+  figure convergence $hops "$(converge $((hops + 4)))" "$(converge $((hops + 4)))" "$(converge $((hops + 4)))"
+done
+start_committee 4 16
+measure warm-up 5 --in-flight 4
+count_air idle sleep "$duration"
+for hops in 1 2 3 4; do
+  count_air "on-$hops" measure "on-$hops" $((hops + 4)) --in-flight 1
+done
+for hops in 1 4; do
+  count_air "off-$hops" measure "off-$hops" $((hops + 4)) --in-flight 1 --thrift off
+done
+measure throughput 5 --in-flight 16
+heal 8
+heal 1
