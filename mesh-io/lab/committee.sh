@@ -10,8 +10,10 @@ start_committee() {
   meshpay 1 committee create --dir /run/committee --mesh mesh0 --authorities "$authorities" --accounts "$accounts" --balance 1000 \
     >/run/lab/committee.log
   for ((node = 1; node <= authorities; node++)); do
-    # A map for a million accounts takes more memory than four such machines have here.
-    sed -i 's/^accountsMax = [0-9]*/accountsMax = 10000/' "/run/committee/authority-$node/authority.toml"
+    # A map for a million accounts takes more memory than four such machines have here, and the lanes aren't worth a trial
+    # without the optimising compiler.
+    sed -i -e 's/^accountsMax = [0-9]*/accountsMax = 10000/' -e 's/^name = "fastest"/name = "accp"/' \
+      "/run/committee/authority-$node/authority.toml"
     meshpay "$node" authority run --config "/run/committee/authority-$node/authority.toml" >"/run/lab/authority-$node.log" 2>&1 &
   done
   for ((node = 1; node <= authorities; node++)); do

@@ -27,7 +27,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The clients of a load: as many as wanted, each with a connection to every authority, on a few
@@ -43,6 +42,10 @@ final class PayingClients implements AutoCloseable {
           .withRetryMicros(TimeUnit.SECONDS.toMicros(2), TimeUnit.SECONDS.toMicros(8))
           .withDeliveryMicros(TimeUnit.SECONDS.toMicros(30));
 
+  /** On a radio silence rather means loss, so they ask again as soon as wallets do. */
+  private static final FlowSettings THRIFTY_SETTINGS =
+      FlowSettings.DEFAULT.withDeliveryMicros(SETTINGS.deliveryMicros());
+
   private static final long CONNECT_POLL_MILLIS = 20;
 
   /** While others still come, one is waited for. */
@@ -56,12 +59,14 @@ final class PayingClients implements AutoCloseable {
   /** The clients of one thread. */
   private static final class Group {
     final ClientLoop loop;
+    final FlowSettings settings;
     final List<CommitteeClient> clients = new ArrayList<>();
 
     /** Of that thread alone. */
     private final Map<PublicKey, Lane> lanes = new HashMap<>();
 
-    Group(ClientLoop loop) {
+    Group(ClientLoop loop, FlowSettings settings) {
+      this.settings = settings;
       this.loop = loop;
     }
 
@@ -80,7 +85,7 @@ final class PayingClients implements AutoCloseable {
           .pay(
               order,
               lane.recent(),
-              SETTINGS,
+              settings,
               new Listener(order.sequenceNumber(), lane.recent(), onEnd));
     }
   }
@@ -122,11 +127,13 @@ final class PayingClients implements AutoCloseable {
     }
   }
 
-  private PayingClients(ClientLoops loops, @Nullable ClientMetrics metrics, int connections) {
+  private PayingClients(ClientLoops loops, ClientOptions options, int connections) {
+    ClientMetrics metrics = options.metrics();
+    FlowSettings settings = options.isThrifty() ? THRIFTY_SETTINGS : SETTINGS;
     this.loops = loops;
     connectedBefore = metrics == null ? 0 : metrics.counters().connected();
     this.connections = connections;
-    groups = loops.loops().stream().map(Group::new).toList();
+    groups = loops.loops().stream().map(loop -> new Group(loop, settings)).toList();
   }
 
   /**
@@ -139,9 +146,7 @@ final class PayingClients implements AutoCloseable {
     ClientLoops loops = ClientLoops.open(options, threads);
     PayingClients opened =
         new PayingClients(
-            loops,
-            options.metrics(),
-            options.usesDatagrams() ? 0 : clients * committee.members().size());
+            loops, options, options.usesDatagrams() ? 0 : clients * committee.members().size());
     List<AnswerCheck> checks = new ArrayList<>();
     for (int i = 0; i < clients; i++) {
       if (i < threads) {
