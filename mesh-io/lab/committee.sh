@@ -3,12 +3,12 @@
 
 committee=/run/committee/committee.json
 
-# Founds one of so many authorities and wallets, and starts the authorities on the first nodes.
+# Founds one of so many authorities and wallets, and perhaps gateways, and starts the authorities on the first nodes.
 start_committee() {
   local authorities=$1 accounts=$2 node
   say "starting $authorities authorities, which takes some minutes here"
   meshpay 1 committee create --dir /run/committee --mesh mesh0 --authorities "$authorities" --accounts "$accounts" --balance 1000 \
-    >/run/lab/committee.log
+    --gateways "${3:-0}" >/run/lab/committee.log
   for ((node = 1; node <= authorities; node++)); do
     # A map for a million accounts takes more memory than four such machines have here, and the lanes aren't worth a trial
     # without the optimising compiler.
@@ -21,6 +21,9 @@ start_committee() {
   done
   say "the committee is ready"
 }
+
+# Starts the committee's first gateway on a node. Whoever withdraws waits for it.
+start_gateway() { meshpay "$1" gateway run --config /run/committee/gateway-1/gateway.toml >/run/lab/gateway.log 2>&1 & }
 
 # Asks an authority by HTTP, without needing curl.
 page() {

@@ -30,6 +30,7 @@ export lab
 # With the console as its terminal, for Ctrl-C and for who edits lines.
 setsid --ctty --wait bash -euo pipefail -c ". \"\$lab/nodes.sh\"; . \"$lab_scenario\"" <>/dev/tty0 >&0 2>&0
 echo $? >/run/lab/result
+echo "the lab's own Linux ends:"
 sync
 echo o >/proc/sysrq-trigger
 sleep 10

@@ -1,17 +1,19 @@
 # shellcheck shell=bash
-# Payments over one to four hops, what payers see of the mesh, and a stranger. Nodes 1 to 4 are authorities that hear each other
+# Payments over one to four hops, a withdrawal, what payers see, and a stranger. Nodes 1 to 4 are authorities that hear each other
 # and node 5; payers are on the line behind them, each one hop further away from all four.
 # topology: 1-2-3-4-5 5-6 6-7 7-8
 # shellcheck disable=SC2154 # lab_* and committee come from init.sh and nodes.sh
 
 form_mesh
-start_committee 4 5
+start_committee 4 5 1
+start_gateway 5
 payee=$(meshpay 5 wallet address --wallet "$(wallet 5)")
 for hops in 1 2 3 4; do
   say "node $((hops + 4)) pays over $hops hops"
   {
     echo "pay --timeout 120 --to $payee --amount 1"
     [ $hops != 4 ] || printf '%s\n' "authorities --seconds 12" "topology --seconds 6 --svg /run/lab/topology.svg" bundles peers
+    [ $hops != 3 ] || echo "withdraw --timeout 240 --to bank --amount 1"
     echo paths
   } | wallet_shell $((hops + 4)) $hops | tee /run/tmp/said
   # The kernel goes by airtime, and may find a longer way cheaper.

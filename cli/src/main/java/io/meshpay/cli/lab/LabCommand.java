@@ -79,10 +79,16 @@ public final class LabCommand implements Callable<Integer> {
               + " (default: as the scenario has it).")
   private @Nullable Integer walkers;
 
-  @Option(names = "--loss", paramLabel = "PERCENT", description = "Of what each node sends itself.")
+  @Option(
+      names = "--loss",
+      paramLabel = "PERCENT",
+      description = "Lose so many of the packets that each node sends itself.")
   private double lossPercent;
 
-  @Option(names = "--delay", paramLabel = "MILLIS", description = "Of what each node sends itself.")
+  @Option(
+      names = "--delay",
+      paramLabel = "MILLIS",
+      description = "Delay the packets that each node sends itself.")
   private int delayMillis;
 
   @Option(names = "--keep", description = "Keep the nodes' logs, and say where.")

@@ -64,7 +64,7 @@ public final class MeshBenchCommand implements Callable<Integer> {
       description = "Write the result as JSON, too; - is standard output, instead of the text.")
   private @Nullable Path json;
 
-  @Option(names = "--html", paramLabel = "FILE", description = "Write it as a page, too.")
+  @Option(names = "--html", paramLabel = "FILE", description = "Write the result as a page, too.")
   private @Nullable Path html;
 
   @Override

@@ -5,6 +5,7 @@ import io.meshpay.client.command.Output;
 import io.meshpay.mesh.wifi.MeshInterface;
 import io.meshpay.protocol.error.ExitCode;
 import java.io.IOException;
+import java.nio.channels.ClosedByInterruptException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -43,7 +44,7 @@ abstract class InterfaceCommand implements Callable<Integer> {
   abstract void run(Output output) throws IOException, CommandFailure, InterruptedException;
 
   @Override
-  public final Integer call() throws InterruptedException {
+  public final Integer call() {
     Output output = new Output(spec.commandLine().getOut(), spec.commandLine().getErr(), isJson);
     try {
       int _ = MeshInterface.requireIndex(interfaceName);
@@ -52,6 +53,10 @@ abstract class InterfaceCommand implements Callable<Integer> {
     } catch (CommandFailure failure) {
       output.failure(failure, Output.object());
       return failure.exitCode();
+    } catch (InterruptedException | ClosedByInterruptException e) {
+      Thread.currentThread().interrupt();
+      output.failure(CommandFailure.refused("FAILED", "interrupted"), Output.object());
+      return ExitCode.REFUSED;
     } catch (IOException e) {
       CommandFailure failure = CommandFailure.refused("WIFI", String.valueOf(e.getMessage()));
       output.failure(failure, Output.object());

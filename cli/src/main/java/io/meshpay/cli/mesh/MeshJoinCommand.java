@@ -53,7 +53,7 @@ final class MeshJoinCommand extends InterfaceCommand {
       paramLabel = "N",
       defaultValue = "6",
       description =
-          "The same for all, too: 1 to 14, or from 32 at 5 GHz (default: ${DEFAULT-VALUE}).")
+          "The same for all radios: 1 to 14, or from 32 at 5 GHz (default: ${DEFAULT-VALUE}).")
   private int channel;
 
   @Option(
@@ -154,7 +154,7 @@ final class MeshJoinCommand extends InterfaceCommand {
                     new IllegalArgumentException(
                         "--set "
                             + name
-                            + ": there is "
+                            + ": no such parameter; there is "
                             + Arrays.stream(MeshParameter.values())
                                 .map(MeshParameter::text)
                                 .collect(Collectors.joining(", "))));

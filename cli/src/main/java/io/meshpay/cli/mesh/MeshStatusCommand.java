@@ -29,7 +29,7 @@ final class MeshStatusCommand extends KernelCommand {
     ObjectNode set = json.put("peers", peers).put("paths", paths).putObject("parameters");
     List<String> lines = new ArrayList<>();
     lines.add(
-        "%s is in an IEEE 802.11s mesh with %d peers, and paths to %d radios."
+        "%s is in an IEEE 802.11s mesh. Peers: %d, paths in use: %d."
             .formatted(mesh.name(), peers, paths));
     parameters.forEach(
         (parameter, value) -> {

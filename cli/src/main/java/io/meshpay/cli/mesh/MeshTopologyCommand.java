@@ -17,7 +17,8 @@ import tools.jackson.databind.node.ObjectNode;
     name = "topology",
     description = {
       "Draw who hears whom, as seen from here.",
-      "Each node that runs MeshPay tells of its neighbours; of other radios only the hops are known."
+      "Each node that runs MeshPay tells of its neighbours; of other radios only the hops are known.",
+      "Frames go where they take least air, which may be more hops than the tree has."
     },
     mixinStandardHelpOptions = true)
 final class MeshTopologyCommand extends SurveyCommand {

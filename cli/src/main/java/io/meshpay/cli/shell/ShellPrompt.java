@@ -47,7 +47,6 @@ final class ShellPrompt {
     LineReader reader =
         LineReaderBuilder.builder()
             .terminal(terminal)
-            .parser(session.parser())
             .completer(
                 (_, line, candidates) ->
                     session

@@ -3,6 +3,7 @@ package io.meshpay.cli.shell;
 import static java.util.Objects.requireNonNull;
 
 import io.meshpay.protocol.error.ExitCode;
+import io.meshpay.protocol.text.Spelling;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -60,10 +61,6 @@ final class ShellSession {
     }
   }
 
-  Parser parser() {
-    return parser;
-  }
-
   boolean isEnded() {
     return isEnded;
   }
@@ -105,7 +102,11 @@ final class ShellSession {
     }
     CommandLine command = known.get(first);
     if (command == null) {
-      return refuse("there is no command " + first + "; help lists them");
+      String meant = Spelling.nearest(first, known.keySet());
+      return refuse(
+          "there is no command "
+              + first
+              + (meant == null ? "; help lists them" : "; did you mean " + meant + "?"));
     }
     CommandSpec called = innermost(command, rest).getCommandSpec();
     // Without the launcher's own name.
@@ -166,7 +167,7 @@ final class ShellSession {
         innermost(command, new ArrayList<>(words.subList(1, words.size()))).getCommandSpec();
     OptionSpec last = called.optionsMap().get(words.getLast());
     if (last != null && last.arity().min() > 0) {
-      return List.of();
+      return last.paramLabel().contains("|") ? List.of(last.paramLabel().split("\\|")) : List.of();
     }
     return called.subcommands().isEmpty()
         ? called.options().stream()

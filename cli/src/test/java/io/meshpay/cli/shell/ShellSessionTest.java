@@ -56,7 +56,8 @@ final class ShellSessionTest {
   }
 
   @Test
-  void itCompletesCommandsAndOptionsButNoValues() {
+  void itCompletesCommandsOptionsAndChoices() {
+    assertEquals(List.of("auto", "on", "off"), session.following(List.of("pay", "--thrift")));
     assertTrue(
         session
             .following(List.of())
