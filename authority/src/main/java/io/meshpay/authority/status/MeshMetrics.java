@@ -8,11 +8,9 @@ import io.meshpay.mesh.security.RefusalCounts;
 import io.meshpay.mesh.wifi.MeshWatch;
 import io.meshpay.mesh.wifi.PathSearches;
 import io.micrometer.core.instrument.FunctionCounter;
-import io.micrometer.core.instrument.FunctionTimer;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.Locale;
-import java.util.concurrent.TimeUnit;
 
 /**
  * What an authority tells of the mesh that it is on, under {@code meshpay_mesh_…}. docs/mesh.md
@@ -97,14 +95,19 @@ public final class MeshMetrics {
         .description("How long a hop of the ways in use takes, as the kernel reckons it.")
         .register(registry);
     for (PathSearches.Cause cause : PathSearches.Cause.values()) {
-      FunctionTimer.builder(
+      String name = cause.name().toLowerCase(Locale.ROOT);
+      FunctionCounter.builder(
+              "meshpay.mesh.path.searches", watch, mesh -> mesh.searches().total(cause).count())
+          .tag("cause", name)
+          .description("Searches that have found a new way, or one instead of a broken one.")
+          .register(registry);
+      FunctionCounter.builder(
               "meshpay.mesh.path.search",
-              watch.searches(),
-              searches -> searches.total(cause).count(),
-              searches -> searches.total(cause).millis(),
-              TimeUnit.MILLISECONDS)
-          .tag("cause", cause.name().toLowerCase(Locale.ROOT))
-          .description("How long it took to find a new way, or one instead of a broken one.")
+              watch,
+              mesh -> mesh.searches().total(cause).millis() / 1e3)
+          .baseUnit("seconds")
+          .tag("cause", name)
+          .description("How long these searches took.")
           .register(registry);
     }
   }

@@ -37,7 +37,8 @@ abstract class InterfaceCommand implements Callable<Integer> {
   /** The same for people. */
   String overlayNote() {
     return interfaceName
-        + " is in no IEEE 802.11s mesh, so others are known by an overlay: who answers by UDP, and how soon.";
+        + " is in no IEEE 802.11s mesh, so others are known by an overlay:"
+        + " who answers by UDP, and how soon.";
   }
 
   /** Does what the command is for, and tells what came of it. */
