@@ -37,6 +37,7 @@ import picocli.CommandLine.Spec;
       "  wallet     a committee, and a payer's shell for you",
       "  shell      a bare mesh to look around in",
       "  walk       a payer under load who loses all neighbours now and then",
+      "  carry      a payment that somebody carries to the authorities and back",
       "  password   a mesh with a password, and a node with another one",
       "  power      twenty nodes that are switched on at once",
       "For figures there is: meshpay bench mesh",
