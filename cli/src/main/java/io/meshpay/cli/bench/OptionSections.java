@@ -40,7 +40,13 @@ final class OptionSections {
               "seed",
               "corpus"),
           new Section(
-              "By which connections:", "connections", "clients", "threads", "udp", "interface"),
+              "By which connections:",
+              "connections",
+              "clients",
+              "threads",
+              "udp",
+              "thrift",
+              "interface"),
           new Section("Attackers beside it:", "hostile", "slow-readers", "churn"),
           new Section(
               "What is checked, and what becomes of the result:",

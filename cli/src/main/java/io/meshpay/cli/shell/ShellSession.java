@@ -12,7 +12,6 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Stream;
 import org.jline.reader.Parser;
 import org.jline.reader.SyntaxError;
@@ -67,11 +66,13 @@ final class ShellSession {
 
   /** Runs lines until one fails: what follows may count on it. */
   int runScript(BufferedReader lines) throws IOException {
-    int exitCode = ExitCode.DONE;
-    while (exitCode == ExitCode.DONE && !isEnded) {
-      exitCode = run(Objects.requireNonNullElse(lines.readLine(), ENDS.getFirst()));
+    for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+      int exitCode = run(line);
+      if (exitCode != ExitCode.DONE || isEnded) {
+        return exitCode;
+      }
     }
-    return exitCode;
+    return ExitCode.DONE;
   }
 
   /** Runs a line, and gives its exit code. */

@@ -17,7 +17,7 @@ public enum Thrift {
   /** What {@code --thrift} says of itself. */
   public static final String HELP =
       "Save airtime: speak UDP, and let authorities pass a payment on to each other."
-          + " By default where --interface is a radio.";
+          + " By default on a radio.";
 
   boolean isOn(@Nullable String interfaceName) {
     return this == ON || (this == AUTO && Radios.isRadio(interfaceName));
