@@ -26,8 +26,8 @@ abstract class ActiveFlow {
 
   private @Nullable ActiveFlow next;
 
-  /** The earliest time that the wake queue has for it; {@link Flow#NEVER} if none. */
-  long queuedAtMicros = Flow.NEVER;
+  /** Its place in the wake queue; null if it has none. */
+  WakeQueue.@Nullable Entry wake;
 
   long startedMicros;
 

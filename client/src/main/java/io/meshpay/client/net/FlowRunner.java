@@ -422,6 +422,7 @@ public final class FlowRunner implements CommitteeFlows {
   }
 
   private void remove(ActiveFlow active) {
+    wakes.cancel(active);
     if (flows.remove(number(active)) != null) {
       if (active.flow instanceof PaymentFlow payment) {
         payments.remove(OrderNumber.of(payment), active);

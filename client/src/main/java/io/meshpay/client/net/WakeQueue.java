@@ -11,31 +11,46 @@ import org.jspecify.annotations.Nullable;
  * many messages it took.
  */
 final class WakeQueue {
-  private record Entry(long atMicros, ActiveFlow flow) {}
+  /** Empty once it counts no more: the collector would copy all of an ended flow for seconds. */
+  static final class Entry {
+    private final long atMicros;
+    private @Nullable ActiveFlow flow;
+
+    private Entry(long atMicros, ActiveFlow flow) {
+      this.atMicros = atMicros;
+      this.flow = flow;
+    }
+  }
 
   private final PriorityQueue<Entry> entries =
-      new PriorityQueue<>(Comparator.comparingLong(Entry::atMicros));
+      new PriorityQueue<>(Comparator.comparingLong(entry -> entry.atMicros));
 
   /** Sees to it that the flow comes out of {@link #poll} when it is due. */
   void schedule(ActiveFlow flow) {
-    long due = flow.isEnded() ? Flow.NEVER : flow.wakeAtMicros();
-    if (due < flow.queuedAtMicros) {
-      flow.queuedAtMicros = due;
-      entries.add(new Entry(due, flow));
+    long due = dueMicros(flow);
+    if (due < (flow.wake == null ? Flow.NEVER : flow.wake.atMicros)) {
+      cancel(flow);
+      flow.wake = new Entry(due, flow);
+      entries.add(flow.wake);
+    }
+  }
+
+  /** Lets go of a flow. */
+  void cancel(ActiveFlow flow) {
+    if (flow.wake != null) {
+      flow.wake.flow = null;
+      flow.wake = null;
     }
   }
 
   /** When the next flow is due; {@link Flow#NEVER} if there is none. */
   long nextMicros() {
     for (Entry first = entries.peek(); first != null; first = entries.peek()) {
-      ActiveFlow flow = first.flow();
-      boolean isEarliest = first.atMicros() == flow.queuedAtMicros;
-      if (isEarliest && !flow.isEnded() && flow.wakeAtMicros() <= first.atMicros()) {
-        return first.atMicros();
+      if (first.flow != null && dueMicros(first.flow) <= first.atMicros) {
+        return first.atMicros;
       }
-      entries.poll();
-      if (isEarliest) {
-        flow.queuedAtMicros = Flow.NEVER;
+      ActiveFlow flow = removeFirst();
+      if (flow != null) {
         schedule(flow);
       }
     }
@@ -44,22 +59,27 @@ final class WakeQueue {
 
   /** A flow whose time has come; null if there is none. */
   @Nullable ActiveFlow poll(long nowMicros) {
-    for (Entry first = entries.peek();
-        first != null && first.atMicros() <= nowMicros;
-        first = entries.peek()) {
-      entries.poll();
-      ActiveFlow flow = first.flow();
-      // Only the earliest entry of a flow counts; later ones are left-overs.
-      if (first.atMicros() == flow.queuedAtMicros) {
-        flow.queuedAtMicros = Flow.NEVER;
-        if (!flow.isEnded()) {
-          if (flow.wakeAtMicros() <= nowMicros) {
-            return flow;
-          }
-          schedule(flow);
+    while (!entries.isEmpty() && entries.element().atMicros <= nowMicros) {
+      ActiveFlow flow = removeFirst();
+      if (flow != null) {
+        if (dueMicros(flow) <= nowMicros) {
+          return flow;
         }
+        schedule(flow);
       }
     }
     return null;
+  }
+
+  private @Nullable ActiveFlow removeFirst() {
+    ActiveFlow flow = entries.remove().flow;
+    if (flow != null) {
+      cancel(flow);
+    }
+    return flow;
+  }
+
+  private static long dueMicros(ActiveFlow flow) {
+    return flow.isEnded() ? Flow.NEVER : flow.wakeAtMicros();
   }
 }

@@ -4,6 +4,7 @@ import io.meshpay.client.flow.AnswerCheck;
 import io.meshpay.client.flow.FlowSettings;
 import io.meshpay.client.flow.PaymentOutcome;
 import io.meshpay.client.flow.PaymentTimes;
+import io.meshpay.client.flow.Progress.Step;
 import io.meshpay.client.net.ClientCounters;
 import io.meshpay.client.net.ClientLoop;
 import io.meshpay.client.net.ClientLoops;
@@ -99,6 +100,13 @@ final class PayingClients implements AutoCloseable {
     @Override
     public void onCertified(Certificate certificate) {
       recent.add(certificate);
+    }
+
+    @Override
+    public void onProgress(io.meshpay.client.flow.Progress progress) {
+      if (progress.step() == Step.NOTHING && progress.havePower() == progress.needPower()) {
+        recent.delivered(sequenceNumber);
+      }
     }
 
     @Override

@@ -8,8 +8,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The certificates of one payer that are still being delivered to some authority, and the last ones
- * before them: what an authority needs that was busy or lost datagrams. More are not kept: a load
- * must not grow with the time it runs. Used on the client's event loop alone.
+ * before them that not all have acknowledged: what an authority needs that was busy or lost
+ * datagrams. More are not kept: a load must not grow with the time it runs. Used on the client's
+ * event loop alone.
  */
 final class RecentCertificates implements Evidence {
   private static final int KEPT = 32;
@@ -18,6 +19,11 @@ final class RecentCertificates implements Evidence {
 
   void add(Certificate certificate) {
     kept.put(certificate.order().sequenceNumber(), certificate);
+  }
+
+  /** Every authority has the one with this number, so it needn't outlive the next collection. */
+  void delivered(long sequenceNumber) {
+    kept.remove(sequenceNumber);
   }
 
   /** Nothing is done any more to deliver the one with this number. */

@@ -6,18 +6,23 @@ import io.meshpay.protocol.order.DepositOrder;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.order.WithdrawalOrder;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 
 /** Puts votes into the one order that a certificate has them in. */
 final class CertificateAssembly {
+  private static final Comparator<SignedLeaf> BY_AUTHORITY =
+      Comparator.comparingInt(SignedLeaf::authority);
+
   private CertificateAssembly() {}
 
   static Certificate assemble(
       Committee committee, Order order, Collection<SignedLeaf> votes, long createdAtMicros) {
-    List<SignedLeaf> sorted =
-        votes.stream().sorted(Comparator.comparingInt(SignedLeaf::authority)).toList();
+    SignedLeaf[] all = votes.toArray(new SignedLeaf[0]);
+    Arrays.sort(all, BY_AUTHORITY);
+    List<SignedLeaf> sorted = List.of(all);
     return switch (order) {
       case TransferOrder transfer -> new TransferCertificate(committee.epoch(), transfer, sorted);
       case DepositOrder deposit -> new DepositCertificate(committee.epoch(), deposit, sorted);
