@@ -22,6 +22,9 @@ if await 6 "node 2 reaches node 3" reaches 2 3 >/dev/null; then
   say "node 3 has another password, and is reached: that must not be"
   exit 1
 fi
+printf '%s\n' status peers | meshpay 2 shell | tee /run/tmp/said
+expect "another password than this one: 1" /run/tmp/said
+expect "$(mac 3) +unauthenticated" /run/tmp/said
 join right | meshpay 3 shell
 await 180 "node 1 reaches node 3" reaches 1 3
 say "with the right password node 3 is reached, two hops away"

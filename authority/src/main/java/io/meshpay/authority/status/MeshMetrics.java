@@ -65,6 +65,9 @@ public final class MeshMetrics {
     Gauge.builder("meshpay.mesh.peers", watch, mesh -> mesh.view().peers())
         .description("Radios that this one exchanges frames with itself.")
         .register(registry);
+    Gauge.builder("meshpay.mesh.unauthenticated.radios", watch, MeshWatch::keptOut)
+        .description("Radios within reach that haven't shown the mesh's password.")
+        .register(registry);
     for (int hops = 1; hops <= HOPS_MAX; hops++) {
       int wanted = hops;
       Gauge.builder("meshpay.mesh.paths", watch, mesh -> paths(mesh.view(), wanted))

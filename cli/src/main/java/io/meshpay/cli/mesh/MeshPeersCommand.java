@@ -27,7 +27,7 @@ final class MeshPeersCommand extends KernelCommand {
     ArrayNode peers = json.putArray("peers");
     List<String> lines = new ArrayList<>();
     lines.add(
-        "%-17s  %-13s  %9s  %7s  %7s".formatted("radio", "link", "heard", "signal", "metric"));
+        "%-17s  %-15s  %9s  %7s  %7s".formatted("radio", "link", "heard", "signal", "metric"));
     for (MeshNeighbour each :
         mesh.neighbours().stream().sorted(Comparator.comparing(MeshNeighbour::mac)).toList()) {
       peers
@@ -40,7 +40,7 @@ final class MeshPeersCommand extends KernelCommand {
           .put("sentPackets", each.sentPackets())
           .put("failedPackets", each.failedPackets());
       lines.add(
-          "%-17s  %-13s  %6.1f s  %3d dBm  %7d"
+          "%-17s  %-15s  %6.1f s  %3d dBm  %7d"
               .formatted(
                   each.mac(),
                   each.link().text(),

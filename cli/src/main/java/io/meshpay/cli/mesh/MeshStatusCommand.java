@@ -26,11 +26,21 @@ final class MeshStatusCommand extends KernelCommand {
     long peers = neighbours.stream().filter(MeshNeighbour::isThere).count();
     long paths = mesh.paths().stream().filter(MeshPath::isActive).count();
     Map<MeshParameter, Integer> parameters = mesh.parameters();
-    ObjectNode set = json.put("peers", peers).put("paths", paths).putObject("parameters");
+    long keptOut = neighbours.stream().filter(MeshNeighbour::isKeptOut).count();
+    ObjectNode set =
+        json.put("peers", peers)
+            .put("unauthenticated", keptOut)
+            .put("paths", paths)
+            .putObject("parameters");
     List<String> lines = new ArrayList<>();
     lines.add(
         "%s is in an IEEE 802.11s mesh. Peers: %d, paths in use: %d."
             .formatted(mesh.name(), peers, paths));
+    if (keptOut > 0) {
+      lines.add(
+          "Radios with another password than this one: %d; \"mesh peers\" lists them."
+              .formatted(keptOut));
+    }
     parameters.forEach(
         (parameter, value) -> {
           set.put(parameter.text(), value);

@@ -1,6 +1,8 @@
 package io.meshpay.mesh.wifi;
 
 import io.meshpay.mesh.netlink.Attributes;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +36,10 @@ public record MeshNeighbour(
     CONFIRMED,
     ESTABLISHED,
     HOLDING,
-    BLOCKED;
+    BLOCKED,
+
+    /** Not one of the kernel's: it hasn't shown that it has the mesh's password. */
+    UNAUTHENTICATED;
 
     /** In lower case, as commands print it. */
     public String text() {
@@ -42,13 +47,18 @@ public record MeshNeighbour(
     }
 
     private static Link of(long number) {
-      return number >= 0 && number < values().length ? values()[(int) number] : LISTENING;
+      return number >= 0 && number <= BLOCKED.ordinal() ? values()[(int) number] : LISTENING;
     }
   }
 
   /** Whether frames are exchanged with it, and it was heard lately. */
   public boolean isThere() {
     return link == Link.ESTABLISHED && inactiveMillis <= SILENT_MILLIS_MAX;
+  }
+
+  /** Whether it was heard lately, and has another password or is just showing its own. */
+  public boolean isKeptOut() {
+    return link == Link.UNAUTHENTICATED && inactiveMillis <= SILENT_MILLIS_MAX;
   }
 
   /** Reads one of the kernel's list; null if it isn't what this kernel should say. */
@@ -60,11 +70,25 @@ public record MeshNeighbour(
     Attributes info = station.nested(Nl80211.Attribute.STATION_INFO);
     return new MeshNeighbour(
         MacAddress.of(mac),
-        Link.of(info.number(Nl80211.StationInfo.LINK_STATE, 0)),
+        isUnauthenticated(info.bytes(Nl80211.StationInfo.FLAGS))
+            ? Link.UNAUTHENTICATED
+            : Link.of(info.number(Nl80211.StationInfo.LINK_STATE, 0)),
         info.number(Nl80211.StationInfo.INACTIVE_MILLIS, 0),
         (byte) info.number(Nl80211.StationInfo.SIGNAL, 0),
         info.number(Nl80211.StationInfo.AIRTIME_METRIC, 0),
         info.number(Nl80211.StationInfo.TRANSMITTED_PACKETS, 0),
         info.number(Nl80211.StationInfo.FAILED_PACKETS, 0));
+  }
+
+  /**
+   * In a mesh without a password all count as authenticated (__mesh_sta_info_alloc in
+   * net/mac80211/mesh_plink.c).
+   *
+   * @param flags struct nl80211_sta_flag_update: which are known, and which of them are set
+   */
+  private static boolean isUnauthenticated(byte[] flags) {
+    ByteBuffer update = ByteBuffer.wrap(flags).order(ByteOrder.nativeOrder());
+    return flags.length == 2 * Integer.BYTES
+        && (update.getInt(0) & ~update.getInt(Integer.BYTES) & Nl80211.STATION_AUTHENTICATED) != 0;
   }
 }

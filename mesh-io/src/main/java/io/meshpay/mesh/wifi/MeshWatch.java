@@ -118,6 +118,11 @@ public final class MeshWatch implements AutoCloseable {
     return searches;
   }
 
+  /** How many radios were {@linkplain MeshNeighbour#isKeptOut kept out} at the last look. */
+  public synchronized long keptOut() {
+    return known.values().stream().filter(MeshNeighbour::isKeptOut).count();
+  }
+
   /** As of the last look. */
   public synchronized Delivery delivery() {
     return delivery;

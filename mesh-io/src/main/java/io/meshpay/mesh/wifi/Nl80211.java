@@ -58,6 +58,7 @@ final class Nl80211 {
     static final int SIGNAL = 7;
     static final int TRANSMITTED_PACKETS = 10;
     static final int FAILED_PACKETS = 12;
+    static final int FLAGS = 17;
     static final int AIRTIME_METRIC = 41;
 
     private StationInfo() {}
@@ -81,6 +82,9 @@ final class Nl80211 {
 
     private PathFlag() {}
   }
+
+  /** enum nl80211_sta_flags, as a bit. */
+  static final int STATION_AUTHENTICATED = 1 << 5;
 
   /** enum nl80211_chan_width: 20 MHz without what 802.11n added, which all mesh radios can. */
   static final int WIDTH_20_NO_HT = 0;
