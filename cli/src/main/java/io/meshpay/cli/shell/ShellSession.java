@@ -123,7 +123,19 @@ final class ShellSession {
         });
     arguments.addAll(rest);
     String[] all = arguments.toArray(String[]::new);
-    return commands.create(all).setOut(out).setErr(err).execute(all);
+    CommandLine root = commands.create(all);
+    showAsOptional(innermost(root, arguments).getCommandSpec());
+    return root.setOut(out).setErr(err).execute(all);
+  }
+
+  /** Help isn't to demand what the shell adds by itself. */
+  private void showAsOptional(CommandSpec command) {
+    for (String name : presets.keySet()) {
+      OptionSpec option = command.findOption(name);
+      if (option != null && option.required()) {
+        command.remove(option).addOption(option.toBuilder().required(false).build());
+      }
+    }
   }
 
   /** Takes the names of commands within this one from the beginning of the words. */

@@ -71,4 +71,14 @@ final class ShellSessionTest {
     assertTrue(session.following(List.of("mesh", "topology", "--json")).contains("--svg"));
     assertEquals(List.of(), session.following(List.of("pay", "--amount")));
   }
+
+  @Test
+  void helpDoesNotDemandWhatIsPreset() throws IOException {
+    session.preset("--wallet", folder.resolve("my.wallet"));
+
+    assertEquals(ExitCode.DONE, script("help pay"));
+
+    assertTrue(said.toString().contains("[--wallet=FILE]"), said::toString);
+    assertFalse(said.toString().contains("[--committee=FILE]"), said::toString);
+  }
 }
