@@ -6,20 +6,26 @@ committee=/run/committee/committee.json
 # Founds one of so many authorities and wallets, and perhaps gateways, and starts the authorities on the first nodes.
 start_committee() {
   local authorities=$1 accounts=$2 node
+  [ ! -e "$committee" ] || return 0 # The tour has one for all.
   say "starting $authorities authorities, which takes some minutes here"
   meshpay 1 committee create --dir /run/committee --mesh mesh0 --authorities "$authorities" --accounts "$accounts" --balance 1000 \
     --gateways "${3:-0}" >/run/lab/committee.log
   for ((node = 1; node <= authorities; node++)); do
-    # A map for a million accounts takes more memory than four such machines have here, and the lanes aren't worth a trial
-    # without the optimising compiler.
-    sed -i -e 's/^accountsMax = [0-9]*/accountsMax = 10000/' -e 's/^name = "fastest"/name = "accp"/' \
-      "/run/committee/authority-$node/authority.toml"
-    meshpay "$node" authority run --config "/run/committee/authority-$node/authority.toml" >"/run/lab/authority-$node.log" 2>&1 &
+    start_authority "$node" /run/committee
   done
   for ((node = 1; node <= authorities; node++)); do
     await 900 "authority $node is ready" is_ready "$node"
   done
   say "the committee is ready"
+}
+
+# Starts the authority of a committee's folder that has a node's number.
+start_authority() {
+  local config=$2/authority-$1/authority.toml
+  # A map for a million accounts takes more memory than four such machines have here, and the lanes aren't worth a trial
+  # without the optimising compiler.
+  sed -i -e 's/^accountsMax = [0-9]*/accountsMax = 10000/' -e 's/^name = "fastest"/name = "accp"/' "$config"
+  meshpay "$1" authority run --config "$config" >>"/run/lab/authority-$1.log" 2>&1 &
 }
 
 # Starts the committee's first gateway on a node. Whoever withdraws waits for it.
@@ -48,3 +54,25 @@ load() {
 
 # What matters here of the output of a load.
 summary() { grep -E 'payments in|failed|^latency|^payment|^check' "$1" || tail -n 20 "$1"; }
+
+# Silences the relay that node 7 uses, 6 or 9, without a word, every five seconds, while it pays at this rate.
+heal() {
+  local rate=$1 deaths=${lab_deaths:-20} death relay paying duration
+  rm -f /run/tmp/paid
+  duration=$((5 * deaths + 2))
+  load 7 /run/committee/wallets --rate "$rate" --warmup 5 --duration $duration --json "/run/lab/healing-$rate.json" >/run/tmp/paid 2>&1 &
+  paying=$!
+  say "measuring $deaths deaths of a relay at $rate payments a second"
+  until grep -qs '^paying' /run/tmp/paid || ! kill -0 $paying; do sleep 0.5; done
+  for ((death = 0; death < deaths; death++)); do
+    sleep 5 &
+    relay=6
+    [[ $(on 7 iw dev mesh0 mpath dump | sort -k 7nr | awk '$11 == 3 { print $2 }') == "$(mac 6)"* ]] || relay=9
+    echo 0 >"/sys/kernel/debug/ieee80211/phy$((relay - 1))/hwsim/group"
+    sleep 3.5
+    hear_topology
+    wait $!
+  done
+  figure healing "$rate" "$deaths"
+  wait $paying
+}

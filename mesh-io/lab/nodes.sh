@@ -15,6 +15,9 @@ on() {
   ip netns exec "node$node" "$@"
 }
 
+# Ends all that runs on a node.
+switch_off() { ip netns pids "node$1" | xargs -r kill -KILL; }
+
 # Gives each node its radio. They hear nobody yet.
 make_nodes() {
   local i
@@ -92,6 +95,7 @@ hear_topology() {
 # Makes the nodes, and has them join one mesh one after the other; the first as an operator would.
 form_mesh() {
   local node
+  [ ! -e /run/netns/node1 ] || return 0 # The tour has one for all.
   make_nodes
   hear_topology
   meshpay 1 mesh join --id lab --channel 1 --stagger 0

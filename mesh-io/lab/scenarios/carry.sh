@@ -18,7 +18,9 @@ while sleep 20; do
   hear_topology
   say "the helper is with buyer and seller"
 done &
+walking=$!
 carry 6 --wallet "$(wallet 1)" --to "$seller" --amount 3.50 --for 300
 wait $selling
+kill $walking
 expect "Received 3.50" /run/tmp/sold
 say "the seller has his money"

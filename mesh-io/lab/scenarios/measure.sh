@@ -32,28 +32,6 @@ measure() {
   }
 }
 
-# Silences the relay that node 7 uses without a word, every five seconds, while it pays at this rate.
-heal() {
-  local rate=$1 deaths=${lab_deaths:-20} death relay paying
-  rm -f /run/tmp/paid
-  duration=$((5 * deaths + 2))
-  load 7 $wallets --rate "$rate" --warmup 5 --duration $duration --json "/run/lab/healing-$rate.json" >/run/tmp/paid 2>&1 &
-  paying=$!
-  say "measuring $deaths deaths of a relay at $rate payments a second"
-  until grep -qs '^paying' /run/tmp/paid || ! kill -0 $paying; do sleep 0.5; done
-  for ((death = 0; death < deaths; death++)); do
-    sleep 5 &
-    relay=6
-    [[ $(on 7 iw dev mesh0 mpath dump | sort -k 7nr | awk '$11 == 3 { print $2 }') == "$(mac 6)"* ]] || relay=9
-    echo 0 >"/sys/kernel/debug/ieee80211/phy$((relay - 1))/hwsim/group"
-    sleep 3.5
-    hear_topology
-    wait $!
-  done
-  wait $paying || summary /run/tmp/paid
-  figure healing "$rate" "$deaths"
-}
-
 form_mesh
 for hops in 1 2 3 4; do
   await 60 "a way over $hops hops" reaches $((hops + 4)) 1
@@ -69,5 +47,5 @@ for hops in 1 4; do
   count_air "off-$hops" measure "off-$hops" $((hops + 4)) --in-flight 1 --thrift off
 done
 measure throughput 5 --in-flight 16
-heal 8
-heal 1
+heal 8 || summary /run/tmp/paid
+heal 1 || summary /run/tmp/paid

@@ -8,6 +8,8 @@ form_mesh
 start_committee 4 5 1
 start_gateway 5
 payee=$(meshpay 5 wallet address --wallet "$(wallet 5)")
+# As in a crowd: the last one passes nothing on, and pays all the same.
+on 8 iw dev mesh0 set mesh_param mesh_fwding=0
 for hops in 1 2 3 4; do
   say "node $((hops + 4)) pays over $hops hops"
   {
