@@ -13,6 +13,10 @@
   <artifactId>gateway</artifactId>
   <description>The gateway node: deposits and settlement against the primary ledger.</description>
 
+  <properties>
+    <tests.jvm>@${root.dir}/.mvn/short-tests.jvmargs</tests.jvm>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.meshpay</groupId>

@@ -13,6 +13,10 @@
   <artifactId>node</artifactId>
   <description>What every server process shares: configuration, files, HTTP, orderly shutdown.</description>
 
+  <properties>
+    <tests.jvm>@${root.dir}/.mvn/short-tests.jvmargs</tests.jvm>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.meshpay</groupId>

@@ -13,6 +13,10 @@
   <artifactId>simulator</artifactId>
   <description>A whole committee in one process, every run repeatable from its seed.</description>
 
+  <properties>
+    <tests.jvm>@${root.dir}/.mvn/short-tests.jvmargs</tests.jvm>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.meshpay</groupId>
