@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -90,14 +91,20 @@ final class PeerLinks {
     Endpoint configured = committee.members().get(authority).endpoint();
     AuthorityLink link =
         new AuthorityLink(
-            authority, () -> discovery.find(authority, configured), isUdp, ways, context, listener);
+            authority,
+            () -> discovery.find(authority, configured),
+            isUdp,
+            ways,
+            new SplittableRandom(),
+            context,
+            listener);
     link.open();
     return link;
   }
 
-  /** Sends a message if there is a way just now. */
-  void send(int authority, Message message) {
-    sendBy(links.get(authority), message);
+  /** Sends messages in one piece, if there is a way just now. */
+  void send(int authority, List<Message> messages) {
+    sendBy(links.get(authority), messages);
   }
 
   /**
@@ -106,16 +113,18 @@ final class PeerLinks {
   void sendDatagram(int authority, Message message) {
     AuthorityLink link =
         datagramLinks.computeIfAbsent(authority, _ -> open(authority, true, new AnswerEvents()));
-    sendBy(link.isReachable() ? link : links.get(authority), message);
+    sendBy(link.isReachable() ? link : links.get(authority), List.of(message));
   }
 
-  private void sendBy(@Nullable AuthorityLink link, Message message) {
+  private void sendBy(@Nullable AuthorityLink link, List<Message> messages) {
     if (link != null && link.isReachable()) {
-      if (!message.equals(sent)) {
-        encoded = new UnsafeBuffer(MessageCodec.encode(message));
-        sent = message;
+      for (Message message : messages) {
+        if (!message.equals(sent)) {
+          encoded = new UnsafeBuffer(MessageCodec.encode(message));
+          sent = message;
+        }
+        link.send(encoded, encoded.capacity(), false);
       }
-      link.send(encoded, encoded.capacity(), false);
       link.flush();
     }
   }

@@ -18,9 +18,12 @@ import io.meshpay.mesh.MeshNetwork;
 import io.meshpay.mesh.discovery.Announcer;
 import io.meshpay.mesh.discovery.MeshDiscovery;
 import io.meshpay.mesh.security.MeshSecurity;
+import io.meshpay.mesh.wifi.Radios;
 import io.meshpay.pipeline.admission.MessageHandler;
 import io.meshpay.protocol.crypto.SignatureVerifier;
 import io.meshpay.protocol.crypto.SignatureVerifiers;
+import io.meshpay.protocol.message.Gossip;
+import io.meshpay.protocol.message.Heartbeat;
 import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.value.PublicKey;
 import io.vertx.core.Completable;
@@ -108,7 +111,9 @@ final class PeerPart {
             new LinkEvents());
     this.own = own.apply(this::execute);
     PeerSettings settings =
-        PeerSettings.of(TimeUnit.MILLISECONDS.toMicros(config.mesh().heartbeatMillis()));
+        PeerSettings.of(
+            TimeUnit.MILLISECONDS.toMicros(config.mesh().heartbeatMillis()),
+            Radios.isRadio(config.mesh().networkInterface()));
     Surroundings surroundings = new Surroundings();
     peers =
         new Peers(
@@ -128,7 +133,7 @@ final class PeerPart {
             settings.beatMicros(),
             peers::isHeard,
             surroundings);
-    chains = new Chains(files.committee(), files.index(), this.own, peers::isHeard, surroundings);
+    chains = new Chains(files.committee(), files.index(), this.own, peers, surroundings);
   }
 
   /** Takes the payments that are to go from one authority to the next. */
@@ -149,10 +154,15 @@ final class PeerPart {
                   }
                 }),
         gossip -> {
-          if (!take(() -> equivocations.onGossip(gossip))) {
+          if (!take(() -> onGossip(gossip))) {
             gossipDropped.incrementAndGet();
           }
         });
+  }
+
+  private void onGossip(Gossip gossip) {
+    equivocations.onGossip(gossip);
+    gossipDropped.addAndGet(chains.gossip().onGossip(gossip));
   }
 
   /**
@@ -320,7 +330,17 @@ final class PeerPart {
   private final class Surroundings implements Peers.Surroundings, Chains.Surroundings {
     @Override
     public void send(int authority, Message message) {
-      links.send(authority, message);
+      links.send(authority, List.of(message));
+    }
+
+    @Override
+    public void sendHeartbeat(int authority, Heartbeat beat) {
+      chains.gossip().sendWith(authority, beat);
+    }
+
+    @Override
+    public void sendTogether(int authority, List<Message> messages) {
+      links.send(authority, messages);
     }
 
     @Override

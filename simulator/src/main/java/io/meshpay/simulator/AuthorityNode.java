@@ -101,7 +101,7 @@ final class AuthorityNode implements Node {
     signer = world.scenario().signatures().signer(world.founding().members().get(index));
     clock = world.timeline().new Clock();
     storage = new AuthorityStorage(world.founding(), index, random);
-    messageBytesMax = MessageLimits.of(world.founding().committee(), LEAVES_MAX).messageBytesMax();
+    messageBytesMax = MessageLimits.of(world.founding().committee()).messageBytesMax();
   }
 
   @Override

@@ -62,7 +62,7 @@ final class AuthorityPeers implements Peers.Surroundings, Chains.Surroundings {
             world.peerSettings().beatMicros(),
             peers::isHeard,
             this);
-    chains = new Chains(committee, node.id(), new Witnessed(own), peers::isHeard, this);
+    chains = new Chains(committee, node.id(), new Witnessed(own), peers, this);
     chainMessages =
         new ChainMessages(
             chains::onRequest,
@@ -114,6 +114,7 @@ final class AuthorityPeers implements Peers.Surroundings, Chains.Surroundings {
 
   void onGossip(Gossip gossip) {
     equivocations.onGossip(gossip);
+    equivocations.dropped(chains.gossip().onGossip(gossip));
   }
 
   /** The accounts that it knows to have signed two orders with one number. */
@@ -176,6 +177,16 @@ final class AuthorityPeers implements Peers.Surroundings, Chains.Surroundings {
   @Override
   public void send(int authority, Message message) {
     world.network().send(node, world.host(authority), Messages.encode(message));
+  }
+
+  @Override
+  public void sendHeartbeat(int authority, Heartbeat beat) {
+    chains.gossip().sendWith(authority, beat);
+  }
+
+  @Override
+  public void sendTogether(int authority, List<Message> messages) {
+    messages.forEach(message -> send(authority, message));
   }
 
   @Override

@@ -68,7 +68,8 @@ final class World {
     long slowestMicros = Math.min(troubledMicros / BEATS_MIN, BEAT_MICROS_MAX);
     peerSettings =
         PeerSettings.of(
-            Chance.spread(troubledMicros / BEATS_MAX, slowestMicros, chance.of("heartbeats")));
+            Chance.spread(troubledMicros / BEATS_MAX, slowestMicros, chance.of("heartbeats")),
+            chance.of("slowing").nextBoolean());
     witness = new Witness(founding.committee(), scenario.signatures().verifier());
     network = new Network(timeline, chance.of("network"), story, nodes());
     for (int i = 0; i < scenario.authorities(); i++) {

@@ -6,7 +6,6 @@ import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.message.ChainRequest;
 import io.meshpay.protocol.message.ChainResponse;
-import io.meshpay.protocol.message.ConfirmationRequest;
 import io.meshpay.protocol.message.ConfirmationResponse;
 import io.meshpay.protocol.message.ErrorMessage;
 import io.meshpay.protocol.message.Message;
@@ -19,13 +18,12 @@ import java.util.List;
 import java.util.SequencedMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
  * An authority as a link of chains: a payment goes from one authority to the next and gets a vote
  * at each, the one that completes the quorum executes it, and so does each on the way back. The
- * last one also brings the certificate to those who weren't asked. A committee of four needs 8
+ * last one also brings the certificate to those who weren't asked. A committee of four needs 6
  * messages so instead of 16, and only two of them go all the way to the payer. For one thread.
  *
  * <p>Nothing is decided here: orders and certificates go through the pipeline like a client's. Nor
@@ -41,9 +39,6 @@ public final class Chains {
   /** Far from the ids of all else that an authority asks the others. */
   private static final long FIRST_REQUEST_ID = 1L << 61;
 
-  /** More certificates than these aren't waited for, but left to a connection at once. */
-  private static final int AWAITED_MAX = 1_024;
-
   /** This authority's pipeline, which answers everything, on the thread that asks. */
   public interface Own {
     void vote(long epoch, TransferOrder order, Consumer<Message.Response> answer);
@@ -51,13 +46,22 @@ public final class Chains {
     void execute(Certificate certificate, Consumer<Message.Response> answer);
   }
 
-  /** The other authorities, and the clock. */
+  /** What this authority knows of the others. */
+  public interface Others {
+    /** Whether one has told lately that it is alive. */
+    boolean isHeard(int authority);
+
+    /** This authority lacks something that this one claims to have; it may be no member. */
+    void fetchFrom(int authority);
+  }
+
+  /** The ways to the others, and the clock. */
   public interface Surroundings {
     /** Sends in a way that takes little air; it may get lost. */
     void sendDatagram(int authority, Message message);
 
-    /** Sends in a way that repeats what gets lost. */
-    void send(int authority, Message message);
+    /** Sends in one piece, in a way that repeats what gets lost. */
+    void sendTogether(int authority, List<Message> messages);
 
     /** Microseconds since any moment. */
     long nowMicros();
@@ -72,7 +76,8 @@ public final class Chains {
   private final Committee committee;
   private final int self;
   private final Own own;
-  private final IntPredicate isHeard;
+  private final Others others;
+  private final CertificateGossip gossip;
   private final Surroundings surroundings;
 
   /** By request id, the oldest first. */
@@ -80,19 +85,23 @@ public final class Chains {
 
   private long requestIds = FIRST_REQUEST_ID;
 
-  /**
-   * @param isHeard whether another authority has told lately that it is alive
-   */
-  public Chains(
-      Committee committee, int self, Own own, IntPredicate isHeard, Surroundings surroundings) {
+  public Chains(Committee committee, int self, Own own, Others others, Surroundings surroundings) {
     this.committee = committee;
     this.self = self;
     this.own = own;
-    this.isHeard = isHeard;
+    this.others = others;
     this.surroundings = surroundings;
+    gossip = new CertificateGossip(committee, self, own, others, surroundings);
   }
 
-  /** Takes a request of anybody, and answers it exactly once. */
+  /** What reaches those who weren't asked. */
+  public CertificateGossip gossip() {
+    return gossip;
+  }
+
+  /**
+   * Takes a request of anybody, and answers it exactly once. {@link ChainMessages} limits how many.
+   */
   public void onRequest(ChainRequest request, Consumer<Message.Response> answer) {
     new Passage(request, answer).begin();
   }
@@ -120,26 +129,10 @@ public final class Chains {
   }
 
   private void ask(int authority, Message.Request request, Consumer<Message.Response> answer) {
-    if (awaited.size() >= AWAITED_MAX) {
-      answer.accept(refusal(request, ErrorCode.OVERLOADED, 0));
-      return;
-    }
+
     long untilMicros = surroundings.nowMicros() + ANSWER_MICROS_MAX;
     awaited.put(request.requestId(), new Awaited(authority, request, untilMicros, answer));
     surroundings.sendDatagram(authority, request);
-  }
-
-  /** What a second attempt doesn't bring either, {@link Peers} fetches. */
-  private void bring(int authority, Certificate certificate) {
-    ConfirmationRequest request = new ConfirmationRequest(++requestIds, certificate);
-    ask(
-        authority,
-        request,
-        answer -> {
-          if (!(answer instanceof ConfirmationResponse)) {
-            surroundings.send(authority, request);
-          }
-        });
   }
 
   static ErrorMessage refusal(Message.Request request, ErrorCode code, long detail) {
@@ -189,7 +182,7 @@ public final class Chains {
     private void onVoted(TransferResponse response) {
       votes.add(response.vote());
       if (power(asked.stream()) >= committee.quorum()) {
-        execute(certificate -> rest().forEach(other -> bring(other, certificate)));
+        execute(certificate -> rest().forEach(other -> gossip.bring(other, certificate)));
       } else {
         rest().findFirst().ifPresentOrElse(this::passOn, () -> refuse(ErrorCode.PARTITIONED, 0));
       }
@@ -234,7 +227,7 @@ public final class Chains {
       int members = committee.members().size();
       return IntStream.range(self + 1, self + members)
           .map(index -> index % members)
-          .filter(other -> !asked.get(other) && isHeard.test(other));
+          .filter(other -> !asked.get(other) && others.isHeard(other));
     }
 
     private long power(IntStream authorities) {

@@ -293,7 +293,7 @@ public final class EquivocationWatch {
         count(GossipResult.WRONG_EPOCH, 1);
       } else {
         switch (item) {
-          case CertificateItem _ -> count(GossipResult.UNWANTED, 1);
+          case CertificateItem _ -> count(GossipResult.CERTIFICATE, 1);
           case EquivocationProof told -> onProof(Equivocation.Pair.of(told.first(), told.second()));
         }
       }

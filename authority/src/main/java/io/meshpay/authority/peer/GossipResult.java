@@ -26,6 +26,6 @@ public enum GossipResult {
   /** There is too much to verify at the moment; it is told again. */
   BUSY,
 
-  /** A certificate: an authority fetches those that it lacks. */
-  UNWANTED
+  /** A certificate, which is for {@link CertificateGossip}. */
+  CERTIFICATE
 }

@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 /** What an authority knows of another one. */
 final class Peer {
   static final long NEVER = Long.MAX_VALUE;
+  private static final long LONG_AGO = Long.MIN_VALUE / 2;
 
   /** With the usual heartbeats three seconds: clients try again after two at most. */
   private static final int SETTLING_SILENCES = 3;
@@ -23,6 +24,9 @@ final class Peer {
 
   /** Whether its journal was as long at the heartbeat before. */
   private boolean stoodStill;
+
+  /** Between its last two heartbeats, if it stands still; else 0. */
+  private long paceMicros;
 
   /** Up to which position of its journal this authority has all that was executed. */
   private long completePosition;
@@ -59,6 +63,7 @@ final class Peer {
       settledAtMicros = nowMicros + SETTLING_SILENCES * silenceMicros;
     }
     stoodStill = before != null && before.journalPosition() == beat.journalPosition();
+    paceMicros = before != null && stoodStill && !wasAway ? paceMicros(before, beat) : 0;
     if (beat.journalPosition() < completePosition) {
       completePosition = 0; // It has begun anew.
     }
@@ -81,8 +86,20 @@ final class Peer {
         || (wasAway && beat.journalPosition() >= before.journalPosition());
   }
 
+  /** By its own clock and count, so that neither delay nor loss makes it longer. */
+  private static long paceMicros(Heartbeat before, Heartbeat beat) {
+    return (beat.timestampMicros() - before.timestampMicros())
+        / (beat.counter() - before.counter());
+  }
+
+  /** One whose heartbeats have {@linkplain BeatPace slowed down} may miss as many of them. */
   boolean isHeard(long nowMicros, long silenceMicros) {
-    return last != null && nowMicros - heardAtMicros < silenceMicros;
+    long allowedMicros =
+        Math.clamp(
+            PeerSettings.BEATS_MISSED_MAX * paceMicros,
+            silenceMicros,
+            BeatPace.SLOWER_TIMES_MAX * silenceMicros);
+    return last != null && nowMicros - heardAtMicros < allowedMicros;
   }
 
   @Nullable Heartbeat last() {
@@ -142,6 +159,11 @@ final class Peer {
   void isLevel(long atMicros) {
     mayLack &= atMicros < settledAtMicros;
     levelAtMicros = atMicros;
+  }
+
+  /** It has something that this authority lacks. */
+  void isAhead() {
+    levelAtMicros = LONG_AGO;
   }
 
   /** Both have the same. */

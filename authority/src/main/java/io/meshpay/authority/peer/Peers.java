@@ -27,12 +27,13 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>after one of the two was away;
+ *   <li>when it brings a certificate whose predecessor isn't here;
  *   <li>when both stand still, and differ all the same;
  *   <li>and if they have differed for an hour, as under constant load they never stand still. Not
  *       sooner: it costs each of them some work for each payment.
  * </ul>
  */
-public final class Peers {
+public final class Peers implements Chains.Others {
   private static final long DIFFERS_MICROS_MAX = TimeUnit.HOURS.toMicros(1);
 
   /** Until one is asked again who told of certificates and didn't give them. */
@@ -45,6 +46,9 @@ public final class Peers {
   public interface Surroundings {
     /** Sends to another authority; the message may get lost. */
     void send(int authority, Message message);
+
+    /** The same for this authority's newest heartbeat, which may take other things along. */
+    void sendHeartbeat(int authority, Heartbeat beat);
 
     /** Microseconds since any moment. */
     long nowMicros();
@@ -70,6 +74,7 @@ public final class Peers {
   private final PeerSettings settings;
   private final Surroundings surroundings;
   private final Heartbeats heartbeats;
+  private final BeatPace pace = new BeatPace();
   private final List<Peer> others = new ArrayList<>();
 
   /** What this authority had at its last heartbeats, the newest last. */
@@ -134,6 +139,7 @@ public final class Peers {
    * it hears is what it has told last itself, and then at once how this one is.
    */
   public void connected(int authority) {
+    pace.quicken();
     Heartbeat furthest = others.get(authority).furthest();
     if (furthest != null) {
       surroundings.send(authority, furthest);
@@ -179,15 +185,22 @@ public final class Peers {
       standings.removeFirst();
     }
     recall();
-    Heartbeat beat = heartbeats.sign(++counter, surroundings.epochMicros(), standing);
-    lastBeat = beat;
-    for (Peer peer : others) {
-      if (peer.authority != self) {
-        surroundings.send(peer.authority, beat);
-        compare(peer);
+    others.forEach(this::compare);
+    if (pace.isDue(settings.isSlowing() && isCalm())) {
+      Heartbeat beat = heartbeats.sign(++counter, surroundings.epochMicros(), standing);
+      lastBeat = beat;
+      for (Peer peer : others) {
+        if (peer.authority != self) {
+          surroundings.sendHeartbeat(peer.authority, beat);
+        }
       }
     }
     retrieve();
+  }
+
+  /** Whether nothing happens here, and nobody is missed. */
+  private boolean isCalm() {
+    return stoodStill() && view().contact() == Contact.CONNECTED;
   }
 
   /** Takes a heartbeat that may be anybody's. Returns whether it is a member's, and new. */
@@ -333,7 +346,14 @@ public final class Peers {
     }
   }
 
-  /** Whether another authority has told lately that it is alive. */
+  @Override
+  public void fetchFrom(int authority) {
+    if (authority < others.size()) {
+      others.get(authority).isAhead();
+    }
+  }
+
+  @Override
   public boolean isHeard(int authority) {
     return others.get(authority).isHeard(surroundings.nowMicros(), settings.silenceMicros());
   }

@@ -11,16 +11,20 @@ import io.meshpay.protocol.certificate.Verdict;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.message.ChainRequest;
 import io.meshpay.protocol.message.ChainResponse;
-import io.meshpay.protocol.message.ConfirmationRequest;
 import io.meshpay.protocol.message.ConfirmationResponse;
 import io.meshpay.protocol.message.ErrorMessage;
+import io.meshpay.protocol.message.Gossip;
+import io.meshpay.protocol.message.GossipItem;
+import io.meshpay.protocol.message.Heartbeat;
 import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.message.MessageCodec;
+import io.meshpay.protocol.message.MessageLimits;
 import io.meshpay.protocol.message.TransferResponse;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.transport.Link;
 import io.meshpay.testing.TestCommittee;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -28,6 +32,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Four authorities whose pipelines vote for everything, and execute what verifies. */
@@ -41,17 +46,22 @@ final class ChainsTest {
   private final List<Integer> executed = new ArrayList<>();
   private final List<Message.Response> answers = new ArrayList<>();
   private final List<Member> members = IntStream.range(0, 4).mapToObj(Member::new).toList();
+  private final List<Integer> fetchedFrom = new ArrayList<>();
+
+  /** The answers that pipelines owe; null if they answer at once. */
+  private @Nullable List<Consumer<Message.Response>> owed;
+
   private int requests;
+  private int gossips;
   private long nowMicros;
 
-  private final class Member implements Chains.Own, Chains.Surroundings {
+  private final class Member implements Chains.Own, Chains.Others, Chains.Surroundings {
     final int index;
     final Chains chains;
 
     Member(int index) {
       this.index = index;
-      chains =
-          new Chains(committee.committee(), index, this, other -> !unheard.contains(other), this);
+      chains = new Chains(committee.committee(), index, this, this, this);
     }
 
     @Override
@@ -62,7 +72,11 @@ final class ChainsTest {
 
     @Override
     public void execute(Certificate certificate, Consumer<Message.Response> answer) {
-      answer.accept(confirm(0, certificate));
+      if (owed == null) {
+        answer.accept(confirm(0, certificate));
+      } else {
+        owed.add(answer);
+      }
     }
 
     Message.Response confirm(long requestId, Certificate certificate) {
@@ -77,20 +91,35 @@ final class ChainsTest {
     @Override
     public void sendDatagram(int authority, Message message) {
       if (!deafToDatagrams.contains(authority)) {
-        send(authority, message);
+        requests++;
+        members
+            .get(authority)
+            .chains
+            .onRequest((ChainRequest) message, answer -> chains.onAnswer(authority, answer));
       }
     }
 
     @Override
-    public void send(int authority, Message message) {
-      requests++;
-      Member other = members.get(authority);
-      if (message instanceof ConfirmationRequest brought) {
-        chains.onAnswer(authority, other.confirm(brought.requestId(), brought.certificate()));
-      } else {
-        other.chains.onRequest(
-            (ChainRequest) message, answer -> chains.onAnswer(authority, answer));
+    public void sendTogether(int authority, List<Message> messages) {
+      for (Message message : messages) {
+        assertTrue(
+            MessageCodec.encode(message).length
+                <= MessageLimits.of(committee.committee()).messageBytesMax());
+        if (message instanceof Gossip gossip) {
+          gossips++;
+          assertEquals(0, members.get(authority).chains.gossip().onGossip(gossip));
+        }
       }
+    }
+
+    @Override
+    public boolean isHeard(int authority) {
+      return !unheard.contains(authority);
+    }
+
+    @Override
+    public void fetchFrom(int authority) {
+      fetchedFrom.add(authority);
     }
 
     @Override
@@ -118,15 +147,15 @@ final class ChainsTest {
   }
 
   @Test
-  void threeVoteAndAllFourExecuteByThreeRequestsAmongThem() {
+  void threeVoteAndExecuteByTwoRequestsAmongThem() {
     pay(2);
     waitLong();
     ChainResponse answer = assertInstanceOf(ChainResponse.class, answers.getFirst());
     assertEquals(List.of(2, 3, 0), answer.votes().stream().map(SignedLeaf::authority).toList());
     assertEquals(
         List.of(2, 3, 0), answer.acknowledgements().stream().map(SignedLeaf::authority).toList());
-    assertEquals(Set.of(0, 1, 2, 3), Set.copyOf(executed));
-    assertEquals(3, requests);
+    assertEquals(List.of(0, 3, 2), executed);
+    assertEquals(2, requests);
   }
 
   @Test
@@ -155,12 +184,40 @@ final class ChainsTest {
   }
 
   @Test
-  void aCertificateThatIsLostGoesByTheConnection() {
-    deafToDatagrams.add(3);
+  void theFourthGetsTheCertificateWithTheNextHeartbeat() {
+    Heartbeat beat = new Heartbeat(1, 2, 0, 0, 0, order.digest(), order.signature());
     pay(0);
-    assertEquals(List.of(2, 1, 0), executed);
-    waitLong();
+    members.get(2).chains.gossip().sendWith(3, beat);
+    members.get(2).chains.gossip().sendWith(3, beat);
+
     assertEquals(List.of(2, 1, 0, 3), executed);
+    assertEquals(1, gossips);
+  }
+
+  @Test
+  void manyCertificatesWaitForNoHeartbeatAndShareMessages() {
+    IntStream.range(0, CertificateGossip.WAITING_MAX).forEach(_ -> pay(0));
+
+    assertEquals(CertificateGossip.WAITING_MAX, Collections.frequency(executed, 3));
+    assertEquals(Math.ceilDiv(CertificateGossip.WAITING_MAX, 3), gossips);
+  }
+
+  @Test
+  void onlySoMuchGossipIsExecutedAtOnceAndOnlyAGapIsFetched() {
+    List<Consumer<Message.Response>> open = new ArrayList<>();
+    owed = open;
+    CertificateGossip fourth = members.get(3).chains.gossip();
+    GossipItem item = new GossipItem.CertificateItem(committee.certificate(order, 0, 1, 2));
+    assertEquals(
+        1,
+        fourth.onGossip(
+            new Gossip(1, 2, Collections.nCopies(CertificateGossip.EXECUTING_MAX + 1, item))));
+
+    open.get(0).accept(new ErrorMessage(0, ErrorCode.BAD_VOTE, 0, 0));
+    open.get(1).accept(new ErrorMessage(0, ErrorCode.MISSING_PREDECESSOR, 0, 0));
+
+    assertEquals(List.of(2), fetchedFrom);
+    assertEquals(0, fourth.onGossip(new Gossip(1, 2, List.of(item, item))));
   }
 
   @Test

@@ -190,7 +190,7 @@ final class EquivocationWatchTest {
     assertEquals(1, count(GossipResult.WRONG_EPOCH));
     watch.onGossip(
         new Gossip(1, 1, List.of(new CertificateItem(committee.certificate(order, 0, 1, 2)))));
-    assertEquals(1, count(GossipResult.UNWANTED));
+    assertEquals(1, count(GossipResult.CERTIFICATE));
     assertEquals(List.of(), watch.known());
     tell(order, other);
     tell(other, order);

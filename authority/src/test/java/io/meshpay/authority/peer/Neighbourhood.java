@@ -1,5 +1,6 @@
 package io.meshpay.authority.peer;
 
+import io.meshpay.protocol.message.Heartbeat;
 import io.meshpay.protocol.message.Message;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +21,11 @@ final class Neighbourhood implements Peers.Surroundings {
   @Override
   public void send(int authority, Message message) {
     sent.add(new Sent(authority, message));
+  }
+
+  @Override
+  public void sendHeartbeat(int authority, Heartbeat beat) {
+    send(authority, beat);
   }
 
   @Override

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Test;
 /** Authority 0 of four among the others, of which the test says what they send. */
 final class PeersTest {
   private static final long BEAT = 1_000;
-  private static final PeerSettings SETTINGS = PeerSettings.of(BEAT);
+  private static final PeerSettings SETTINGS = PeerSettings.of(BEAT, true);
 
   private final TestCommittee committee = TestCommittee.of(1, 1, 1, 1);
   private final Neighbourhood around = new Neighbourhood();
@@ -392,5 +392,66 @@ final class PeersTest {
         new ErrorMessage(first.requestId(), ErrorCode.HISTORY_UNAVAILABLE, first.templateId(), 15));
     ExecutionsRequest second = (ExecutionsRequest) questions().getLast().message();
     assertEquals(15, second.firstPosition());
+  }
+
+  /** In how many of so many turns it tells authority 1 of itself, while all have the same. */
+  private long beatsIn(int turns) {
+    around.sent.clear();
+    for (int turn = 0; turn < turns; turn++) {
+      for (int other = 1; other < 4; other++) {
+        assertTrue(peers.onHeartbeat(beat(other, around.nowMicros, own)));
+      }
+      pass(BEAT);
+    }
+    return around.sent.stream().filter(one -> one.authority() == 1).count();
+  }
+
+  @Test
+  void heartbeatsSlowDownUntilSomethingHappens() {
+    assertEquals(3 + 4 + 4, beatsIn(3 + 4 * 2 + 4 * 3));
+    assertEquals(10, beatsIn(40));
+
+    own = new OwnState.Standing(11, digest(2));
+    assertEquals(4, beatsIn(4));
+
+    peers.connected(1);
+    assertEquals(4, beatsIn(4));
+  }
+
+  @Test
+  void whoHasSlowedDownIsWaitedForLongerButNotForEver() {
+    long counter = 0;
+    for (int beats : new int[] {1, 1, 3, 9}) {
+      pass(beats * BEAT);
+      assertTrue(peers.onHeartbeat(beat(1, ++counter, own)));
+    }
+
+    pass(15 * BEAT);
+    assertTrue(peers.isHeard(1));
+    pass(BEAT);
+    assertFalse(peers.isHeard(1));
+  }
+
+  @Test
+  void lostHeartbeatsAreNotTakenForSlowOnes() {
+    assertTrue(peers.onHeartbeat(beat(1, 1, own)));
+    pass(3 * BEAT);
+    assertTrue(peers.onHeartbeat(beat(1, 4, own)));
+
+    pass(4 * BEAT);
+    assertFalse(peers.isHeard(1));
+  }
+
+  @Test
+  void aGapIsFetchedWhilePaymentsGoOn() {
+    assertTrue(peers.onHeartbeat(beat(1, 1, own)));
+    assertTrue(peers.onHeartbeat(beat(1, 2, new OwnState.Standing(12, digest(2)))));
+    peers.fetchFrom(0xFFFF);
+    pass(BEAT);
+    assertEquals(List.of(), questions());
+
+    peers.fetchFrom(1);
+    pass(BEAT);
+    assertEquals(List.of(1), questions().stream().map(Sent::authority).toList());
   }
 }

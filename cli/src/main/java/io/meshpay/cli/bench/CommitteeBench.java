@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.SequencedMap;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +39,9 @@ import org.jspecify.annotations.Nullable;
  * measurement, delivery of what is still under way.
  */
 public final class CommitteeBench {
+  /** Whom a chain has left out gets the certificate with the next heartbeat. */
+  private static final int HEARTBEAT_WAIT_SECONDS = 2;
+
   private final FlowPlan plan;
   private final LoadFigures figures;
   private final ClientMetrics clients;
@@ -222,6 +226,10 @@ public final class CommitteeBench {
     if (local == null) {
       // That clients are done says only that they no longer try.
       Executed executed = Executed.compare(committee, payers.accountKeys(), progress);
+      if (plan.network().isThrifty() && !executed.gaps().isEmpty()) {
+        TimeUnit.SECONDS.sleep(HEARTBEAT_WAIT_SECONDS);
+        executed = Executed.compare(committee, payers.accountKeys(), progress);
+      }
       executed.gaps().forEach(progress::note);
       List<String> differences = new ArrayList<>(hostile);
       if (!executed.isByQuorum()) {

@@ -26,9 +26,11 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
@@ -123,11 +125,12 @@ public final class CommitteeClient implements CommitteeFlows, AutoCloseable {
       ClientLoop loop,
       @Nullable ClientLoops own) {
     CommitteeClient client = new CommitteeClient(committee, check, options, loop, own);
-    client.context.runOnContext(now -> client.connect(options.usesDatagrams()));
+    RandomGenerator jitter = new SplittableRandom(options.random().nextLong());
+    client.context.runOnContext(now -> client.connect(options.usesDatagrams(), jitter));
     return client;
   }
 
-  private void connect(boolean isUdp) {
+  private void connect(boolean isUdp, RandomGenerator jitter) {
     loopThread = Thread.currentThread();
     loop.add(this);
     Committee committee = committee();
@@ -143,7 +146,13 @@ public final class CommitteeClient implements CommitteeFlows, AutoCloseable {
       int node = links.size();
       links.add(
           new AuthorityLink(
-              node, () -> discovery.find(node, member.endpoint()), isUdp, ways, context, events));
+              node,
+              () -> discovery.find(node, member.endpoint()),
+              isUdp,
+              ways,
+              jitter,
+              context,
+              events));
     }
     links.forEach(AuthorityLink::open);
     for (int i = 0; i < committee.gateways().size(); i++) {
@@ -153,7 +162,7 @@ public final class CommitteeClient implements CommitteeFlows, AutoCloseable {
         gatewayLinks.put(
             node,
             new AuthorityLink(
-                node, () -> discovery.find(node, endpoint), false, ways, context, events));
+                node, () -> discovery.find(node, endpoint), false, ways, jitter, context, events));
       }
     }
   }

@@ -13,6 +13,7 @@ import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -64,6 +65,7 @@ public final class AuthorityLink {
   private final Context context;
   private final Events events;
   private final Receiver receiver = new Receiver();
+  private final RandomGenerator jitter;
 
   private @Nullable OwnLink stream;
   private @Nullable OwnLink datagrams;
@@ -80,14 +82,17 @@ public final class AuthorityLink {
   /**
    * @param place where the authority is, asked before each attempt to reach it, on any thread; null
    *     if nobody knows
+   * @param jitter spreads the attempts to connect
    */
   public AuthorityLink(
       int authority,
       Supplier<@Nullable Endpoint> place,
       boolean isUdp,
       Ways ways,
+      RandomGenerator jitter,
       Context context,
       Events events) {
+    this.jitter = jitter;
     this.authority = authority;
     this.place = place;
     this.isUdp = isUdp;
@@ -222,7 +227,9 @@ public final class AuthorityLink {
   }
 
   private void reconnectLater() {
-    long millis = Backoff.doubled(RECONNECT_MILLIS_MIN, RECONNECT_MILLIS_MAX, attempts++);
+    long longest = Backoff.doubled(RECONNECT_MILLIS_MIN, RECONNECT_MILLIS_MAX, attempts++);
+    // All who have lost an authority in one moment would else come back in one.
+    long millis = jitter.nextLong(longest / 2, longest + 1);
     isConnecting = true;
     timer = context.owner().setTimer(millis, _ -> context.runOnContext(_ -> connectAgain()));
   }

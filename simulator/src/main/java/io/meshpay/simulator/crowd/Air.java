@@ -76,16 +76,21 @@ final class Air {
     return Math.round(end);
   }
 
-  /** These radios repeat a request for a path, and each hears all its neighbours do so. */
-  void flood(IntPredicate isReached, long nowMicros) {
-    for (int node = 0; node < freeAtMicros.length; node++) {
-      if (isReached.test(node) && freeAtMicros[node] - nowMicros <= WAIT_MICROS_MAX) {
-        double takes = (plane.near(node).size() + 1) * SEARCH_MICROS;
-        occupy(node, Math.max((double) nowMicros, freeAtMicros[node]) + takes, takes);
+  /** These radios send a request for a path, each once, and all who hear them wait. */
+  void flood(IntPredicate isSending, long nowMicros) {
+    int[] heard = new int[freeAtMicros.length];
+    for (int node = 0; node < heard.length; node++) {
+      if (isSending.test(node) && freeAtMicros[node] - nowMicros <= WAIT_MICROS_MAX) {
+        heard[node]++;
+        plane.near(node).forEach(near -> heard[near]++);
         frames++;
         bytes += SEARCH_BYTES;
         usedMicros += SEARCH_MICROS;
       }
+    }
+    for (int node = 0; node < heard.length; node++) {
+      double takes = heard[node] * SEARCH_MICROS;
+      occupy(node, Math.max((double) nowMicros, freeAtMicros[node]) + takes, takes);
     }
   }
 

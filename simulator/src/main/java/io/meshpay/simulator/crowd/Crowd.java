@@ -97,6 +97,7 @@ final class Crowd {
                 settings, committee, new Paths(settings, plane, air, timeline), timeline);
     result = new CrowdResult.Builder(settings);
     placeAuthorities();
+    placeRelays();
     SplittableRandom walks = chance.of("walks");
     for (int i = 0; i < settings.people(); i++) {
       walkers.add(new Walker(settings, walks.split()));
@@ -116,6 +117,22 @@ final class Crowd {
           i,
           (settings.isTogether() ? 0.5 : (i % columns + 0.5) / columns) * settings.widthMetres(),
           (settings.isTogether() ? 0.5 : (row + 0.5) / rows) * settings.heightMetres());
+    }
+  }
+
+  /** In rows as far apart as the relays in them. */
+  private void placeRelays() {
+    int rows =
+        (int)
+            Math.ceil(
+                Math.sqrt(
+                    (double) settings.relays() * settings.heightMetres() / settings.widthMetres()));
+    for (int i = 0; i < settings.relays(); i++) {
+      int column = i / rows;
+      plane.put(
+          settings.authorities() + i,
+          (column + 0.5) / Math.ceilDiv(settings.relays(), rows) * settings.widthMetres(),
+          (i % rows + 0.5) / rows * settings.heightMetres());
     }
   }
 
@@ -305,7 +322,7 @@ final class Crowd {
   }
 
   private void walk() {
-    for (int i = 0; i < walkers.size(); i++) {
+    for (int i = settings.relays(); i < walkers.size(); i++) {
       Walker walker = walkers.get(i);
       walker.step();
       plane.put(settings.authorities() + i, walker.x(), walker.y());

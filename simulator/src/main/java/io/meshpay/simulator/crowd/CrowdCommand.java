@@ -57,6 +57,14 @@ public final class CrowdCommand implements Callable<Integer> {
   private int authorities;
 
   @Option(
+      names = "--relays",
+      paramLabel = "N",
+      description =
+          "So many of the people stand still, evenly over the field, and nobody else passes frames"
+              + " on (mesh join --set forwarding=0). By default all walk, and all do.")
+  private int relays;
+
+  @Option(
       names = "--field",
       paramLabel = "WIDTHxHEIGHT",
       defaultValue = "1500x1000",
@@ -167,6 +175,7 @@ public final class CrowdCommand implements Callable<Integer> {
       return new CrowdSettings(
           people,
           authorities,
+          relays,
           Integer.parseInt(metres.group(1)),
           Integer.parseInt(metres.group(2)),
           rangeMetres,

@@ -5,6 +5,8 @@ import io.meshpay.mesh.carry.CarrySettings;
 /**
  * A field with people.
  *
+ * @param relays how many of the people stand still, evenly over the field, and alone pass frames
+ *     on; 0 if all walk and do
  * @param widthMetres of the field
  * @param heightMetres of the field
  * @param rangeMetres how far radios hear each other
@@ -15,6 +17,7 @@ import io.meshpay.mesh.carry.CarrySettings;
 record CrowdSettings(
     int people,
     int authorities,
+    int relays,
     int widthMetres,
     int heightMetres,
     int rangeMetres,
@@ -33,6 +36,11 @@ record CrowdSettings(
   CrowdSettings {
     requireIn("--people", people, 2, PEOPLE_MAX);
     requireIn("--authorities", authorities, 1, AUTHORITIES_MAX);
+    requireIn("--relays", relays, 0, people);
+    if (relays > 0 && paying == Paying.CARRY) {
+      throw new IllegalArgumentException(
+          "--relays needs --paying thrifty or direct: who carries payments uses no paths");
+    }
     requireIn("--minutes", minutes, 1, MINUTES_MAX);
     requireIn("--range", rangeMetres, 1, METRES_MAX);
     requireIn("the field's width", widthMetres, 1, METRES_MAX);
@@ -51,5 +59,10 @@ record CrowdSettings(
 
   int nodes() {
     return authorities + people;
+  }
+
+  /** Whether a node passes on what is for others. */
+  boolean isForwarding(int node) {
+    return relays == 0 || (node >= authorities && node < authorities + relays);
   }
 }

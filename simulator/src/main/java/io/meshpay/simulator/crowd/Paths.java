@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 
 /**
  * The mesh's ways between an authority and anybody: the shortest ones, of 31 hops at most as in
- * Linux. One that wasn't used within its life must be found first, by a request that every radio
- * repeats (HWMP, IEEE 802.11-2020, 14.10) and an answer along the way.
+ * Linux. One that wasn't used within its life must be found first, by a request that every
+ * forwarding radio repeats (HWMP, IEEE 802.11-2020, 14.10) and an answer along the way.
  */
 final class Paths {
   /** Instead of a number of hops. */
@@ -22,6 +22,7 @@ final class Paths {
   /** As {@code mesh join} sets it. */
   private static final long LIFE_MICROS = TimeUnit.SECONDS.toMicros(1);
 
+  private final CrowdSettings settings;
   private final Plane plane;
   private final Air air;
   private final Timeline timeline;
@@ -32,6 +33,7 @@ final class Paths {
   private final long[][] foundAtMicros;
 
   Paths(CrowdSettings settings, Plane plane, Air air, Timeline timeline) {
+    this.settings = settings;
     this.plane = plane;
     this.air = air;
     this.timeline = timeline;
@@ -54,7 +56,9 @@ final class Paths {
           if (from[near] == NONE) {
             from[near] = from[node] + 1;
             nextHop[authority][near] = node;
-            open.add(near);
+            if (settings.isForwarding(near)) {
+              open.add(near);
+            }
           }
         }
       }
@@ -74,7 +78,9 @@ final class Paths {
     }
     long now = timeline.nowMicros();
     if (now >= foundAtMicros[authority][other] + LIFE_MICROS) {
-      air.flood(node -> hops[authority][node] != NONE, now);
+      air.flood(
+          node -> hops[authority][node] != NONE && (node == from || settings.isForwarding(node)),
+          now);
       foundAtMicros[authority][other] =
           now + Math.round(2 * hops[authority][other] * Air.SEARCH_MICROS);
     }

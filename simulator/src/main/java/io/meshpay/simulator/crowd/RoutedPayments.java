@@ -13,11 +13,15 @@ import io.meshpay.client.net.QueryListener;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.message.ChainRequest;
 import io.meshpay.protocol.message.ConfirmationRequest;
+import io.meshpay.protocol.message.Gossip;
+import io.meshpay.protocol.message.Heartbeat;
 import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.message.MessageCodec;
 import io.meshpay.protocol.message.TransferRequest;
 import io.meshpay.protocol.order.TransferOrder;
+import io.meshpay.protocol.value.Digest;
 import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.protocol.value.Signature;
 import io.meshpay.simulator.Messages;
 import io.meshpay.simulator.StandingCommittee;
 import io.meshpay.simulator.Timeline;
@@ -32,7 +36,19 @@ import org.jspecify.annotations.Nullable;
 
 /** Payments by the mesh's paths: the client's own flows, and the authorities' own chains. */
 final class RoutedPayments {
-  private static final int HEARTBEAT_BYTES = 138;
+  /** Only its air counts here. */
+  private static final Heartbeat HEARTBEAT =
+      new Heartbeat(
+          0,
+          0,
+          0,
+          0,
+          0,
+          Digest.of(new byte[Digest.BYTES]),
+          Signature.of(new byte[Signature.BYTES]));
+
+  /** What TCP puts into a frame, about. */
+  private static final int SEGMENT_BYTES = 1_400;
 
   private final StandingCommittee committee;
   private final Paths paths;
@@ -92,23 +108,20 @@ final class RoutedPayments {
         () -> authorities.get(authority).serve(request, back));
   }
 
-  private final class Authority implements Chains.Own, Chains.Surroundings {
+  private final class Authority implements Chains.Own, Chains.Others, Chains.Surroundings {
     private final int id;
     private final Chains chains;
 
     Authority(int id) {
       this.id = id;
-      chains =
-          new Chains(
-              committee.committee(), id, this, other -> paths.hops(id, other) != Paths.NONE, this);
+      chains = new Chains(committee.committee(), id, this, this, this);
     }
 
-    /** Of heartbeats only their air counts here. */
     void beat() {
       chains.onTime();
       authorities.stream()
           .filter(other -> other.id != id)
-          .forEach(other -> paths.send(id, other.id, HEARTBEAT_BYTES, () -> {}));
+          .forEach(other -> chains.gossip().sendWith(other.id, HEARTBEAT));
     }
 
     void serve(Message.Request request, Consumer<Message.Response> answer) {
@@ -131,13 +144,33 @@ final class RoutedPayments {
 
     @Override
     public void sendDatagram(int authority, Message message) {
-      send(authority, message);
+
+      ask(id, authority, (Message.Request) message, answer -> chains.onAnswer(authority, answer));
     }
 
     @Override
-    public void send(int authority, Message message) {
-      ask(id, authority, (Message.Request) message, answer -> chains.onAnswer(authority, answer));
+    public void sendTogether(int authority, List<Message> messages) {
+      int bytes = messages.stream().mapToInt(each -> MessageCodec.encode(each).length).sum();
+      for (; bytes > SEGMENT_BYTES; bytes -= SEGMENT_BYTES) {
+        paths.send(id, authority, SEGMENT_BYTES, () -> {});
+      }
+      paths.send(id, authority, bytes, () -> messages.forEach(authorities.get(authority)::hear));
     }
+
+    private void hear(Message message) {
+      if (message instanceof Gossip gossip) {
+        int _ = chains.gossip().onGossip(gossip);
+      }
+    }
+
+    @Override
+    public boolean isHeard(int authority) {
+      return paths.hops(id, authority) != Paths.NONE;
+    }
+
+    /** Here payers bring it, when they need this authority. */
+    @Override
+    public void fetchFrom(int authority) {}
 
     @Override
     public long nowMicros() {

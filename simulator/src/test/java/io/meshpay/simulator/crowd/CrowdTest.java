@@ -29,6 +29,7 @@ final class CrowdTest {
     return new CrowdSettings(
         PEOPLE,
         4,
+        0,
         500,
         500,
         45,
@@ -88,11 +89,11 @@ final class CrowdTest {
 
   /** The lab's line: four authorities that hear each other, and a payer four hops away. */
   @ParameterizedTest
-  @CsvSource({"DIRECT, 64", "THRIFTY, 14"})
+  @CsvSource({"DIRECT, 64", "THRIFTY, 12"})
   void aPaymentOverFourHopsTakesItsFrames(Paying paying, int frames) throws IOException {
     CrowdSettings line =
         new CrowdSettings(
-            4, 4, 200, 10, 35, 1, 1, Walking.WAYPOINT, paying, true, CarrySettings.DEFAULT, 1);
+            4, 4, 0, 200, 10, 35, 1, 1, Walking.WAYPOINT, paying, true, CarrySettings.DEFAULT, 1);
     Plane plane = new Plane(8, 200, 10, 35);
     IntStream.range(4, 8).forEach(node -> plane.put(node, 30.0 * (node - 3), 0));
     plane.look();
@@ -119,7 +120,33 @@ final class CrowdTest {
     }
     assertEquals(1, paid.get());
     int ofBalance = 8 * 4;
-    int ofSearches = 8 * (paying == Paying.THRIFTY ? 4 + 3 : 4);
+    int ofSearches = 8 * (paying == Paying.THRIFTY ? 4 + 2 : 4);
     assertEquals(frames + ofBalance + ofSearches, air.frames());
+  }
+
+  private static CrowdResult throng(int relays, long seed) throws IOException {
+    return run(
+        new CrowdSettings(
+            500,
+            4,
+            relays,
+            90,
+            60,
+            35,
+            8,
+            1,
+            Walking.WAYPOINT,
+            Paying.THRIFTY,
+            true,
+            CarrySettings.DEFAULT,
+            seed));
+  }
+
+  @Test
+  void aThrongPaysOnlyIfFewPassFramesOn() throws IOException {
+    long seed = Seed.printed();
+
+    assertTrue(throng(0, seed).acceptedShare() < 0.5);
+    assertEquals(1, throng(6, seed).acceptedShare());
   }
 }

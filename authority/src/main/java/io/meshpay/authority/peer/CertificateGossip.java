@@ -1,0 +1,126 @@
+package io.meshpay.authority.peer;
+
+import io.meshpay.protocol.certificate.Certificate;
+import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.error.ErrorCode;
+import io.meshpay.protocol.layout.Layout;
+import io.meshpay.protocol.message.ErrorMessage;
+import io.meshpay.protocol.message.Gossip;
+import io.meshpay.protocol.message.GossipItem;
+import io.meshpay.protocol.message.Heartbeat;
+import io.meshpay.protocol.message.Message;
+import io.meshpay.protocol.message.MessageLimits;
+import io.meshpay.protocol.sbe.GossipEncoder;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Brings certificates to the authorities that a {@linkplain Chains chain} has left out. Nobody
+ * waits for these, so they go with the next heartbeat, unanswered: that saves two frames of a
+ * payment's eight. For one thread.
+ *
+ * <p>One that gets lost is missed with its payer's next one, or when digests differ, and {@link
+ * Peers} fetches it.
+ */
+public final class CertificateGossip {
+  /** So many fill their frames, and wait for no heartbeat. */
+  static final int WAITING_MAX = 64;
+
+  /** Anybody can send them, and clients need the same pipeline. */
+  static final int EXECUTING_MAX = 256;
+
+  private static final int ITEM_BYTES =
+      GossipEncoder.ItemsEncoder.sbeBlockLength() + Layout.VAR_DATA_LENGTH_BYTES;
+
+  private final long epoch;
+  private final int self;
+  private final int itemsBytesMax;
+  private final Chains.Own own;
+  private final Chains.Others others;
+  private final Chains.Surroundings surroundings;
+
+  /** By whom they are for, the oldest first. */
+  private final Map<Integer, List<Certificate>> waiting = new HashMap<>();
+
+  private int executing;
+
+  CertificateGossip(
+      Committee committee,
+      int self,
+      Chains.Own own,
+      Chains.Others others,
+      Chains.Surroundings surroundings) {
+    epoch = committee.epoch();
+    this.self = self;
+    this.own = own;
+    this.others = others;
+    this.surroundings = surroundings;
+    itemsBytesMax = ITEM_BYTES + MessageLimits.of(committee).certificateBytesMax();
+  }
+
+  void bring(int authority, Certificate certificate) {
+    List<Certificate> its = waiting.computeIfAbsent(authority, _ -> new ArrayList<>());
+    its.add(certificate);
+    if (its.size() == WAITING_MAX) {
+      surroundings.sendTogether(authority, take(authority));
+    }
+  }
+
+  /** Sends a heartbeat, and before it what has waited for that. */
+  public void sendWith(int authority, Heartbeat heartbeat) {
+    List<Message> messages = take(authority);
+    messages.add(heartbeat);
+    surroundings.sendTogether(authority, messages);
+  }
+
+  /** In as few messages as the receiver's limit allows. */
+  private List<Message> take(int authority) {
+    List<Message> messages = new ArrayList<>();
+    List<GossipItem> items = new ArrayList<>();
+    int bytes = 0;
+    for (Certificate certificate : waiting.getOrDefault(authority, List.of())) {
+      int more = ITEM_BYTES + certificate.encodedLength();
+      if (bytes + more > itemsBytesMax) {
+        messages.add(new Gossip(epoch, self, items));
+        items.clear();
+        bytes = 0;
+      }
+      items.add(new GossipItem.CertificateItem(certificate));
+      bytes += more;
+    }
+    if (waiting.remove(authority) != null) {
+      messages.add(new Gossip(epoch, self, items));
+    }
+    return messages;
+  }
+
+  /**
+   * Takes what may be anybody's: the pipeline verifies it like a client's.
+   *
+   * @return how many certificates were dropped, as too many came at once
+   */
+  public int onGossip(Gossip gossip) {
+    int dropped = 0;
+    for (GossipItem item : gossip.items()) {
+      if (gossip.epoch() == epoch && item instanceof GossipItem.CertificateItem given) {
+        if (executing == EXECUTING_MAX) {
+          dropped++;
+        } else {
+          executing++;
+          own.execute(given.certificate(), answer -> onAnswer(gossip.authority(), answer));
+        }
+      }
+    }
+    return dropped;
+  }
+
+  private void onAnswer(int sender, Message.Response answer) {
+    executing--;
+    // Only a certificate that verifies gets so far.
+    if (answer instanceof ErrorMessage error && error.code() == ErrorCode.MISSING_PREDECESSOR) {
+      others.fetchFrom(sender);
+    }
+  }
+}
