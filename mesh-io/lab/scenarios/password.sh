@@ -26,5 +26,6 @@ printf '%s\n' status peers | meshpay 2 shell | tee /run/tmp/said
 expect "another password than this one: 1" /run/tmp/said
 expect "$(mac 3) +unauthenticated" /run/tmp/said
 join right | meshpay 3 shell
-await 180 "node 1 reaches node 3" reaches 1 3
+# Who has failed four times is blocked for five minutes (mesh_auth_timer of wpa_supplicant).
+await 420 "node 1 reaches node 3" reaches 1 3
 say "with the right password node 3 is reached, two hops away"

@@ -8,6 +8,7 @@ start_committee 4 5 1
 # Who pays by carriers can't learn what a load has paid with his wallet, and the impostor leaves an authority dead.
 for scenario in payments carry walk healing impostor; do
   say "--- $scenario"
+  # shellcheck disable=SC2034 # nodes.sh reads it
   lab_topology=$(sed -n 's/^# topology: //p' "$lab/scenarios/$scenario.sh")
   hear_topology
   # shellcheck source=/dev/null

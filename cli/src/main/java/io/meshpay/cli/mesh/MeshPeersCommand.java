@@ -40,13 +40,13 @@ final class MeshPeersCommand extends KernelCommand {
           .put("sentPackets", each.sentPackets())
           .put("failedPackets", each.failedPackets());
       lines.add(
-          "%-17s  %-15s  %6.1f s  %3d dBm  %7d"
+          "%-17s  %-15s  %6.1f s  %3d dBm  %7s"
               .formatted(
                   each.mac(),
                   each.link().text(),
                   each.inactiveMillis() / 1e3,
                   each.signalDbm(),
-                  each.metric()));
+                  each.link() == MeshNeighbour.Link.ESTABLISHED ? each.metric() : "-"));
     }
     if (peers.isEmpty()) {
       lines.set(0, mesh.name() + " hears no other radio of its mesh.");

@@ -19,6 +19,9 @@ final class Supplicant {
   private static final long SECONDS_MAX = 30;
   private static final long LOOK_MILLIS = 200;
 
+  /** Its own default. It makes the links itself, so the kernel's limit doesn't count. */
+  private static final int USUAL_PEERS_MAX = 99;
+
   /** Something that fails until the mesh is joined. */
   interface Trial {
     void make() throws IOException;
@@ -43,6 +46,7 @@ final class Supplicant {
         Locale.ROOT,
         """
         user_mpm=1
+        max_peer_links=%4$d
         network={
           ssid=%s
           sae_password=%s
@@ -55,7 +59,8 @@ final class Supplicant {
         """,
         hex(setup.id()),
         hex(password),
-        setup.frequencyMhz());
+        setup.frequencyMhz(),
+        setup.parameters().getOrDefault(MeshParameter.PEERS_MAX, USUAL_PEERS_MAX));
   }
 
   private static String hex(String text) {

@@ -53,4 +53,13 @@ final class MeshInterfaceTest {
       assertEquals(2, mesh.neighbours().size()); // What comes next in the record.
     }
   }
+
+  @Test
+  void withAPasswordTheSupplicantGetsTheLimitOfPeers() {
+    MeshSetup relay = new MeshSetup("lab", 2412, Map.of(MeshParameter.PEERS_MAX, 255));
+
+    assertTrue(
+        Supplicant.settings(relay, "a").startsWith("user_mpm=1\nmax_peer_links=255\nnetwork={\n"));
+    assertTrue(Supplicant.settings(relay, "a").contains("ssid=6c6162\n"));
+  }
 }
