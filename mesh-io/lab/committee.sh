@@ -68,7 +68,8 @@ heal() {
     sleep 5 &
     relay=6
     [[ $(on 7 iw dev mesh0 mpath dump | sort -k 7nr | awk '$11 == 3 { print $2 }') == "$(mac 6)"* ]] || relay=9
-    echo 0 >"/sys/kernel/debug/ieee80211/phy$((relay - 1))/hwsim/group"
+    say "relay $relay dies, with $(on 7 iw dev mesh0 mpath dump | grep -c " $(mac $relay) ") ways by it"
+    echo 0 >"/sys/kernel/debug/ieee80211/phy$((relay - 1))/hwsim/group" || return
     sleep 3.5
     hear_topology
     wait $!

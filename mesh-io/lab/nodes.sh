@@ -16,7 +16,7 @@ on() {
 }
 
 # Ends all that runs on a node.
-switch_off() { ip netns pids "node$1" | xargs -r kill -KILL; }
+switch_off() { ip netns pids "node$1" | xargs -r kill -KILL || true; }
 
 # Gives each node its radio. They hear nobody yet.
 make_nodes() {

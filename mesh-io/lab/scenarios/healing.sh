@@ -6,7 +6,8 @@
 form_mesh
 start_committee 4 5
 status=0
-lab_deaths=5 heal 2 || status=$?
+lab_deaths=5 heal 2 | tee /run/tmp/said || status=$?
 summary /run/tmp/paid
 [ $status = 0 ] || exit $status
+expect "dies, with [1-9]" /run/tmp/said
 say "no payment was lost"

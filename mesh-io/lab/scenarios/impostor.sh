@@ -3,11 +3,12 @@
 # topology: 1-2-3-4-5
 # shellcheck disable=SC2154 # lab_* and committee come from init.sh and nodes.sh
 
-# Shows what authority 1 has counted, once that is more than nothing.
-has_counted() { page 1 /metrics | grep -E "^meshpay_mesh_$1_total.*\"$2\".* [1-9]" || ! sleep 3; }
+# Shows what authority 1 has counted, once that is more than at the beginning.
+has_counted() { page 1 /metrics | grep "^meshpay_mesh_$1_total.*\"$2\"" | grep -vxFf /run/tmp/counted || ! sleep 3; }
 
 form_mesh
 start_committee 4 5
+page 1 /metrics | grep ^meshpay_mesh >/run/tmp/counted
 say "authority 4 is replaced by one with the same address, port and mesh key, and a signature of its own"
 meshpay 4 committee create --dir /run/impostor --mesh mesh0 --accounts 1 --balance 1 >/dev/null
 find /run/impostor -name mesh.key -exec cp /run/committee/mesh.key {} \;

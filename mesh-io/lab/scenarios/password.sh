@@ -23,7 +23,7 @@ if await 6 "node 2 reaches node 3" reaches 2 3 >/dev/null; then
   exit 1
 fi
 printf '%s\n' status peers | meshpay 2 shell | tee /run/tmp/said
-expect "another password than this one: 1" /run/tmp/said
+expect "haven't shown the password: 1" /run/tmp/said
 expect "$(mac 3) +unauthenticated" /run/tmp/said
 join right | meshpay 3 shell
 # Who has failed four times is blocked for five minutes (mesh_auth_timer of wpa_supplicant).

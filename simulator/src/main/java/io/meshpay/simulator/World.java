@@ -69,7 +69,7 @@ final class World {
     peerSettings =
         PeerSettings.of(
             Chance.spread(troubledMicros / BEATS_MAX, slowestMicros, chance.of("heartbeats")),
-            chance.of("slowing").nextBoolean());
+            chance.of("radio").nextBoolean());
     witness = new Witness(founding.committee(), scenario.signatures().verifier());
     network = new Network(timeline, chance.of("network"), story, nodes());
     for (int i = 0; i < scenario.authorities(); i++) {

@@ -4,6 +4,7 @@ import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.layout.Layout;
+import io.meshpay.protocol.message.ConfirmationResponse;
 import io.meshpay.protocol.message.ErrorMessage;
 import io.meshpay.protocol.message.Gossip;
 import io.meshpay.protocol.message.GossipItem;
@@ -21,8 +22,8 @@ import java.util.Map;
  * waits for these, so they go with the next heartbeat, unanswered: that saves two frames of a
  * payment's eight. For one thread.
  *
- * <p>One that gets lost is missed with its payer's next one, or when digests differ, and {@link
- * Peers} fetches it.
+ * <p>What gets lost with a heartbeat, or with the authority at which it waits, {@link Peers}
+ * fetches.
  */
 public final class CertificateGossip {
   /** So many fill their frames, and wait for no heartbeat. */
@@ -118,8 +119,11 @@ public final class CertificateGossip {
 
   private void onAnswer(int sender, Message.Response answer) {
     executing--;
-    // Only a certificate that verifies gets so far.
-    if (answer instanceof ErrorMessage error && error.code() == ErrorCode.MISSING_PREDECESSOR) {
+    // Only a certificate that verifies gets either answer.
+    if (answer instanceof ConfirmationResponse) {
+      others.expectGossip();
+    } else if (answer instanceof ErrorMessage error
+        && error.code() == ErrorCode.MISSING_PREDECESSOR) {
       others.fetchFrom(sender);
     }
   }

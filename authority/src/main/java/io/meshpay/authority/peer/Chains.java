@@ -53,6 +53,9 @@ public final class Chains {
 
     /** This authority lacks something that this one claims to have; it may be no member. */
     void fetchFrom(int authority);
+
+    /** Certificates come with heartbeats in this committee. */
+    void expectGossip();
   }
 
   /** The ways to the others, and the clock. */
@@ -129,7 +132,6 @@ public final class Chains {
   }
 
   private void ask(int authority, Message.Request request, Consumer<Message.Response> answer) {
-
     long untilMicros = surroundings.nowMicros() + ANSWER_MICROS_MAX;
     awaited.put(request.requestId(), new Awaited(authority, request, untilMicros, answer));
     surroundings.sendDatagram(authority, request);

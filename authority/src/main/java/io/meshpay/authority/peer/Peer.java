@@ -6,7 +6,6 @@ import org.jspecify.annotations.Nullable;
 /** What an authority knows of another one. */
 final class Peer {
   static final long NEVER = Long.MAX_VALUE;
-  private static final long LONG_AGO = Long.MIN_VALUE / 2;
 
   /** With the usual heartbeats three seconds: clients try again after two at most. */
   private static final int SETTLING_SILENCES = 3;
@@ -21,6 +20,7 @@ final class Peer {
 
   private long heardAtMicros;
   private boolean isOut;
+  private boolean isHeardAtLastLook;
 
   /** Whether its journal was as long at the heartbeat before. */
   private boolean stoodStill;
@@ -36,6 +36,9 @@ final class Peer {
 
   /** Whether certificates may have passed by, as one of the two was away. */
   private boolean mayLack = true;
+
+  /** When it last seemed to have more, unless it has been level since. */
+  private long suspectedAtMicros = NEVER;
 
   /** From then on clients have found who was away, and bring it what they pay. */
   private long settledAtMicros;
@@ -63,7 +66,7 @@ final class Peer {
       settledAtMicros = nowMicros + SETTLING_SILENCES * silenceMicros;
     }
     stoodStill = before != null && before.journalPosition() == beat.journalPosition();
-    paceMicros = before != null && stoodStill && !wasAway ? paceMicros(before, beat) : 0;
+    paceMicros = before != null && stoodStill ? paceMicros(before, beat) : 0;
     if (beat.journalPosition() < completePosition) {
       completePosition = 0; // It has begun anew.
     }
@@ -88,8 +91,8 @@ final class Peer {
 
   /** By its own clock and count, so that neither delay nor loss makes it longer. */
   private static long paceMicros(Heartbeat before, Heartbeat beat) {
-    return (beat.timestampMicros() - before.timestampMicros())
-        / (beat.counter() - before.counter());
+    long beats = beat.counter() - before.counter();
+    return beats > 0 ? (beat.timestampMicros() - before.timestampMicros()) / beats : 0;
   }
 
   /** One whose heartbeats have {@linkplain BeatPace slowed down} may miss as many of them. */
@@ -159,17 +162,32 @@ final class Peer {
   void isLevel(long atMicros) {
     mayLack &= atMicros < settledAtMicros;
     levelAtMicros = atMicros;
+    if (atMicros >= suspectedAtMicros) {
+      suspectedAtMicros = NEVER;
+    }
   }
 
-  /** It has something that this authority lacks. */
-  void isAhead() {
-    levelAtMicros = LONG_AGO;
+  /** It has something that this authority lacks, or may have. */
+  void suspect(long nowMicros) {
+    suspectedAtMicros = nowMicros;
+  }
+
+  boolean isSuspected() {
+    return suspectedAtMicros != NEVER;
+  }
+
+  /** True once each time that it has been heard, and is no longer. */
+  boolean hasFallenSilent(long nowMicros, long silenceMicros) {
+    boolean wasHeard = isHeardAtLastLook;
+    isHeardAtLastLook = isHeard(nowMicros, silenceMicros);
+    return wasHeard && !isHeardAtLastLook;
   }
 
   /** Both have the same. */
   void isEqual(long nowMicros) {
     mayLack = false;
     levelAtMicros = nowMicros;
+    suspectedAtMicros = NEVER;
   }
 
   void askAgainAt(long micros) {

@@ -11,14 +11,15 @@ import java.util.concurrent.TimeUnit;
  *     the next
  * @param firstVoteMicros so long at most an authority waits for what others know of it before it
  *     votes
- * @param isSlowing whether heartbeats get rarer while nothing happens, to save air
+ * @param isOnRadio if so, payments go in chains, and heartbeats get rarer while nothing happens, to
+ *     save air
  */
 public record PeerSettings(
     long beatMicros,
     long silenceMicros,
     long retryMicros,
     long firstVoteMicros,
-    boolean isSlowing) {
+    boolean isOnRadio) {
   /** How many heartbeats may get lost before an authority counts as out of reach. */
   static final int BEATS_MISSED_MAX = 4;
 
@@ -28,12 +29,12 @@ public record PeerSettings(
   private static final int BEATS_BEFORE_VOTE_MAX = 20;
 
   /** Settings that follow from how often heartbeats are sent. */
-  public static PeerSettings of(long beatMicros, boolean isSlowing) {
+  public static PeerSettings of(long beatMicros, boolean isOnRadio) {
     return new PeerSettings(
         beatMicros,
         BEATS_MISSED_MAX * beatMicros,
         2 * beatMicros,
         Math.min(BEATS_BEFORE_VOTE_MAX * beatMicros, FIRST_VOTE_MICROS_MAX),
-        isSlowing);
+        isOnRadio);
   }
 }

@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>after one of the two was away;
- *   <li>when it brings a certificate whose predecessor isn't here;
+ *   <li>when it brings a certificate whose predecessor isn't here, or heartbeats are missing that
+ *       may have had {@linkplain CertificateGossip certificates with them};
  *   <li>when both stand still, and differ all the same;
  *   <li>and if they have differed for an hour, as under constant load they never stand still. Not
  *       sooner: it costs each of them some work for each payment.
@@ -80,6 +81,9 @@ public final class Peers implements Chains.Others {
   /** What this authority had at its last heartbeats, the newest last. */
   private final Deque<Standing> standings = new ArrayDeque<>();
 
+  /** Whether certificates come with heartbeats, and so get lost with them. */
+  private boolean isGossipExpected;
+
   private long counter;
 
   /** This authority's last one. */
@@ -107,6 +111,7 @@ public final class Peers implements Chains.Others {
     this.self = self;
     this.own = own;
     this.settings = settings;
+    isGossipExpected = settings.isOnRadio();
     this.surroundings = surroundings;
     heartbeats = new Heartbeats(committee, self, signer, verifier);
     for (int i = 0; i < committee.members().size(); i++) {
@@ -140,6 +145,8 @@ public final class Peers implements Chains.Others {
    */
   public void connected(int authority) {
     pace.quicken();
+    counter++; // The gap tells it that gossip may be lost, although it gets the last heartbeat.
+
     Heartbeat furthest = others.get(authority).furthest();
     if (furthest != null) {
       surroundings.send(authority, furthest);
@@ -185,8 +192,9 @@ public final class Peers implements Chains.Others {
       standings.removeFirst();
     }
     recall();
+    lookForSilence();
     others.forEach(this::compare);
-    if (pace.isDue(settings.isSlowing() && isCalm())) {
+    if (pace.isDue(settings.isOnRadio() && isCalm())) {
       Heartbeat beat = heartbeats.sign(++counter, surroundings.epochMicros(), standing);
       lastBeat = beat;
       for (Peer peer : others) {
@@ -196,6 +204,16 @@ public final class Peers implements Chains.Others {
       }
     }
     retrieve();
+  }
+
+  /** The rest of a chain has what its last link didn't live to bring. */
+  private void lookForSilence() {
+    long now = surroundings.nowMicros();
+    for (Peer peer : others) {
+      if (peer.hasFallenSilent(now, settings.silenceMicros()) && isGossipExpected) {
+        others.forEach(other -> other.suspect(now));
+      }
+    }
   }
 
   /** Whether nothing happens here, and nobody is missed. */
@@ -216,8 +234,12 @@ public final class Peers implements Chains.Others {
       return false;
     }
     Peer peer = others.get(beat.authority());
+    Heartbeat before = peer.last();
     if (!peer.beats(beat, surroundings.nowMicros(), settings.silenceMicros())) {
       return false;
+    }
+    if (isGossipExpected && before != null && beat.counter() != before.counter() + 1) {
+      peer.suspect(surroundings.nowMicros());
     }
     compare(peer);
     retrieve();
@@ -272,6 +294,7 @@ public final class Peers implements Chains.Others {
         && peer.isHeard(now, settings.silenceMicros())
         && peer.askAtMicros() <= now
         && (peer.mayLack()
+            || peer.isSuspected()
             || (peer.stoodStill() && stoodStill())
             || now - peer.levelAtMicros() > DIFFERS_MICROS_MAX);
   }
@@ -349,8 +372,13 @@ public final class Peers implements Chains.Others {
   @Override
   public void fetchFrom(int authority) {
     if (authority < others.size()) {
-      others.get(authority).isAhead();
+      others.get(authority).suspect(surroundings.nowMicros());
     }
+  }
+
+  @Override
+  public void expectGossip() {
+    isGossipExpected = true;
   }
 
   @Override

@@ -123,6 +123,9 @@ final class ChainsTest {
     }
 
     @Override
+    public void expectGossip() {}
+
+    @Override
     public long nowMicros() {
       return nowMicros;
     }

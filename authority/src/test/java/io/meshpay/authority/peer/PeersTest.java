@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Test;
 /** Authority 0 of four among the others, of which the test says what they send. */
 final class PeersTest {
   private static final long BEAT = 1_000;
-  private static final PeerSettings SETTINGS = PeerSettings.of(BEAT, true);
+  private static final PeerSettings SETTINGS = PeerSettings.of(BEAT, false);
 
   private final TestCommittee committee = TestCommittee.of(1, 1, 1, 1);
   private final Neighbourhood around = new Neighbourhood();
@@ -63,13 +63,17 @@ final class PeersTest {
   }
 
   private Peers peers(int index) {
+    return peers(index, SETTINGS);
+  }
+
+  private Peers peers(int index, PeerSettings settings) {
     return new Peers(
         committee.committee(),
         index,
         committee.memberKey(index),
         SignatureVerifiers.ready(),
         new Own(),
-        SETTINGS,
+        settings,
         around);
   }
 
@@ -399,7 +403,7 @@ final class PeersTest {
     around.sent.clear();
     for (int turn = 0; turn < turns; turn++) {
       for (int other = 1; other < 4; other++) {
-        assertTrue(peers.onHeartbeat(beat(other, around.nowMicros, own)));
+        assertTrue(peers.onHeartbeat(beat(other, around.nowMicros / BEAT, own)));
       }
       pass(BEAT);
     }
@@ -407,7 +411,11 @@ final class PeersTest {
   }
 
   @Test
-  void heartbeatsSlowDownUntilSomethingHappens() {
+  void onARadioHeartbeatsSlowDownUntilSomethingHappens() {
+    assertEquals(40, beatsIn(40));
+
+    peers = peers(0, PeerSettings.of(BEAT, true));
+    peers.start();
     assertEquals(3 + 4 + 4, beatsIn(3 + 4 * 2 + 4 * 3));
     assertEquals(10, beatsIn(40));
 
@@ -452,6 +460,29 @@ final class PeersTest {
 
     peers.fetchFrom(1);
     pass(BEAT);
+    assertEquals(List.of(1), questions().stream().map(Sent::authority).toList());
+  }
+
+  @Test
+  void whatADeadAuthorityHasNotBroughtIsFetchedFromAnotherWhilePaymentsGoOn() {
+    peers.expectGossip();
+    assertTrue(peers.onHeartbeat(beat(1, 0, own)));
+    assertTrue(peers.onHeartbeat(beat(2, 0, own)));
+    for (int turn = 1; turn <= 4; turn++) {
+      assertEquals(List.of(), questions());
+      assertTrue(peers.onHeartbeat(beat(1, turn, new OwnState.Standing(10 + turn, digest(2)))));
+      pass(BEAT);
+    }
+
+    assertEquals(List.of(1), questions().stream().map(Sent::authority).toList());
+  }
+
+  @Test
+  void whatWasLostWithAHeartbeatIsFetched() {
+    peers.expectGossip();
+    assertTrue(peers.onHeartbeat(beat(1, 1, own)));
+    assertTrue(peers.onHeartbeat(beat(1, 3, new OwnState.Standing(12, digest(2)))));
+
     assertEquals(List.of(1), questions().stream().map(Sent::authority).toList());
   }
 }

@@ -38,7 +38,7 @@ final class MeshStatusCommand extends KernelCommand {
             .formatted(mesh.name(), peers, paths));
     if (keptOut > 0) {
       lines.add(
-          "Radios with another password than this one: %d; \"mesh peers\" lists them."
+          "Radios that haven't shown the password: %d; \"mesh peers\" lists them."
               .formatted(keptOut));
     }
     parameters.forEach(

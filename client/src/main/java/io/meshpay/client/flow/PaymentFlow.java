@@ -217,7 +217,7 @@ public final class PaymentFlow implements Flow {
     return Effect.take(effects);
   }
 
-  /** The chain's last authority has brought the certificate to those who weren't asked. */
+  /** The chain's last authority brings the certificate to those who weren't asked. */
   private void onChainAnswer(ChainRound awaited, Message.Response message, long nowMicros) {
     if (message instanceof ChainResponse response) {
       votes.onChain(response.votes());

@@ -144,7 +144,6 @@ final class RoutedPayments {
 
     @Override
     public void sendDatagram(int authority, Message message) {
-
       ask(id, authority, (Message.Request) message, answer -> chains.onAnswer(authority, answer));
     }
 
@@ -171,6 +170,9 @@ final class RoutedPayments {
     /** Here payers bring it, when they need this authority. */
     @Override
     public void fetchFrom(int authority) {}
+
+    @Override
+    public void expectGossip() {}
 
     @Override
     public long nowMicros() {
