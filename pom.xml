@@ -455,6 +455,8 @@
               <!-- Each run is over before the optimising compiler has paid off. -->
               <arg>-J-XX:TieredStopAtLevel=1</arg>
               <arg>-J-XX:+UseSerialGC</arg>
+              <!-- javac begins with 8 MB, and collects all of its heap each time that it grows. -->
+              <arg>-J-Xms384m</arg>
               <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
               <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
               <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
@@ -681,6 +683,7 @@
                 <compilerArgs combine.self="override">
                   <arg>-J-XX:TieredStopAtLevel=1</arg>
                   <arg>-J-XX:+UseSerialGC</arg>
+                  <arg>-J-Xms384m</arg>
                 </compilerArgs>
               </configuration>
             </plugin>

@@ -5,10 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.testing.Seed;
 import java.lang.reflect.Method;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The simulator finds bugs: each of these within ten thousand runs. */
+@Execution(ExecutionMode.CONCURRENT) // Each has a product of its own.
 final class MistakeTest {
   private static final int RUNS_MAX = 10_000;
 

@@ -38,10 +38,6 @@ final class ExecutedIT {
     return Executed.compare(CommitteeFile.read(committee), accounts, FoundedCommittee.SILENT);
   }
 
-  private LocalCluster start(List<LocalAuthority> members) throws Exception {
-    return FoundedCommittee.start(members, folder.resolve("logs"));
-  }
-
   /** The fourth gets what it lacks from the others. */
   private void awaitLevel() throws Exception {
     long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(LEVEL_SECONDS_MAX);
@@ -53,8 +49,7 @@ final class ExecutedIT {
   @Test
   void whoDoesNotAnswerIsNamedUntilItIsBackAndLevel() throws Exception {
     FoundedCommittee files = FoundedCommittee.found(folder.resolve("committee"), 2);
-    try (LocalCluster three = start(files.members().subList(0, 3))) {
-      three.check();
+    try (var _ = EmbeddedAuthorities.start(files.members().subList(0, 3))) {
       for (int i = 0; i < 2; i++) {
         String committee = folder.resolve("committee/committee.json").toString();
         wallet("pay", 1, "--committee", committee, "--to", wallet("address", 2), "--amount", "1");
@@ -62,8 +57,7 @@ final class ExecutedIT {
       Executed away = compare();
       assertEquals(List.of("authority-4 doesn't answer: what it lacks isn't known."), away.gaps());
       assertTrue(away.isByQuorum());
-      try (LocalCluster fourth = start(files.members().subList(3, 4))) {
-        fourth.check();
+      try (var _ = EmbeddedAuthorities.start(files.members().subList(3, 4))) {
         awaitLevel();
       }
     }

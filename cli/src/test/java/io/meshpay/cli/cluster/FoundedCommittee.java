@@ -121,6 +121,13 @@ public record FoundedCommittee(
     gateway.awaitReady();
   }
 
+  /** Starts its first gateway alone, and waits until it takes withdrawals. */
+  public LocalCluster startGateway(Path logs) throws Exception {
+    LocalCluster alone = start(List.of(), logs);
+    startGateway(alone, 1, logs);
+    return alone;
+  }
+
   /** Starts some. */
   static LocalCluster start(List<LocalAuthority> members, Path logs)
       throws IOException, ClusterException, InterruptedException {

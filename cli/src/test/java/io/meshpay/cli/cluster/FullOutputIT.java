@@ -62,7 +62,7 @@ final class FullOutputIT {
   @Test
   void ofAudits() throws Exception {
     List<LocalAuthority> one = committee.members().subList(0, 1);
-    FoundedCommittee.start(one, folder.resolve("logs")).close();
+    EmbeddedAuthorities.start(one).close();
     Path data = committee.files().authorityData(1);
     Path file = committee.files().committee();
     assertTold("audit", "verify", "--json", "--data", data, "--committee", file);

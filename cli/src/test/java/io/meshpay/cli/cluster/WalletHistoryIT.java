@@ -43,8 +43,7 @@ final class WalletHistoryIT {
   @Test
   void everyAuthorityHasWhatWasPaidAndTheWalletTakesItIn() throws Exception {
     FoundedCommittee files = FoundedCommittee.found(folder.resolve("committee"), 2);
-    LocalCluster cluster = files.start(folder.resolve("logs"));
-    try (cluster) {
+    try (var _ = EmbeddedAuthorities.start(files.members())) {
       String payee = wallet("address", 2).out().strip();
       for (int i = 1; i <= PAYMENTS; i++) {
         CommandRun paid =

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.cli.CommandRun;
+import io.meshpay.cli.cluster.EmbeddedAuthorities;
 import io.meshpay.cli.cluster.FoundedCommittee;
-import io.meshpay.cli.cluster.LocalCluster;
 import io.meshpay.protocol.error.ExitCode;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,9 +37,8 @@ final class MeshKeyIT {
     Files.copy(committee, strangers);
     Path payee = folder.resolve("committee/wallets/0002.wallet");
     String address = CommandRun.of("wallet", "address", "--wallet", payee.toString()).out().strip();
-    Path logs = folder.resolve("logs");
-    try (LocalCluster cluster = files.start(logs)) {
-      files.startGateway(cluster, 1, logs);
+    try (var _ = EmbeddedAuthorities.start(files.members());
+        var _ = files.startGateway(folder.resolve("logs"))) {
       for (String by : List.of("--transport=auto", "--udp", "--thrift=on")) {
         CommandRun paid =
             wallet(committee, "pay", 1, "--timeout=30", "--to", address, "--amount", "1", by);

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.cli.CommandRun;
+import io.meshpay.cli.cluster.EmbeddedAuthorities;
 import io.meshpay.cli.cluster.FoundedCommittee;
 import io.meshpay.cli.cluster.LocalAuthority;
-import io.meshpay.cli.cluster.LocalCluster;
 import io.meshpay.mesh.FreePorts;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -16,6 +16,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -42,7 +43,7 @@ final class MonitorIT {
 
   @TempDir private static Path folder;
   private static FoundedCommittee committee;
-  private static LocalCluster cluster;
+  private static EmbeddedAuthorities authorities;
 
   @BeforeAll
   static void start() throws Exception {
@@ -50,14 +51,14 @@ final class MonitorIT {
       throw new TestAbortedException("Prometheus isn't installed: apt-get install prometheus");
     }
     committee = FoundedCommittee.found(folder.resolve("west-side"), 4);
-    cluster = committee.start(folder.resolve("logs"));
+    authorities = EmbeddedAuthorities.start(committee.members());
   }
 
   @AfterAll
   static void stop() {
     HTTP.close();
-    if (cluster != null) {
-      cluster.close();
+    if (authorities != null) {
+      authorities.close();
     }
   }
 
@@ -110,7 +111,6 @@ final class MonitorIT {
     assertEquals(0, ended.exitCode(), ended.err());
     assertTrue(ended.out().contains("Watching 4 authorities of west-side."), ended.out());
     assertThrows(ConnectException.class, () -> get(port, "/-/ready"));
-    cluster.check();
     for (LocalAuthority authority : committee.members()) {
       assertEquals("VOTING", get(authority.httpPort(), "/status").get("state").asString());
     }
@@ -118,7 +118,8 @@ final class MonitorIT {
 
   @Test
   void aFolderThatIsNoCommitteesIsRefused() throws Exception {
-    CommandRun run = monitor(folder.resolve("logs"), FreePorts.onLoopback(1).getFirst());
+    CommandRun run =
+        monitor(Files.createDirectory(folder.resolve("other")), FreePorts.onLoopback(1).getFirst());
     assertEquals(2, run.exitCode(), run.err());
     assertEquals("", run.out());
     assertTrue(run.err().contains("authority.toml"), run.err());
