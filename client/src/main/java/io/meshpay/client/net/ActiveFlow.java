@@ -1,6 +1,7 @@
 package io.meshpay.client.net;
 
 import io.meshpay.client.flow.AccountQuery;
+import io.meshpay.client.flow.ArrivalWatch;
 import io.meshpay.client.flow.Flow;
 import io.meshpay.client.flow.HistoryOutcome;
 import io.meshpay.client.flow.PaymentFlow;
@@ -196,10 +197,11 @@ abstract class ActiveFlow {
     return !isEnded() && flow.progress().step() != Progress.Step.DELIVERY;
   }
 
-  /** Whether it still has something for this authority that its user doesn't wait for. */
-  boolean isDelivering(int authority) {
-    return !isEnded()
-        && flow.progress().step() == Progress.Step.DELIVERY
-        && !flow.isDelivered(authority);
+  /**
+   * Whether all that it still does is to deliver what its user doesn't wait for. Nobody waits for
+   * the end of a watch either, but a till would go deaf without it.
+   */
+  boolean isDelivery() {
+    return !isEnded() && !isWaitedFor() && !(flow instanceof ArrivalWatch);
   }
 }

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param interfaceName the network interface to bind to; null for any
  * @param isUdp whether messages go by UDP where they fit into a datagram
  * @param flowsMax how many flows may be under way at once, with payments whose certificate is still
- *     being delivered to some authority; these make room for others, and then more are refused
+ *     being delivered to some authority; these make room for others, and then more are refused. No
+ *     more than some 4,000 of them are kept in any case
  * @param random where request ids start, so that nobody who can't read the requests can answer them
  * @param microClock microseconds that never go back
  * @param metrics where clients are counted together; null if nobody looks

@@ -29,8 +29,10 @@ import io.meshpay.protocol.value.Signature;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedSet;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -105,7 +107,14 @@ public final class FlowRunner implements CommitteeFlows {
 
   private static final Logger LOG = LoggerFactory.getLogger(FlowRunner.class);
   private static final int FLOW_SHIFT = Long.numberOfTrailingZeros(Flow.REQUEST_IDS);
-  private static final long FLOW_MASK = -1L >>> FLOW_SHIFT;
+
+  /**
+   * So many deliveries that nobody waits for go on; older ones are left to the authorities, which
+   * fetch from each other what they lack. While one is away each payment adds one, and when it is
+   * back all are sent at once: they must fit into a connection's buffer, and cost less than the
+   * payments do.
+   */
+  static final int DELIVERIES_MAX = 1 << 12;
 
   private final Committee committee;
   private final AnswerCheck check;
@@ -123,6 +132,9 @@ public final class FlowRunner implements CommitteeFlows {
 
   private final Long2ObjectHashMap<ActiveFlow> flows = new Long2ObjectHashMap<>();
 
+  /** Those whose users have been told the outcome, the oldest first. */
+  private final SequencedSet<ActiveFlow> deliveries = new LinkedHashSet<>();
+
   /** The last payment that was begun for each order. */
   private final Map<OrderNumber, ActiveFlow> payments = new HashMap<>();
 
@@ -134,9 +146,6 @@ public final class FlowRunner implements CommitteeFlows {
   private Message.@Nullable Request encoded;
   private int encodedLength;
   private long nextFlow;
-
-  /** Among the flows before this one none is left that could make room. */
-  private long oldestFlow;
 
   private boolean isClosed;
 
@@ -153,7 +162,6 @@ public final class FlowRunner implements CommitteeFlows {
     flowsMax = setup.flowsMax();
     health = setup.isThrifty() ? new AuthorityHealth(committee) : null;
     nextFlow = setup.firstFlow();
-    oldestFlow = nextFlow;
     for (int i = 0; i < committee.members().size() + committee.gateways().size(); i++) {
       repeats.add(new RepeatBudget(microClock.getAsLong()));
     }
@@ -244,7 +252,11 @@ public final class FlowRunner implements CommitteeFlows {
    * makes room: else an authority that is away would soon keep everybody from paying.
    */
   private void begin(ActiveFlow active) {
-    if (isClosed || (flows.size() >= flowsMax && !endOldestDelivery())) {
+    while (deliveries.size() >= DELIVERIES_MAX
+        || (flows.size() >= flowsMax && !deliveries.isEmpty())) {
+      remove(deliveries.getFirst());
+    }
+    if (isClosed || flows.size() >= flowsMax) {
       counters.countRefusedFlow();
       active.fail(
           new RejectedExecutionException(
@@ -265,19 +277,6 @@ public final class FlowRunner implements CommitteeFlows {
 
   private static long number(ActiveFlow active) {
     return active.flow.firstRequestId() >>> FLOW_SHIFT;
-  }
-
-  /** Returns whether there was one. */
-  private boolean endOldestDelivery() {
-    while (oldestFlow != nextFlow) {
-      long number = oldestFlow++ & FLOW_MASK;
-      ActiveFlow oldest = flows.get(number);
-      if (oldest != null && !oldest.isWaitedFor()) {
-        remove(oldest);
-        return true;
-      }
-    }
-    return false;
   }
 
   /** Takes a message from an authority, whatever is in it. */
@@ -363,7 +362,7 @@ public final class FlowRunner implements CommitteeFlows {
 
   /** Whether a flow still delivers to this authority what its user doesn't wait for. */
   boolean isDelivering(int authority) {
-    return flows.values().stream().anyMatch(active -> active.isDelivering(authority));
+    return deliveries.stream().anyMatch(active -> !active.flow.isDelivered(authority));
   }
 
   /** Whether a flow's user still waits for its outcome. */
@@ -376,6 +375,7 @@ public final class FlowRunner implements CommitteeFlows {
     isClosed = true;
     List<ActiveFlow> stopped = new ArrayList<>(flows.values());
     flows.clear();
+    deliveries.clear();
     payments.clear();
     for (ActiveFlow active : stopped) {
       if (active.isWaitedFor()) {
@@ -387,6 +387,9 @@ public final class FlowRunner implements CommitteeFlows {
   }
 
   private void step(ActiveFlow active, List<Effect> effects) {
+    if (active.isDelivery()) {
+      deliveries.add(active); // Before its user is told, who may need its room at once.
+    }
     try {
       for (int i = 0; i < effects.size(); i++) {
         carryOut(active, effects.get(i));
@@ -412,6 +415,7 @@ public final class FlowRunner implements CommitteeFlows {
    */
   private void abandon(ActiveFlow active) {
     active.abandon();
+    deliveries.remove(active);
     if (flows.remove(number(active)) != null) {
       if (active.flow instanceof PaymentFlow payment) {
         payments.remove(OrderNumber.of(payment), active);
@@ -423,6 +427,7 @@ public final class FlowRunner implements CommitteeFlows {
 
   private void remove(ActiveFlow active) {
     wakes.cancel(active);
+    deliveries.remove(active);
     if (flows.remove(number(active)) != null) {
       if (active.flow instanceof PaymentFlow payment) {
         payments.remove(OrderNumber.of(payment), active);

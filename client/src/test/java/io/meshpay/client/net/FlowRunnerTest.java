@@ -22,6 +22,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -30,7 +31,7 @@ final class FlowRunnerTest {
   private static final SigningKey BOB = TestCommittee.key(2);
 
   /** Keeps what it hears. */
-  private static class Heard implements PaymentListener, QueryListener {
+  private static class Heard implements PaymentListener, QueryListener, ArrivalListener {
     final List<Object> all = new ArrayList<>();
 
     @Override
@@ -41,6 +42,11 @@ final class FlowRunnerTest {
     @Override
     public void onOutcome(QueryOutcome outcome) {
       all.add(outcome);
+    }
+
+    @Override
+    public boolean onArrival(int authority) {
+      return true;
     }
 
     @Override
@@ -152,6 +158,30 @@ final class FlowRunnerTest {
     assertTrue(repeated > 0, "it is still asked");
     assertTrue(
         repeated <= RepeatBudget.FIRST + seconds * RepeatBudget.PER_SECOND, repeated + " repeats");
+  }
+
+  @Test
+  void deliveriesToWhoStaysAwayDoNotPileUp() {
+    Certificate certificate =
+        committee.certificate(committee.order(ALICE, BOB.publicKey(), 10, 0), 0, 1, 2);
+    for (int authority = 0; authority < 4; authority++) {
+      network.setAway(authority, true);
+    }
+    Heard till = new Heard();
+    runner.watch(BOB.publicKey(), FlowSettings.DEFAULT, till);
+    List<Heard> heard = Stream.generate(Heard::new).limit(FlowRunner.DELIVERIES_MAX + 9).toList();
+    heard.forEach(
+        each -> runner.deliver(certificate, new ListEvidence(), FlowSettings.DEFAULT, each));
+    assertEquals(1 + heard.size(), runner.size(), "none is ended that somebody waits for");
+    letPass((int) TimeUnit.MICROSECONDS.toMillis(FlowSettings.DEFAULT.deadlineMicros()) + 1);
+
+    pay(new Heard());
+
+    assertEquals(1 + FlowRunner.DELIVERIES_MAX, runner.size());
+    assertEquals(List.of(), till.all);
+    assertEquals(10, heard.stream().filter(each -> each.all.contains("ended")).count());
+    assertTrue(
+        heard.stream().allMatch(each -> each.all.getFirst() instanceof PaymentOutcome.Certified));
   }
 
   @Test
