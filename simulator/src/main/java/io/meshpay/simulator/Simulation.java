@@ -18,8 +18,11 @@ final class Simulation {
    */
   record Outcome(long digest, long events, int payments, long micros, Digest state) {}
 
-  /** How long after the troubles every wallet has finished. */
-  static final long FINISH_MICROS_MAX = TimeUnit.MINUTES.toMicros(3);
+  /** How long after the troubles every wallet has finished, with the usual number of payments. */
+  private static final long FINISH_MICROS_MAX = TimeUnit.MINUTES.toMicros(3);
+
+  /** An owner pauses before he pays, and before he takes a receipt in. */
+  private static final int PAUSES_PER_PAYMENT = 2;
 
   private final Scenario scenario;
   private final Founding founding;
@@ -49,6 +52,11 @@ final class Simulation {
             .count();
   }
 
+  private long finishMicrosMax(World world) {
+    int more = Math.max(0, scenario.payments() - Scenario.ALL.payments());
+    return FINISH_MICROS_MAX + PAUSES_PER_PAYMENT * world.pauseMicrosMax() * more;
+  }
+
   /**
    * Runs it from the beginning to the end.
    *
@@ -59,13 +67,14 @@ final class Simulation {
       World world = new World(scenario, founding, seed, story);
       try {
         world.begin();
+        long finishMicrosMax = finishMicrosMax(world);
         while (!world.isSettled()) {
-          if (!world.timeline().next() || world.troubleFreeMicros() > FINISH_MICROS_MAX) {
+          if (!world.timeline().next() || world.troubleFreeMicros() > finishMicrosMax) {
             throw Rule.LIVENESS.broken(world.unfinished());
           }
         }
         while (!SplitVotes.areFoundOut(world)) {
-          if (!world.timeline().next() || world.troubleFreeMicros() > FINISH_MICROS_MAX) {
+          if (!world.timeline().next() || world.troubleFreeMicros() > finishMicrosMax) {
             throw Rule.FOUND_OUT.broken(SplitVotes.unknown(world));
           }
         }
