@@ -25,6 +25,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /** Answers what other authorities ask of an authority's history, by reading all of its journal. */
 final class JournalAnswers implements MessageHandler {
+  /** Room for two executions, so that the few payments of a run fill many pages. */
+  private static final int PAGE_BYTES = 128;
+
   private final ExecutionLists.Opening opening;
   private final ExecutionLists lists;
   private final LongSupplier durablePosition;
@@ -41,7 +44,7 @@ final class JournalAnswers implements MessageHandler {
     try {
       switch (request) {
         case ExecutionsRequest asked ->
-            answer(link, lists.find(asked, durablePosition.getAsLong(), link.messageBytesMax()));
+            answer(link, lists.find(asked, durablePosition.getAsLong(), PAGE_BYTES));
         case SyncRequest asked -> answer(link, find(asked));
         case SettlementRequest asked -> answer(link, find(asked));
         default -> {} // Nobody here asks for anything else.

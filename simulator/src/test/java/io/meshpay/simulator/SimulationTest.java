@@ -49,6 +49,12 @@ final class SimulationTest {
     holds(Scenario.ALL.with(10, 4, 2), RUNS / 30);
   }
 
+  /** Long enough that who was away searches the others' journals for what it has missed. */
+  @Test
+  void itHoldsOverLongJournals() throws Exception {
+    holds(Scenario.ALL.with(4, 4, 25), RUNS / 100);
+  }
+
   @Test
   void itHoldsWithRealSignatures() throws Exception {
     holds(Scenario.ALL.with(Signatures.REAL), RUNS / 60);

@@ -10,8 +10,13 @@ import io.meshpay.state.rules.AccountView;
 final class Lack {
   final PublicKey account;
 
-  /** The last number that the other authority has executed, as far as is known. */
-  final long last;
+  /** The last number that the other authority has told of among its executed orders. */
+  private final long told;
+
+  /** The last number that is asked for. */
+  long last;
+
+  private boolean isExtended;
 
   /** The first that is lacking. */
   long next;
@@ -31,10 +36,34 @@ final class Lack {
   /** How many certificates the pipeline has, and hasn't answered. */
   int executing;
 
-  Lack(PublicKey account, long next, long last) {
+  Lack(PublicKey account, long next, long told) {
     this.account = account;
     this.next = next;
-    this.last = last;
+    this.told = told;
+    last = told;
+  }
+
+  /** Whether a certificate is lacking that was told of. */
+  boolean lacksTold() {
+    return next <= told;
+  }
+
+  /** Whether all that is still asked for is more than was told of. */
+  boolean hasAllTold() {
+    return !lacksTold() && receiptOf == AccountView.NONE;
+  }
+
+  /** Asks for more, once: a busy payer would be followed for ever. */
+  void extendTo(long number) {
+    if (!isExtended) {
+      isExtended = true;
+      last = Math.max(last, number);
+    }
+  }
+
+  /** Asks for no more than was told of. */
+  void forgoRest() {
+    last = told;
   }
 
   boolean isOver() {

@@ -37,6 +37,9 @@ final class Peer {
   /** Whether certificates may have passed by, as one of the two was away. */
   private boolean mayLack = true;
 
+  /** Whether it is worth searching its journal for them, see {@link JournalWalk}. */
+  private boolean mayHaveGap = true;
+
   /** When it last seemed to have more, unless it has been level since. */
   private long suspectedAtMicros = NEVER;
 
@@ -63,6 +66,7 @@ final class Peer {
     }
     if (wasAway) {
       mayLack = true;
+      mayHaveGap = true;
       settledAtMicros = nowMicros + SETTLING_SILENCES * silenceMicros;
     }
     stoodStill = before != null && before.journalPosition() == beat.journalPosition();
@@ -170,6 +174,16 @@ final class Peer {
   /** It has something that this authority lacks, or may have. */
   void suspect(long nowMicros) {
     suspectedAtMicros = nowMicros;
+    mayHaveGap = true;
+  }
+
+  boolean mayHaveGap() {
+    return mayHaveGap;
+  }
+
+  /** A search has brought nothing, and the next one would only keep its journal from being read. */
+  void hasNoGap() {
+    mayHaveGap = false;
   }
 
   boolean isSuspected() {

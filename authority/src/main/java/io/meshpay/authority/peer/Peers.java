@@ -5,6 +5,7 @@ import io.meshpay.protocol.committee.AuthorityMember;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.SignatureVerifier;
 import io.meshpay.protocol.crypto.Signer;
+import io.meshpay.protocol.delivery.Backoff;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.message.ErrorMessage;
 import io.meshpay.protocol.message.Heartbeat;
@@ -316,7 +317,7 @@ public final class Peers implements Chains.Others {
             own,
             settings.retryMicros(),
             surroundings::nowMicros,
-            new Retrieval.Outbox() {
+            new Questions() {
               @Override
               public void ask(Message.Request request) {
                 surroundings.send(peer.authority, request);
@@ -325,6 +326,12 @@ public final class Peers implements Chains.Others {
               @Override
               public long nextRequestId() {
                 return ++requestIds;
+              }
+
+              @Override
+              public long dueAtMicros(int attempt) {
+                return surroundings.nowMicros()
+                    + Backoff.doubled(settings.retryMicros(), Peer.NEVER >> 1, attempt);
               }
             });
     retrieval = begun;

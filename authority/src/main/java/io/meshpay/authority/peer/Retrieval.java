@@ -1,94 +1,63 @@
 package io.meshpay.authority.peer;
 
-import io.meshpay.protocol.certificate.Certificate;
-import io.meshpay.protocol.certificate.WithdrawalCertificate;
-import io.meshpay.protocol.delivery.Backoff;
 import io.meshpay.protocol.error.ErrorCode;
-import io.meshpay.protocol.message.ConfirmationResponse;
 import io.meshpay.protocol.message.ErrorMessage;
 import io.meshpay.protocol.message.ExecutionsRequest;
 import io.meshpay.protocol.message.ExecutionsResponse;
 import io.meshpay.protocol.message.ExecutionsResponse.Execution;
 import io.meshpay.protocol.message.Message;
-import io.meshpay.protocol.message.SettlementRequest;
-import io.meshpay.protocol.message.SettlementResponse;
-import io.meshpay.protocol.message.SyncRequest;
-import io.meshpay.protocol.message.SyncResponse;
 import io.meshpay.protocol.value.PublicKey;
-import io.meshpay.state.rules.AccountView;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
  * Fetches from one other authority what this one lacks: asks which orders that one has executed
- * since this one had all, compares them with its own ledger, and has the missing certificates sent
- * and executed. So it costs as much as is missing, however many accounts there are.
+ * since this one had all, page by page as a {@link JournalWalk} says, compares them with its own
+ * ledger, and leaves what is missing to {@link Fetching}. So it costs as much as is missing,
+ * however many accounts there are.
  *
  * <p>The other one may lie. Each certificate proves itself, so that lies cost time alone, and that
  * is bounded: what can't be had after some attempts is left out.
  */
 final class Retrieval {
-  private static final int ATTEMPTS_MAX = 5;
-
-  /** So many of an account at once: mostly one fits into a message. */
-  private static final int CERTIFICATES_MAX = 16;
-
   /**
    * Then it is another authority's turn, as this one may tell of what doesn't exist: after so many
    * times the wait for one answer.
    */
   private static final int LASTS_RETRIES = 5;
 
-  /** How a retrieval asks, and whom it asks. */
-  interface Outbox {
-    /** Sends a request to the authority that is asked; it may get lost. */
-    void ask(Message.Request request);
-
-    long nextRequestId();
-  }
-
   private final Peer peer;
   private final OwnState own;
-  private final long retryMicros;
   private final LongSupplier nowMicros;
-  private final Outbox outbox;
-
-  /** What is lacking of the page that was told last, by account. */
-  private final Map<PublicKey, Lack> lacks = new LinkedHashMap<>();
-
+  private final Questions questions;
+  private final JournalWalk walk;
+  private final Fetching fetching;
   private final long beganMicros;
   private final long endMicros;
 
-  /** What comes after it is brought by clients, as to all authorities. */
-  private final long targetPosition;
-
-  private long position;
   private long pageId;
   private long pageEnd;
   private long pageDueAtMicros = Peer.NEVER;
   private int pageAttempts;
   private boolean isComparing;
-
-  /** Whether all until {@link #position} is there. */
-  private boolean isWhole = true;
-
+  private boolean hasPageNews;
+  private boolean isPageLeftOut;
   private boolean isEnded;
-  private long fetched;
 
-  Retrieval(Peer peer, OwnState own, long retryMicros, LongSupplier nowMicros, Outbox outbox) {
+  Retrieval(
+      Peer peer, OwnState own, long retryMicros, LongSupplier nowMicros, Questions questions) {
     this.peer = peer;
     this.own = own;
-    this.retryMicros = retryMicros;
     this.nowMicros = nowMicros;
-    this.outbox = outbox;
+    this.questions = questions;
     beganMicros = nowMicros.getAsLong();
     endMicros = beganMicros + LASTS_RETRIES * retryMicros;
-    targetPosition = peer.journalPosition();
-    position = peer.completePosition() + 1;
+    // What comes after the other one's last heartbeat is brought by clients, as to all authorities.
+    walk = new JournalWalk(peer.completePosition() + 1, peer.journalPosition(), peer.mayHaveGap());
+    fetching = new Fetching(own, questions, this::passPage);
   }
 
   void start() {
@@ -102,7 +71,7 @@ final class Retrieval {
 
   /** Whether all that it has told of is there now. */
   boolean isWhole() {
-    return isWhole;
+    return !isPageLeftOut && !fetching.hasGivenUp();
   }
 
   long beganMicros() {
@@ -111,55 +80,50 @@ final class Retrieval {
 
   /** Whether it was told of all that the other one had executed when this began. */
   boolean hasReachedTarget() {
-    return position > targetPosition;
+    return walk.hasReachedTarget();
   }
 
   /** How many certificates were lacking, and are there now. */
   long fetched() {
-    return fetched;
+    return fetching.fetched();
+  }
+
+  private void end() {
+    isEnded = true;
+    fetching.stop();
+    if (walk.hasSearched() && fetched() == 0) {
+      peer.hasNoGap();
+    }
   }
 
   private void askPage() {
-    if (pageAttempts >= ATTEMPTS_MAX) {
-      isWhole = false;
-      isEnded = true;
+    if (pageAttempts >= Questions.ATTEMPTS_MAX) {
+      isPageLeftOut = true;
+      end();
       return;
     }
-    pageId = outbox.nextRequestId();
+    pageId = questions.nextRequestId();
     isComparing = false;
-    pageDueAtMicros = nowMicros.getAsLong() + waiting(pageAttempts++);
-    outbox.ask(new ExecutionsRequest(pageId, position));
-  }
-
-  private long waiting(int attempt) {
-    return Backoff.doubled(retryMicros, Peer.NEVER >> 1, attempt);
+    pageDueAtMicros = questions.dueAtMicros(pageAttempts++);
+    questions.ask(new ExecutionsRequest(pageId, walk.position()));
   }
 
   void onTime() {
-    long now = nowMicros.getAsLong();
-    if (now >= endMicros) {
-      isWhole &= lacks.isEmpty();
-      isEnded = true;
-    }
     if (isEnded) {
       return;
     }
-    if (pageDueAtMicros <= now) {
+    long now = nowMicros.getAsLong();
+    if (now >= endMicros) {
+      end();
+    } else if (pageDueAtMicros <= now) {
       askPage();
-    }
-    for (Lack lack : List.copyOf(lacks.values())) {
-      if (lack.sendAtMicros <= now) {
-        ask(lack);
-      }
+    } else {
+      fetching.onTime(now);
     }
   }
 
   long wakeAtMicros() {
-    long earliest = Math.min(endMicros, pageDueAtMicros);
-    for (Lack lack : lacks.values()) {
-      earliest = Math.min(earliest, lack.sendAtMicros);
-    }
-    return earliest;
+    return Math.min(Math.min(endMicros, pageDueAtMicros), fetching.wakeAtMicros());
   }
 
   /** Takes an answer of the authority that is asked. */
@@ -167,33 +131,25 @@ final class Retrieval {
     if (isEnded) {
       return;
     }
-    if (answer.requestId() == pageId) {
+    if (answer.requestId() != pageId) {
+      fetching.onAnswer(answer);
+    } else if (!isComparing) {
       onPage(answer);
-      return;
-    }
-    for (Lack lack : lacks.values()) {
-      if (lack.requestId == answer.requestId()) {
-        if (lack.receiptOf == AccountView.NONE) {
-          onCertificates(lack, answer);
-        } else {
-          onReceipt(lack, answer);
-        }
-        return;
-      }
     }
   }
 
   private void onPage(Message.Response answer) {
     switch (answer) {
-      case ExecutionsResponse page when !isComparing && page.nextPosition() >= position -> {
+      case ExecutionsResponse page when page.nextPosition() >= walk.position() -> {
         isComparing = true;
         compare(page, pageId);
       }
       case ErrorMessage refusal
-          when refusal.code() == ErrorCode.HISTORY_UNAVAILABLE && refusal.detail() > position -> {
+          when refusal.code() == ErrorCode.HISTORY_UNAVAILABLE
+              && refusal.detail() > walk.position() -> {
         // It has let go of what is older. Somebody else may still have it.
-        isWhole = false;
-        position = refusal.detail();
+        isPageLeftOut = true;
+        walk.skipTo(refusal.detail());
         pageAttempts = 0;
         askPage();
       }
@@ -210,14 +166,13 @@ final class Retrieval {
         List.copyOf(told.keySet()),
         found -> {
           if (comparedId == pageId && !isEnded) {
-            fetch(told, found, page.nextPosition());
+            fetch(lacks(told, found), page.nextPosition());
           }
         });
   }
 
-  private void fetch(Map<PublicKey, Long> told, List<OwnState.Progress> found, long nextPosition) {
-    pageDueAtMicros = Peer.NEVER;
-    pageEnd = nextPosition;
+  private static List<Lack> lacks(Map<PublicKey, Long> told, List<OwnState.Progress> found) {
+    List<Lack> lacks = new ArrayList<>();
     int i = 0;
     for (Map.Entry<PublicKey, Long> account : told.entrySet()) {
       OwnState.Progress progress = found.get(i++);
@@ -225,126 +180,27 @@ final class Retrieval {
       // A withdrawal is told of again when it has ended.
       lack.receiptOf = progress.openWithdrawal();
       if (!lack.isOver()) {
-        lacks.put(lack.account, lack);
+        lacks.add(lack);
       }
     }
-    for (Lack lack : List.copyOf(lacks.values())) {
-      ask(lack);
-    }
-    goOn();
+    return lacks;
   }
 
-  private void ask(Lack lack) {
-    if (lack.attempts >= ATTEMPTS_MAX) {
-      isWhole = false;
-      lacks.remove(lack.account);
-      goOn();
-      return;
-    }
-    lack.requestId = outbox.nextRequestId();
-    lack.executing = 0;
-    lack.sendAtMicros = nowMicros.getAsLong() + waiting(lack.attempts++);
-    if (lack.receiptOf != AccountView.NONE) {
-      outbox.ask(new SettlementRequest(lack.requestId, lack.account, lack.receiptOf));
-      return;
-    }
-    int certificatesMax = (int) Math.min(CERTIFICATES_MAX, lack.last - lack.next + 1);
-    outbox.ask(new SyncRequest(lack.requestId, lack.account, lack.next, certificatesMax));
+  private void fetch(List<Lack> lacks, long nextPosition) {
+    pageDueAtMicros = Peer.NEVER;
+    pageEnd = nextPosition;
+    hasPageNews = lacks.stream().anyMatch(Lack::lacksTold);
+    fetching.fetch(walk.isSearching() ? List.of() : lacks);
   }
 
-  private void onReceipt(Lack lack, Message.Response answer) {
-    long number = lack.receiptOf;
-    if (answer instanceof SettlementResponse given
-        && given.receipt().account().equals(lack.account)
-        && given.receipt().sequenceNumber() == number) {
-      own.settle(
-          given.receipt(),
-          taken -> {
-            if (lack.receiptOf == number && !isEnded) {
-              boolean isTaken = taken instanceof ConfirmationResponse;
-              fetched += isTaken ? 1 : 0;
-              lack.attempts = isTaken ? 0 : lack.attempts;
-              passReceipt(lack);
-            }
-          });
-    } else if (answer instanceof ErrorMessage) {
-      passReceipt(lack); // It hasn't ended, or somebody else may know.
+  /** Asks for the next page, as nothing of this one is lacking any more. */
+  private void passPage() {
+    walk.pass(pageEnd, hasPageNews);
+    if (isWhole()) {
+      peer.complete(walk.readPosition());
     }
-  }
-
-  private void passReceipt(Lack lack) {
-    if (lack.withdrawn == lack.receiptOf) {
-      lack.withdrawn = AccountView.NONE;
-    }
-    lack.receiptOf = AccountView.NONE;
-    goOn(lack);
-  }
-
-  private void goOn(Lack lack) {
-    lack.finish();
-    if (lack.isOver()) {
-      lacks.remove(lack.account);
-      goOn();
-    } else {
-      ask(lack);
-    }
-  }
-
-  private void onCertificates(Lack lack, Message.Response answer) {
-    if (lack.executing > 0 || !(answer instanceof SyncResponse given)) {
-      return;
-    }
-    List<Certificate> inSequence = new ArrayList<>();
-    for (Certificate certificate : given.certificates()) {
-      if (certificate.order().payer().equals(lack.account)
-          && certificate.order().sequenceNumber() == lack.next + inSequence.size()) {
-        inSequence.add(certificate);
-      }
-    }
-    lack.executing = inSequence.size();
-    long requestId = lack.requestId;
-    for (Certificate certificate : inSequence) {
-      own.execute(certificate, executed(lack, requestId, certificate));
-    }
-  }
-
-  private Consumer<Message.Response> executed(Lack lack, long requestId, Certificate certificate) {
-    return answer -> {
-      if (lack.requestId != requestId || isEnded) {
-        return; // It came too late, and was asked for again.
-      }
-      lack.executing--;
-      if (answer instanceof ConfirmationResponse) {
-        lack.next = Math.max(lack.next, certificate.order().sequenceNumber() + 1);
-        lack.attempts = 0;
-        fetched++;
-        if (certificate instanceof WithdrawalCertificate) {
-          lack.withdrawn = certificate.order().sequenceNumber();
-        }
-      } else if (answer instanceof ErrorMessage refusal
-          && refusal.code() == ErrorCode.WITHDRAWAL_UNDER_WAY) {
-        lack.receiptOf = refusal.detail();
-      }
-      boolean isWorthIt = lack.attempts == 0 || lack.receiptOf != AccountView.NONE;
-      if (lack.executing == 0 && isWorthIt) {
-        goOn(lack);
-      }
-    };
-  }
-
-  /** Asks for the next page when nothing of this one is lacking any more. */
-  private void goOn() {
-    if (!lacks.isEmpty() || isEnded || pageDueAtMicros != Peer.NEVER) {
-      return;
-    }
-    boolean isLast = pageEnd <= position;
-    position = pageEnd;
-    if (isWhole) {
-      peer.complete(position - 1);
-    }
-    boolean isLate = nowMicros.getAsLong() >= endMicros;
-    if (isLast || isLate || hasReachedTarget()) {
-      isEnded = true;
+    if (walk.isOver() || nowMicros.getAsLong() >= endMicros) {
+      end();
     } else {
       pageAttempts = 0;
       askPage();

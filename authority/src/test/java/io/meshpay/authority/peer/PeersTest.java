@@ -35,6 +35,8 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Authority 0 of four among the others, of which the test says what they send. */
 final class PeersTest {
@@ -380,6 +382,49 @@ final class PeersTest {
     answer(List.of(certificate), List.of());
     assertEquals(List.of(certificate.order()), taken);
     assertEquals(1, peers.view().retrieved());
+  }
+
+  /**
+   * Authority 1 tells of a payer's first payment alone, and gives one at a time of those it has.
+   */
+  private void answerOneByOne(List<Certificate> certificates, long claimedNext) {
+    PublicKey payer = TestCommittee.key(1).publicKey();
+    for (int i = 0; i < around.sent.size(); i++) {
+      switch (around.sent.get(i).message()) {
+        case ExecutionsRequest asked ->
+            peers.onAnswer(
+                1, new ExecutionsResponse(asked.requestId(), 21, List.of(new Execution(payer, 0))));
+        case SyncRequest asked ->
+            peers.onAnswer(
+                1,
+                new SyncResponse(
+                    asked.requestId(),
+                    payer,
+                    claimedNext,
+                    certificates.stream().skip(asked.firstSequenceNumber()).limit(1).toList()));
+        default -> {}
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {3, 4, Long.MAX_VALUE})
+  void anAccountIsBroughtAsFarAsTheOtherHasItWhateverThatClaims(long claimedNext) {
+    List<Certificate> certificates = new ArrayList<>();
+    for (int number = 0; number < 3; number++) {
+      certificates.add(
+          committee.certificate(
+              committee.order(TestCommittee.key(1), TestCommittee.key(2).publicKey(), 5, number),
+              0,
+              1,
+              2));
+    }
+    peers.onHeartbeat(beat(1, 1, new OwnState.Standing(20, digest(2))));
+
+    answerOneByOne(certificates, claimedNext);
+
+    assertEquals(certificates.stream().map(Certificate::order).toList(), taken);
+    assertEquals(20, peers.completePosition(1));
   }
 
   private static Object withoutRequestId(Object taken) {

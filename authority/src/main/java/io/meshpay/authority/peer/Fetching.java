@@ -1,0 +1,222 @@
+package io.meshpay.authority.peer;
+
+import io.meshpay.protocol.certificate.Certificate;
+import io.meshpay.protocol.certificate.WithdrawalCertificate;
+import io.meshpay.protocol.error.ErrorCode;
+import io.meshpay.protocol.message.ConfirmationResponse;
+import io.meshpay.protocol.message.ErrorMessage;
+import io.meshpay.protocol.message.Message;
+import io.meshpay.protocol.message.SettlementRequest;
+import io.meshpay.protocol.message.SettlementResponse;
+import io.meshpay.protocol.message.SyncRequest;
+import io.meshpay.protocol.message.SyncResponse;
+import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.state.rules.AccountView;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/**
+ * Has what some accounts lack sent by another authority, and executed: for all of them at once, and
+ * for each in sequence.
+ *
+ * <p>An account is brought as far as the other one has it, not only as far as was told. For only
+ * then are its payer's new certificates taken here; until then each of them makes the gap larger.
+ */
+final class Fetching {
+  /** So many of an account at once: mostly one fits into a message. */
+  private static final int CERTIFICATES_MAX = 16;
+
+  private final OwnState own;
+  private final Questions questions;
+  private final Runnable onDone;
+  private final Map<PublicKey, Lack> lacks = new LinkedHashMap<>();
+  private boolean hasGivenUp;
+  private boolean isStopped;
+  private long fetched;
+
+  /**
+   * @param onDone run each time that nothing is left to fetch
+   */
+  Fetching(OwnState own, Questions questions, Runnable onDone) {
+    this.own = own;
+    this.questions = questions;
+    this.onDone = onDone;
+  }
+
+  /** Begins with these, when nothing else is being fetched. */
+  void fetch(List<Lack> wanted) {
+    wanted.forEach(lack -> lacks.put(lack.account, lack));
+    wanted.forEach(this::ask);
+    if (wanted.isEmpty()) {
+      onDone.run();
+    }
+  }
+
+  /** Gives up what is left, and takes no more answers. */
+  void stop() {
+    hasGivenUp |= !lacks.isEmpty();
+    isStopped = true;
+    lacks.clear();
+  }
+
+  /** Whether anything was left out. */
+  boolean hasGivenUp() {
+    return hasGivenUp;
+  }
+
+  /** How many certificates and receipts are there now. */
+  long fetched() {
+    return fetched;
+  }
+
+  void onTime(long nowMicros) {
+    for (Lack lack : List.copyOf(lacks.values())) {
+      if (lack.sendAtMicros <= nowMicros) {
+        ask(lack);
+      }
+    }
+  }
+
+  long wakeAtMicros() {
+    long earliest = Peer.NEVER;
+    for (Lack lack : lacks.values()) {
+      earliest = Math.min(earliest, lack.sendAtMicros);
+    }
+    return earliest;
+  }
+
+  void onAnswer(Message.Response answer) {
+    for (Lack lack : lacks.values()) {
+      if (lack.requestId == answer.requestId()) {
+        if (lack.receiptOf == AccountView.NONE) {
+          onCertificates(lack, answer);
+        } else {
+          onReceipt(lack, answer);
+        }
+        return;
+      }
+    }
+  }
+
+  private void ask(Lack lack) {
+    if (lack.attempts > 0 && lack.hasAllTold()) {
+      forgoRest(lack);
+      return;
+    }
+    if (lack.attempts >= Questions.ATTEMPTS_MAX) {
+      hasGivenUp = true;
+      remove(lack);
+      return;
+    }
+    lack.requestId = questions.nextRequestId();
+    lack.executing = 0;
+    lack.sendAtMicros = questions.dueAtMicros(lack.attempts++);
+    if (lack.receiptOf != AccountView.NONE) {
+      questions.ask(new SettlementRequest(lack.requestId, lack.account, lack.receiptOf));
+      return;
+    }
+    int certificatesMax = (int) Math.min(CERTIFICATES_MAX, lack.last - lack.next + 1);
+    questions.ask(new SyncRequest(lack.requestId, lack.account, lack.next, certificatesMax));
+  }
+
+  private void onReceipt(Lack lack, Message.Response answer) {
+    long number = lack.receiptOf;
+    if (answer instanceof SettlementResponse given
+        && given.receipt().account().equals(lack.account)
+        && given.receipt().sequenceNumber() == number) {
+      own.settle(
+          given.receipt(),
+          taken -> {
+            if (lack.receiptOf == number && !isStopped) {
+              boolean isTaken = taken instanceof ConfirmationResponse;
+              fetched += isTaken ? 1 : 0;
+              lack.attempts = isTaken ? 0 : lack.attempts;
+              passReceipt(lack);
+            }
+          });
+    } else if (answer instanceof ErrorMessage) {
+      passReceipt(lack); // It hasn't ended, or somebody else may know.
+    }
+  }
+
+  private void passReceipt(Lack lack) {
+    if (lack.withdrawn == lack.receiptOf) {
+      lack.withdrawn = AccountView.NONE;
+    }
+    lack.receiptOf = AccountView.NONE;
+    goOn(lack);
+  }
+
+  private void goOn(Lack lack) {
+    lack.finish();
+    if (lack.isOver()) {
+      remove(lack);
+    } else {
+      ask(lack);
+    }
+  }
+
+  /** What the other one has only just executed it may not find yet, and a liar never. */
+  private void forgoRest(Lack lack) {
+    lack.forgoRest();
+    lack.attempts = 0;
+    goOn(lack);
+  }
+
+  private void remove(Lack lack) {
+    lacks.remove(lack.account);
+    if (lacks.isEmpty()) {
+      onDone.run();
+    }
+  }
+
+  private void onCertificates(Lack lack, Message.Response answer) {
+    if (lack.executing > 0 || !(answer instanceof SyncResponse given)) {
+      return;
+    }
+    List<Certificate> inSequence = new ArrayList<>();
+    for (Certificate certificate : given.certificates()) {
+      if (certificate.order().payer().equals(lack.account)
+          && certificate.order().sequenceNumber() == lack.next + inSequence.size()) {
+        inSequence.add(certificate);
+      }
+    }
+    if (inSequence.isEmpty() && lack.hasAllTold()) {
+      forgoRest(lack);
+      return;
+    }
+    lack.extendTo(given.nextSequenceNumber() - 1);
+    lack.executing = inSequence.size();
+    long requestId = lack.requestId;
+    for (Certificate certificate : inSequence) {
+      own.execute(certificate, executed(lack, requestId, certificate));
+    }
+  }
+
+  private Consumer<Message.Response> executed(Lack lack, long requestId, Certificate certificate) {
+    return answer -> {
+      if (lack.requestId != requestId || isStopped) {
+        return; // It came too late, and was asked for again.
+      }
+      lack.executing--;
+      if (answer instanceof ConfirmationResponse) {
+        lack.next = Math.max(lack.next, certificate.order().sequenceNumber() + 1);
+        lack.attempts = 0;
+        fetched++;
+        if (certificate instanceof WithdrawalCertificate) {
+          lack.withdrawn = certificate.order().sequenceNumber();
+        }
+      } else if (answer instanceof ErrorMessage refusal
+          && refusal.code() == ErrorCode.WITHDRAWAL_UNDER_WAY) {
+        lack.receiptOf = refusal.detail();
+      }
+      boolean isWorthIt = lack.attempts == 0 || lack.receiptOf != AccountView.NONE;
+      if (lack.executing == 0 && isWorthIt) {
+        goOn(lack);
+      }
+    };
+  }
+}

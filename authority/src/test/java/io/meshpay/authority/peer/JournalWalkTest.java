@@ -1,0 +1,103 @@
+package io.meshpay.authority.peer;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.meshpay.testing.Seed;
+import java.util.BitSet;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+
+final class JournalWalkTest {
+  private static final int PAGE = 100;
+
+  /** What is lacking, by position. */
+  private final BitSet lacking = new BitSet();
+
+  /** Looks at one page, and fetches what is lacking of it if it is to. */
+  private void look(JournalWalk walk, int positions) {
+    int first = Math.toIntExact(walk.position());
+    boolean hasNews = !lacking.get(first, first + positions).isEmpty();
+    if (!walk.isSearching()) {
+      lacking.clear(first, first + positions);
+    }
+    walk.pass(first + positions, hasNews);
+  }
+
+  private int pagesUntilNothingIsLacking(JournalWalk walk) {
+    int pages = 0;
+    for (; !lacking.isEmpty(); pages++) {
+      assertFalse(walk.isOver());
+      look(walk, PAGE);
+    }
+    return pages;
+  }
+
+  @Test
+  void whatWasMissedLastTakesAsLongAfterAnHourAsAfterAMinute() {
+    for (int target : new int[] {1_000_000, 60_000_000}) {
+      lacking.set(target - 50 * PAGE, target + 1);
+      int pages = pagesUntilNothingIsLacking(new JournalWalk(1, target, true));
+      assertTrue(pages <= 50 + 25, pages + " pages");
+    }
+  }
+
+  @Test
+  void aGapIsFoundAfterPaymentsHaveArrivedAgainForAsLong() {
+    lacking.set(900_000, 950_000);
+    int pages = pagesUntilNothingIsLacking(new JournalWalk(1, 1_000_000, true));
+    assertTrue(pages <= 500 + 30, pages + " pages");
+  }
+
+  @Test
+  void withoutASearchEachPageIsReadOnce() {
+    lacking.set(10_000);
+    assertEquals(100, pagesUntilNothingIsLacking(new JournalWalk(1, 10_000, false)));
+  }
+
+  @Test
+  void nothingIsLackingOfWhatCountsAsReadWhereverTheGapsAre() {
+    SplittableRandom random = Seed.splittable();
+    for (int round = 0; round < 500 * Seed.ROUNDS; round++) {
+      int target = 1 + random.nextInt(5_000);
+      for (int gaps = random.nextInt(4); gaps > 0; gaps--) {
+        int first = 1 + random.nextInt(target);
+        lacking.set(first, first + 1 + random.nextInt(target - first + 1));
+      }
+      JournalWalk walk = new JournalWalk(1, target, true);
+      for (int pages = 0; !walk.isOver(); pages++) {
+        assertTrue(pages < 2 * target + 64, "it doesn't end");
+        look(walk, 1 + random.nextInt(20));
+        assertTrue(lacking.isEmpty() || lacking.nextSetBit(0) > walk.readPosition());
+      }
+      assertTrue(walk.hasReachedTarget());
+      assertTrue(lacking.isEmpty());
+    }
+  }
+
+  @Test
+  void aLiarsPositionsLeadNowhereOutsideItsJournal() {
+    SplittableRandom random = Seed.splittable();
+    for (int round = 0; round < 500 * Seed.ROUNDS; round++) {
+      JournalWalk walk = new JournalWalk(1, Long.MAX_VALUE >> random.nextInt(40), true);
+      for (int pages = 0; pages < 200 && !walk.isOver(); pages++) {
+        long first = walk.position();
+        assertTrue(first > walk.readPosition(), first + " was read");
+        walk.pass(first + ((Long.MAX_VALUE - first) >> random.nextInt(64)), random.nextBoolean());
+      }
+    }
+  }
+
+  @Test
+  void whatIsGoneEndsASearch() {
+    JournalWalk walk = new JournalWalk(1, 1_000_000, true);
+    look(walk, PAGE);
+    assertTrue(walk.isSearching());
+
+    walk.skipTo(999_990);
+
+    assertFalse(walk.isSearching());
+    assertEquals(999_990, walk.position());
+  }
+}
