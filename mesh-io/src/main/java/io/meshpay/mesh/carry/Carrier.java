@@ -403,6 +403,10 @@ public final class Carrier<N> {
     }
     boolean isNew = payment.change == 0;
     boolean isMore = merge(payment, given);
+    if (isMore && !isNew && payment.copies != UNLIMITED) {
+      // The giver has that many fewer now, and new votes are to spread as far as the order did.
+      payment.copies = Math.min(payment.copies + wanted.offered.copies(), settings.copies());
+    }
     if (isNew || isMore) {
       payment.learnedFrom = payment.known().equals(given) ? from : null;
       store.changed(payment);

@@ -272,6 +272,25 @@ final class CarrierTest {
   }
 
   @Test
+  void withSprayWhoBroughtTheOrderSpreadsTheVote() {
+    settings = CarrySettings.DEFAULT.with(Forwarding.SPRAY);
+    Somebody walker = new Somebody();
+    CarriedPayment carried = walker.carrier.add(order(0), nowMicros);
+    carried.copies = 1;
+    Somebody authority = new Somebody();
+    authority.carrier.ownAuthority(0);
+    walker.meet(authority);
+    authority.vote(0);
+    walker.meet(authority);
+
+    Somebody next = new Somebody();
+    walker.meet(next);
+
+    assertEquals(1, next.carrier.size());
+    assertTrue(next.changes.getLast().hasVoteOf(0));
+  }
+
+  @Test
   void anAuthorityVotesExecutesAndTriesAgainWhenWhatWasMissingHasCome() {
     Somebody authority = new Somebody();
     List<Message.Request> requests = new ArrayList<>();
