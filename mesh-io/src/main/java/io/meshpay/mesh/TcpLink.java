@@ -8,6 +8,7 @@ import io.netty.channel.EventLoop;
 import io.netty.channel.VoidChannelPromise;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -62,6 +63,11 @@ public final class TcpLink implements OwnLink {
   /** The peer's address; null once the connection is gone. */
   public @Nullable SocketAddress remoteAddress() {
     return context.channel().remoteAddress();
+  }
+
+  @Override
+  public Object source() {
+    return remoteAddress() instanceof InetSocketAddress address ? address.getAddress() : this;
   }
 
   /** Whether messages can still be sent. */

@@ -34,6 +34,11 @@ public final class UdpLink implements OwnLink {
     return socket.datagramBytesMax();
   }
 
+  @Override
+  public boolean isConnection() {
+    return false;
+  }
+
   public InetSocketAddress remoteAddress() {
     return remoteAddress;
   }

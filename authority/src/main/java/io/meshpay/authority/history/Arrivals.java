@@ -1,7 +1,6 @@
 package io.meshpay.authority.history;
 
 import io.meshpay.authority.history.WaitingPlaces.Places;
-import io.meshpay.mesh.UdpLink;
 import io.meshpay.pipeline.answer.PaidAccounts;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.message.ArrivalRequest;
@@ -86,7 +85,7 @@ final class Arrivals {
 
   /** Lets a request wait; any thread. Returns why it may not. */
   @Nullable ErrorCode admit(Link link, ArrivalRequest request) {
-    if (link instanceof UdpLink) {
+    if (!link.isConnection()) {
       // Whose address it is isn't known, and who has moved on isn't noticed. By TCP it may wait.
       return ErrorCode.MESSAGE_TOO_LARGE;
     }

@@ -1,8 +1,6 @@
 package io.meshpay.authority.history;
 
-import io.meshpay.mesh.TcpLink;
 import io.meshpay.protocol.transport.Link;
-import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +39,7 @@ final class WaitingPlaces {
 
   /** Takes one more place for a connection; returns null if there is none. */
   synchronized @Nullable Places take(Link link) {
-    Places own = byLink.computeIfAbsent(link, opened -> new Places(source(opened)));
+    Places own = byLink.computeIfAbsent(link, opened -> new Places(opened.source()));
     if (taken >= placesMax || bySource.getOrDefault(own.source, 0) >= ofSourceMax) {
       forgetIfEmpty(link, own);
       return null;
@@ -80,11 +78,5 @@ final class WaitingPlaces {
     if (own.taken == 0) {
       byLink.remove(link);
     }
-  }
-
-  private static Object source(Link link) {
-    return link instanceof TcpLink tcp && tcp.remoteAddress() instanceof InetSocketAddress address
-        ? address.getAddress()
-        : link;
   }
 }

@@ -29,6 +29,16 @@ class SealedLink implements Link {
   }
 
   @Override
+  public boolean isConnection() {
+    return link.isConnection();
+  }
+
+  @Override
+  public Object source() {
+    return link.source();
+  }
+
+  @Override
   public void send(DirectBuffer buffer, int offset, int length) {
     SessionEnd current = session;
     byte[] envelope = current == null ? null : current.seal(buffer, offset, length);

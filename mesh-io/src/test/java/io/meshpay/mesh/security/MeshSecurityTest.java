@@ -22,6 +22,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
+import java.util.List;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
@@ -40,6 +41,7 @@ final class MeshSecurityTest {
   private final TestCommittee committee = TestCommittee.of(1, 1, 1, 1);
   private final MeshKeys keys = MeshKeys.generate();
   private final LinkedBlockingQueue<String> answers = new LinkedBlockingQueue<>();
+  private final LinkedBlockingQueue<Link> served = new LinkedBlockingQueue<>();
   private MeshVertx vertx;
   private MeshNetwork network;
 
@@ -73,6 +75,7 @@ final class MeshSecurityTest {
             new FrameReceiver() {
               @Override
               public void onFrame(Link link, DirectBuffer buffer, int offset, int length) {
+                served.add(link);
                 link.send(buffer, offset, length);
                 link.flush();
                 link.completed(1);
@@ -130,6 +133,22 @@ final class MeshSecurityTest {
         result(own.connectTcp(NODE, network, address, new Client(), MeshLimits.DEFAULT));
     say(other, "once more");
     assertEquals("once more", answer());
+  }
+
+  /** Limits are shared by a machine's connections, and some requests aren't taken by datagram. */
+  @Test
+  void whoAnswersSeesWhatIsBeneathTheSession() throws InterruptedException {
+    MeshLimits limits = MeshLimits.DEFAULT;
+    InetSocketAddress tcp = result(network.listenTcp(ANY_PORT, node(NODE), limits)).address();
+    InetSocketAddress udp = result(network.bindUdp(ANY_PORT, node(NODE), limits)).address();
+
+    say(result(security(keys).connectTcp(NODE, network, tcp, new Client(), limits)), "connected");
+    assertEquals("connected", answer());
+    say(result(security(keys).connectUdp(NODE, network, udp, new Client(), limits)), "datagram");
+    assertEquals("datagram", answer());
+
+    assertEquals(List.of(true, false), served.stream().map(Link::isConnection).toList());
+    assertEquals(InetAddress.getLoopbackAddress(), served.element().source());
   }
 
   /** A node that was started anew has forgotten everybody, and some of what is sent gets lost. */

@@ -16,6 +16,19 @@ public interface Link {
   int messageBytesMax();
 
   /**
+   * Whether it is a connection. The sender of a datagram may have written any address into it, and
+   * nobody notices when he has gone.
+   */
+  default boolean isConnection() {
+    return true;
+  }
+
+  /** Equal for the links of one machine, as far as that is known: what limits are shared by. */
+  default Object source() {
+    return this;
+  }
+
+  /**
    * Queues one message, copying it. It leaves at the next {@link #flush()}. On a closed link, or on
    * one whose peer doesn't read its answers and has reached the limit of what is kept for it, the
    * message is dropped and counted.
