@@ -11,6 +11,7 @@ import io.meshpay.authority.peer.Equivocation;
 import io.meshpay.authority.peer.EquivocationView;
 import io.meshpay.authority.peer.EquivocationWatch;
 import io.meshpay.authority.peer.OwnPipeline;
+import io.meshpay.authority.peer.PeerAdmission;
 import io.meshpay.authority.peer.PeerMessages;
 import io.meshpay.authority.peer.PeerSettings;
 import io.meshpay.authority.peer.Peers;
@@ -25,6 +26,7 @@ import io.meshpay.protocol.crypto.SignatureVerifiers;
 import io.meshpay.protocol.message.Gossip;
 import io.meshpay.protocol.message.Heartbeat;
 import io.meshpay.protocol.message.Message;
+import io.meshpay.protocol.transport.Link;
 import io.meshpay.protocol.value.PublicKey;
 import io.vertx.core.Completable;
 import io.vertx.core.Context;
@@ -59,6 +61,7 @@ final class PeerPart {
   private final Context context;
   private final PeerLinks links;
   private final MeshDiscovery discovery;
+  private final PeerAdmission admission;
   private final OwnPipeline own;
   private final Peers peers;
   private final EquivocationWatch equivocations;
@@ -109,6 +112,7 @@ final class PeerPart {
             discovery,
             context,
             new LinkEvents());
+    admission = new PeerAdmission(files.committee().members().size(), this::nowMicros);
     this.own = own.apply(this::execute);
     PeerSettings settings =
         PeerSettings.of(
@@ -146,18 +150,25 @@ final class PeerPart {
   /** Takes what comes from other authorities by this one's own port. */
   MessageHandler messages() {
     return new PeerMessages(
-        beat ->
-            take(
-                () -> {
-                  if (peers.onHeartbeat(beat)) {
-                    links.hurry(beat.authority());
-                  }
-                }),
-        gossip -> {
-          if (!take(() -> onGossip(gossip))) {
+        (link, beat) -> {
+          if (admission.admits(link)) {
+            take(() -> onHeartbeat(link, beat));
+          }
+        },
+        (link, gossip) -> {
+          if (!admission.admits(link) || !take(() -> onGossip(gossip))) {
             gossipDropped.incrementAndGet();
           }
         });
+  }
+
+  private void onHeartbeat(Link link, Heartbeat beat) {
+    if (peers.onHeartbeat(beat)) {
+      admission.trust(link, beat.authority());
+      links.hurry(beat.authority());
+    } else {
+      admission.distrust(link);
+    }
   }
 
   private void onGossip(Gossip gossip) {

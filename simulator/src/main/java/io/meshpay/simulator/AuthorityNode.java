@@ -71,7 +71,9 @@ final class AuthorityNode implements Node {
                   Service.CHAINS,
                   peers.chainMessages(),
                   Service.PEERS,
-                  new PeerMessages(peers::onHeartbeat, peers::onGossip)));
+                  new PeerMessages(
+                      (_, beat) -> peers.onHeartbeat(beat),
+                      (_, gossip) -> peers.onGossip(gossip))));
     }
   }
 

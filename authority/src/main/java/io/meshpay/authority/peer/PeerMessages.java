@@ -6,7 +6,7 @@ import io.meshpay.protocol.message.Gossip;
 import io.meshpay.protocol.message.Heartbeat;
 import io.meshpay.protocol.message.MessageCodec;
 import io.meshpay.protocol.transport.Link;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import org.agrona.DirectBuffer;
 
 /**
@@ -14,11 +14,11 @@ import org.agrona.DirectBuffer;
  * flooded with it.
  */
 public final class PeerMessages implements MessageHandler {
-  private final Consumer<Heartbeat> onHeartbeat;
-  private final Consumer<Gossip> onGossip;
+  private final BiConsumer<Link, Heartbeat> onHeartbeat;
+  private final BiConsumer<Link, Gossip> onGossip;
 
   /** Both are called on the transport's threads. */
-  public PeerMessages(Consumer<Heartbeat> onHeartbeat, Consumer<Gossip> onGossip) {
+  public PeerMessages(BiConsumer<Link, Heartbeat> onHeartbeat, BiConsumer<Link, Gossip> onGossip) {
     this.onHeartbeat = onHeartbeat;
     this.onGossip = onGossip;
   }
@@ -27,8 +27,8 @@ public final class PeerMessages implements MessageHandler {
   public void onMessage(Link link, DirectBuffer buffer, int offset, int length) {
     try {
       switch (MessageCodec.decode(buffer, offset, length)) {
-        case Heartbeat beat -> onHeartbeat.accept(beat);
-        case Gossip gossip -> onGossip.accept(gossip);
+        case Heartbeat beat -> onHeartbeat.accept(link, beat);
+        case Gossip gossip -> onGossip.accept(link, gossip);
         default -> {} // The table of frames sends nothing else here.
       }
     } catch (MalformedMessageException e) {
