@@ -54,7 +54,7 @@ final class RecoveryCommand implements Callable<Integer> {
   private static final long ROUND_NANOS = SETTLE_NANOS + BEFORE_NANOS + AFTER_NANOS;
   private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
   private static final long RETURN_MILLIS_MAX = 120_000;
-  private static final long POLL_MILLIS = 20;
+  private static final long POLL_MILLIS = 100;
   private static final double P99 = 99;
 
   /**
@@ -62,11 +62,29 @@ final class RecoveryCommand implements Callable<Integer> {
    *
    * @param noticedSeconds how long payments took longer
    * @param worstMillis the highest p99 after the kill
-   * @param returnSeconds from the process' start until it had what the others have
-   * @param missed payments that it had to fetch
+   * @param missed payments that were made while it was away
+   * @param startSeconds from the process' start until it was ready
+   * @param fetchSeconds from then until it had what the others have
    */
   private record Round(
-      double noticedSeconds, double worstMillis, double returnSeconds, long missed) {}
+      double noticedSeconds,
+      double worstMillis,
+      long missed,
+      double startSeconds,
+      double fetchSeconds) {
+    double returnSeconds() {
+      return startSeconds + fetchSeconds;
+    }
+
+    double fetchMillisPerPayment() {
+      return 1e3 * fetchSeconds / Math.max(1, missed);
+    }
+  }
+
+  /** Something that an authority is waited for. */
+  private interface Condition {
+    boolean holds() throws IOException, InterruptedException;
+  }
 
   @Spec private CommandSpec spec;
 
@@ -106,8 +124,8 @@ final class RecoveryCommand implements Callable<Integer> {
         progress.update("killing authorities", done.size(), rounds);
       }
       progress.clear();
-      print(done);
-      return ExitCode.DONE;
+      print(done, payers.failed());
+      return payers.failed() == 0 ? ExitCode.DONE : ExitCode.REFUSED;
     } catch (ClusterException | BenchException | FlowException e) {
       spec.commandLine().getErr().println("meshpay: " + e.getMessage());
       return ExitCode.REFUSED;
@@ -151,6 +169,7 @@ final class RecoveryCommand implements Callable<Integer> {
     AuthorityProcess killed = committee.cluster().authorities().get(victim);
     LatencyWindows windows = new LatencyWindows();
     long[] killedNanos = {0};
+    long[] missed = {0};
     long killAtNanos = System.nanoTime() + SETTLE_NANOS + BEFORE_NANOS;
     var _ =
         payers.run(
@@ -163,52 +182,61 @@ final class RecoveryCommand implements Callable<Integer> {
               if (now - (killAtNanos - BEFORE_NANOS) >= 0) {
                 windows.add(now, reading.interval(0).getValueAtPercentile(P99));
               }
-              if (killedNanos[0] == 0 && now - killAtNanos >= 0) {
+              if (killedNanos[0] != 0) {
+                missed[0] += reading.interval(0).getTotalCount();
+              } else if (now - killAtNanos >= 0) {
                 killedNanos[0] = now;
                 killed.handle().destroyForcibly();
               }
             });
     killed.kill(); // It has ended by now.
     long startedNanos = System.nanoTime();
-    long missed = awaitReturn(committee, committee.cluster().restart(killed), victim);
+    AuthorityProcess back = committee.cluster().restart(killed);
+    await(committee, back.name() + " isn't ready", back.http()::isReady);
+    long readyNanos = System.nanoTime();
+    AuthorityProcess other = committee.cluster().authorities().get((victim + 1) % AUTHORITIES);
+    await(committee, back.name() + " hasn't got what it missed", () -> areLevel(back, other));
     return new Round(
         windows.disturbedNanos(killedNanos[0]) / 1e9,
         windows.worstMicros(killedNanos[0]) / 1e3,
-        (System.nanoTime() - startedNanos) / 1e9,
-        missed);
+        missed[0],
+        (readyNanos - startedNanos) / 1e9,
+        (System.nanoTime() - readyNanos) / 1e9);
   }
 
-  /** Returns how many payments it has fetched, once it has all that another one has. */
-  private static long awaitReturn(LocalCommittee committee, AuthorityProcess returning, int victim)
+  private static boolean areLevel(AuthorityProcess one, AuthorityProcess other)
+      throws IOException, InterruptedException {
+    return one.http()
+        .status()
+        .path("stateDigest")
+        .equals(other.http().status().path("stateDigest"));
+  }
+
+  private static void await(LocalCommittee committee, String otherwise, Condition condition)
       throws IOException, ClusterException, BenchException, InterruptedException {
-    AuthorityProcess other = committee.cluster().authorities().get((victim + 1) % AUTHORITIES);
     long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(RETURN_MILLIS_MAX);
-    long first = -1;
-    while (System.nanoTime() - deadline < 0) {
+    while (!condition.holds()) {
       committee.cluster().check();
-      if (returning.http().isReady()) {
-        var there = returning.http().status();
-        first = first < 0 ? there.path("executions").asLong(0) : first;
-        if (there.path("stateDigest").equals(other.http().status().path("stateDigest"))) {
-          return there.path("executions").asLong(0) - first;
-        }
+      if (System.nanoTime() - deadline > 0) {
+        throw new BenchException(otherwise + " after " + RETURN_MILLIS_MAX / 1000 + " s");
       }
       TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
     }
-    throw new BenchException(
-        returning.name() + " hasn't got what it missed after " + RETURN_MILLIS_MAX / 1000 + " s");
   }
 
-  private void print(List<Round> done) {
+  private void print(List<Round> done, long failed) {
     PrintWriter out = spec.commandLine().getOut();
     Machine machine = Machine.here();
     out.printf("%s, %d cores, %s%n", machine.cpu(), machine.cores(), machine.java());
-    out.printf("%d kills at %,d payments/s%n%n", done.size(), rate);
+    out.printf("%d kills at %,d payments/s; %,d payments failed%n%n", done.size(), rate, failed);
     out.printf("%-44s %8s %8s%n", "", "median", "most");
     line(out, "payers notice a kill for, s", done, Round::noticedSeconds);
     line(out, "p99 after it at most, ms", done, Round::worstMillis);
     line(out, "from start until nothing is missing, s", done, Round::returnSeconds);
-    line(out, "payments fetched after it was ready", done, Round::missed);
+    line(out, "  until it is ready, s", done, Round::startSeconds);
+    line(out, "  fetching, s", done, Round::fetchSeconds);
+    line(out, "  fetching, ms a missed payment", done, Round::fetchMillisPerPayment);
+    line(out, "payments missed", done, Round::missed);
     out.flush();
   }
 
