@@ -34,7 +34,6 @@ final class Fetching {
   private final Runnable onDone;
   private final Map<PublicKey, Lack> lacks = new LinkedHashMap<>();
   private boolean hasGivenUp;
-  private boolean isStopped;
   private long fetched;
 
   /**
@@ -58,7 +57,6 @@ final class Fetching {
   /** Gives up what is left, and takes no more answers. */
   void stop() {
     hasGivenUp |= !lacks.isEmpty();
-    isStopped = true;
     lacks.clear();
   }
 
@@ -130,7 +128,7 @@ final class Fetching {
       own.settle(
           given.receipt(),
           taken -> {
-            if (lack.receiptOf == number && !isStopped) {
+            if (lack.receiptOf == number && isWanted(lack)) {
               boolean isTaken = taken instanceof ConfirmationResponse;
               fetched += isTaken ? 1 : 0;
               lack.attempts = isTaken ? 0 : lack.attempts;
@@ -166,6 +164,11 @@ final class Fetching {
     goOn(lack);
   }
 
+  /** Not once it was given up: the same account may be on the next page. */
+  private boolean isWanted(Lack lack) {
+    return lack.equals(lacks.get(lack.account));
+  }
+
   private void remove(Lack lack) {
     lacks.remove(lack.account);
     if (lacks.isEmpty()) {
@@ -198,8 +201,8 @@ final class Fetching {
 
   private Consumer<Message.Response> executed(Lack lack, long requestId, Certificate certificate) {
     return answer -> {
-      if (lack.requestId != requestId || isStopped) {
-        return; // It came too late, and was asked for again.
+      if (lack.requestId != requestId || !isWanted(lack)) {
+        return; // It came too late, and was asked for again or given up.
       }
       lack.executing--;
       if (answer instanceof ConfirmationResponse) {
