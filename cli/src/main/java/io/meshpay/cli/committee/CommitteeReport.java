@@ -109,7 +109,7 @@ record CommitteeReport(
     lines.add("Then bring money in:");
     lines.add(
         "  "
-            + Launcher.command(
+            + withWallet(
                 "gateway",
                 "credit",
                 "--wallet",
@@ -121,10 +121,28 @@ record CommitteeReport(
                 "--amount",
                 "AMOUNT"));
     lines.add("Or have a gateway serve your own systems, and pay out withdrawals:");
-    lines.add("  " + Launcher.command("gateway", "run", "--config", files.gatewayConfig(1)));
+    lines.add("  " + withWallet("gateway", "run", "--config", files.gatewayConfig(1)));
+    if (plan.gatewayEndpoints().isEmpty()) {
+      lines.add(
+          ("Nobody can withdraw until %s says where a gateway is: write HOST:PORT as \"endpoint\""
+                  + " into its entry, in all copies, or found it with --gateway-hosts.")
+              .formatted(files.committee()));
+    }
     lines.add(
         "Whoever has that wallet, or the token beside it, can make as much money as he likes: keep"
             + " them at the desk.");
+    lines.add(
+        "Don't delete %s before each gateway's folder is somewhere else: none can be added later."
+            .formatted(folder));
+  }
+
+  /** A command that opens a wallet. */
+  private String withWallet(Object... command) {
+    List<Object> words = new ArrayList<>(List.of(command));
+    if (walletPassphraseFile != null) {
+      words.addAll(List.of("--passphrase-file", walletPassphraseFile));
+    }
+    return Launcher.command(words.toArray());
   }
 
   private void addSharedSteps(CommitteeFolder files, List<String> lines) {
@@ -185,9 +203,6 @@ record CommitteeReport(
     if (plan.tokens().size() > 1) {
       words.addAll(List.of("--token", token.symbol()));
     }
-    if (walletPassphraseFile != null) {
-      words.addAll(List.of("--passphrase-file", walletPassphraseFile));
-    }
-    return Launcher.command(words.toArray());
+    return withWallet(words.toArray());
   }
 }

@@ -116,6 +116,19 @@ final class CommitteeCreateCommandTest {
   }
 
   @Test
+  void aFounderIsToldWhatAGatewayNeeds() throws Exception {
+    Path secret = Files.writeString(folder.resolve("treasurer"), "correct horse\n");
+    CommandRun run = create("--hosts 10.0.0.1 --gateways 1 --wallet-passphrase-file " + secret);
+    assertEquals(0, run.exitCode(), run.err());
+    List<String> commands =
+        run.out().lines().filter(line -> line.matches(" .* gateway (credit|run) .*")).toList();
+    assertEquals(2, commands.size(), run.out());
+    assertTrue(commands.stream().allMatch(line -> line.endsWith("-file " + secret)), run.out());
+    assertTrue(run.out().contains("Nobody can withdraw until"), run.out());
+    assertTrue(run.out().contains("before each gateway's folder is somewhere else"), run.out());
+  }
+
+  @Test
   void committeeGenesisKeysAndWalletsBelongTogether() throws Exception {
     create("--authorities 4 --accounts 3 --balance 12.5 --token USD:2 --token BEER:1");
     Committee committee = CommitteeFile.read(committee().resolve("committee.json"));
