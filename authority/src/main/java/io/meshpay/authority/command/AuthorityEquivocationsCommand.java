@@ -53,7 +53,7 @@ public final class AuthorityEquivocationsCommand implements Callable<Integer> {
       Committee committee = CommitteeFiles.readCommittee(parsed.committee());
       if (!Files.isDirectory(parsed.data())) {
         throw OperatorException.configuration(
-            "data folder %s doesn't exist: has %s been started yet?"
+            "data folder %s doesn't exist: %s hasn't been started yet, or its disk is missing"
                 .formatted(parsed.data(), parsed.name()));
       }
       CertificateCheck check = new CertificateCheck(committee, SignatureVerifiers.best());

@@ -66,8 +66,13 @@ final class ShellSession {
 
   /** Runs lines until one fails: what follows may count on it. */
   int runScript(BufferedReader lines) throws IOException {
-    for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+    int number = 1;
+    for (String line = lines.readLine(); line != null; line = lines.readLine(), number++) {
       int exitCode = run(line);
+      if (exitCode != ExitCode.DONE) {
+        err.printf("meshpay: the script ends, as its line %d has failed%n", number);
+        err.flush();
+      }
       if (exitCode != ExitCode.DONE || isEnded) {
         return exitCode;
       }

@@ -52,6 +52,8 @@ final class ShellSessionTest {
         List.of("adress", "address", "pay --to 'open", "mesh", "''", "help nothing")) {
       assertEquals(ExitCode.USAGE, script(wrong, "create"), wrong);
     }
+    assertEquals(ExitCode.USAGE, script("# first", "adress", "create"));
+    assertTrue(said.toString().strip().endsWith("its line 2 has failed"), said::toString);
     assertFalse(Files.exists(folder.resolve("my.wallet")));
   }
 
