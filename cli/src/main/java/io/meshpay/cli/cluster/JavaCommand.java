@@ -22,6 +22,9 @@ public final class JavaCommand {
    * that compete for a core, and the little that authorities allocate in the heap is collected in
    * less than a millisecond. Pointers are as long as with the collector of large authorities, or
    * the {@link ClassArchive} would fit only one of them.
+   *
+   * <p>Rejected: huge pages, for the heap or for what the C library allocates, and short pointers.
+   * Side by side in one committee under full load, authorities took the same time with and without.
    */
   public static final List<String> SMALL_PROCESS =
       List.of(

@@ -248,8 +248,8 @@ public final class FlowRunner implements CommitteeFlows {
   }
 
   /**
-   * Starts a flow. If there are as many as there may be, the oldest delivery that nobody waits for
-   * makes room: else an authority that is away would soon keep everybody from paying.
+   * Starts a flow. If there are as many as there may be, the oldest deliveries that nobody waits
+   * for make room: else an authority that is away would soon keep everybody from paying.
    */
   private void begin(ActiveFlow active) {
     while (deliveries.size() >= DELIVERIES_MAX

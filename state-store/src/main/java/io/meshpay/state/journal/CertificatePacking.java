@@ -58,6 +58,7 @@ final class CertificatePacking {
   static final int DOCUMENT_VOTES =
       Layout.HEADER_BYTES + TransferCertificateDecoder.BLOCK_LENGTH + Layout.GROUP_DIMENSION_BYTES;
 
+  // Rejected: an eighth of the signatures and nodes, to stay in the processor's cache. No faster.
   private static final int SIGNATURES_MAX = 1 << 14;
   private static final int NODES_MAX = 1 << 16;
   private static final int ORDERS_MAX = 1 << 16;
