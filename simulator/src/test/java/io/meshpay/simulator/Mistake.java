@@ -52,7 +52,7 @@ enum Mistake {
       "io.meshpay.client.flow.VoteRound", AnswerCheck.class, "isVote", "yes"),
   WHO_LAGS_ASKS_FOR_NOTHING(
       "io.meshpay.authority.peer.Retrieval",
-      "io.meshpay.authority.peer.Retrieval$Outbox",
+      "io.meshpay.authority.peer.Questions",
       "ask",
       "nothing"),
   WHOEVER_IS_SLANDERED_IS_BELIEVED_TO_HAVE_SIGNED(
