@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Over the opened state of an authority, with a clock and looks of its own instead of a thread. */
 final class SnapshotKeeperTest {
+  private static final int SEGMENT_BYTES = 1 << 20;
   private static final int SNAPSHOT_SECONDS = 3_600;
 
   @TempDir Path temporary;
@@ -49,7 +50,7 @@ final class SnapshotKeeperTest {
     archive = Files.createDirectory(temporary.resolve("archive"));
     AuthorityConfig config =
         folder.with(
-            new JournalConfig("commit", false, 1 << 20, SNAPSHOT_SECONDS, 1L << 40)
+            new JournalConfig("commit", false, SEGMENT_BYTES, SNAPSHOT_SECONDS, 1L << 40)
                 .with(new SegmentPolicy("archive", archive, 0)));
     directory = folder.openData();
     state = folder.openState(directory, config);
@@ -91,8 +92,18 @@ final class SnapshotKeeperTest {
     if (breakdown != null) {
       throw breakdown;
     }
+    awaitNextSegment();
     state.journal().rotate();
     return CompletableFuture.completedFuture(state.journal().position());
+  }
+
+  /** It is made in the background, and until then the last one goes on. */
+  private void awaitNextSegment() {
+    long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
+    while (state.journal().roomBytes() <= SEGMENT_BYTES) {
+      assertTrue(System.nanoTime() - deadlineNanos < 0, "no next segment is made");
+      Thread.onSpinWait();
+    }
   }
 
   private void pay() {
