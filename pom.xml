@@ -518,6 +518,7 @@
             </properties>
             <systemPropertyVariables>
               <meshpay.root>${root.dir}</meshpay.root>
+              <meshpay.defaults>${project.build.directory}/no-user-defaults</meshpay.defaults>
             </systemPropertyVariables>
           </configuration>
         </plugin>
@@ -573,6 +574,7 @@
             </properties>
             <systemPropertyVariables>
               <meshpay.root>${root.dir}</meshpay.root>
+              <meshpay.defaults>${project.build.directory}/no-user-defaults</meshpay.defaults>
             </systemPropertyVariables>
           </configuration>
         </plugin>
