@@ -310,6 +310,11 @@ final class JdbcLedger implements PrimaryLedger {
   }
 
   @Override
+  public Transactions transactions() {
+    return transactions;
+  }
+
+  @Override
   public void close() {
     closing.run();
   }

@@ -96,6 +96,9 @@ public interface PrimaryLedger extends AutoCloseable {
   /** Money that leaves the mesh. */
   WithdrawalBooks withdrawals();
 
+  /** The database transactions on which the other repositories of this package are built. */
+  Transactions transactions();
+
   @Override
   void close();
 }

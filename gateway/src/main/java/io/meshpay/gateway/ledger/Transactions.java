@@ -8,7 +8,7 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /** Works on a database in transactions: each is there whole, or not at all. */
-final class Transactions {
+public final class Transactions {
   /** What is done in one transaction. */
   @FunctionalInterface
   interface Work<T> {

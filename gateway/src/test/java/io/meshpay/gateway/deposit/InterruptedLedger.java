@@ -9,6 +9,7 @@ import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.OwedCredit;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.Refund;
+import io.meshpay.gateway.ledger.Transactions;
 import io.meshpay.gateway.ledger.Turnover;
 import io.meshpay.gateway.ledger.WithdrawalBooks;
 import java.util.List;
@@ -90,6 +91,11 @@ record InterruptedLedger(PrimaryLedger books, FakeIssuance process) implements P
   @Override
   public WithdrawalBooks withdrawals() {
     return books.withdrawals();
+  }
+
+  @Override
+  public Transactions transactions() {
+    return books.transactions();
   }
 
   @Override
