@@ -37,7 +37,7 @@ final class PeerLinks {
     void onUnreachable(int authority);
   }
 
-  private final Committee committee;
+  private Committee committee;
   private final int self;
   private final Ways ways;
   private final MeshDiscovery discovery;
@@ -126,6 +126,20 @@ final class PeerLinks {
         link.send(encoded, encoded.capacity(), false);
       }
       link.flush();
+    }
+  }
+
+  /** Reconnects to the members whose endpoint differs in a reloaded committee file. */
+  void moveTo(Committee reloaded) {
+    Committee before = committee;
+    committee = reloaded;
+    for (int authority = 0; authority < links.size(); authority++) {
+      AuthorityLink stale = links.get(authority);
+      Endpoint endpoint = reloaded.members().get(authority).endpoint();
+      if (stale != null && !endpoint.equals(before.members().get(authority).endpoint())) {
+        var _ = end(stale);
+        links.set(authority, open(authority, false, new ConnectionEvents()));
+      }
     }
   }
 

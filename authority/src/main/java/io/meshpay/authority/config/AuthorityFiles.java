@@ -42,6 +42,13 @@ public record AuthorityFiles(Committee committee, int index, SigningKey key) {
           "committee file %s has no authority named %s; it has %s"
               .formatted(config.committee(), config.name(), String.join(", ", names)));
     }
+    for (String excluded : config.journal().segments().deleteWithout()) {
+      if (!names.contains(excluded)) {
+        throw OperatorException.configuration(
+            "journal.deleteWithout names %s, which is not in committee file %s; use one of %s"
+                .formatted(excluded, config.committee(), String.join(", ", names)));
+      }
+    }
     if (!committee.members().get(index).key().equals(key.publicKey())) {
       int owner = committee.indexOf(key.publicKey());
       throw OperatorException.configuration(

@@ -5,6 +5,7 @@ import io.meshpay.node.config.TomlText;
 import io.meshpay.node.run.OperatorException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,8 +18,10 @@ import org.jspecify.annotations.Nullable;
  * @param segmentsKept how many of them stay in the data folder all the same, the newest, 0 to
  *     {@value #KEPT_HIGH}: the recent history, which authorities that lag and wallets ask for, is
  *     served from the data folder's disk, whether the archive is mounted or not
+ * @param deleteWithout the names of members whose confirmation deletion does not wait for
  */
-public record SegmentPolicy(String segments, @Nullable Path archive, int segmentsKept) {
+public record SegmentPolicy(
+    String segments, @Nullable Path archive, int segmentsKept, List<String> deleteWithout) {
   public static final List<String> POLICIES = List.of("keep", "archive", "delete");
   public static final int KEPT_HIGH = 1_000_000;
 
@@ -30,7 +33,13 @@ public record SegmentPolicy(String segments, @Nullable Path archive, int segment
 
   public static final SegmentPolicy KEEP = new SegmentPolicy("keep", null, KEPT);
 
+  /** A policy that waits for every member. */
+  public SegmentPolicy(String segments, @Nullable Path archive, int segmentsKept) {
+    this(segments, archive, segmentsKept, List.of());
+  }
+
   public SegmentPolicy {
+    deleteWithout = List.copyOf(deleteWithout);
     if (segments.equals("archive") != (archive != null)) {
       throw new IllegalArgumentException(segments + " with archive " + archive);
     }
@@ -76,15 +85,28 @@ public record SegmentPolicy(String segments, @Nullable Path archive, int segment
       throw table.wrong(
           "archive", TomlText.quoted(archive.toString()), "outside of the data folder");
     }
-    return new SegmentPolicy(policy, archive, kept);
+    String without =
+        table.text("deleteWithout", "names of authorities, separated by commas", ".*", "");
+    List<String> names =
+        Stream.of(without.split(",", -1))
+            .map(String::strip)
+            .filter(name -> !name.isEmpty())
+            .toList();
+    return new SegmentPolicy(policy, archive, kept, names);
   }
 
   String toToml(Path folder) {
     String where = archive == null ? "" : "archive = " + TomlText.quoted(archive, folder) + "\n";
+    // Omitted unless it is used, because earlier versions refuse settings that they do not know.
+    String without =
+        deleteWithout.isEmpty()
+            ? ""
+            : "deleteWithout = " + TomlText.quoted(String.join(", ", deleteWithout)) + "\n";
     return """
     segments = %s            # keep, archive or delete what no recovery needs
     %ssegmentsKept = %d            # of it, so many stay in the data folder
+    %s\
     """
-        .formatted(TomlText.quoted(segments), where, segmentsKept);
+        .formatted(TomlText.quoted(segments), where, segmentsKept, without);
   }
 }

@@ -2,25 +2,37 @@ package io.meshpay.authority.data;
 
 import io.meshpay.protocol.file.DurableFiles;
 import io.meshpay.protocol.file.FailureText;
+import io.meshpay.protocol.layout.MalformedMessageException;
+import io.meshpay.protocol.message.Heartbeat;
+import io.meshpay.protocol.message.MessageCodec;
 import io.meshpay.protocol.value.PublicKey;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Up to which position of each other authority's journal this one has all that was executed: a line
  * for each, with its key. Only saves time: without it, or with an older one, a start compares more.
+ *
+ * <p>Further lines hold the signed heartbeat in which each peer reported its longest journal, which
+ * proves to a peer that it has lost data. Readers ignore lines that they do not understand.
  */
 public final class PeerPositions {
   private static final Logger LOG = LoggerFactory.getLogger(PeerPositions.class);
   private static final String FILE = "peers";
   private static final Pattern LINE = Pattern.compile("([0-9a-f]{64}) ([0-9]{1,18})");
+  private static final Pattern HEARTBEAT = Pattern.compile("heartbeat ((?:[0-9a-f]{2}){1,256})");
 
   private final Path file;
 
@@ -31,24 +43,58 @@ public final class PeerPositions {
   /** The positions that were noted; of whom there is none, none is known. */
   public Map<PublicKey, Long> read() {
     Map<PublicKey, Long> positions = new HashMap<>();
-    if (Files.exists(file)) {
-      try {
-        for (String line : Files.readAllLines(file)) {
-          Matcher noted = LINE.matcher(line);
-          if (noted.matches()) {
-            positions.put(PublicKey.fromHex(noted.group(1)), Long.parseLong(noted.group(2)));
-          }
-        }
-      } catch (IOException e) {
-        LOG.info("{} can't be read: {}", file, FailureText.describe(e));
-      }
+    for (Matcher noted : linesMatching(LINE)) {
+      positions.put(PublicKey.fromHex(noted.group(1)), Long.parseLong(noted.group(2)));
     }
     return positions;
   }
 
+  /** The stored heartbeats. The caller verifies their signatures. */
+  public List<Heartbeat> readHeartbeats() {
+    List<Heartbeat> heartbeats = new ArrayList<>();
+    for (Matcher noted : linesMatching(HEARTBEAT)) {
+      byte[] bytes = HexFormat.of().parseHex(noted.group(1));
+      try {
+        if (MessageCodec.decode(new UnsafeBuffer(bytes), 0, bytes.length)
+            instanceof Heartbeat beat) {
+          heartbeats.add(beat);
+        }
+      } catch (MalformedMessageException e) {
+        LOG.info("ignoring a damaged heartbeat in {}", file);
+      }
+    }
+    return heartbeats;
+  }
+
+  private List<Matcher> linesMatching(Pattern pattern) {
+    if (!Files.exists(file)) {
+      return List.of();
+    }
+    try {
+      return Files.readAllLines(file, StandardCharsets.ISO_8859_1).stream()
+          .map(pattern::matcher)
+          .filter(Matcher::matches)
+          .toList();
+    } catch (IOException e) {
+      LOG.info("{} can't be read: {}", file, FailureText.describe(e));
+      return List.of();
+    }
+  }
+
   /** Notes them in place of the former. */
   public void write(Map<PublicKey, Long> positions) {
+    write(positions, List.of());
+  }
+
+  /** Replaces the file with these positions and heartbeats. */
+  public void write(Map<PublicKey, Long> positions, List<Heartbeat> heartbeats) {
     StringBuilder lines = new StringBuilder();
+    for (Heartbeat beat : heartbeats) {
+      lines
+          .append("heartbeat ")
+          .append(HexFormat.of().formatHex(MessageCodec.encode(beat)))
+          .append('\n');
+    }
     positions.forEach(
         (key, position) -> lines.append(key.toHex()).append(' ').append(position).append('\n'));
     try {

@@ -2,13 +2,13 @@ package io.meshpay.authority.peer;
 
 /** How well an authority hears the others. Payments go on in each of these. */
 public enum Contact {
-  /** It hears all others, and has what they have executed. */
+  /** It hears and reaches all others, and has what they have executed. */
   CONNECTED,
 
   /** It hears a quorum, itself included. */
   DEGRADED,
 
-  /** It hears a quorum again, and still fetches what it has missed. */
+  /** It hears a quorum and is catching up. Messages for people say "catching up". */
   RECOVERING,
 
   /** It hears less than a quorum. */

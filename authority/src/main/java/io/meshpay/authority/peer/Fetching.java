@@ -32,17 +32,20 @@ final class Fetching {
   private final OwnState own;
   private final Questions questions;
   private final Runnable onDone;
+  private final Runnable onDeleted;
   private final Map<PublicKey, Lack> lacks = new LinkedHashMap<>();
   private boolean hasGivenUp;
   private long fetched;
 
   /**
    * @param onDone run each time that nothing is left to fetch
+   * @param onDeleted run when something is skipped because the peer has deleted it
    */
-  Fetching(OwnState own, Questions questions, Runnable onDone) {
+  Fetching(OwnState own, Questions questions, Runnable onDone, Runnable onDeleted) {
     this.own = own;
     this.questions = questions;
     this.onDone = onDone;
+    this.onDeleted = onDeleted;
   }
 
   /** Begins with these, when nothing else is being fetched. */
@@ -128,16 +131,33 @@ final class Fetching {
       own.settle(
           given.receipt(),
           taken -> {
-            if (lack.receiptOf == number && isWanted(lack)) {
-              boolean isTaken = taken instanceof ConfirmationResponse;
-              fetched += isTaken ? 1 : 0;
-              lack.attempts = isTaken ? 0 : lack.attempts;
+            // A receipt that the pipeline refused is requested again when the timer expires.
+            if (lack.receiptOf == number
+                && isWanted(lack)
+                && taken instanceof ConfirmationResponse) {
+              fetched++;
+              lack.attempts = 0;
               passReceipt(lack);
             }
           });
-    } else if (answer instanceof ErrorMessage) {
-      passReceipt(lack); // It hasn't ended, or somebody else may know.
+    } else if (isRefusal(answer, ErrorCode.HISTORY_UNAVAILABLE)) {
+      lack.deletedReceipt = number;
+      onDeleted.run();
+      passReceipt(lack);
+    } else if (answer instanceof ErrorMessage refusal && isFinal(refusal)) {
+      passReceipt(lack);
     }
+  }
+
+  /**
+   * If the withdrawal ends later, the peer's journal lists it again. Other errors are transient.
+   */
+  boolean isFinal(ErrorMessage receiptRefusal) {
+    return receiptRefusal.code() == ErrorCode.NOT_ENDED;
+  }
+
+  private static boolean isRefusal(Message.Response answer, ErrorCode code) {
+    return answer instanceof ErrorMessage refusal && refusal.code() == code;
   }
 
   private void passReceipt(Lack lack) {
@@ -176,8 +196,24 @@ final class Fetching {
     }
   }
 
+  /** Certificates execute in sequence, so the account's later ones are of no use either. */
+  private void skipDeleted(Lack lack) {
+    if (lack.lacksTold()) {
+      onDeleted.run();
+      remove(lack);
+    } else {
+      forgoRest(lack);
+    }
+  }
+
   private void onCertificates(Lack lack, Message.Response answer) {
-    if (lack.executing > 0 || !(answer instanceof SyncResponse given)) {
+    if (lack.executing > 0) {
+      return;
+    }
+    if (!(answer instanceof SyncResponse given)) {
+      if (isRefusal(answer, ErrorCode.HISTORY_UNAVAILABLE)) {
+        skipDeleted(lack);
+      }
       return;
     }
     List<Certificate> inSequence = new ArrayList<>();
@@ -214,6 +250,10 @@ final class Fetching {
         }
       } else if (answer instanceof ErrorMessage refusal
           && refusal.code() == ErrorCode.WITHDRAWAL_UNDER_WAY) {
+        if (refusal.detail() == lack.deletedReceipt) {
+          remove(lack);
+          return;
+        }
         lack.receiptOf = refusal.detail();
       }
       boolean isWorthIt = lack.attempts == 0 || lack.receiptOf != AccountView.NONE;

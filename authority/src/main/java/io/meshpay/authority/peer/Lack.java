@@ -33,6 +33,9 @@ final class Lack {
    */
   long withdrawn = AccountView.NONE;
 
+  /** The withdrawal whose receipt the peer has deleted; NONE if there is none. */
+  long deletedReceipt = AccountView.NONE;
+
   /** How many certificates the pipeline has, and hasn't answered. */
   int executing;
 

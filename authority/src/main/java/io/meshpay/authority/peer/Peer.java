@@ -11,6 +11,7 @@ final class Peer {
   private static final int SETTLING_SILENCES = 3;
 
   final int authority;
+  final CatchUpProgress progress = new CatchUpProgress();
 
   /** Its last heartbeat; null if there was none yet. */
   private @Nullable Heartbeat last;
@@ -20,6 +21,7 @@ final class Peer {
 
   private long heardAtMicros;
   private boolean isOut;
+  private boolean isUnreachable;
   private boolean isHeardAtLastLook;
 
   /** Whether its journal was as long at the heartbeat before. */
@@ -28,8 +30,8 @@ final class Peer {
   /** Between its last two heartbeats, if it stands still; else 0. */
   private long paceMicros;
 
-  /** Up to which position of its journal this authority has all that was executed. */
-  private long completePosition;
+  /** The highest position that its journal is known to have reached. */
+  private long highestPosition;
 
   /** When it was last known to have nothing that this authority lacks. */
   private long levelAtMicros;
@@ -71,16 +73,45 @@ final class Peer {
     }
     stoodStill = before != null && before.journalPosition() == beat.journalPosition();
     paceMicros = before != null && stoodStill ? paceMicros(before, beat) : 0;
-    if (beat.journalPosition() < completePosition) {
-      completePosition = 0; // It has begun anew.
+    if (beat.journalPosition()
+        < Math.max(progress.completePosition(), progress.scannedPosition())) {
+      progress.reset();
     }
-    if (furthest == null || beat.journalPosition() >= furthest.journalPosition()) {
-      furthest = beat;
-    }
+    remember(beat);
     isOut = false;
     last = beat;
     heardAtMicros = nowMicros;
+    // A peer that merely lags has nothing to fetch, although its digest differs.
+    mayLack &= hasMore() || nowMicros < settledAtMicros;
     return true;
+  }
+
+  /** Keeps a verified heartbeat as evidence if none has reported a longer journal. */
+  void remember(Heartbeat beat) {
+    if (furthest == null || beat.journalPosition() >= furthest.journalPosition()) {
+      furthest = beat;
+    }
+    highestPosition = Math.max(highestPosition, beat.journalPosition());
+  }
+
+  /** Continues from a position that was complete before a restart. */
+  void resume(long position) {
+    progress.advance(position);
+    highestPosition = Math.max(highestPosition, position);
+  }
+
+  /** Whether its journal is shorter than it once was. */
+  boolean isRolledBack() {
+    return last != null && last.journalPosition() < highestPosition;
+  }
+
+  /** Whether the last attempt to connect to it failed. Its heartbeats may arrive all the same. */
+  boolean isUnreachable() {
+    return isUnreachable;
+  }
+
+  void connected() {
+    isUnreachable = false;
   }
 
   /**
@@ -125,6 +156,7 @@ final class Peer {
   /** Nobody is there, or one who knows nothing of heartbeats. */
   void leaveOut() {
     isOut = true;
+    isUnreachable = true;
   }
 
   boolean stoodStill() {
@@ -133,10 +165,6 @@ final class Peer {
 
   boolean mayLack() {
     return mayLack;
-  }
-
-  long completePosition() {
-    return completePosition;
   }
 
   long levelAtMicros() {
@@ -149,17 +177,12 @@ final class Peer {
 
   /** Whether it has executed anything since this authority had all of it. */
   boolean hasMore() {
-    return journalPosition() > completePosition;
+    return journalPosition() > progress.scannedPosition();
   }
 
   /** Its journal's, by its last heartbeat; 0 if there was none. */
   long journalPosition() {
     return last == null ? 0 : last.journalPosition();
-  }
-
-  /** This authority has all that this one had executed up to a position. */
-  void complete(long position) {
-    completePosition = Math.max(completePosition, position);
   }
 
   /** It had nothing that this authority lacked at some moment. */

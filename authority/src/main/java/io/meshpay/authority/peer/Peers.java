@@ -1,12 +1,12 @@
 package io.meshpay.authority.peer;
 
 import io.meshpay.authority.peer.OwnState.Standing;
-import io.meshpay.protocol.committee.AuthorityMember;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.SignatureVerifier;
 import io.meshpay.protocol.crypto.Signer;
 import io.meshpay.protocol.delivery.Backoff;
 import io.meshpay.protocol.error.ErrorCode;
+import io.meshpay.protocol.message.AccountInfoResponse;
 import io.meshpay.protocol.message.ErrorMessage;
 import io.meshpay.protocol.message.Heartbeat;
 import io.meshpay.protocol.message.Message;
@@ -15,6 +15,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +41,9 @@ public final class Peers implements Chains.Others {
 
   /** Until one is asked again who told of certificates and didn't give them. */
   private static final long PAUSE_MICROS = TimeUnit.MINUTES.toMicros(1);
+
+  /** The first rescan of a journal waits this many times the silence limit. */
+  private static final int RESCAN_SILENCES = 5;
 
   /** A heartbeat under way is compared with what this authority had in the meantime. */
   private static final int STANDINGS_KEPT = 8;
@@ -76,6 +80,7 @@ public final class Peers implements Chains.Others {
   private final PeerSettings settings;
   private final Surroundings surroundings;
   private final Heartbeats heartbeats;
+  private final ReplicaCheck replicas;
   private final BeatPace pace = new BeatPace();
   private final List<Peer> others = new ArrayList<>();
 
@@ -115,6 +120,7 @@ public final class Peers implements Chains.Others {
     isGossipExpected = settings.isOnRadio();
     this.surroundings = surroundings;
     heartbeats = new Heartbeats(committee, self, signer, verifier);
+    replicas = new ReplicaCheck(committee.members().size(), own, surroundings, () -> ++requestIds);
     for (int i = 0; i < committee.members().size(); i++) {
       others.add(new Peer(i));
     }
@@ -125,12 +131,29 @@ public final class Peers implements Chains.Others {
    * start.
    */
   public void resume(int authority, long completePosition) {
-    others.get(authority).complete(completePosition);
+    others.get(authority).resume(completePosition);
+  }
+
+  /** Restores one of the {@link #furthestHeartbeats}, unless it is invalid; before the start. */
+  public void resume(Heartbeat furthest) {
+    if (heartbeats.isTrue(furthest)) {
+      others.get(furthest.authority()).remember(furthest);
+    }
+  }
+
+  /** Each peer's signed evidence of how long its journal has been, to be persisted. */
+  public List<Heartbeat> furthestHeartbeats() {
+    return others.stream().map(Peer::furthest).filter(Objects::nonNull).toList();
+  }
+
+  /** How much of this authority's journal the others have applied. */
+  public ReplicaCheck replicas() {
+    return replicas;
   }
 
   /** Up to which position of another one's journal this authority has all that was executed. */
   public long completePosition(int authority) {
-    return others.get(authority).completePosition();
+    return others.get(authority).progress.completePosition();
   }
 
   /** Begins to tell of itself. */
@@ -145,6 +168,7 @@ public final class Peers implements Chains.Others {
    * it hears is what it has told last itself, and then at once how this one is.
    */
   public void connected(int authority) {
+    others.get(authority).connected();
     pace.quicken();
     counter++; // The gap tells it that gossip may be lost, although it gets the last heartbeat.
 
@@ -195,6 +219,9 @@ public final class Peers implements Chains.Others {
     recall();
     lookForSilence();
     others.forEach(this::compare);
+    others.stream()
+        .filter(peer -> isHeard(peer.authority))
+        .forEach(peer -> replicas.poll(peer.authority));
     if (pace.isDue(settings.isOnRadio() && isCalm())) {
       Heartbeat beat = heartbeats.sign(++counter, surroundings.epochMicros(), standing);
       lastBeat = beat;
@@ -239,6 +266,9 @@ public final class Peers implements Chains.Others {
     if (!peer.beats(beat, surroundings.nowMicros(), settings.silenceMicros())) {
       return false;
     }
+    if (before != null && beat.journalPosition() < before.journalPosition()) {
+      replicas.forget(peer.authority);
+    }
     if (isGossipExpected && before != null && beat.counter() != before.counter() + 1) {
       peer.suspect(surroundings.nowMicros());
     }
@@ -262,11 +292,22 @@ public final class Peers implements Chains.Others {
   /** Finds out whether this authority has, or had, just what the other one tells of. */
   private void compare(Peer peer) {
     Heartbeat beat = peer.last();
-    if (beat != null
-        && standings.stream().anyMatch(had -> had.digest().equals(beat.stateDigest()))) {
-      peer.complete(beat.journalPosition());
+    Standing equal = beat == null ? null : equalStanding(beat);
+    if (beat != null && equal != null) {
+      peer.progress.confirmEqual(beat.journalPosition());
       peer.isEqual(surroundings.nowMicros());
+      replicas.confirm(peer.authority, equal.position());
     }
+  }
+
+  /** The newest of this authority's recent standings that has the heartbeat's digest. */
+  private @Nullable Standing equalStanding(Heartbeat beat) {
+    for (Standing had : standings.reversed()) {
+      if (had.digest().equals(beat.stateDigest())) {
+        return had;
+      }
+    }
+    return null;
   }
 
   /** Asks the next of those who may have what this authority lacks. */
@@ -281,11 +322,22 @@ public final class Peers implements Chains.Others {
     for (int i = 1; i <= others.size(); i++) {
       int next = (asked + i) % others.size();
       Peer peer = others.get(next);
+      rescanIfDue(peer);
       if (next != self && isToAsk(peer)) {
         asked = next;
         begin(peer);
         return;
       }
+    }
+  }
+
+  private void rescanIfDue(Peer peer) {
+    Heartbeat beat = peer.last();
+    if (beat != null && !peer.hasMore() && isHeard(peer.authority)) {
+      peer.progress.rescanIfDue(
+          peer.stoodStill() && stoodStill() && equalStanding(beat) == null,
+          surroundings.nowMicros(),
+          RESCAN_SILENCES * settings.silenceMicros());
     }
   }
 
@@ -296,6 +348,7 @@ public final class Peers implements Chains.Others {
         && peer.askAtMicros() <= now
         && (peer.mayLack()
             || peer.isSuspected()
+            || peer.progress.hasGap()
             || (peer.stoodStill() && stoodStill())
             || now - peer.levelAtMicros() > DIFFERS_MICROS_MAX);
   }
@@ -359,7 +412,9 @@ public final class Peers implements Chains.Others {
         && refusal.requestTemplateId() == HeartbeatDecoder.TEMPLATE_ID) {
       unreachable(authority); // It is of a version without heartbeats.
     }
-    if (retrieval != null && authority == asked) {
+    if (answer instanceof AccountInfoResponse given) {
+      replicas.onAnswer(authority, given.info());
+    } else if (retrieval != null && authority == asked) {
       retrieval.onAnswer(answer);
       retrieve();
     }
@@ -395,32 +450,13 @@ public final class Peers implements Chains.Others {
 
   /** What is known of the others now. */
   public CommitteeView view() {
-    long now = surroundings.nowMicros();
-    long heardPower = committee.members().get(self).votingPower();
-    long levelPower = heardPower;
-    List<String> unheard = new ArrayList<>();
+    ContactSurvey survey = new ContactSurvey(committee, self);
     for (Peer peer : others) {
       if (peer.authority != self) {
-        AuthorityMember member = committee.members().get(peer.authority);
-        if (peer.isHeard(now, settings.silenceMicros())) {
-          heardPower += member.votingPower();
-          levelPower += peer.mayLack() ? 0 : member.votingPower();
-        } else {
-          unheard.add(member.name());
-        }
+        survey.add(peer, isHeard(peer.authority));
       }
     }
-    return new CommitteeView(contact(heardPower, levelPower), unheard, retrieved);
-  }
-
-  private Contact contact(long heardPower, long levelPower) {
-    if (heardPower < committee.quorum()) {
-      return Contact.PARTITIONED;
-    }
-    if (levelPower < committee.quorum()) {
-      return Contact.RECOVERING;
-    }
-    return levelPower == committee.totalPower() ? Contact.CONNECTED : Contact.DEGRADED;
+    return survey.view(retrieved);
   }
 
   /** When there is something to do without any message. */

@@ -56,8 +56,10 @@ final class Retrieval {
     beganMicros = nowMicros.getAsLong();
     endMicros = beganMicros + LASTS_RETRIES * retryMicros;
     // What comes after the other one's last heartbeat is brought by clients, as to all authorities.
-    walk = new JournalWalk(peer.completePosition() + 1, peer.journalPosition(), peer.mayHaveGap());
-    fetching = new Fetching(own, questions, this::passPage);
+    walk =
+        new JournalWalk(
+            peer.progress.scannedPosition() + 1, peer.journalPosition(), peer.mayHaveGap());
+    fetching = new Fetching(own, questions, this::passPage, peer.progress::skipNeeded);
   }
 
   void start() {
@@ -69,7 +71,7 @@ final class Retrieval {
     return isEnded;
   }
 
-  /** Whether all that it has told of is there now. */
+  /** Whether everything that the peer listed and still serves was applied. */
   boolean isWhole() {
     return !isPageLeftOut && !fetching.hasGivenUp();
   }
@@ -147,8 +149,8 @@ final class Retrieval {
       case ErrorMessage refusal
           when refusal.code() == ErrorCode.HISTORY_UNAVAILABLE
               && refusal.detail() > walk.position() -> {
-        // It has let go of what is older. Somebody else may still have it.
-        isPageLeftOut = true;
+        // The peer has deleted the older part. Another peer may still have it.
+        peer.progress.skipUnlisted();
         walk.skipTo(refusal.detail());
         pageAttempts = 0;
         askPage();
@@ -197,7 +199,7 @@ final class Retrieval {
   private void passPage() {
     walk.pass(pageEnd, hasPageNews);
     if (isWhole()) {
-      peer.complete(walk.readPosition());
+      peer.progress.advance(walk.readPosition());
     }
     if (walk.isOver() || nowMicros.getAsLong() >= endMicros) {
       end();

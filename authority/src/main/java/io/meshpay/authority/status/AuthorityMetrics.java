@@ -129,6 +129,15 @@ final class AuthorityMetrics {
           .description("1 for how well this authority hears the others, else 0.")
           .register(registry);
     }
+    Gauge.builder("meshpay.peers.unreachable", peers, now -> now.get().unreachable().size())
+        .description("Members that this authority hears but cannot connect to.")
+        .register(registry);
+    Gauge.builder("meshpay.peers.rolled.back", peers, now -> now.get().rolledBack().size())
+        .description("Members whose journal is shorter than they once reported.")
+        .register(registry);
+    Gauge.builder("meshpay.history.gap", peers, now -> now.get().historyGap().isEmpty() ? 0 : 1)
+        .description("1 if this authority lacks history that its peers have deleted.")
+        .register(registry);
     count(
         "certificates.fetched",
         "Certificates that this authority lacked, and got from another one.",
@@ -152,6 +161,9 @@ final class AuthorityMetrics {
   }
 
   void addSegments(SegmentFigures segments) {
+    Gauge.builder("meshpay.deletion.held.by", segments, now -> now.heldBy().size())
+        .description("Members that hold back the deletion of old journal segments.")
+        .register(registry);
     Gauge.builder("meshpay.journal.segments", segments, now -> now.taken().segments())
         .description("Segments of the journal in the data folder.")
         .register(registry);

@@ -2,6 +2,7 @@ package io.meshpay.authority.status;
 
 import io.meshpay.authority.data.LedgerReading;
 import io.meshpay.authority.peer.CommitteeView;
+import io.meshpay.authority.peer.Contact;
 import io.meshpay.authority.peer.Equivocation;
 import io.meshpay.authority.peer.EquivocationView;
 import io.meshpay.authority.state.ServiceState;
@@ -64,6 +65,7 @@ public record StatusReport(
     putUnlessNull(body, "journalDamage", doubts.journalDamage());
     putUnlessNull(body, "clockDoubt", doubts.clock());
     putUnlessNull(body, "endpointDoubt", doubts.endpoint());
+    putUnlessEmpty(body, "deletionHeldBy", segments.heldBy());
     String trials = facts.verifier().trials();
     if (!trials.isEmpty()) {
       body.put("verifierTrials", trials);
@@ -107,7 +109,20 @@ public record StatusReport(
   /** How well the others are heard. */
   static JsonObject contact(CommitteeView seen) {
     JsonObject body = new JsonObject().put("contact", seen.contact().name());
-    return seen.unheard().isEmpty() ? body : body.put("unheard", new JsonArray(seen.unheard()));
+    putUnlessEmpty(body, "unheard", seen.unheard());
+    putUnlessEmpty(body, "unreachable", seen.unreachable());
+    putUnlessEmpty(body, "rolledBack", seen.rolledBack());
+    putUnlessEmpty(body, "historyGap", seen.historyGap());
+    if (seen.contact() != Contact.CONNECTED) {
+      body.put("contactReason", seen.describeContact());
+    }
+    return body;
+  }
+
+  private static void putUnlessEmpty(JsonObject body, String field, List<String> names) {
+    if (!names.isEmpty()) {
+      body.put(field, new JsonArray(names));
+    }
   }
 
   private void putPeers(JsonObject body, CommitteeView seen) {

@@ -143,6 +143,8 @@ public final class Telemetry implements AutoCloseable {
     metrics.addEquivocators(known);
     equivocators = known;
     peers = others;
+    ContactLog log = new ContactLog(facts.name());
+    vertx.setPeriodic(ContactLog.PERIOD_MILLIS, _ -> log.sample(others.get()));
   }
 
   /** The address and port that was bound. */

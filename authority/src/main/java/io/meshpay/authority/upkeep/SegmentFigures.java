@@ -27,6 +27,7 @@ public final class SegmentFigures {
   private final LongAdder failures = new LongAdder();
   private List<String> names = List.of();
   private volatile Taken taken = new Taken(0, 0, 1);
+  private volatile List<String> heldBy = List.of();
 
   /** Looks at the journal's folder; for one thread. */
   void look(Path journal) throws IOException {
@@ -53,6 +54,15 @@ public final class SegmentFigures {
 
   public Taken taken() {
     return taken;
+  }
+
+  /** The members that hold back the deletion of old segments. */
+  public List<String> heldBy() {
+    return heldBy;
+  }
+
+  void setHeldBy(List<String> members) {
+    heldBy = members;
   }
 
   void addArchived() {

@@ -23,7 +23,8 @@ final class FetchingTest {
 
   private final TestCommittee committee = TestCommittee.of(1, 1, 1, 1);
   private final Queue<Runnable> executions = new ArrayDeque<>();
-  private final Fetching fetching = new Fetching(new SlowPipeline(), new Counted(), this::done);
+  private final Fetching fetching =
+      new Fetching(new SlowPipeline(), new Counted(), this::done, () -> {});
   private long lastRequestId;
   private int timesDone;
 

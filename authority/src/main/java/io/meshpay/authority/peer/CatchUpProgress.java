@@ -1,0 +1,107 @@
+package io.meshpay.authority.peer;
+
+import io.meshpay.protocol.delivery.Backoff;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * How much of one peer's journal this authority has applied. For one thread.
+ *
+ * <p>The scan moves past what the peer has deleted, so that everything it still serves is applied.
+ * The complete position, which is persisted, never does. If the states still differ after a scan,
+ * the journal is scanned again from the last point of equality, with exponential backoff: an
+ * archive may be mounted again, and a peer whose history index lagged may have denied a receipt
+ * that it holds.
+ */
+final class CatchUpProgress {
+  private static final long RESCAN_MICROS_MAX = TimeUnit.HOURS.toMicros(1);
+
+  private long equalPosition;
+  private long completePosition;
+  private long scannedPosition;
+
+  /** Whether the current scan has passed over anything that was not applied. */
+  private boolean hasSkipped;
+
+  private boolean isRefusedInScan;
+
+  /** Whether the peer has deleted a certificate or receipt that this authority needs. */
+  private boolean isRefused;
+
+  private boolean hasEverSkipped;
+  private int rescans;
+  private long rescanAtMicros = Peer.NEVER;
+
+  /** Everything up to this position was applied. */
+  long completePosition() {
+    return completePosition;
+  }
+
+  /** Everything up to this position was applied, or is no longer served. */
+  long scannedPosition() {
+    return scannedPosition;
+  }
+
+  /** Records that everything the peer serves up to a position was applied. */
+  void advance(long position) {
+    scannedPosition = Math.max(scannedPosition, position);
+    if (!hasSkipped) {
+      completePosition = Math.max(completePosition, position);
+    }
+  }
+
+  /** The peer no longer lists part of its journal, which this authority may or may not need. */
+  void skipUnlisted() {
+    hasSkipped = true;
+    hasEverSkipped = true;
+  }
+
+  /** The peer no longer serves something that this authority needs. */
+  void skipNeeded() {
+    skipUnlisted();
+    isRefusedInScan = true;
+    isRefused = true;
+  }
+
+  /** The state digests were equal at this position of the peer's journal. */
+  void confirmEqual(long position) {
+    equalPosition = position;
+    hasSkipped = false;
+    hasEverSkipped = false;
+    isRefusedInScan = false;
+    isRefused = false;
+    rescans = 0;
+    rescanAtMicros = Peer.NEVER;
+    completePosition = position;
+    scannedPosition = position;
+  }
+
+  /** The peer's journal is shorter than before, so its positions have a new meaning. */
+  void reset() {
+    confirmEqual(0);
+  }
+
+  /**
+   * Starts another scan if one is due. To be called while the scan is at the journal's end.
+   *
+   * @param isStalled whether both authorities are idle and their states differ
+   */
+  void rescanIfDue(boolean isStalled, long nowMicros, long firstPauseMicros) {
+    isRefused = isRefusedInScan;
+    if (!isStalled && !isRefused) {
+      rescanAtMicros = Peer.NEVER;
+    } else if (rescanAtMicros == Peer.NEVER) {
+      rescanAtMicros = nowMicros + Backoff.doubled(firstPauseMicros, RESCAN_MICROS_MAX, rescans);
+    } else if (rescanAtMicros <= nowMicros) {
+      rescanAtMicros = Peer.NEVER;
+      rescans++;
+      scannedPosition = equalPosition;
+      hasSkipped = false;
+      isRefusedInScan = false;
+    }
+  }
+
+  /** Whether this authority appears to lack something that the peer has deleted. */
+  boolean hasGap() {
+    return isRefused || (hasEverSkipped && rescans > 0);
+  }
+}

@@ -1,0 +1,50 @@
+package io.meshpay.authority.status;
+
+import io.meshpay.authority.peer.CommitteeView;
+import io.meshpay.authority.peer.Contact;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Logs one line for each change in the contact with the other members. It samples, so a flapping
+ * link cannot flood the log. For one thread.
+ */
+public final class ContactLog {
+  public static final long PERIOD_MILLIS = 1_000;
+
+  private static final Logger LOG = LoggerFactory.getLogger(ContactLog.class);
+
+  private final String name;
+  private String logged = "";
+  private List<String> rolledBack = List.of();
+
+  public ContactLog(String name) {
+    this.name = name;
+  }
+
+  /** Logs what has changed since the previous sample. */
+  public void sample(CommitteeView view) {
+    for (String member : view.rolledBack()) {
+      if (!rolledBack.contains(member)) {
+        LOG.error(
+            "{} reports a shorter journal than before: it has lost data and must not vote. See"
+                + " \"When an authority's data is lost\" in docs/recovery.md",
+            member);
+      }
+    }
+    rolledBack = view.rolledBack();
+    String contact = view.describeContact();
+    if (contact.equals(logged)) {
+      return;
+    }
+    logged = contact;
+    if (!view.historyGap().isEmpty()) {
+      LOG.error("{} is {}. See \"A gap in the history\" in docs/recovery.md", name, contact);
+    } else if (view.contact() == Contact.CONNECTED) {
+      LOG.info("{} is {}", name, contact);
+    } else {
+      LOG.warn("{} is {}", name, contact);
+    }
+  }
+}
