@@ -13,6 +13,7 @@ import io.meshpay.client.session.ClientCalls;
 import io.meshpay.client.session.IncomingPayments;
 import io.meshpay.client.session.PaymentResult;
 import io.meshpay.client.session.Refunds;
+import io.meshpay.client.session.RequestPayments;
 import io.meshpay.client.session.WalletSession;
 import io.meshpay.client.wallet.DiskWalletStorage;
 import io.meshpay.client.wallet.HistoryEntry;
@@ -362,14 +363,10 @@ public final class MeshPay implements AutoCloseable {
   public synchronized Payment payRequest(String request)
       throws NotPaidException, IOException, WalletException {
     PaymentRequest wanted = PaymentRequest.parse(request, committee);
-    Certificate before = wallet.view().history().sent(wanted.orderId());
-    if (before != null) {
-      return Payment.of(committee, before);
-    }
     nextOrderId = wanted.orderId();
     try {
       return results.payment(
-          session.pay(key, wanted.payee(), wanted.token().id(), wanted.amount()));
+          new RequestPayments(wallet, committee, session).pay(key, wanted).payment());
     } finally {
       nextOrderId = null;
     }

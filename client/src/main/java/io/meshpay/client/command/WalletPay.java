@@ -3,12 +3,14 @@ package io.meshpay.client.command;
 import io.meshpay.client.net.NoTransportException;
 import io.meshpay.client.request.PaymentRequest;
 import io.meshpay.client.session.PaymentResult;
+import io.meshpay.client.session.RequestPayments;
 import io.meshpay.client.session.WalletSession;
 import io.meshpay.client.wallet.PendingOrder;
 import io.meshpay.client.wallet.Wallet;
 import io.meshpay.client.wallet.WalletException;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.address.InvalidAddressException;
+import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.crypto.AccountKeys;
@@ -71,15 +73,14 @@ final class WalletPay extends WalletSubcommand {
         PendingOrder pending = opened.pendingOrder();
         ReceiptFile.checkWritable(receipt, pending == null ? null : pending.order());
       }
-      if (requestText != null && opened.view().history().sent(wanted.orderId()) != null) {
-        throw CommandFailure.refused("ALREADY_PAID", "this wallet has paid that request");
-      }
       SigningKey key = Passphrases.unlock(opened, passphrase);
       try (Connection connection =
           Connection.open(committee, network, spec.commandLine().getErr())) {
         WalletSession session = connection.session(opened, next, wanted::orderId);
         PaymentResult result =
-            session.pay(key, wanted.payee(), wanted.token().id(), wanted.amount());
+            requestText == null
+                ? session.pay(key, wanted.payee(), wanted.token().id(), wanted.amount())
+                : payOnce(new RequestPayments(opened, committee, session), key, wanted);
         output.warn(session.notice());
         if (!wanted.reference().isEmpty()) {
           output.note("For: " + SavedText.printable(wanted.reference()));
@@ -89,6 +90,16 @@ final class WalletPay extends WalletSubcommand {
       }
     }
     return ExitCode.DONE;
+  }
+
+  private static PaymentResult payOnce(
+      RequestPayments payments, SigningKey key, PaymentRequest request)
+      throws IOException, WalletException {
+    RequestPayments.Result result = payments.pay(key, request);
+    Certificate earlier = result.earlier();
+    return earlier != null && request.isPaidBy(earlier.order())
+        ? new PaymentResult.Refused("ALREADY_PAID", "this wallet has paid that request")
+        : result.payment();
   }
 
   private PaymentRequest wanted(Committee committee) throws CommandFailure {

@@ -5,6 +5,8 @@ import io.meshpay.protocol.address.InvalidAddressException;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.crypto.AccountKeys;
+import io.meshpay.protocol.order.Order;
+import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.text.SavedText;
 import io.meshpay.protocol.value.PublicKey;
 import java.net.URLDecoder;
@@ -42,6 +44,18 @@ public record PaymentRequest(
       throw new IllegalArgumentException(
           "what it is for has more than " + REFERENCE_CHARACTERS_MAX + " characters");
     }
+  }
+
+  /** Whether an order pays the payee under this request's id, with any amount and token. */
+  public boolean isNamedBy(Order order) {
+    return order instanceof TransferOrder transfer
+        && transfer.orderId().equals(orderId)
+        && transfer.recipient().equals(payee);
+  }
+
+  /** Whether an order pays exactly what this request asks for. */
+  public boolean isPaidBy(Order order) {
+    return isNamedBy(order) && order.token() == token.id() && order.amount() == amount;
   }
 
   /** As it is shown. */

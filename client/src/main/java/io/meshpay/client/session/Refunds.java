@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Gives back what somebody has paid to a wallet: each refund once, and never more than was paid.
  *
- * <p>What was given back before is in the wallet's history, whose payments have all numbers below
- * the next one. So a refund is signed with that number or not at all: if a copy of the wallet has
+ * <p>Earlier refunds are in the wallet's history, once {@link SentHistoryRecovery} has found it to
+ * hold every number below the next one. So a refund is signed with that number or not at all: if a copy of the wallet has
  * paid in between, its payments are taken in first, and looked at like the others.
  */
 public final class Refunds {
@@ -83,10 +83,14 @@ public final class Refunds {
           : other(pending.order(), number);
     }
     for (int attempt = 1; ; attempt++) {
+      PaymentResult incomplete = session.recoverSentHistory();
       List<Order> made = new ArrayList<>();
       Result known = look(session, payment, amount, number, made);
       if (known != null) {
         return known;
+      }
+      if (incomplete != null) {
+        return new Result(incomplete, false);
       }
       long left = left(payment, made);
       if (left < Math.max(1, amount)) {
@@ -100,12 +104,8 @@ public final class Refunds {
       PaymentResult result =
           session.pay(
               signer, payment.sender(), payment.token(), amount == REST ? left : amount, next);
-      boolean isOvertaken =
-          result instanceof PaymentResult.Refused refused
-              && refused.code().equals("NUMBER_SPENT")
-              && wallet.nextSequenceNumber() > next;
-      if (!isOvertaken || attempt == ATTEMPTS_MAX) {
-        return new Result(result, false);
+      if (!session.isOvertaken(result, next) || attempt == ATTEMPTS_MAX) {
+        return new Result(session.explainOvertaken(result, next), false);
       }
     }
   }
@@ -114,7 +114,7 @@ public final class Refunds {
    * Looks for earlier refunds.
    *
    * @param made takes them
-   * @return how this one ended if it was made, or why it can't be known; else null
+   * @return how this one ended if it was made; else null
    */
   private @Nullable Result look(
       WalletSession session, TransferOrder payment, long amount, int number, List<Order> made)
@@ -126,11 +126,6 @@ public final class Refunds {
           && RefundId.isRefund(sent.certificate().order(), payment)) {
         made.add(sent.certificate().order());
         same = RefundId.number(made.getLast()) == number ? sent.certificate() : same;
-      } else if (entry instanceof HistoryEntry.Superseded superseded
-          && RefundId.isRefund(superseded.order(), payment)
-          && wallet.evidence().sent(wallet.account(), superseded.order().sequenceNumber())
-              == null) {
-        return unknown("whether an earlier refund of this payment was paid isn't known");
       }
     }
     if (same != null) {
@@ -138,9 +133,7 @@ public final class Refunds {
           ? new Result(deliver(session, same), true)
           : other(same.order(), number);
     }
-    return reader.damagedBytes() > wallet.view().restoredBytes()
-        ? unknown("a part of the wallet's history can't be read, and may have earlier refunds")
-        : null;
+    return null;
   }
 
   private static boolean isOf(long amount, Order refund) {
@@ -179,12 +172,6 @@ public final class Refunds {
         "OTHER_REFUND",
         "refund %d of this payment is one of %s; another one needs the next number"
             .formatted(number, amount(refund, refund.amount())));
-  }
-
-  private static Result unknown(String why) {
-    return refused(
-        "OUTCOME_UNKNOWN",
-        why + "; fetch it first with: meshpay wallet history --from-committee --all --save");
   }
 
   private static Result refused(String code, String message) {

@@ -163,6 +163,32 @@ public final class WalletSession {
     return calls.query(wallet.account());
   }
 
+  /**
+   * Fetches the certificates of sent payments that the wallet's history lacks. It uses the network
+   * only if there is a gap.
+   *
+   * @return null if the history is complete, otherwise the reason why it is not
+   */
+  public @Nullable PaymentResult recoverSentHistory() throws IOException, WalletException {
+    return new SentHistoryRecovery(wallet, calls).recover();
+  }
+
+  /** Whether a payment under {@code number} was refused after a copy of the wallet had used it. */
+  boolean isOvertaken(PaymentResult result, long number) {
+    return result instanceof PaymentResult.Refused
+        && wallet.pendingOrder() == null
+        && wallet.nextSequenceNumber() > number;
+  }
+
+  /** A number that was spent by an unknown payment may have been spent by this very one. */
+  PaymentResult explainOvertaken(PaymentResult result, long number) {
+    return result instanceof PaymentResult.Refused refused
+            && refused.code().equals("NUMBER_SPENT")
+            && wallet.nextSequenceNumber() == number
+        ? SentHistoryRecovery.incomplete()
+        : result;
+  }
+
   private WalletCall begin() {
     WalletCall call =
         new WalletCall(wallet, calls.begin(), verifier, epochMicros, orderIds, resumeCommand);

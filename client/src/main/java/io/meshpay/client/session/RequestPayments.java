@@ -1,0 +1,91 @@
+package io.meshpay.client.session;
+
+import io.meshpay.client.request.PaymentRequest;
+import io.meshpay.client.wallet.History;
+import io.meshpay.client.wallet.HistoryEntry;
+import io.meshpay.client.wallet.PendingOrder;
+import io.meshpay.client.wallet.Wallet;
+import io.meshpay.client.wallet.WalletException;
+import io.meshpay.protocol.certificate.Certificate;
+import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.crypto.Signer;
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Pays a payment request at most once, even from a wallet that was restored, copied or has lost its
+ * history. The order is signed only with the sequence number up to which the history was checked.
+ */
+public final class RequestPayments {
+  /** An attempt is repeated when a copy of the wallet has paid in the meantime. */
+  private static final int ATTEMPTS_MAX = 5;
+
+  private final Wallet wallet;
+  private final Committee committee;
+  private final WalletSession session;
+
+  /**
+   * The result of paying a request.
+   *
+   * @param earlier the payment that had already paid this request; null if there was none
+   */
+  public record Result(PaymentResult payment, @Nullable Certificate earlier) {}
+
+  /**
+   * @param session a session of the wallet whose next order gets the request's order id
+   */
+  public RequestPayments(Wallet wallet, Committee committee, WalletSession session) {
+    this.wallet = wallet;
+    this.committee = committee;
+    this.session = session;
+  }
+
+  /** Pays the request, finishes its pending payment, or finds the earlier one. */
+  public Result pay(Signer signer, PaymentRequest request) throws IOException, WalletException {
+    wallet.checkLedger(committee);
+    PendingOrder pending = wallet.pendingOrder();
+    if (pending != null && request.isPaidBy(pending.order())) {
+      return new Result(session.resume(), null);
+    }
+    for (int attempt = 1; ; attempt++) {
+      PaymentResult incomplete = session.recoverSentHistory();
+      Certificate earlier = earlier(request);
+      if (earlier != null) {
+        return new Result(repeated(request, earlier), earlier);
+      }
+      if (incomplete != null) {
+        return new Result(incomplete, null);
+      }
+      long next = wallet.nextSequenceNumber();
+      PaymentResult result =
+          session.pay(signer, request.payee(), request.token().id(), request.amount(), next);
+      if (!session.isOvertaken(result, next) || attempt == ATTEMPTS_MAX) {
+        return new Result(session.explainOvertaken(result, next), null);
+      }
+    }
+  }
+
+  private PaymentResult repeated(PaymentRequest request, Certificate earlier) {
+    return request.isPaidBy(earlier.order())
+        ? new PaymentResult.Confirmed(earlier, true)
+        : new PaymentResult.Refused(
+            "ALREADY_PAID",
+            "this wallet has paid %s for that request, which asks for %s; ask the payee for a refund or a new request"
+                .formatted(
+                    Wording.amount(committee, earlier.order().token(), earlier.order().amount()),
+                    Wording.amount(committee, request.token().id(), request.amount())));
+  }
+
+  private @Nullable Certificate earlier(PaymentRequest request)
+      throws IOException, WalletException {
+    History.Reader reader = wallet.view().history().read();
+    for (HistoryEntry entry = reader.next(); entry != null; entry = reader.next()) {
+      if (entry instanceof HistoryEntry.Sent(Certificate sent)
+          && sent.order().payer().equals(wallet.account())
+          && request.isNamedBy(sent.order())) {
+        return sent;
+      }
+    }
+    return null;
+  }
+}
