@@ -145,11 +145,13 @@ final class VoteRound {
     peer.refusalDetail = error.detail();
     peer.lastRefusal = code;
     peer.sendAtMicros = nowMicros + subject.settings().retryMaxMicros();
+    boolean isProbe = WithdrawalProbe.isProbe(subject.order());
     long power = 0;
     for (Peer other : peers) {
-      power += other.refusal == code ? other.power : 0;
+      power += other.refusal == code || (isProbe && other.refusal != null) ? other.power : 0;
     }
-    if (power <= subject.committee().faultyMax()) {
+    Committee committee = subject.committee();
+    if (isProbe ? power < committee.quorum() : power <= committee.faultyMax()) {
       return null;
     }
     Order proof = code == ErrorCode.CONFLICTING_ORDER ? conflicting : null;

@@ -4,6 +4,7 @@ import io.meshpay.client.flow.Evidence;
 import io.meshpay.client.flow.PaymentOutcome;
 import io.meshpay.client.flow.QueryOutcome;
 import io.meshpay.client.flow.SettlementOutcome;
+import io.meshpay.client.flow.WithdrawalProbe;
 import io.meshpay.client.wallet.OpenWithdrawal;
 import io.meshpay.client.wallet.PendingOrder;
 import io.meshpay.client.wallet.Reception;
@@ -139,7 +140,23 @@ final class WalletCall {
           "NUMBER_SPENT",
           "the account's next payment has the number " + next + ": nothing was paid");
     }
-    return vote(sign(signer, draft, amount, next), false);
+    PaymentResult unavailable = draft instanceof Draft.Withdrawal ? probe(draft.token()) : null;
+    return unavailable != null ? unavailable : vote(sign(signer, draft, amount, next), false);
+  }
+
+  /** Returns null if a quorum takes withdrawals now, otherwise the reason for not signing one. */
+  private @Nullable PaymentResult probe(int token) throws IOException {
+    Order probe =
+        WithdrawalProbe.create(committee, wallet.account(), token, epochMicros.getAsLong());
+    return calls.pay(probe, Evidence.NONE, TimedCalls.Keeper.NOTHING)
+            instanceof PaymentOutcome.NoQuorum none
+        ? new PaymentResult.NoQuorum(
+            none.votedPower(),
+            none.quorum(),
+            none.answers(),
+            "too few authorities take withdrawals at the moment. Nothing was signed, and the wallet"
+                + " can still pay; try the withdrawal again later")
+        : null;
   }
 
   private Order sign(Signer signer, Draft draft, long amount, long next)

@@ -1,0 +1,46 @@
+package io.meshpay.client.flow;
+
+import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.crypto.SigningKey;
+import io.meshpay.protocol.order.Order;
+import io.meshpay.protocol.order.WithdrawalOrder;
+import io.meshpay.protocol.value.PublicKey;
+import java.nio.ByteBuffer;
+import java.util.UUID;
+
+/**
+ * A withdrawal from an account that does not exist, which finds out whether a quorum would vote for
+ * a real one. A signed order cannot be taken back, so a wallet asks before it signs.
+ *
+ * <p>An authority of any version answers PARTITIONED before it looks at the account ({@code
+ * docs/protocol.md}, WITHDRAWAL_REQUEST). Any final refusal therefore means that it takes
+ * withdrawals, and a probe ends as {@link PaymentOutcome.Refused} once a quorum has refused it.
+ */
+public final class WithdrawalProbe {
+  /** Users cannot enter a control character, so no real withdrawal has this recipient. */
+  private static final String RECIPIENT = "probe\t";
+
+  private WithdrawalProbe() {}
+
+  /** Creates a probe, signed with a throwaway key that is derived from the arguments. */
+  public static WithdrawalOrder create(
+      Committee committee, PublicKey account, int token, long nowMicros) {
+    byte[] seed = ByteBuffer.wrap(account.toBytes()).putLong(nowMicros).array();
+    return WithdrawalOrder.sign(
+        SigningKey.fromSeed(seed),
+        committee.signingContext(),
+        new UUID(0, nowMicros),
+        token,
+        Long.MAX_VALUE,
+        0,
+        nowMicros,
+        nowMicros + 1,
+        RECIPIENT);
+  }
+
+  /** Whether an order is a probe. */
+  public static boolean isProbe(Order order) {
+    return order instanceof WithdrawalOrder withdrawal
+        && withdrawal.externalRecipient().equals(RECIPIENT);
+  }
+}
