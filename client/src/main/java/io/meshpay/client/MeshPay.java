@@ -29,6 +29,7 @@ import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.protocol.sbe.HistoryRoles;
+import io.meshpay.protocol.sbe.Outcome;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
@@ -219,7 +220,7 @@ public final class MeshPay implements AutoCloseable {
 
   /**
    * Finishes the payment that is pending, and brings authorities what they lack. If no other was
-   * pending, a withdrawal that isn't over is paid out.
+   * pending, a withdrawal that isn't over is paid out, or voided if it was cancelled.
    *
    * @return the payment; null if there was none
    */
@@ -252,6 +253,28 @@ public final class MeshPay implements AutoCloseable {
             session.withdraw(
                 key, recipient, wanted.token().id(), wanted.units(), WITHDRAWAL_VALID_MICROS));
     return Objects.requireNonNull(paidOut(), "it was certified");
+  }
+
+  /**
+   * Cancels the unfinished withdrawal. The cancellation is durable: if this call fails, {@link
+   * #resume} voids the withdrawal instead of having it paid out.
+   *
+   * @return true if the amount is back; false if no withdrawal was unfinished
+   * @throws NotPaidException with the code {@code PAID_OUT} if a gateway had already taken it; with
+   *     {@code NO_RECEIPT} or {@code NO_QUORUM} if the outcome is not known yet
+   */
+  public synchronized boolean cancelWithdrawal()
+      throws NotPaidException, IOException, WalletException {
+    wallet.cancelWithdrawal(key, committee);
+    if (wallet.openWithdrawal() == null && wallet.view().cancellation() != null) {
+      var _ = results.payment(session.resume());
+    }
+    SettlementOutcome outcome = session.settle();
+    if (outcome != null && SessionResults.receipt(outcome).outcome() == Outcome.SETTLED) {
+      throw new NotPaidException(
+          "PAID_OUT", "the withdrawal cannot be cancelled: a gateway has already taken it");
+    }
+    return outcome != null;
   }
 
   /** Null if there is no withdrawal that isn't over. */

@@ -35,19 +35,22 @@ record SessionResults(Committee committee) {
 
   /** The withdrawal, if a gateway has paid it out. */
   Payment withdrawal(OpenWithdrawal withdrawal, SettlementOutcome outcome) throws NotPaidException {
-    Settlement receipt =
-        switch (outcome) {
-          case SettlementOutcome.Ended ended -> ended.receipt();
-          case SettlementOutcome.Receipted told -> told.receipt();
-          case SettlementOutcome.NoReceipt _ ->
-              throw new NotPaidException(
-                  "NO_RECEIPT", "no gateway has answered; the amount is locked until one does");
-        };
-    if (receipt.outcome() == Outcome.VOIDED) {
+    if (receipt(outcome).outcome() == Outcome.VOIDED) {
       throw new NotPaidException(
           "VOIDED", "the withdrawal wasn't paid out; its amount is in the wallet again");
     }
     return Payment.of(committee, withdrawal.certificate());
+  }
+
+  /** The gateway's receipt, if one has answered. */
+  static Settlement receipt(SettlementOutcome outcome) throws NotPaidException {
+    return switch (outcome) {
+      case SettlementOutcome.Ended ended -> ended.receipt();
+      case SettlementOutcome.Receipted told -> told.receipt();
+      case SettlementOutcome.NoReceipt _ ->
+          throw new NotPaidException(
+              "NO_RECEIPT", "no gateway has answered; the amount is locked until one does");
+    };
   }
 
   /** The certificate in a receipt, if it is valid. */

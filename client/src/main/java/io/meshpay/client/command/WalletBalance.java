@@ -14,6 +14,7 @@ import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.protocol.message.Balance;
 import io.meshpay.protocol.order.Order;
+import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.protocol.value.Digest;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -54,6 +55,14 @@ final class WalletBalance extends WalletSubcommand {
       return switch (connection.calls().query(view.account())) {
         case QueryOutcome.Answered account -> {
           show(output, committee, tokens, account, pending(view, account));
+          WithdrawalOrder open = view.undecidedWithdrawal();
+          if (open != null && WithdrawalReport.isExpired(open)) {
+            output.warn(
+                "the withdrawal of %s has expired; to finish it and unlock the amount, run: %s"
+                    .formatted(
+                        Wording.payment(committee, open),
+                        new NextSteps(wallet.file, committeeOption.file).resume()));
+          }
           yield ExitCode.DONE;
         }
         case QueryOutcome.NoQuorum none ->

@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
       "Finish the pending payment.",
       "Also brings the committee payments that it hasn't acknowledged, and finishes one that only"
           + " the committee knows of, as a copy of the wallet has begun it; and a withdrawal that no"
-          + " gateway has paid out yet."
+          + " gateway has paid out yet. A withdrawal that was cancelled or has expired is voided."
     },
     mixinStandardHelpOptions = true)
 final class WalletResume extends WalletSubcommand {
@@ -59,7 +59,8 @@ final class WalletResume extends WalletSubcommand {
         output.warn(session.notice());
         OpenWithdrawal open = opened.openWithdrawal();
         Settlement receipted = open == null ? null : open.receipt();
-        Outcome wanted = receipted == null ? Outcome.SETTLED : receipted.outcome();
+        Outcome requested = opened.view().cancellation() == null ? Outcome.SETTLED : Outcome.VOIDED;
+        Outcome wanted = receipted == null ? requested : receipted.outcome();
         if (open != null && result.isOnly(open.certificate())) {
           new WithdrawalReport(committee, open.certificate().order(), next)
               .show(output, Objects.requireNonNull(session.settle()), wanted, failureDetails);

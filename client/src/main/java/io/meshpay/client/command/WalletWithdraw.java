@@ -61,7 +61,7 @@ final class WalletWithdraw extends WalletSubcommand {
       paramLabel = "HOURS",
       defaultValue = "168",
       description =
-          "How long a gateway may pay it out; after that the amount comes back (default:"
+          "How long a gateway may pay it out; after that \"wallet resume\" gets the amount back (default:"
               + " ${DEFAULT-VALUE}).")
   double validHours;
 
@@ -83,6 +83,9 @@ final class WalletWithdraw extends WalletSubcommand {
               ? isToBeCancelled(opened, committee, next)
               : isBegun(opened, committee, next);
       SigningKey key = Passphrases.unlock(opened, passphrase);
+      if (isCancelling) {
+        opened.cancelWithdrawal(key, committee);
+      }
       try (Connection connection =
           Connection.open(committee, network, spec.commandLine().getErr())) {
         WalletSession session = connection.session(opened, next);
@@ -90,6 +93,13 @@ final class WalletWithdraw extends WalletSubcommand {
         output.warn(session.notice());
         OpenWithdrawal open = opened.openWithdrawal();
         if (made != null && (open == null || !isMade(made))) {
+          if (opened.view().cancellation() != null) {
+            output.warn(
+                "the cancellation is saved, so this wallet will not have the withdrawal paid out."
+                    + " Its sequence number is signed, so the wallet can pay again only after a"
+                    + " quorum has voted for it; then the amount comes back with: "
+                    + next.resume());
+          }
           PaymentReport.show(output, committee, made, next, null, failureDetails);
         } else {
           WithdrawalOrder order = Objects.requireNonNull(open).certificate().order();

@@ -4,6 +4,7 @@ import io.meshpay.client.session.Wording;
 import io.meshpay.client.wallet.DiskWalletStorage;
 import io.meshpay.client.wallet.Wallet;
 import io.meshpay.client.wallet.WalletException;
+import io.meshpay.client.wallet.WalletView;
 import io.meshpay.client.wallet.Withdrawal;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.error.ExitCode;
@@ -29,8 +30,11 @@ final class WalletWithdrawals extends WalletSubcommand {
   int run(Output output) throws CommandFailure, IOException, WalletException {
     Committee committee = committeeOption.read();
     List<Withdrawal> withdrawals;
+    boolean isCancelled;
     try (DiskWalletStorage storage = wallet.storage()) {
-      withdrawals = Wallet.view(storage).withdrawals();
+      WalletView view = Wallet.view(storage);
+      withdrawals = view.withdrawals();
+      isCancelled = view.cancellation() != null;
     }
     NextSteps next = new NextSteps(wallet.file, committeeOption.file);
     ObjectNode json = Output.object();
@@ -41,6 +45,11 @@ final class WalletWithdrawals extends WalletSubcommand {
       each.put("status", WithdrawalReport.status(withdrawal));
       Results.putOrder(each, committee, withdrawal.order());
       each.put("expiryMicros", Long.toString(withdrawal.order().expiryMicros()));
+      if (withdrawal.state() == Withdrawal.State.PENDING
+          || withdrawal.state() == Withdrawal.State.CERTIFIED) {
+        each.put("expired", WithdrawalReport.isExpired(withdrawal.order()));
+        each.put("cancelling", isCancelled);
+      }
       Settlement receipt = withdrawal.receipt();
       if (receipt != null) {
         WithdrawalReport.putReceipt(each, committee, receipt);
@@ -50,7 +59,7 @@ final class WalletWithdrawals extends WalletSubcommand {
               .formatted(
                   Wording.time(withdrawal.order().timestampMicros()),
                   Wording.payment(committee, withdrawal.order()),
-                  new WithdrawalReport(committee, withdrawal.order(), next).describe(withdrawal)));
+                  new WithdrawalReport(committee, withdrawal.order(), next).describe(withdrawal, isCancelled)));
     }
     output.result(
         json,

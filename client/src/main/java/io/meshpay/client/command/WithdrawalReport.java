@@ -38,7 +38,6 @@ final class WithdrawalReport {
    */
   void show(Output output, SettlementOutcome outcome, Outcome wanted, ObjectNode failureDetails)
       throws CommandFailure {
-    // "resume" would have paid out what is to be cancelled.
     String goOn = wanted == Outcome.VOIDED ? cancel(next) : next.resume();
     switch (outcome) {
       case SettlementOutcome.Ended ended ->
@@ -138,13 +137,12 @@ final class WithdrawalReport {
   }
 
   /** How far it is, for people. */
-  String describe(Withdrawal withdrawal) {
+  String describe(Withdrawal withdrawal, boolean isCancelled) {
     Settlement receipt = withdrawal.receipt();
     return switch (withdrawal.state()) {
-      case PENDING -> "isn't certified yet; go on with: " + next.resume();
-      case CERTIFIED ->
-          "is locked until a gateway takes it; go on with: %s, or have it back with: %s"
-              .formatted(next.resume(), cancel(next));
+      case PENDING ->
+          (isCancelled ? "is being cancelled" : "isn't certified yet") + "; go on with: " + next.resume();
+      case CERTIFIED -> describeLocked(isCancelled);
       case SETTLED, VOIDED ->
           receipt == null
               ? "is over"
@@ -153,6 +151,22 @@ final class WithdrawalReport {
                   : voided(receipt) + ", and the amount came back";
       case ENDED -> "is over; an authority's history has the gateway's receipt";
     };
+  }
+
+  private String describeLocked(boolean isCancelled) {
+    if (isExpired(order)) {
+      return "is locked, and expired at %s; unless a gateway took it before then, get the amount back with: %s"
+          .formatted(Wording.time(order.expiryMicros()), cancel(next));
+    }
+    return isCancelled
+        ? "is locked until a gateway confirms its cancellation; go on with: " + next.resume()
+        : "is locked until a gateway takes it; go on with: %s, or have it back with: %s"
+            .formatted(next.resume(), cancel(next));
+  }
+
+  /** Whether a withdrawal has expired by this machine's clock; the gateway's clock decides. */
+  static boolean isExpired(WithdrawalOrder order) {
+    return Connection.epochMicros() > order.expiryMicros();
   }
 
   private static String cancel(NextSteps next) {

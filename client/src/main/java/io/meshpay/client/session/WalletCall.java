@@ -89,7 +89,7 @@ final class WalletCall {
         return new PaymentResult.Confirmed(begun.certificate(), true); // What is left is to end it.
       }
       if (begun.receipt() != null) {
-        var _ = new WithdrawalEnd(wallet, calls).reach(null);
+        var _ = new WithdrawalEnd(wallet, calls).reach();
       }
     }
     return switch (calls.query(wallet.account())) {
@@ -196,12 +196,15 @@ final class WalletCall {
   @Nullable SettlementOutcome settle(@Nullable Signer cancelling)
       throws IOException, WalletException {
     wallet.checkLedger(committee);
+    if (cancelling != null) {
+      wallet.cancelWithdrawal(cancelling, committee);
+    }
     if (wallet.openWithdrawal() == null) {
       return null;
     }
     // Authorities take the receipt only after the certificate.
     confirmEarlier();
-    return new WithdrawalEnd(wallet, calls).reach(cancelling);
+    return new WithdrawalEnd(wallet, calls).reach();
   }
 
   /** The pending payment is in the way of another; for ever if the account is frozen. */

@@ -4,6 +4,7 @@ import io.meshpay.client.wallet.WalletException.Reason;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.certificate.TransferCertificate;
 import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.crypto.Domain;
 import io.meshpay.protocol.crypto.KeyDocument;
 import io.meshpay.protocol.crypto.Signer;
 import io.meshpay.protocol.crypto.SigningKey;
@@ -13,6 +14,7 @@ import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.protocol.value.Signature;
 import java.io.IOException;
 import java.util.List;
 import java.util.UUID;
@@ -252,6 +254,22 @@ public final class Wallet implements AutoCloseable {
   /** The same for a payment: released programs look for it so. */
   public void certified(TransferCertificate certificate) throws IOException {
     certified((Certificate) certificate);
+  }
+
+  /**
+   * Durably notes that the pending or open withdrawal is to be voided instead of paid out. Does
+   * nothing if there is none, or if a gateway has already decided it.
+   */
+  public void cancelWithdrawal(Signer signer, Committee committee)
+      throws IOException, WalletException {
+    checkLedger(committee);
+    WithdrawalOrder order = files.document().undecidedWithdrawal();
+    if (order != null && view().cancellation() == null) {
+      Digest digest = order.digest();
+      Signature signature =
+          signer.sign(committee.signingContext().message(Domain.VOID_REQUEST, digest.toBytes()));
+      files.replace(files.document().withCancellation(new Cancellation(digest, signature)));
+    }
   }
 
   /** Keeps a gateway's receipt of the open withdrawal; only then may it be sent on. */

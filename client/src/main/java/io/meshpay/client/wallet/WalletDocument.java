@@ -16,6 +16,7 @@ import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.protocol.sbe.OrderKind;
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.protocol.value.Signature;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
@@ -43,9 +44,11 @@ import tools.jackson.databind.node.ObjectNode;
  * "pending": {"committee": id, "order": base64url, "certificate": receipt text, absent without one}
  * "withdrawal": {"certificate": receipt text, "receipt": base64url, absent without one}, of the
  *               withdrawal that is certified and hasn't ended; absent for none
+ * "cancellation": {"order": digest, "signature": hex}, while a cancelled withdrawal has no receipt
  * </pre>
  *
- * <p>One with a withdrawal that isn't over has version 2, as earlier programs would lose it.
+ * <p>One with a withdrawal that isn't over has version 2, as earlier programs would lose it. One
+ * with a cancellation has version 3, as earlier programs would have the withdrawal paid out.
  *
  * @param keyDocument the text of the key document
  * @param account the public key that it states
@@ -59,10 +62,12 @@ record WalletDocument(
     long historyBytes,
     HistoryLoss loss,
     @Nullable PendingOrder pending,
-    @Nullable OpenWithdrawal withdrawal) {
+    @Nullable OpenWithdrawal withdrawal,
+    @Nullable Cancellation cancellation) {
   private static final String FORMAT = "meshpay-wallet";
   private static final int VERSION = 1;
   private static final int VERSION_WITH_WITHDRAWAL = 2;
+  private static final int VERSION_WITH_CANCELLATION = 3;
   private static final List<OrderKind> KINDS = List.of(OrderKind.TRANSFER, OrderKind.WITHDRAWAL);
   private static final JsonMapper JSON =
       JsonMapper.builder().enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build();
@@ -78,6 +83,7 @@ record WalletDocument(
         0,
         HistoryLoss.NONE,
         null,
+        null,
         null);
   }
 
@@ -92,7 +98,8 @@ record WalletDocument(
         historyBytes,
         loss,
         pending,
-        withdrawal);
+        withdrawal,
+        cancellation);
   }
 
   /** Another first number that was never signed, otherwise the same. */
@@ -106,7 +113,8 @@ record WalletDocument(
         historyBytes,
         loss,
         pending,
-        withdrawal);
+        withdrawal,
+        cancellation);
   }
 
   /** Another first unconfirmed number, otherwise the same. */
@@ -120,7 +128,8 @@ record WalletDocument(
         historyBytes,
         loss,
         pending,
-        withdrawal);
+        withdrawal,
+        cancellation);
   }
 
   /** Another length of the history, otherwise the same. */
@@ -134,7 +143,8 @@ record WalletDocument(
         bytes,
         loss,
         pending,
-        withdrawal);
+        withdrawal,
+        cancellation);
   }
 
   /** Another loss of the history, otherwise the same. */
@@ -148,7 +158,8 @@ record WalletDocument(
         historyBytes,
         other,
         pending,
-        withdrawal);
+        withdrawal,
+        cancellation);
   }
 
   /** Another pending payment, otherwise the same. */
@@ -162,7 +173,8 @@ record WalletDocument(
         historyBytes,
         loss,
         other,
-        withdrawal);
+        withdrawal,
+        cancellation);
   }
 
   /** Another withdrawal that hasn't ended, otherwise the same. */
@@ -176,7 +188,29 @@ record WalletDocument(
         historyBytes,
         loss,
         pending,
-        other);
+        other,
+        cancellation);
+  }
+
+  /** Returns a copy with a cancellation. */
+  WalletDocument withCancellation(Cancellation other) {
+    return new WalletDocument(keyDocument, account, ledger, nextSequenceNumber, unconfirmedFrom, historyBytes, loss, pending, withdrawal, other);
+  }
+
+  /** The withdrawal that is signed and has no gateway's receipt yet; null if there is none. */
+  @Nullable WithdrawalOrder undecidedWithdrawal() {
+    if (withdrawal != null && withdrawal.receipt() == null) {
+      return withdrawal.certificate().order();
+    }
+    return pending != null && pending.order() instanceof WithdrawalOrder order ? order : null;
+  }
+
+  /** The cancellation of the undecided withdrawal; null if there is none. */
+  @Nullable Cancellation activeCancellation() {
+    WithdrawalOrder order = undecidedWithdrawal();
+    return cancellation != null && order != null && order.digest().equals(cancellation.order())
+        ? cancellation
+        : null;
   }
 
   /**
@@ -236,11 +270,20 @@ record WalletDocument(
         node.put("receipt", Base64.getUrlEncoder().encodeToString(receipt.block()));
       }
     }
+    Cancellation active = activeCancellation();
+    if (active != null) {
+      root.putObject("cancellation")
+          .put("order", active.order().toHex())
+          .put("signature", active.signature().toHex());
+    }
     String text = JSON.writerWithDefaultPrettyPrinter().writeValueAsString(root) + "\n";
     return text.getBytes(StandardCharsets.UTF_8);
   }
 
   private int version() {
+    if (activeCancellation() != null) {
+      return VERSION_WITH_CANCELLATION;
+    }
     boolean isWithdrawing =
         withdrawal != null || (pending != null && pending.order() instanceof WithdrawalOrder);
     return isWithdrawing ? VERSION_WITH_WITHDRAWAL : VERSION;
@@ -258,7 +301,7 @@ record WalletDocument(
         throw new WalletException(Reason.DAMAGED, "it is no MeshPay wallet");
       }
       int version = root.path("version").asInt(0);
-      if (version > VERSION_WITH_WITHDRAWAL) {
+      if (version > VERSION_WITH_CANCELLATION) {
         throw new WalletException(Reason.DAMAGED, "it was made by a newer MeshPay: use that");
       }
       if (version < VERSION) {
@@ -293,7 +336,13 @@ record WalletDocument(
         number(root, "historyBytes"),
         root.has("historyLoss") ? loss(root.path("historyLoss")) : HistoryLoss.NONE,
         root.has("pending") ? pending(root.path("pending")) : null,
-        root.has("withdrawal") ? withdrawal(root.path("withdrawal")) : null);
+        root.has("withdrawal") ? withdrawal(root.path("withdrawal")) : null,
+        root.has("cancellation") ? cancellation(root.path("cancellation")) : null);
+  }
+
+  private static Cancellation cancellation(JsonNode node) {
+    return new Cancellation(
+        Digest.fromHex(text(node, "order")), Signature.fromHex(text(node, "signature")));
   }
 
   private static HistoryLoss loss(JsonNode node) {

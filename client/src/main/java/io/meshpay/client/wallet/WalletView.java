@@ -4,7 +4,9 @@ import io.meshpay.client.wallet.WalletException.Reason;
 import io.meshpay.protocol.crypto.KeyDocument;
 import io.meshpay.protocol.crypto.KeyDocumentException;
 import io.meshpay.protocol.crypto.SigningKey;
+import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.protocol.value.Signature;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +34,17 @@ public final class WalletView {
   /** The payment or withdrawal that must be finished before another; null if there is none. */
   public @Nullable PendingOrder pendingOrder() {
     return document.pending();
+  }
+
+  /** The withdrawal that is signed and has no gateway's receipt yet; null if there is none. */
+  public @Nullable WithdrawalOrder undecidedWithdrawal() {
+    return document.undecidedWithdrawal();
+  }
+
+  /** The signed request to void the unfinished withdrawal; null unless it was cancelled. */
+  public @Nullable Signature cancellation() {
+    Cancellation active = document.activeCancellation();
+    return active == null ? null : active.signature();
   }
 
   /** All withdrawals, the oldest first. */

@@ -3,6 +3,7 @@ package io.meshpay.client.command;
 import static io.meshpay.client.command.CommandLineHarness.run;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.client.command.CommandLineHarness.Result;
@@ -15,6 +16,7 @@ import io.meshpay.protocol.committee.Endpoint;
 import io.meshpay.protocol.committee.GatewayMember;
 import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.protocol.message.Settlement;
+import io.meshpay.protocol.message.VoidRequest;
 import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.protocol.sbe.Outcome;
 import io.meshpay.testing.TestCommittee;
@@ -139,5 +141,38 @@ final class WalletWithdrawTest {
   void whatHasExpiredIsSaidToHave() throws Exception {
     end(Outcome.VOIDED, EXPIRY_MICROS + 1);
     assertRefused("NOTHING_OPEN", "expired before", "--cancel");
+  }
+
+  @Test
+  void aCancellationOutlivesItsTimeOutAndEndsWithTheWithdrawal() throws Exception {
+    WithdrawalCertificate certificate;
+    try (Wallet wallet = Wallet.open(new DiskWalletStorage(walletFile))) {
+      certificate = lock(wallet);
+    }
+    assertTrue(Files.readString(walletFile).contains("\"version\" : 2"));
+    try (Wallet wallet = Wallet.open(new DiskWalletStorage(walletFile))) {
+      wallet.cancelWithdrawal(ALICE, committee.committee());
+    }
+    assertTrue(Files.readString(walletFile).contains("\"version\" : 3"));
+    try (Wallet wallet = Wallet.open(new DiskWalletStorage(walletFile))) {
+      assertEquals(
+          VoidRequest.sign(0, certificate, ALICE, committee.context()).signature(),
+          wallet.view().cancellation());
+      wallet.receipted(
+          Settlement.sign(GATEWAY, committee.context(), 0, Outcome.VOIDED, certificate, 1));
+      wallet.endWithdrawal();
+      assertTrue(Files.readString(walletFile).contains("\"version\" : 1"));
+      var _ = lock(wallet);
+      assertNull(wallet.view().cancellation(), "the next withdrawal is not cancelled");
+    }
+  }
+
+  @Test
+  void anExpiredWithdrawalSaysHowToGetTheAmountBack() throws Exception {
+    try (Wallet wallet = Wallet.open(new DiskWalletStorage(walletFile))) {
+      var _ = lock(wallet);
+    }
+    String listed = run("withdrawals", "--wallet", walletFile, "--committee", committeeFile).out();
+    assertTrue(listed.contains("expired at 1970") && listed.contains("--cancel"), listed);
   }
 }
