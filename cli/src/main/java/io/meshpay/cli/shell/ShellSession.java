@@ -122,7 +122,8 @@ final class ShellSession {
         (option, value) -> {
           boolean isTyped =
               rest.stream().anyMatch(word -> word.equals(option) || word.startsWith(option + "="));
-          if (called.findOption(option) != null && !isTyped) {
+          // "wallet defaults" would save what it is given.
+          if (called.findOption(option) != null && !isTyped && !called.name().equals("defaults")) {
             arguments.add(option + "=" + value);
           }
         });

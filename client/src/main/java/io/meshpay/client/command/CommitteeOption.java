@@ -6,15 +6,17 @@ import io.meshpay.protocol.committee.InvalidCommitteeException;
 import io.meshpay.protocol.file.FailureText;
 import java.io.IOException;
 import java.nio.file.Path;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code --committee}. */
+@Command(defaultValueProvider = UserDefaults.class)
 public final class CommitteeOption {
   @Option(
       names = "--committee",
       required = true,
       paramLabel = "FILE",
-      description = "The committee file, committee.json.")
+      descriptionKey = UserDefaults.COMMITTEE, description = "The committee file, committee.json (default: MESHPAY_COMMITTEE, then \"wallet defaults\").")
   Path file;
 
   /** The file, as it was given. */
@@ -24,6 +26,10 @@ public final class CommitteeOption {
 
   /** The committee that the file describes. */
   public Committee read() throws CommandFailure {
+    return read(file);
+  }
+
+  static Committee read(Path file) throws CommandFailure {
     try {
       return CommitteeFile.read(file);
     } catch (InvalidCommitteeException e) {

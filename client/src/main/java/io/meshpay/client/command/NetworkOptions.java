@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.TypeConversionException;
@@ -59,7 +60,8 @@ public final class NetworkOptions {
 
   /** What was asked for, with the keys of the mesh that the command's committee file is of. */
   public ClientOptions clientOptions() throws CommandFailure {
-    Path committee = command.commandLine().getParseResult().matchedOptionValue("--committee", null);
+    OptionSpec option = command.findOption("--committee");
+    Path committee = option == null ? null : option.getValue();
     return ClientOptions.ofThisMachine()
         .withTransport(transport)
         .withInterface(interfaceName)

@@ -10,6 +10,7 @@ import picocli.CommandLine.Command;
     mixinStandardHelpOptions = true,
     subcommands = {
       WalletCreate.class,
+      WalletDefaults.class,
       WalletAddress.class,
       WalletBalance.class,
       WalletPay.class,

@@ -2,11 +2,13 @@ package io.meshpay.client.command;
 
 import io.meshpay.client.wallet.DiskWalletStorage;
 import java.nio.file.Path;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code --wallet}. */
+@Command(defaultValueProvider = UserDefaults.class)
 final class WalletOption {
-  @Option(names = "--wallet", required = true, paramLabel = "FILE", description = "The wallet.")
+  @Option(names = "--wallet", required = true, paramLabel = "FILE", descriptionKey = UserDefaults.WALLET, description = "The wallet (default: MESHPAY_WALLET, then \"wallet defaults\").")
   Path file;
 
   DiskWalletStorage storage() throws CommandFailure {

@@ -12,6 +12,11 @@ import tools.jackson.databind.json.JsonMapper;
 final class CommandLineHarness {
   private static final JsonMapper JSON = JsonMapper.builder().build();
 
+  static {
+    // Tests never read the defaults of the user who runs them.
+    System.setProperty(UserDefaults.FILE_PROPERTY, "target/no-user-defaults");
+  }
+
   /** How one command ended. */
   record Result(int exitCode, String out, String err) {
     /** Its standard output as JSON. */

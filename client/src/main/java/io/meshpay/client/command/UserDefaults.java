@@ -1,0 +1,98 @@
+package io.meshpay.client.command;
+
+import io.meshpay.protocol.file.DurableFiles;
+import java.io.IOException;
+import java.io.StringReader;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Properties;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.IDefaultValueProvider;
+import picocli.CommandLine.Model.ArgSpec;
+
+/**
+ * The defaults of {@code --wallet} and {@code --committee}: the environment first, then a per-user
+ * file in the location that the XDG Base Directory Specification gives.
+ *
+ * <p>An option opts in through its {@code descriptionKey}, so that a gateway's {@code --wallet}
+ * never falls back to a personal wallet.
+ */
+public final class UserDefaults implements IDefaultValueProvider {
+  /** A system property that names the only source of defaults, for tests. */
+  public static final String FILE_PROPERTY = "meshpay.defaults";
+
+  /** The key of the default wallet. */
+  public static final String WALLET = "wallet";
+
+  /** The key of the default committee file. */
+  public static final String COMMITTEE = "committee";
+
+  private final Map<String, String> environment;
+  private final Path file;
+
+  /** The defaults of this process. */
+  public UserDefaults() {
+    this(
+        System.getProperty(FILE_PROPERTY) == null ? System.getenv() : Map.of(),
+        System.getProperty(FILE_PROPERTY));
+  }
+
+  UserDefaults(Map<String, String> environment, @Nullable String file) {
+    this.environment = environment;
+    String base = environment.getOrDefault("XDG_CONFIG_HOME", "");
+    String home = environment.getOrDefault("HOME", System.getProperty("user.home"));
+    Path folder = Path.of(base).isAbsolute() ? Path.of(base) : Path.of(home, ".config");
+    this.file = file == null ? folder.resolve("meshpay/defaults.properties") : Path.of(file);
+  }
+
+  @Override
+  public @Nullable String defaultValue(ArgSpec argument) {
+    String key = argument.descriptionKey();
+    if (!WALLET.equals(key) && !COMMITTEE.equals(key)) {
+      return null;
+    }
+    try {
+      return get(key);
+    } catch (IOException unreadable) {
+      // picocli also asks when the option is given. "wallet defaults" reports the failure.
+      return null;
+    }
+  }
+
+  /** The default for {@link #WALLET} or {@link #COMMITTEE}; null if none is set. */
+  public @Nullable String get(String key) throws IOException {
+    String value = environment.getOrDefault(variable(key), "");
+    return value.isEmpty() ? read().getProperty(key) : value;
+  }
+
+  static String variable(String key) {
+    return "MESHPAY_" + key.toUpperCase(Locale.ROOT);
+  }
+
+  Path file() {
+    return file;
+  }
+
+  Properties read() throws IOException {
+    Properties saved = new Properties();
+    if (Files.exists(file)) {
+      try {
+        saved.load(new StringReader(Files.readString(file)));
+      } catch (IllegalArgumentException e) {
+        throw new IOException(file + " is malformed; reset it with \"wallet defaults --clear\"", e);
+      }
+    }
+    return saved;
+  }
+
+  void write(Properties saved) throws IOException {
+    StringWriter text = new StringWriter();
+    saved.store(text, "Written by meshpay wallet defaults");
+    DurableFiles.createFolders(Objects.requireNonNull(file.toAbsolutePath().getParent()));
+    DurableFiles.replace(file, text.toString());
+  }
+}
