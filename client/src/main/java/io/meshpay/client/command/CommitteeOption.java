@@ -16,7 +16,9 @@ public final class CommitteeOption {
       names = "--committee",
       required = true,
       paramLabel = "FILE",
-      descriptionKey = UserDefaults.COMMITTEE, description = "The committee file, committee.json (default: MESHPAY_COMMITTEE, then \"wallet defaults\").")
+      descriptionKey = UserDefaults.COMMITTEE,
+      description =
+          "The committee file, committee.json (default: MESHPAY_COMMITTEE, then \"wallet defaults\").")
   Path file;
 
   /** The file, as it was given. */

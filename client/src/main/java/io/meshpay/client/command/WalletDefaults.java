@@ -27,7 +27,10 @@ final class WalletDefaults extends WalletSubcommand {
   @Option(names = "--wallet", paramLabel = "FILE", description = "The new default wallet.")
   @Nullable Path wallet;
 
-  @Option(names = "--committee", paramLabel = "FILE", description = "The new default committee file.")
+  @Option(
+      names = "--committee",
+      paramLabel = "FILE",
+      description = "The new default committee file.")
   @Nullable Path committee;
 
   @Option(names = "--clear", description = "Forget the saved defaults.")

@@ -8,7 +8,12 @@ import picocli.CommandLine.Option;
 /** {@code --wallet}. */
 @Command(defaultValueProvider = UserDefaults.class)
 final class WalletOption {
-  @Option(names = "--wallet", required = true, paramLabel = "FILE", descriptionKey = UserDefaults.WALLET, description = "The wallet (default: MESHPAY_WALLET, then \"wallet defaults\").")
+  @Option(
+      names = "--wallet",
+      required = true,
+      paramLabel = "FILE",
+      descriptionKey = UserDefaults.WALLET,
+      description = "The wallet (default: MESHPAY_WALLET, then \"wallet defaults\").")
   Path file;
 
   DiskWalletStorage storage() throws CommandFailure {

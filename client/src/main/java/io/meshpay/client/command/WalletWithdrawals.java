@@ -59,7 +59,8 @@ final class WalletWithdrawals extends WalletSubcommand {
               .formatted(
                   Wording.time(withdrawal.order().timestampMicros()),
                   Wording.payment(committee, withdrawal.order()),
-                  new WithdrawalReport(committee, withdrawal.order(), next).describe(withdrawal, isCancelled)));
+                  new WithdrawalReport(committee, withdrawal.order(), next)
+                      .describe(withdrawal, isCancelled)));
     }
     output.result(
         json,

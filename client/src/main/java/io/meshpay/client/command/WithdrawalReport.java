@@ -141,7 +141,9 @@ final class WithdrawalReport {
     Settlement receipt = withdrawal.receipt();
     return switch (withdrawal.state()) {
       case PENDING ->
-          (isCancelled ? "is being cancelled" : "isn't certified yet") + "; go on with: " + next.resume();
+          (isCancelled ? "is being cancelled" : "isn't certified yet")
+              + "; go on with: "
+              + next.resume();
       case CERTIFIED -> describeLocked(isCancelled);
       case SETTLED, VOIDED ->
           receipt == null

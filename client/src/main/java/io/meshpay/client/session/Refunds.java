@@ -24,8 +24,9 @@ import org.jspecify.annotations.Nullable;
  * Gives back what somebody has paid to a wallet: each refund once, and never more than was paid.
  *
  * <p>Earlier refunds are in the wallet's history, once {@link SentHistoryRecovery} has found it to
- * hold every number below the next one. So a refund is signed with that number or not at all: if a copy of the wallet has
- * paid in between, its payments are taken in first, and looked at like the others.
+ * hold every number below the next one. So a refund is signed with that number or not at all: if a
+ * copy of the wallet has paid in between, its payments are taken in first, and looked at like the
+ * others.
  */
 public final class Refunds {
   /** Instead of an amount: all that wasn't given back yet. */

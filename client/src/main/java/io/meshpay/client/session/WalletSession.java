@@ -103,8 +103,8 @@ public final class WalletSession {
   }
 
   /**
-   * Has the certified withdrawal paid out by a gateway, and brings the committee its receipt.
-   * One that was cancelled is voided instead.
+   * Has the certified withdrawal paid out by a gateway, and brings the committee its receipt. One
+   * that was cancelled is voided instead.
    *
    * @return null if there is none that isn't over
    */

@@ -194,7 +194,17 @@ record WalletDocument(
 
   /** Returns a copy with a cancellation. */
   WalletDocument withCancellation(Cancellation other) {
-    return new WalletDocument(keyDocument, account, ledger, nextSequenceNumber, unconfirmedFrom, historyBytes, loss, pending, withdrawal, other);
+    return new WalletDocument(
+        keyDocument,
+        account,
+        ledger,
+        nextSequenceNumber,
+        unconfirmedFrom,
+        historyBytes,
+        loss,
+        pending,
+        withdrawal,
+        other);
   }
 
   /** The withdrawal that is signed and has no gateway's receipt yet; null if there is none. */

@@ -65,7 +65,9 @@ final class LostHistoryTest extends WalletCommands {
         run("request", "--wallet", bob, "--committee", committee, "--amount=60", "--token=USD")
             .out()
             .strip();
-    Object[] pay = {"pay", "--wallet", alice, "--committee", committee, "--request", request, "--json"};
+    Object[] pay = {
+      "pay", "--wallet", alice, "--committee", committee, "--request", request, "--json"
+    };
     loseAfter(loss, alice, () -> assertEquals(0, run(pay).exitCode()));
     assertEquals("ALREADY_PAID", run(pay).text("code"));
     assertBalance("40.00", alice);
