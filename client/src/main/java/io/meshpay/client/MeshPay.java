@@ -201,6 +201,20 @@ public final class MeshPay implements AutoCloseable {
     return paidBefore(number, wanted);
   }
 
+  /**
+   * Like {@link #pay(long, String, String)}, with an order id of the caller's choice. A payment
+   * that was already signed under this number keeps its id.
+   */
+  public synchronized Payment pay(long number, String address, String amount, UUID orderId)
+      throws NotPaidException, IOException, WalletException {
+    nextOrderId = orderId;
+    try {
+      return pay(number, address, amount);
+    } finally {
+      nextOrderId = null;
+    }
+  }
+
   private static boolean isSpent(PaymentResult result) {
     return result instanceof PaymentResult.Refused refused
         && refused.code().equals(NotPaidException.NUMBER_SPENT);

@@ -14,7 +14,6 @@ import picocli.CommandLine.Option;
 public final class CommitteeOption {
   @Option(
       names = "--committee",
-      required = true,
       paramLabel = "FILE",
       descriptionKey = UserDefaults.COMMITTEE,
       description =
@@ -28,6 +27,11 @@ public final class CommitteeOption {
 
   /** The committee that the file describes. */
   public Committee read() throws CommandFailure {
+    if (file == null) {
+      throw CommandFailure.usage(
+          "no committee file: give --committee, set MESHPAY_COMMITTEE, or save a default with "
+              + Launcher.command("wallet", "defaults", "--committee", "FILE"));
+    }
     return read(file);
   }
 

@@ -16,7 +16,7 @@ final class WalletDocumentTest {
     String text = new String(fresh.toBytes(), StandardCharsets.UTF_8);
     assertEquals(fresh.account(), parse(text).account());
     // The first version is the wallet's, the second that of the key in it.
-    String newer = text.replaceFirst("\"version\" : 1", "\"version\" : 3");
+    String newer = text.replaceFirst("\"version\" : 1", "\"version\" : 4");
     String message =
         String.valueOf(assertThrows(WalletException.class, () -> parse(newer)).getMessage());
     assertTrue(message.contains("was made by a newer MeshPay"), message);
