@@ -34,6 +34,11 @@ public interface AnswerCheck {
     return false;
   }
 
+  /** Whether a gateway of the committee has signed a receipt. */
+  default boolean isReceipt(Settlement receipt) {
+    return false;
+  }
+
   /** How many signatures a check remembers: of four authorities at full load, some seconds'. */
   int SIGNATURES_REMEMBERED = 1 << 13;
 
@@ -83,6 +88,11 @@ public interface AnswerCheck {
       @Override
       public boolean isReceiptOf(Order withdrawal, Settlement receipt) {
         return receipts.isReceiptOf(withdrawal, receipt);
+      }
+
+      @Override
+      public boolean isReceipt(Settlement receipt) {
+        return receipts.isReceipt(receipt);
       }
     };
   }

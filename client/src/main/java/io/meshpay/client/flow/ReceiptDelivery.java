@@ -1,20 +1,34 @@
 package io.meshpay.client.flow;
 
 import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.message.ConfirmationResponse;
 import io.meshpay.protocol.message.ErrorMessage;
 import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.message.Settlement;
+import io.meshpay.protocol.message.SettlementRequest;
+import io.meshpay.protocol.message.SettlementResponse;
 import io.meshpay.protocol.value.Digest;
+import java.util.BitSet;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
-/** Brings a gateway's receipt to all authorities, and collects their acknowledgements. */
+/**
+ * Brings a gateway's receipt to all authorities, and collects their acknowledgements.
+ *
+ * <p>An authority that has acknowledged a contradicting receipt never acknowledges this one. It is
+ * asked which receipt it has applied: if that has the same effect as this one, it counts as
+ * delivered; if that takes precedence, the caller delivers it instead.
+ */
 final class ReceiptDelivery {
   private final Committee committee;
   private final AnswerCheck check;
   private final Settlement receipt;
-  private final Digest digest;
   private final Inquiry authorities;
+
+  /** The authorities that are asked for their receipt next. */
+  private final BitSet contradicting = new BitSet();
+
   private long acknowledgedPower;
 
   /**
@@ -29,8 +43,13 @@ final class ReceiptDelivery {
     this.committee = committee;
     this.check = check;
     this.receipt = receipt;
-    digest = receipt.digest();
-    authorities = new Inquiry(committee.members().size(), settings, _ -> receipt, effects);
+    authorities = new Inquiry(committee.members().size(), settings, this::request, effects);
+  }
+
+  private Message.Request request(Respondent authority) {
+    return contradicting.get(authority.authority)
+        ? new SettlementRequest(receipt.requestId(), receipt.account(), receipt.sequenceNumber())
+        : receipt;
   }
 
   Settlement receipt() {
@@ -45,7 +64,7 @@ final class ReceiptDelivery {
     authorities.onTime(nowMicros);
   }
 
-  /** The power of all that acknowledged. */
+  /** The power of all that acknowledged the receipt, or applied it after another one. */
   long acknowledgedPower() {
     return acknowledgedPower;
   }
@@ -58,22 +77,60 @@ final class ReceiptDelivery {
     return acknowledgedPower == committee.totalPower();
   }
 
-  void onAnswer(Respondent authority, Message.Response message, long nowMicros) {
+  /** Takes an answer; returns the receipt in it if that supersedes this one. */
+  @Nullable Settlement onAnswer(Respondent authority, Message.Response message, long nowMicros) {
     if (authorities.isDone(authority)) {
-      return;
+      return null;
     }
+    boolean wasAskedForReceipt = contradicting.get(authority.authority);
+    contradicting.clear(authority.authority);
     switch (message) {
-      case ConfirmationResponse response when isAcknowledgement(authority, response) -> {
-        acknowledgedPower += committee.members().get(authority.authority).votingPower();
-        authorities.done(authority);
+      case ConfirmationResponse response
+          when isAcknowledgement(check, receipt, authority, response) ->
+          count(authority);
+      case SettlementResponse response
+          when isOfSameWithdrawal(check, receipt, response.receipt()) -> {
+        if (response.receipt().supersedes(receipt)) {
+          return response.receipt();
+        }
+        if (wasAskedForReceipt && !response.receipt().contradicts(receipt)) {
+          count(authority);
+        }
+      }
+      case ErrorMessage error when isContradiction(error) -> {
+        contradicting.set(authority.authority);
+        authority.lastRefusal = error.code();
+        if (!wasAskedForReceipt) {
+          authorities.ask(authority, nowMicros);
+        }
       }
       // It may lack the withdrawal itself, and then gets that from the other authorities.
       case ErrorMessage error -> authorities.refused(authority, error.code(), nowMicros);
       default -> authority.invalid();
     }
+    return null;
   }
 
-  private boolean isAcknowledgement(Respondent authority, ConfirmationResponse response) {
+  private void count(Respondent authority) {
+    acknowledgedPower += committee.members().get(authority.authority).votingPower();
+    authorities.done(authority);
+  }
+
+  static boolean isContradiction(ErrorMessage error) {
+    return error.code() == ErrorCode.UNKNOWN_WITHDRAWAL
+        && error.detail() == Settlement.CONTRADICTED;
+  }
+
+  static boolean isOfSameWithdrawal(AnswerCheck check, Settlement receipt, Settlement other) {
+    return other.orderDigest().equals(receipt.orderDigest())
+        && other.account().equals(receipt.account())
+        && other.sequenceNumber() == receipt.sequenceNumber()
+        && check.isReceipt(other);
+  }
+
+  static boolean isAcknowledgement(
+      AnswerCheck check, Settlement receipt, Respondent authority, ConfirmationResponse response) {
+    Digest digest = receipt.digest();
     return response.orderDigest().equals(digest)
         && response.acknowledgement().authority() == authority.authority
         && check.isAcknowledgement(digest, response.acknowledgement());

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The end of a certified withdrawal: has a gateway pay it out, or void it, has the receipt
  * persisted, and brings that to all authorities. It reports success when a quorum has it, and then
- * goes on delivering to the others for a while.
+ * goes on delivering to the others for a while. If an authority shows a receipt that takes
+ * precedence, the flow persists, delivers and reports that one instead.
  *
  * <p>Nodes are the committee's authorities, and behind them its gateways.
  */
@@ -119,8 +120,14 @@ public final class SettlementFlow implements Flow {
         deliver(receipt, nowMicros);
       }
     } else if (delivery != null && id == DELIVERY_ID) {
-      delivery.onAnswer(peer, message, nowMicros);
-      reportDelivery(delivery, nowMicros);
+      Settlement superseding = delivery.onAnswer(peer, message, nowMicros);
+      if (superseding == null) {
+        reportDelivery(delivery, nowMicros);
+      } else if (isReported) {
+        isEnded = true; // Anti-entropy spreads the other receipt.
+      } else {
+        deliver(superseding, nowMicros);
+      }
     }
     return Effect.take(effects);
   }

@@ -8,6 +8,7 @@ import io.meshpay.client.flow.PaymentFlow;
 import io.meshpay.client.flow.PaymentOutcome;
 import io.meshpay.client.flow.Progress;
 import io.meshpay.client.flow.QueryOutcome;
+import io.meshpay.client.flow.ReceiptInquiry;
 import io.meshpay.client.flow.SettlementOutcome;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.message.Settlement;
@@ -62,6 +63,19 @@ abstract class ActiveFlow {
       @Override
       void report(SettlementOutcome outcome) {
         listener.onOutcome(outcome);
+      }
+    };
+  }
+
+  static <T> ActiveFlow of(ReceiptInquiry<T> inquiry, ReceiptListener<T> listener) {
+    return new ActiveFlow(inquiry, listener) {
+      @Override
+      void ended() {
+        T outcome = inquiry.outcome();
+        if (outcome != null) {
+          listener.onOutcome(outcome);
+        }
+        super.ended();
       }
     };
   }

@@ -4,6 +4,8 @@ import io.meshpay.client.flow.AnswerCheck;
 import io.meshpay.client.flow.Evidence;
 import io.meshpay.client.flow.FlowSettings;
 import io.meshpay.client.flow.HistoryQuestion;
+import io.meshpay.client.flow.ReceiptConfirmation;
+import io.meshpay.client.flow.ReceiptLookup;
 import io.meshpay.mesh.MeshLimits;
 import io.meshpay.mesh.discovery.MeshDiscovery;
 import io.meshpay.mesh.link.AuthorityLink;
@@ -222,6 +224,21 @@ public final class CommitteeClient implements CommitteeFlows, AutoCloseable {
   public void deliver(
       Certificate certificate, Evidence evidence, FlowSettings settings, PaymentListener listener) {
     begin(listener, () -> runner.deliver(certificate, evidence, settings, listener));
+  }
+
+  @Override
+  public void findReceipt(
+      PublicKey account,
+      long sequenceNumber,
+      FlowSettings settings,
+      ReceiptListener<ReceiptLookup> listener) {
+    begin(listener, () -> runner.findReceipt(account, sequenceNumber, settings, listener));
+  }
+
+  @Override
+  public void confirm(
+      Settlement receipt, FlowSettings settings, ReceiptListener<ReceiptConfirmation> listener) {
+    begin(listener, () -> runner.confirm(receipt, settings, listener));
   }
 
   @Override

@@ -3,6 +3,8 @@ package io.meshpay.client.net;
 import io.meshpay.client.flow.Evidence;
 import io.meshpay.client.flow.FlowSettings;
 import io.meshpay.client.flow.HistoryQuestion;
+import io.meshpay.client.flow.ReceiptConfirmation;
+import io.meshpay.client.flow.ReceiptLookup;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.certificate.WithdrawalCertificate;
 import io.meshpay.protocol.committee.Committee;
@@ -56,6 +58,23 @@ public interface CommitteeFlows {
   /** Delivers a certificate, which verifies, to all authorities. */
   void deliver(
       Certificate certificate, Evidence evidence, FlowSettings settings, PaymentListener listener);
+
+  /** Asks a quorum how a withdrawal ended. */
+  default void findReceipt(
+      PublicKey account,
+      long sequenceNumber,
+      FlowSettings settings,
+      ReceiptListener<ReceiptLookup> listener) {
+    listener.onFailed(new UnsupportedOperationException("findReceipt is not implemented"));
+    listener.onEnded();
+  }
+
+  /** Delivers a receipt, which verifies, and asks whether a quorum has accepted that very one. */
+  default void confirm(
+      Settlement receipt, FlowSettings settings, ReceiptListener<ReceiptConfirmation> listener) {
+    listener.onFailed(new UnsupportedOperationException("confirm is not implemented"));
+    listener.onEnded();
+  }
 
   /** Asks what the committee knows of an account. */
   void query(PublicKey account, FlowSettings settings, QueryListener listener);

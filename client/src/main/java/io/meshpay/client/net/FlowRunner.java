@@ -12,6 +12,10 @@ import io.meshpay.client.flow.HistoryQuery;
 import io.meshpay.client.flow.HistoryQuestion;
 import io.meshpay.client.flow.PaymentFlow;
 import io.meshpay.client.flow.PaymentOutcome;
+import io.meshpay.client.flow.ReceiptConfirmation;
+import io.meshpay.client.flow.ReceiptConfirmationFlow;
+import io.meshpay.client.flow.ReceiptLookup;
+import io.meshpay.client.flow.ReceiptQuery;
 import io.meshpay.client.flow.SettlementFlow;
 import io.meshpay.protocol.buffer.Buffers;
 import io.meshpay.protocol.certificate.Certificate;
@@ -216,6 +220,25 @@ public final class FlowRunner implements CommitteeFlows {
     PaymentFlow flow =
         PaymentFlow.ofCertificate(
             committee, check, share(evidence), settings, nextFirstRequestId(), certificate);
+    begin(ActiveFlow.of(flow, listener));
+  }
+
+  @Override
+  public void findReceipt(
+      PublicKey account,
+      long sequenceNumber,
+      FlowSettings settings,
+      ReceiptListener<ReceiptLookup> listener) {
+    ReceiptQuery flow =
+        new ReceiptQuery(committee, check, settings, nextFirstRequestId(), account, sequenceNumber);
+    begin(ActiveFlow.of(flow, listener));
+  }
+
+  @Override
+  public void confirm(
+      Settlement receipt, FlowSettings settings, ReceiptListener<ReceiptConfirmation> listener) {
+    ReceiptConfirmationFlow flow =
+        new ReceiptConfirmationFlow(committee, check, settings, nextFirstRequestId(), receipt);
     begin(ActiveFlow.of(flow, listener));
   }
 

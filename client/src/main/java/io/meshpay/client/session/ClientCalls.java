@@ -7,6 +7,8 @@ import io.meshpay.client.flow.HistoryQuestion;
 import io.meshpay.client.flow.PaymentOutcome;
 import io.meshpay.client.flow.Progress;
 import io.meshpay.client.flow.QueryOutcome;
+import io.meshpay.client.flow.ReceiptConfirmation;
+import io.meshpay.client.flow.ReceiptLookup;
 import io.meshpay.client.flow.SettlementOutcome;
 import io.meshpay.client.net.CommitteeClient;
 import io.meshpay.client.net.CommitteeFlows;
@@ -111,9 +113,29 @@ public final class ClientCalls {
     return begin().deliver(certificate, Evidence.NONE, TimedCalls.Keeper.NOTHING);
   }
 
-  /** Brings a gateway's receipt, which verifies, to the committee. */
+  /**
+   * Brings a gateway's receipt, which verifies, to the committee. The outcome may name another
+   * receipt that takes precedence. Use {@link #confirm} to decide on a payout.
+   */
   public SettlementOutcome deliver(Settlement receipt) throws IOException {
     return begin().deliver(receipt, TimedCalls.ReceiptKeeper.NOTHING);
+  }
+
+  /** Asks a quorum how a withdrawal ended. */
+  public ReceiptLookup findReceipt(PublicKey account, long sequenceNumber) throws IOException {
+    ReceiptCall<ReceiptLookup> call = new ReceiptCall<>();
+    flows.findReceipt(account, sequenceNumber, settings, call);
+    return call.await(waiting, settings);
+  }
+
+  /**
+   * Delivers a receipt, which verifies, and reports whether a quorum has accepted that very
+   * receipt. The withdrawal's certificate must have been delivered before.
+   */
+  public ReceiptConfirmation confirm(Settlement receipt) throws IOException {
+    ReceiptCall<ReceiptConfirmation> call = new ReceiptCall<>();
+    flows.confirm(receipt, settings, call);
+    return call.await(waiting, settings);
   }
 
   /**

@@ -32,6 +32,9 @@ public record Settlement(
   /** Length of {@link #block}. */
   public static final int BLOCK_BYTES = SettlementBlock.BYTES;
 
+  /** The detail of UNKNOWN_WITHDRAWAL if the authority has acknowledged a contradicting receipt. */
+  public static final long CONTRADICTED = 1;
+
   /** Refuses what the wire can't carry. */
   public Settlement {
     WireRange.checkUnsignedShort("gateway", gateway);
@@ -61,6 +64,25 @@ public record Settlement(
             Signature.of(new byte[Signature.BYTES]));
     byte[] message = context.message(Domain.SETTLEMENT_RECEIPT, unsigned.signedBody());
     return unsigned.with(0, signer.sign(message));
+  }
+
+  /**
+   * The rank of this receipt among those of one withdrawal; the lowest takes precedence. VOIDED
+   * comes first, so that no payer is debited late, then SETTLED by the gateway's index. Receipts of
+   * equal rank have the same effect on all balances.
+   */
+  public int rank() {
+    return outcome == Outcome.VOIDED ? 0 : 1 + gateway;
+  }
+
+  /** Whether another receipt of the same withdrawal sends the money to another account. */
+  public boolean contradicts(Settlement other) {
+    return rank() != other.rank();
+  }
+
+  /** Whether this receipt takes precedence over another one of the same withdrawal. */
+  public boolean supersedes(Settlement other) {
+    return rank() < other.rank();
   }
 
   /** The same receipt in another message. */

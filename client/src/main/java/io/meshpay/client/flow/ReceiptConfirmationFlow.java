@@ -1,0 +1,108 @@
+package io.meshpay.client.flow;
+
+import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.message.ConfirmationResponse;
+import io.meshpay.protocol.message.ErrorMessage;
+import io.meshpay.protocol.message.Message;
+import io.meshpay.protocol.message.Settlement;
+import io.meshpay.protocol.message.SettlementRequest;
+import io.meshpay.protocol.message.SettlementResponse;
+import io.meshpay.protocol.sbe.Outcome;
+import java.util.BitSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Delivers a receipt and finds out whether a quorum has accepted that very receipt.
+ *
+ * <p>An authority counts only if it acknowledges the receipt and then shows it as the one it holds.
+ * Neither is enough alone. Older authorities acknowledge every receipt of an ended withdrawal, and
+ * all acknowledge one that was signed again. An authority also holds a receipt that superseded an
+ * acknowledged one, which may have been paid out already.
+ */
+public final class ReceiptConfirmationFlow extends ReceiptInquiry<ReceiptConfirmation> {
+  private final AnswerCheck check;
+  private final Settlement receipt;
+  private final BitSet acknowledging = new BitSet();
+  private final BitSet refusing = new BitSet();
+
+  /** The voting power that has accepted another receipt first. */
+  private long opposedPower;
+
+  /** Of the receipts that those authorities hold, the one that takes precedence. */
+  private @Nullable Settlement prevailing;
+
+  /**
+   * @param firstRequestId a multiple of {@link #REQUEST_IDS}
+   * @param receipt one that verifies
+   */
+  public ReceiptConfirmationFlow(
+      Committee committee,
+      AnswerCheck check,
+      FlowSettings settings,
+      long firstRequestId,
+      Settlement receipt) {
+    super(committee, settings, firstRequestId);
+    this.check = check;
+    this.receipt = receipt.withRequestId(firstRequestId);
+  }
+
+  private boolean hasReceived(Respondent authority) {
+    return acknowledging.get(authority.authority) || refusing.get(authority.authority);
+  }
+
+  @Override
+  Message.Request request(Respondent authority) {
+    return hasReceived(authority)
+        ? new SettlementRequest(receipt.requestId(), receipt.account(), receipt.sequenceNumber())
+        : receipt;
+  }
+
+  @Override
+  @Nullable ReceiptConfirmation onAnswer(
+      Respondent authority, Message.Response answer, long nowMicros) {
+    switch (answer) {
+      case ConfirmationResponse response
+          when ReceiptDelivery.isAcknowledgement(check, receipt, authority, response) ->
+          askForHeld(authority, acknowledging, nowMicros);
+      case ErrorMessage error when ReceiptDelivery.isContradiction(error) ->
+          askForHeld(authority, refusing, nowMicros);
+      case SettlementResponse(Settlement held)
+          when hasReceived(authority) && ReceiptDelivery.isOfSameWithdrawal(check, receipt, held) ->
+          count(authority, held);
+      case ErrorMessage error -> authorities.refused(authority, error.code(), nowMicros);
+      default -> authority.invalid();
+    }
+    boolean isQuorumImpossible = committee.totalPower() - opposedPower < committee.quorum();
+    if (prevailing != null && (isQuorumImpossible || prevailing.supersedes(receipt))) {
+      return new ReceiptConfirmation.Contradicted(prevailing.withRequestId(0));
+    }
+    return countedPower >= committee.quorum() ? new ReceiptConfirmation.Acknowledged() : null;
+  }
+
+  private void askForHeld(Respondent authority, BitSet group, long nowMicros) {
+    if (!hasReceived(authority)) {
+      group.set(authority.authority);
+      authority.beginAnew();
+      authorities.ask(authority, nowMicros);
+    }
+  }
+
+  private void count(Respondent authority, Settlement held) {
+    // Two SETTLED receipts may stand for two payouts, whereas nothing is paid for a VOIDED one.
+    boolean isSame =
+        receipt.outcome() == Outcome.VOIDED ? !held.contradicts(receipt) : held.equals(receipt);
+    if (isSame && acknowledging.get(authority.authority)) {
+      countedPower += finish(authority);
+      return;
+    }
+    opposedPower += finish(authority);
+    if (prevailing == null || held.supersedes(prevailing)) {
+      prevailing = held;
+    }
+  }
+
+  @Override
+  ReceiptConfirmation timedOut() {
+    return new ReceiptConfirmation.Unknown(authorities.answers());
+  }
+}

@@ -1,0 +1,117 @@
+package io.meshpay.client.flow;
+
+import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.message.Message;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A flow that questions all authorities about a receipt until their answers, or the deadline,
+ * decide its outcome.
+ *
+ * @param <T> the outcome
+ */
+public abstract sealed class ReceiptInquiry<T> implements Flow
+    permits ReceiptQuery, ReceiptConfirmationFlow {
+  final Committee committee;
+  final Inquiry authorities;
+
+  /** The voting power whose answers count towards the quorum. */
+  long countedPower;
+
+  private final FlowSettings settings;
+  private final long firstRequestId;
+  private final List<Effect> effects = new ArrayList<>();
+  private @Nullable T outcome;
+  private long deadlineMicros = NEVER;
+
+  ReceiptInquiry(Committee committee, FlowSettings settings, long firstRequestId) {
+    this.committee = committee;
+    this.settings = settings;
+    this.firstRequestId = firstRequestId;
+    authorities = new Inquiry(committee.members().size(), settings, this::request, effects);
+  }
+
+  /** What an authority is asked now. */
+  abstract Message.Request request(Respondent authority);
+
+  /** Takes an authority's answer; returns the outcome if it is decided. */
+  abstract @Nullable T onAnswer(Respondent authority, Message.Response answer, long nowMicros);
+
+  /** The outcome when the deadline has passed. */
+  abstract T timedOut();
+
+  /** Stops asking an authority, and returns its voting power. */
+  final long finish(Respondent authority) {
+    authorities.done(authority);
+    return committee.members().get(authority.authority).votingPower();
+  }
+
+  /** The result; null until the flow has ended. */
+  public final @Nullable T outcome() {
+    return outcome;
+  }
+
+  @Override
+  public final List<Effect> start(long nowMicros) {
+    deadlineMicros = nowMicros + settings.deadlineMicros();
+    return onTime(nowMicros);
+  }
+
+  @Override
+  public final List<Effect> onMessage(int node, Message.Response message, long nowMicros) {
+    if (isEnded()
+        || message.requestId() != firstRequestId
+        || node < 0
+        || node >= authorities.size()) {
+      return List.of();
+    }
+    Respondent authority = authorities.peer(node);
+    if (!authorities.isDone(authority)) {
+      authority.isSilent = false;
+      outcome = onAnswer(authority, message, nowMicros);
+    }
+    return Effect.take(effects);
+  }
+
+  @Override
+  public final List<Effect> onTime(long nowMicros) {
+    if (!isEnded() && nowMicros >= deadlineMicros) {
+      outcome = timedOut();
+    }
+    if (!isEnded()) {
+      authorities.onTime(nowMicros);
+    }
+    return Effect.take(effects);
+  }
+
+  @Override
+  public final List<Effect> onReachable(int authority, long nowMicros) {
+    if (!isEnded()) {
+      authorities.onReachable(authority, nowMicros);
+    }
+    return Effect.take(effects);
+  }
+
+  @Override
+  public final long wakeAtMicros() {
+    return isEnded() ? NEVER : Math.min(deadlineMicros, authorities.wakeAtMicros());
+  }
+
+  @Override
+  public final long firstRequestId() {
+    return firstRequestId;
+  }
+
+  @Override
+  public final Progress progress() {
+    Progress.Step step = isEnded() ? Progress.Step.NOTHING : Progress.Step.ACKNOWLEDGEMENTS;
+    return new Progress(step, countedPower, committee.quorum());
+  }
+
+  @Override
+  public final boolean isEnded() {
+    return outcome != null;
+  }
+}

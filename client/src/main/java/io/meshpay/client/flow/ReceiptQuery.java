@@ -1,0 +1,74 @@
+package io.meshpay.client.flow;
+
+import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.error.ErrorCode;
+import io.meshpay.protocol.message.ErrorMessage;
+import io.meshpay.protocol.message.Message;
+import io.meshpay.protocol.message.Settlement;
+import io.meshpay.protocol.message.SettlementRequest;
+import io.meshpay.protocol.message.SettlementResponse;
+import io.meshpay.protocol.value.PublicKey;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Asks a quorum how a withdrawal ended. Only a valid receipt and NOT_ENDED count as answers; after
+ * any other error the authority is asked again.
+ */
+public final class ReceiptQuery extends ReceiptInquiry<ReceiptLookup> {
+  private final AnswerCheck check;
+  private final SettlementRequest request;
+  private @Nullable Settlement prevailing;
+
+  /**
+   * @param firstRequestId a multiple of {@link #REQUEST_IDS}
+   */
+  public ReceiptQuery(
+      Committee committee,
+      AnswerCheck check,
+      FlowSettings settings,
+      long firstRequestId,
+      PublicKey account,
+      long sequenceNumber) {
+    super(committee, settings, firstRequestId);
+    this.check = check;
+    request = new SettlementRequest(firstRequestId, account, sequenceNumber);
+  }
+
+  @Override
+  Message.Request request(Respondent authority) {
+    return request;
+  }
+
+  @Override
+  @Nullable ReceiptLookup onAnswer(Respondent authority, Message.Response answer, long nowMicros) {
+    switch (answer) {
+      case SettlementResponse(Settlement held) when isAskedFor(held) -> {
+        if (prevailing == null || held.supersedes(prevailing)) {
+          prevailing = held.withRequestId(0);
+        }
+        countedPower += finish(authority);
+      }
+      case ErrorMessage error when error.code() == ErrorCode.NOT_ENDED ->
+          countedPower += finish(authority);
+      case ErrorMessage error -> authorities.refused(authority, error.code(), nowMicros);
+      default -> authority.invalid();
+    }
+    if (countedPower < committee.quorum()) {
+      return null;
+    }
+    return prevailing == null ? new ReceiptLookup.NotEnded() : new ReceiptLookup.Found(prevailing);
+  }
+
+  private boolean isAskedFor(Settlement receipt) {
+    return receipt.account().equals(request.account())
+        && receipt.sequenceNumber() == request.sequenceNumber()
+        && check.isReceipt(receipt);
+  }
+
+  @Override
+  ReceiptLookup timedOut() {
+    return prevailing == null
+        ? new ReceiptLookup.Unknown(authorities.answers())
+        : new ReceiptLookup.Found(prevailing);
+  }
+}

@@ -1,0 +1,44 @@
+package io.meshpay.client.session;
+
+import io.meshpay.client.flow.FlowSettings;
+import io.meshpay.client.net.ReceiptListener;
+import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/** Lets a thread wait for the result of a question about a receipt. */
+final class ReceiptCall<T> implements ReceiptListener<T> {
+  /** The flow ends at its deadline by itself, unless the client's event loop has died. */
+  private static final long GRACE_MILLIS = TimeUnit.SECONDS.toMillis(5);
+
+  private final CompletableFuture<T> outcome = new CompletableFuture<>();
+
+  @Override
+  public void onOutcome(T ended) {
+    outcome.complete(ended);
+  }
+
+  @Override
+  public void onFailed(Exception cause) {
+    outcome.completeExceptionally(cause);
+  }
+
+  T await(Waiting waiting, FlowSettings settings) throws IOException {
+    try {
+      waiting.await(
+          outcome, TimeUnit.MICROSECONDS.toMillis(settings.deadlineMicros()) + GRACE_MILLIS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IOException("interrupted while asking the committee about a receipt", e);
+    }
+    if (!outcome.isDone()) {
+      throw new IOException("the client's event loop does not respond; restart the program");
+    }
+    if (outcome.isCompletedExceptionally()) {
+      Throwable cause = outcome.exceptionNow();
+      throw new IOException(
+          "cannot ask the committee about a receipt: " + cause.getMessage(), cause);
+    }
+    return outcome.resultNow();
+  }
+}
