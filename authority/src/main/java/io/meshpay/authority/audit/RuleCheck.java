@@ -6,6 +6,7 @@ import io.meshpay.protocol.committee.OpeningBalance;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.crypto.AccountKeys;
 import io.meshpay.protocol.error.ErrorCode;
+import io.meshpay.protocol.message.Settlement;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.order.OrderDigest;
 import io.meshpay.protocol.sbe.OrderKind;
@@ -92,14 +93,20 @@ final class RuleCheck {
     AccountStore other = new HeapAccountStore(Long.MAX_VALUE);
     var _ = snapshots.load(position, other, loaded -> {});
     var _ = open(other); // Who made it may have known nothing of issuers.
-    boolean[] isSame = {other.entries() == store.entries()};
-    AccountRecord own = new AccountRecord();
-    other.forEach(
+    return isContained(other, store) && isContained(store, other);
+  }
+
+  /** Earlier versions kept no receipts, so either side may lack some. */
+  private static boolean isContained(AccountStore part, AccountStore whole) {
+    boolean[] isContained = {true};
+    AccountRecord found = new AccountRecord();
+    part.forEach(
         (account, offset, slot, record) ->
-            isSame[0] &=
-                store.load(account, offset, slot, own)
-                    && own.buffer().compareTo(record.buffer()) == 0);
-    return isSame[0];
+            isContained[0] &=
+                whole.load(account, offset, slot, found)
+                    ? found.buffer().compareTo(record.buffer()) == 0
+                    : slot == AccountStore.RECEIPT_SLOT);
+    return isContained[0];
   }
 
   /** Applies the next change, or says in a few words why it can't be. */
@@ -131,6 +138,9 @@ final class RuleCheck {
         bytes.wrap(record.settlement());
         receipt.wrap(bytes, 0, SettlementDecoder.BLOCK_LENGTH, SettlementDecoder.SCHEMA_VERSION);
         ledger.withdrawals().settle(receipt, verdict);
+        if (verdict.hasChanged()) {
+          return null; // A contradicting receipt is journaled although it is refused.
+        }
       }
     }
     ErrorCode refusal = verdict.error();
@@ -173,7 +183,10 @@ final class RuleCheck {
       case INVALID_AMOUNT -> order(record).amount() + " is no amount";
       case WITHDRAWAL_UNDER_WAY ->
           "the payer's withdrawal %d hadn't ended".formatted(verdict.detail());
-      case UNKNOWN_WITHDRAWAL -> "another order was executed under that number";
+      case UNKNOWN_WITHDRAWAL ->
+          verdict.detail() == Settlement.CONTRADICTED
+              ? repetition(record)
+              : "another order was executed under that number";
       case INVALID_ACCOUNT_KEY -> "the recipient's key is not acceptable";
       default -> refusal.toString();
     };

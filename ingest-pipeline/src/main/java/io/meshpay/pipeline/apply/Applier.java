@@ -2,7 +2,9 @@ package io.meshpay.pipeline.apply;
 
 import io.meshpay.pipeline.measure.PipelineCounters;
 import io.meshpay.pipeline.request.Slot;
+import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.error.ErrorCode;
+import io.meshpay.protocol.message.Settlement;
 import io.meshpay.protocol.sbe.AccountInfoRequestDecoder;
 import io.meshpay.protocol.sbe.MessageHeaderDecoder;
 import io.meshpay.protocol.sbe.SettlementDecoder;
@@ -13,13 +15,18 @@ import io.meshpay.state.journal.Journal;
 import io.meshpay.state.rules.AccountView;
 import io.meshpay.state.rules.Ledger;
 import io.meshpay.state.rules.Verdict;
+import java.util.Objects;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Applies messages to the ledger. What became of one stands in its slot afterwards: a refusal, or
  * the leaf under which its answer is to be signed. Nothing is sent here, as nothing is durable yet.
  */
 public final class Applier {
+  private static final Logger LOG = LoggerFactory.getLogger(Applier.class);
+
   private final Ledger ledger;
   private final Journal journal;
   private final PipelineCounters counters;
@@ -164,7 +171,26 @@ public final class Applier {
     ledger.withdrawals().settle(receipt, verdict);
     if (accepted(slot)) {
       leaves.write(slot);
+    } else if (slot.hasChange) {
+      logConflict(Settlement.readBlock(slot.message, slot.orderOffset), slot.journalPosition);
     }
+  }
+
+  private void logConflict(Settlement refused, long journalPosition) {
+    Settlement prevailing =
+        Objects.requireNonNull(
+            ledger.withdrawals().receipt(refused.account(), refused.sequenceNumber()));
+    LOG.error(
+        "Contradicting receipts for withdrawal {} of {}: the {} receipt of the gateway with index {}"
+            + " (journal position {}) contradicts an earlier one. {} by the gateway with index {}"
+            + " prevails. Check whether the withdrawal was paid out, and reconcile the gateways.",
+        refused.sequenceNumber(),
+        Address.format(refused.account()),
+        refused.outcome(),
+        refused.gateway(),
+        journalPosition,
+        prevailing.outcome(),
+        prevailing.gateway());
   }
 
   /** Counts an order that others have decided on; returns its place among the ledger's changes. */

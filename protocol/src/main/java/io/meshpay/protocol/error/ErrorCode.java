@@ -74,7 +74,7 @@ public enum ErrorCode {
           + " receipt first."),
   UNKNOWN_WITHDRAWAL(
       27,
-      "Another order was executed under this number than the receipt is for; ask the gateway's"
+      "The receipt is for another order, or contradicts an earlier receipt (detail: 1); ask the gateway's"
           + " operator."),
   NOT_ENDED(28, "The withdrawal isn't known to have ended; ask a gateway, or again later."),
   WITHDRAWAL_EXPIRED(

@@ -85,6 +85,7 @@ public record Rebuild(
     try (JournalReader reader = JournalReader.open(journal, identity)) {
       Built base = base(reader.firstPosition(), to, stores, progress);
       try {
+        ReceiptMigration.run(base.ledger(), reader);
         new Replay(base.ledger(), position -> progress.replayed(position, to)).run(reader, to);
         requireRoom(base.ledger().entries() + base.ledger().entriesReserved(), base.store());
         return base;

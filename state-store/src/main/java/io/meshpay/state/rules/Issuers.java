@@ -40,6 +40,10 @@ public final class Issuers {
     return false;
   }
 
+  int size() {
+    return accounts.length;
+  }
+
   /** The key of one of them, 32 bytes from 0. */
   DirectBuffer account(int index) {
     return accounts[index];

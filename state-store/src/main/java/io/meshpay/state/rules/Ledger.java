@@ -52,6 +52,7 @@ public final class Ledger {
   private final EntryReservations room;
   private final Changes changes = new Changes();
   private final Withdrawals withdrawals;
+  private final SupplyLimit supply;
 
   /** For changes that nobody waits for a verdict on. */
   private final Verdict restored = new Verdict();
@@ -72,9 +73,10 @@ public final class Ledger {
    */
   public Ledger(AccountStore store, TokenSet tokens, Issuers issuers, AccountKeyCheck keys) {
     this.store = store;
-    this.room = new EntryReservations(store);
+    this.room = new EntryReservations(store, issuers.size() > 0);
     this.rules = new PaymentRules(tokens, issuers, keys, favourites);
     withdrawals = new Withdrawals(store, rules, digest, equivocations, room, changes);
+    supply = new SupplyLimit(store, issuers);
     store.forEach(this::countEntry);
     issuers.forEach(this::openIssuer);
   }
@@ -101,6 +103,7 @@ public final class Ledger {
         || (slot != WITHDRAWAL_SLOT && record.nextSequenceNumber() != 0)) {
       throw new IllegalStateException("slot " + slot + " holds a record of another one");
     }
+    withdrawals.countEntry(slot, record);
     changes.found(record.journalPosition());
     digest.addEntry(account, offset, slot, record);
   }
@@ -230,11 +233,20 @@ public final class Ledger {
       return;
     }
     PaymentChange change = verdict.change();
-    if (change.isVote() && change.concernsReservation() && !room.isLeft()) {
+    if (change.isVote() && !change.isCovered(order) && !supply.allows(order)) {
+      verdict.refuse(ErrorCode.INSUFFICIENT_BALANCE, change.available().clampToLong());
+      return;
+    }
+    if (change.isVote() && change.concernsReservation() && !hasRoomFor(order)) {
       verdict.refuse(ErrorCode.ACCOUNTS_FULL, 0);
       return;
     }
     carryOut(order, change, change.isVote() ? changes.countVote() : changes.countExecution());
+  }
+
+  private boolean hasRoomFor(TransferOrderDecoder order) {
+    return room.hasRoomForTransfer(
+        rules.issuers().has(order.buffer(), PaymentChange.senderOffset(order)));
   }
 
   private void recordEquivocation(TransferOrderDecoder order, Verdict verdict) {
@@ -390,9 +402,17 @@ public final class Ledger {
     return changes.accounts();
   }
 
-  /** How many entries the store holds: one for each account and token that was ever paid. */
+  /**
+   * How many entries the store holds: one for each account and token that was ever paid, and those
+   * of withdrawals.
+   */
   public long entries() {
     return store.entries();
+  }
+
+  /** See {@link EntryReservations#usage}. */
+  public double usage() {
+    return room.usage();
   }
 
   /** How many entries outstanding votes may yet create. */

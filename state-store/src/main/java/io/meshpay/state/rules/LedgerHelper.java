@@ -36,7 +36,8 @@ public final class LedgerHelper {
    */
   public boolean decideVote(TransferOrderDecoder order, Verdict verdict) {
     rules.decideVote(accounts, order, verdict);
-    return isUsual(verdict);
+    // Issuing money depends on the accounts of all gateways.
+    return isUsual(verdict) && verdict.change().isCovered(order);
   }
 
   /** Decides like {@link Ledger#execute}; returns the same as {@link #decideVote}. */

@@ -1,6 +1,7 @@
 package io.meshpay.state.rules;
 
 import io.meshpay.protocol.error.ErrorCode;
+import io.meshpay.protocol.message.Settlement;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.sbe.OrderKind;
 import io.meshpay.protocol.sbe.TransferOrderDecoder;
@@ -34,7 +35,10 @@ public final class Verdict {
     return error == null;
   }
 
-  /** Whether the state changed; false for a refusal and for a repeat. */
+  /**
+   * Whether the state changed; false for a repeat, and for every refusal but that of a
+   * contradicting receipt.
+   */
   public boolean hasChanged() {
     return changed;
   }
@@ -78,6 +82,11 @@ public final class Verdict {
 
   void refuse(ErrorCode error, long detail) {
     set(error, detail, false);
+  }
+
+  /** Refuses a receipt because a contradicting one came first; it may still change the state. */
+  void refuseContradicted(boolean changed) {
+    set(ErrorCode.UNKNOWN_WITHDRAWAL, Settlement.CONTRADICTED, changed);
   }
 
   private void set(@Nullable ErrorCode error, long detail, boolean changed) {

@@ -1,17 +1,22 @@
 package io.meshpay.state.rules;
 
 import io.meshpay.protocol.error.ErrorCode;
+import io.meshpay.protocol.message.Settlement;
+import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.sbe.OrderKind;
 import io.meshpay.protocol.sbe.Outcome;
 import io.meshpay.protocol.sbe.SettlementDecoder;
 import io.meshpay.protocol.sbe.TransferOrderDecoder;
 import io.meshpay.protocol.sbe.WithdrawalOrderDecoder;
+import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.state.store.AccountCursor;
 import io.meshpay.state.store.AccountRecord;
 import io.meshpay.state.store.AccountStore;
 import io.meshpay.state.store.EntryReservations;
 import io.meshpay.state.store.Int128;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a {@link Ledger} does with payments that leave MeshPay.
@@ -22,8 +27,11 @@ import org.agrona.DirectBuffer;
  * voided, it is the payer's again. No clock has a say, and nothing else ends a lock.
  *
  * <p>An account has one withdrawal at a time. So an authority that lags needs no more room than
- * others: it executes the next one only when it has been brought the receipt of the last. It is for
- * the primary ledger to see to it that there aren't two receipts with different outcomes.
+ * others: it executes the next one only when it has been brought the receipt of the last.
+ *
+ * <p>Gateways may sign contradicting receipts. Balances follow the one of lowest {@link
+ * Settlement#rank}, whatever the order of arrival, so all authorities converge. Only receipts of
+ * the rank that arrived first are acknowledged, so no two contradicting receipts both get a quorum.
  *
  * <p>For the ledger's thread. Receipts, like orders, are verified before.
  */
@@ -36,9 +44,13 @@ public final class Withdrawals {
   private final Changes changes;
 
   private final AccountCursor payer = new AccountCursor();
-  private final AccountCursor gateway = new AccountCursor();
+  private final AccountCursor credited = new AccountCursor();
   private final WithdrawalEntry entry = new WithdrawalEntry();
+  private final ReceiptEntry ended = new ReceiptEntry();
   private final Int128 units = new Int128();
+  private long conflicts;
+  private boolean hadWithdrawals;
+  private boolean hadReceipts;
 
   /** For changes that nobody waits for a verdict on. */
   private final Verdict restored = new Verdict();
@@ -99,7 +111,7 @@ public final class Withdrawals {
       verdict.refuse(ErrorCode.WITHDRAWAL_UNDER_WAY, entry.number());
     } else if (units.compareTo(order.amount()) < 0) {
       verdict.refuse(ErrorCode.INSUFFICIENT_BALANCE, units.clampToLong());
-    } else if (!entry.isThere() && !room.isLeft()) {
+    } else if (!room.hasRoomForWithdrawal(entry.isThere() ? 1 : 2)) {
       verdict.refuse(ErrorCode.ACCOUNTS_FULL, 0);
     } else {
       verdict.accept(true);
@@ -112,6 +124,8 @@ public final class Withdrawals {
     changes.begin();
     entry.pend(order);
     entry.store(store, buffer, sender, journalPosition);
+    ended.load(store, buffer, sender, order.sequenceNumber());
+    ended.store(store, journalPosition);
     PendingOrder.put(order, payer.head());
     payer.storeHead(store, buffer, sender, journalPosition);
     changes.end();
@@ -185,59 +199,131 @@ public final class Withdrawals {
 
   /**
    * Ends a withdrawal as a gateway's receipt says. Refusals: MISSING_PREDECESSOR, if its
-   * certificate wasn't executed; UNKNOWN_WITHDRAWAL, if that was for another order.
+   * certificate wasn't executed; UNKNOWN_WITHDRAWAL, if that was for another order, or with the
+   * detail {@link Settlement#CONTRADICTED} if a contradicting receipt came first. That refusal may
+   * come with a change, which the caller must journal.
    *
    * @param receipt of a gateway of the committee
    */
   public void settle(SettlementDecoder receipt, Verdict verdict) {
     changes.requireIntact();
-    decideSettlement(receipt, verdict);
-    if (verdict.hasChanged()) {
-      release(receipt, changes.next());
-    }
-  }
-
-  private void decideSettlement(SettlementDecoder receipt, Verdict verdict) {
+    Settlement given = Settlement.readBlock(receipt.buffer(), receipt.offset());
     DirectBuffer buffer = receipt.buffer();
     int account = accountOffset(receipt);
+    long number = given.sequenceNumber();
+    ended.load(store, buffer, account, number);
+    if (ended.isEnded()) {
+      settleAgain(given, verdict);
+      return;
+    }
     entry.load(store, buffer, account);
     payer.load(store, buffer, account, entry.isCertified() ? entry.token() : rules.tokens().id(0));
     long next = payer.head().nextSequenceNumber();
-    long number = receipt.sequenceNumber();
     if (number >= next) {
       verdict.refuse(ErrorCode.MISSING_PREDECESSOR, next);
-    } else if (!entry.isCertified() || number < entry.number()) {
-      verdict.accept(false);
-    } else if (number > entry.number() || !entry.isOf(buffer, orderDigestOffset(receipt))) {
+    } else if (!entry.isCertified()
+        || number != entry.number()
+        || !entry.isOf(buffer, orderDigestOffset(receipt))) {
       verdict.refuse(ErrorCode.UNKNOWN_WITHDRAWAL, 0);
     } else {
       verdict.accept(true);
+      release(given, buffer, account, changes.next());
     }
   }
 
-  private void release(SettlementDecoder receipt, long journalPosition) {
-    DirectBuffer buffer = receipt.buffer();
-    int account = accountOffset(receipt);
+  private void release(Settlement receipt, DirectBuffer buffer, int account, long journalPosition) {
     long amount = entry.amount();
     int token = entry.token();
-    boolean isPaidOut = receipt.outcome() == Outcome.SETTLED;
     changes.begin();
-    move(buffer, account, isPaidOut ? 0 : amount, -amount);
+    move(buffer, account, 0, -amount);
     payer.storeBalance(store, buffer, account, journalPosition);
     entry.end();
     entry.store(store, buffer, account, journalPosition);
-    if (isPaidOut) {
-      credit(rules.issuers().account(receipt.gateway()), token, amount, journalPosition);
-    }
+    credit(beneficiary(receipt), token, amount, journalPosition);
+    ended.end(receipt, token, amount);
+    ended.store(store, journalPosition);
     changes.end();
   }
 
-  /** The gateway may be the payer, too: so this comes last, and reads what that has left. */
+  /** Takes a further receipt of the withdrawal whose entry is loaded. */
+  private void settleAgain(Settlement receipt, Verdict verdict) {
+    Settlement prevailing = ended.receipt(receipt.account(), receipt.sequenceNumber());
+    if (!receipt.orderDigest().equals(prevailing.orderDigest())) {
+      verdict.refuse(ErrorCode.UNKNOWN_WITHDRAWAL, 0);
+    } else if (receipt.rank() == ended.firstRank()) {
+      verdict.accept(false);
+    } else {
+      // One pair is proof enough, which also bounds what a gateway can add to the journal.
+      boolean isNews = receipt.supersedes(prevailing) || !ended.hasConflict();
+      verdict.refuseContradicted(isNews);
+      if (isNews) {
+        recordConflict(receipt, prevailing, changes.next());
+      }
+    }
+  }
+
+  private void recordConflict(Settlement receipt, Settlement prevailing, long journalPosition) {
+    changes.begin();
+    if (receipt.supersedes(prevailing)) {
+      credit(beneficiary(prevailing), ended.token(), -ended.amount(), journalPosition);
+      credit(beneficiary(receipt), ended.token(), ended.amount(), journalPosition);
+      ended.prevail(receipt);
+    }
+    conflicts += ended.hasConflict() ? 0 : 1;
+    ended.markConflict();
+    ended.store(store, journalPosition);
+    changes.end();
+  }
+
+  /** The account that a receipt gives the locked amount to. */
+  private DirectBuffer beneficiary(Settlement receipt) {
+    return receipt.outcome() == Outcome.SETTLED
+        ? rules.issuers().account(receipt.gateway())
+        : new UnsafeBuffer(receipt.account().toBytes());
+  }
+
+  /** The prevailing receipt of a withdrawal; null if this authority knows of none. */
+  public @Nullable Settlement receipt(PublicKey account, long sequenceNumber) {
+    changes.requireIntact();
+    ended.load(store, new UnsafeBuffer(account.toBytes()), 0, sequenceNumber);
+    return ended.isEnded() ? ended.receipt(account, sequenceNumber) : null;
+  }
+
+  /** How many withdrawals since genesis have contradicting receipts. */
+  public long conflicts() {
+    return conflicts;
+  }
+
+  /** Takes note of an entry that the store holds when the ledger is opened. */
+  void countEntry(int slot, AccountRecord record) {
+    hadWithdrawals |= slot == AccountStore.WITHDRAWAL_SLOT;
+    if (slot == AccountStore.RECEIPT_SLOT) {
+      hadReceipts = true;
+      conflicts += ReceiptEntry.hasConflict(record) ? 1 : 0;
+    }
+  }
+
+  /** Whether the store may have been written by a version that kept no receipts. */
+  public boolean lacksReceipts() {
+    return hadWithdrawals && !hadReceipts;
+  }
+
+  /** Records the receipt with which such a version ended a withdrawal. Moves no money. */
+  public void recordEarlierReceipt(Order withdrawal, Settlement receipt, long journalPosition) {
+    ended.load(store, new UnsafeBuffer(receipt.account().toBytes()), 0, receipt.sequenceNumber());
+    if (!ended.isEnded()) {
+      ended.end(receipt, withdrawal.token(), withdrawal.amount());
+      ended.store(store, journalPosition);
+    }
+    hadReceipts = true;
+  }
+
+  /** The account may be the payer, whose record must therefore be stored before. */
   private void credit(DirectBuffer account, int token, long amount, long journalPosition) {
-    gateway.load(store, account, 0, token);
-    gateway.balance().readBalance(units);
-    PaymentChange.replaceBalance(account, 0, gateway.balance(), units.add(amount), digest);
-    gateway.storeBalance(store, account, 0, journalPosition);
+    credited.load(store, account, 0, token);
+    credited.balance().readBalance(units);
+    PaymentChange.replaceBalance(account, 0, credited.balance(), units.add(amount), digest);
+    credited.storeBalance(store, account, 0, journalPosition);
   }
 
   /**
@@ -273,10 +359,8 @@ public final class Withdrawals {
    * @throws IllegalStateException as {@link Ledger#restoreVote}
    */
   public void restoreSettlement(SettlementDecoder receipt) {
-    changes.requireIntact();
-    decideSettlement(receipt, restored);
+    settle(receipt, restored);
     require(restored.hasChanged(), "end of a withdrawal");
-    release(receipt, changes.next());
   }
 
   private void require(boolean isPossible, String what) {

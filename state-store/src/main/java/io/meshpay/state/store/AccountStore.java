@@ -24,6 +24,9 @@ public interface AccountStore extends AccountEntries, AutoCloseable {
    */
   int WITHDRAWAL_SLOT = -2;
 
+  /** The slot of the record of how one withdrawal ended. Its key is a hash, not an account. */
+  int RECEIPT_SLOT = -3;
+
   /** For another thread to use those entries that may be used side by side, if there are any. */
   default SharedEntries share() {
     return SharedEntries.NONE;

@@ -23,19 +23,48 @@ package io.meshpay.state.store;
  *       at most entriesMax, less genesis, times (W − F); and (W − F) / (Q − F) &lt; 2.
  * </ol>
  *
+ * <p>A vote for a withdrawal creates that withdrawal's entries at once, so the same bound holds.
+ *
+ * <p>Anyone with one cent can create accounts. In a committee with gateways, ordinary transfers
+ * therefore stop creating entries at 80% of entriesMax and gateway credits at 90%, which leaves
+ * room for withdrawals.
+ *
  * <p>This wants the same entriesMax at every authority of a committee, or room for twice the
  * largest. Reservations overcount: two payers may each reserve the same new pair. Someone with many
  * accounts may hold as many reservations for ever, at the price of freezing those accounts.
  */
 public final class EntryReservations {
   private final AccountStore store;
+  private final long creditLimit;
+  private final long transferLimit;
   private long reserved;
 
-  public EntryReservations(AccountStore store) {
+  /**
+   * @param hasGateways whether room is kept for credits and withdrawals
+   */
+  public EntryReservations(AccountStore store, boolean hasGateways) {
     this.store = store;
+    long tenth = hasGateways ? store.entriesMax() / 10 : 0;
+    creditLimit = store.entriesMax() - tenth;
+    transferLimit = creditLimit - tenth;
   }
 
-  /** Whether one more entry may be reserved, or created by genesis. */
+  /** Whether a transfer may reserve an entry for its recipient. */
+  public boolean hasRoomForTransfer(boolean isFromGateway) {
+    return store.entries() + reserved < (isFromGateway ? creditLimit : transferLimit);
+  }
+
+  /** Whether a withdrawal may create so many entries. */
+  public boolean hasRoomForWithdrawal(int entries) {
+    return store.entries() + reserved + entries <= store.entriesMax();
+  }
+
+  /** The used fraction of the room for ordinary transfers; from 1 on they create no entries. */
+  public double usage() {
+    return (double) (store.entries() + reserved) / transferLimit;
+  }
+
+  /** Whether genesis may create one more entry. */
   public boolean isLeft() {
     return store.entries() + reserved < store.entriesMax();
   }
