@@ -1,0 +1,5 @@
+/** Admission control and fair queuing, as plain objects without threads or clocks. */
+@NullMarked
+package io.meshpay.mesh.fair;
+
+import org.jspecify.annotations.NullMarked;
