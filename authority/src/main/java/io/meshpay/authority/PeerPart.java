@@ -11,13 +11,14 @@ import io.meshpay.authority.peer.Equivocation;
 import io.meshpay.authority.peer.EquivocationView;
 import io.meshpay.authority.peer.EquivocationWatch;
 import io.meshpay.authority.peer.OwnPipeline;
-import io.meshpay.authority.peer.PeerAdmission;
+import io.meshpay.authority.peer.PeerInbox;
 import io.meshpay.authority.peer.PeerMessages;
 import io.meshpay.authority.peer.PeerSettings;
 import io.meshpay.authority.peer.Peers;
 import io.meshpay.mesh.MeshNetwork;
 import io.meshpay.mesh.discovery.Announcer;
 import io.meshpay.mesh.discovery.MeshDiscovery;
+import io.meshpay.mesh.fair.Sender;
 import io.meshpay.mesh.security.MeshSecurity;
 import io.meshpay.mesh.wifi.Radios;
 import io.meshpay.pipeline.admission.MessageHandler;
@@ -26,7 +27,6 @@ import io.meshpay.protocol.crypto.SignatureVerifiers;
 import io.meshpay.protocol.message.Gossip;
 import io.meshpay.protocol.message.Heartbeat;
 import io.meshpay.protocol.message.Message;
-import io.meshpay.protocol.transport.Link;
 import io.meshpay.protocol.value.PublicKey;
 import io.vertx.core.Completable;
 import io.vertx.core.Context;
@@ -38,7 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -49,7 +49,7 @@ final class PeerPart {
   private static final long NOTE_MILLIS = TimeUnit.MINUTES.toMillis(1);
 
   /** Each takes a tenth of a millisecond, and clients wait for the same event loop. */
-  private static final int WAITING_MAX = 256;
+  private static final int DELIVERIES_PER_TURN = 32;
 
   private final AuthorityConfig config;
   private final AuthorityFiles files;
@@ -61,7 +61,7 @@ final class PeerPart {
   private final Context context;
   private final PeerLinks links;
   private final MeshDiscovery discovery;
-  private final PeerAdmission admission;
+  private final PeerInbox inbox;
   private final OwnPipeline own;
   private final Peers peers;
   private final EquivocationWatch equivocations;
@@ -69,7 +69,7 @@ final class PeerPart {
 
   private volatile CommitteeView view = CommitteeView.NONE;
   private volatile EquivocationView equivocators = EquivocationView.NONE;
-  private final AtomicInteger waiting = new AtomicInteger();
+  private final AtomicBoolean isDeliveryPlanned = new AtomicBoolean();
   private final AtomicLong gossipDropped = new AtomicLong();
   private final CountDownLatch isInformed = new CountDownLatch(1);
   private long wakeAtMicros = Long.MAX_VALUE;
@@ -112,7 +112,7 @@ final class PeerPart {
             discovery,
             context,
             new LinkEvents());
-    admission = new PeerAdmission(files.committee().members().size(), this::nowMicros);
+    inbox = new PeerInbox(files.committee().members().size(), this::nowMicros, new Deliveries());
     this.own = own.apply(this::execute);
     PeerSettings settings =
         PeerSettings.of(
@@ -151,48 +151,38 @@ final class PeerPart {
   MessageHandler messages() {
     return new PeerMessages(
         (link, beat) -> {
-          if (admission.admits(link)) {
-            take(() -> onHeartbeat(link, beat));
+          if (inbox.offerHeartbeat(link, beat)) {
+            planDelivery();
           }
         },
         (link, gossip) -> {
-          if (!admission.admits(link) || !take(() -> onGossip(gossip))) {
+          if (inbox.offerGossip(link, gossip)) {
+            planDelivery();
+          } else {
             gossipDropped.incrementAndGet();
           }
         });
   }
 
-  private void onHeartbeat(Link link, Heartbeat beat) {
-    if (peers.onHeartbeat(beat)) {
-      admission.trust(link, beat.authority());
-      links.hurry(beat.authority());
-    } else {
-      admission.distrust(link);
+  /** The queue of the others' messages, which also knows their links; any thread may ask. */
+  PeerInbox inbox() {
+    return inbox;
+  }
+
+  private void planDelivery() {
+    if (isDeliveryPlanned.compareAndSet(false, true)) {
+      execute(this::deliver);
     }
   }
 
-  private void onGossip(Gossip gossip) {
-    equivocations.onGossip(gossip);
-    gossipDropped.addAndGet(chains.gossip().onGossip(gossip));
-  }
-
-  /**
-   * Has what came from outside handled, unless too much waits: it gets lost then, as it may on its
-   * way. An authority that only reads its data listens to nobody.
-   */
-  private boolean take(Runnable task) {
-    if (waiting.incrementAndGet() > WAITING_MAX) {
-      waiting.decrementAndGet();
-      return false;
+  private void deliver() {
+    isDeliveryPlanned.set(false);
+    for (int delivered = 0; delivered < DELIVERIES_PER_TURN; delivered++) {
+      if (!inbox.deliverNext()) {
+        return;
+      }
     }
-    execute(
-        () -> {
-          waiting.decrementAndGet();
-          if (isStarted) {
-            task.run();
-          }
-        });
-    return true;
+    planDelivery();
   }
 
   /** Where the others say that they are. */
@@ -341,7 +331,7 @@ final class PeerPart {
   private final class Surroundings implements Peers.Surroundings, Chains.Surroundings {
     @Override
     public void send(int authority, Message message) {
-      links.send(authority, List.of(message));
+      sendTogether(authority, List.of(message));
     }
 
     @Override
@@ -351,11 +341,13 @@ final class PeerPart {
 
     @Override
     public void sendTogether(int authority, List<Message> messages) {
+      messages.forEach(message -> inbox.sent(authority, message));
       links.send(authority, messages);
     }
 
     @Override
     public void sendDatagram(int authority, Message message) {
+      inbox.sent(authority, message);
       links.sendDatagram(authority, message);
     }
 
@@ -387,15 +379,41 @@ final class PeerPart {
     }
   }
 
+  /** Discards messages before the start: an authority that only reads its data never starts. */
+  private final class Deliveries implements PeerInbox.Handler {
+    @Override
+    public boolean onHeartbeat(Heartbeat beat) {
+      boolean isNew = isStarted && peers.onHeartbeat(beat);
+      if (isNew) {
+        links.hurry(beat.authority());
+      }
+      return isNew;
+    }
+
+    @Override
+    public void onGossip(Sender sender, Gossip gossip) {
+      if (isStarted) {
+        equivocations.onGossip(gossip);
+        gossipDropped.addAndGet(chains.gossip().onGossip(gossip));
+      }
+    }
+
+    @Override
+    public void onAnswer(int authority, Message.Response answer) {
+      if (isStarted) {
+        peers.onAnswer(authority, answer);
+        equivocations.onAnswer(authority, answer);
+        chains.onAnswer(authority, answer);
+      }
+    }
+  }
+
   private final class LinkEvents implements PeerLinks.Events {
     @Override
     public void onAnswer(int authority, Message.Response answer) {
-      take(
-          () -> {
-            peers.onAnswer(authority, answer);
-            equivocations.onAnswer(authority, answer);
-            chains.onAnswer(authority, answer);
-          });
+      if (inbox.offerAnswer(authority, answer)) {
+        planDelivery();
+      }
     }
 
     @Override

@@ -67,7 +67,9 @@ public final class TcpLink implements OwnLink {
 
   @Override
   public Object source() {
-    return remoteAddress() instanceof InetSocketAddress address ? address.getAddress() : this;
+    return remoteAddress() instanceof InetSocketAddress address
+        ? ConnectionShares.holder(address.getAddress())
+        : this;
   }
 
   /** Whether messages can still be sent. */

@@ -104,6 +104,11 @@ final class Arrivals {
     places.close(link);
   }
 
+  /** How many requests were refused for lack of room; any thread. */
+  long refused() {
+    return places.refused();
+  }
+
   /** How many requests wait; any thread. */
   int size() {
     return places.taken();

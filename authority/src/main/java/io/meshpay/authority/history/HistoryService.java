@@ -1,6 +1,7 @@
 package io.meshpay.authority.history;
 
 import io.meshpay.authority.history.HistoryAnswers.Answer;
+import io.meshpay.authority.peer.PeerAdmission;
 import io.meshpay.node.run.Retry;
 import io.meshpay.pipeline.admission.MessageHandler;
 import io.meshpay.pipeline.answer.PaidAccounts;
@@ -15,16 +16,16 @@ import io.meshpay.protocol.transport.Link;
 import io.meshpay.state.rules.Ledger;
 import io.meshpay.state.rules.TokenSet;
 import java.io.IOException;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.ToIntFunction;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
@@ -33,9 +34,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Answers who asks for an account's certificates, on a thread of its own, which also follows the
- * journal into the history index: neither may hold up a payment. Only so many questions wait;
- * beyond that the answer is OVERLOADED. Who waits for a payment is answered here as well, see
- * {@link Arrivals}.
+ * journal into the history index: neither may hold up a payment. Requests wait in a {@link
+ * HistoryQueue}; beyond a sender's share the answer is OVERLOADED. Who waits for a payment is
+ * answered here as well, see {@link Arrivals}.
  *
  * <p>Whatever the index fails at, a full disk mostly, it is opened anew after a while, see {@link
  * Retry}: what is whole of it is used, and the journal has the rest. Until then it answers with
@@ -45,13 +46,18 @@ import org.slf4j.LoggerFactory;
  */
 public final class HistoryService implements MessageHandler {
   private static final Logger LOG = LoggerFactory.getLogger(HistoryService.class);
-  private static final int QUESTIONS_MAX = 256;
   private static final long POLL_MILLIS = 20;
   private static final long RING_PAUSE_MILLIS = 1;
 
+  /** Keeps answers from occupying the pipeline's reserve, which heartbeats need. */
+  private static final int ANSWERS_IN_PIPELINE_MAX = 128;
+
   private record Question(Link link, Message.Request request) {}
 
-  private final BlockingQueue<Question> questions = new ArrayBlockingQueue<>(QUESTIONS_MAX);
+  private volatile ToIntFunction<Link> memberOf = _ -> PeerAdmission.NO_MEMBER;
+  private final HistoryQueue<Question> questions =
+      new HistoryQueue<>(link -> memberOf.applyAsInt(link));
+  private final Semaphore pipelineSlots = new Semaphore(ANSWERS_IN_PIPELINE_MAX);
   private final Arrivals arrivals;
   private final Opening opening;
   private final LedgerThread ledgerThread;
@@ -114,6 +120,21 @@ public final class HistoryService implements MessageHandler {
     return history.indexedPosition();
   }
 
+  /** Sets how members' links are recognised, see {@link PeerAdmission#memberOf}. */
+  public void reserveFor(ToIntFunction<Link> members) {
+    memberOf = members;
+  }
+
+  /** How many requests were refused because their sender had used up its share of the queue. */
+  public long refusedRequests() {
+    return questions.refused();
+  }
+
+  /** The same for long polls. */
+  public long refusedLongPolls() {
+    return arrivals.refused();
+  }
+
   public void start() {
     thread.start();
   }
@@ -135,7 +156,7 @@ public final class HistoryService implements MessageHandler {
     if (question.request() instanceof ArrivalRequest request) {
       return arrivals.admit(question.link(), request);
     }
-    return questions.offer(question) ? null : ErrorCode.OVERLOADED;
+    return questions.offer(question.link(), question) ? null : ErrorCode.OVERLOADED;
   }
 
   @Override
@@ -202,7 +223,7 @@ public final class HistoryService implements MessageHandler {
 
   private @Nullable Question poll(long millis) {
     try {
-      return questions.poll(millis, TimeUnit.MILLISECONDS);
+      return questions.poll(millis);
     } catch (InterruptedException e) {
       isClosing = true;
       return null;
@@ -285,18 +306,19 @@ public final class HistoryService implements MessageHandler {
 
   /** Makes and sends the answer on the pipeline's threads, as soon as its ring has room. */
   private void handOver(Question question, Function<Ledger, Answer> answer) {
-    while (true) {
-      var sent = ledgerThread.read(answer, made -> answer(question, made));
-      if (!(sent.isCompletedExceptionally()
-          && sent.exceptionNow() instanceof RejectedExecutionException)) {
-        return;
-      }
-      try {
+    try {
+      while (true) {
+        pipelineSlots.acquire();
+        var sent = ledgerThread.read(answer, made -> answer(question, made));
+        var _ = sent.whenComplete((_, _) -> pipelineSlots.release());
+        if (!(sent.isCompletedExceptionally()
+            && sent.exceptionNow() instanceof RejectedExecutionException)) {
+          return;
+        }
         TimeUnit.MILLISECONDS.sleep(RING_PAUSE_MILLIS);
-      } catch (InterruptedException e) {
-        isClosing = true;
-        return;
       }
+    } catch (InterruptedException e) {
+      isClosing = true;
     }
   }
 

@@ -15,6 +15,7 @@ final class WaitingPlaces {
   private final Map<Link, Places> byLink = new HashMap<>();
   private final Map<Object, Integer> bySource = new HashMap<>();
   private int taken;
+  private long refused;
 
   WaitingPlaces(int placesMax, int ofSourceMax) {
     this.placesMax = placesMax;
@@ -40,7 +41,9 @@ final class WaitingPlaces {
   /** Takes one more place for a connection; returns null if there is none. */
   synchronized @Nullable Places take(Link link) {
     Places own = byLink.computeIfAbsent(link, opened -> new Places(opened.source()));
-    if (taken >= placesMax || bySource.getOrDefault(own.source, 0) >= ofSourceMax) {
+    // The share shrinks as the table fills, which leaves room for a new address.
+    if (bySource.getOrDefault(own.source, 0) >= Math.min(ofSourceMax, placesMax - taken)) {
+      refused++;
       forgetIfEmpty(link, own);
       return null;
     }
@@ -62,6 +65,10 @@ final class WaitingPlaces {
       change(own, -own.taken);
       own.isClosed = true;
     }
+  }
+
+  synchronized long refused() {
+    return refused;
   }
 
   synchronized int taken() {

@@ -1,5 +1,6 @@
 package io.meshpay.authority.peer;
 
+import io.meshpay.mesh.fair.Sender;
 import io.meshpay.protocol.transport.Link;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -9,15 +10,22 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whose heartbeats and gossip are looked at. They come by the port that clients use, and each costs
- * a signature on an event loop: forged ones would push the true ones out, and hold up payments.
+ * Identifies the links of committee members, and rate-limits heartbeats and gossip on all other
+ * links. These messages arrive on the client port, and each costs a signature check.
  *
- * <p>The link that has brought a member's newest heartbeat is that member's, as only its key makes
- * one, and is always heard. All others are strangers, and get a few messages a second: each link,
- * each machine, and all together. So a flood from a few machines doesn't even delay a member's new
- * link. From any thread.
+ * <p>A link counts as a member's once it has delivered that member's newest heartbeat. A faulty
+ * member can relay heartbeats, so each member has two slots: one for the link that has been
+ * delivering longest, which a relay cannot displace, and one for the latest other link, so that a
+ * reconnection is recognised at once. All other links get a few messages per second: per link, per
+ * machine and in total. Thread-safe.
  */
 public final class PeerAdmission {
+  /** The result of {@link #memberOf} for any other link. */
+  public static final int NO_MEMBER = -1;
+
+  /** A link that delivers no heartbeat for this long can be displaced. */
+  static final long TENURE_MICROS = TimeUnit.SECONDS.toMicros(30);
+
   /** A member's link is known after its first two or three. */
   static final int OF_LINK_MAX = 8;
 
@@ -29,10 +37,9 @@ public final class PeerAdmission {
 
   private static final long COUNTED_MICROS = TimeUnit.SECONDS.toMicros(1);
 
-  /** Their addresses may be forged, so that all count as one machine. */
-  private static final Object DATAGRAMS = new Object();
-
-  private final @Nullable Link[] memberLinks;
+  private final @Nullable Link[] establishedLinks;
+  private final long[] establishedHeardMicros;
+  private final @Nullable Link[] latestLinks;
   private final LongSupplier nowMicros;
   private final Map<Link, Integer> byLink = new HashMap<>();
   private final Map<Object, Integer> bySource = new HashMap<>();
@@ -43,18 +50,22 @@ public final class PeerAdmission {
    * @param nowMicros since any moment
    */
   public PeerAdmission(int members, LongSupplier nowMicros) {
-    memberLinks = new Link[members];
+    establishedLinks = new Link[members];
+    establishedHeardMicros = new long[members];
+    latestLinks = new Link[members];
     this.nowMicros = nowMicros;
     countedSinceMicros = nowMicros.getAsLong();
   }
 
   /** Whether one more message of this link is to be looked at. */
   public synchronized boolean admits(Link link) {
-    if (Arrays.asList(memberLinks).contains(link)) {
-      return true;
-    }
+    return memberOf(link) != NO_MEMBER || admitsStranger(link);
+  }
+
+  /** Charges one message to the rate limits for links that are not a member's. */
+  synchronized boolean admitsStranger(Link link) {
     forgetOldCounts();
-    Object source = link.isConnection() ? link.source() : DATAGRAMS;
+    Object source = Sender.ofLink(link).source();
     if (ofStrangers >= OF_STRANGERS_MAX
         || bySource.getOrDefault(source, 0) >= OF_SOURCE_MAX
         || byLink.getOrDefault(link, 0) >= OF_LINK_MAX) {
@@ -76,15 +87,32 @@ public final class PeerAdmission {
     }
   }
 
-  /** A link has brought a new heartbeat that this member has signed. */
-  public synchronized void trust(Link link, int member) {
-    memberLinks[member] = link;
+  /** The index of the member to which a link belongs, or {@link #NO_MEMBER}. */
+  public synchronized int memberOf(Link link) {
+    for (int member = 0; member < latestLinks.length; member++) {
+      if (link.equals(establishedLinks[member]) || link.equals(latestLinks[member])) {
+        return member;
+      }
+    }
+    return NO_MEMBER;
   }
 
-  /**
-   * A link has brought a forged heartbeat, or an old one: it may only have passed one on before.
-   */
+  /** Records that a link has delivered this member's newest heartbeat. */
+  public synchronized void trust(Link link, int member) {
+    long now = nowMicros.getAsLong();
+    if (establishedLinks[member] == null
+        || link.equals(establishedLinks[member])
+        || now - establishedHeardMicros[member] > TENURE_MICROS) {
+      establishedLinks[member] = link;
+      establishedHeardMicros[member] = now;
+    } else {
+      latestLinks[member] = link;
+    }
+  }
+
+  /** Forgets a link that has delivered a forged or outdated heartbeat. */
   public synchronized void distrust(Link link) {
-    Arrays.asList(memberLinks).replaceAll(known -> link.equals(known) ? null : known);
+    Arrays.asList(establishedLinks).replaceAll(known -> link.equals(known) ? null : known);
+    Arrays.asList(latestLinks).replaceAll(known -> link.equals(known) ? null : known);
   }
 }

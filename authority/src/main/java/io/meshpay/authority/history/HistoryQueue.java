@@ -1,0 +1,61 @@
+package io.meshpay.authority.history;
+
+import io.meshpay.authority.peer.PeerAdmission;
+import io.meshpay.mesh.fair.FairQueue;
+import io.meshpay.mesh.fair.Sender;
+import io.meshpay.protocol.transport.Link;
+import java.util.concurrent.TimeUnit;
+import java.util.function.ToIntFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The requests that wait for the history service. Clients share it fairly, and each member has a
+ * reserve for catch-up. Thread-safe.
+ */
+public final class HistoryQueue<T> {
+  static final int CLIENTS_MAX = 1_024;
+  static final int MEMBER_RESERVE = 256;
+
+  private final FairQueue<T> queue = new FairQueue<>(CLIENTS_MAX, MEMBER_RESERVE);
+  private final ToIntFunction<Link> memberOf;
+  private long refused;
+
+  /**
+   * @param memberOf see {@link PeerAdmission#memberOf}
+   */
+  public HistoryQueue(ToIntFunction<Link> memberOf) {
+    this.memberOf = memberOf;
+  }
+
+  /** Returns false if the sender has used up its share; the answer is then OVERLOADED. */
+  public synchronized boolean offer(Link link, T request) {
+    int member = memberOf.applyAsInt(link);
+    boolean isQueued =
+        (member != PeerAdmission.NO_MEMBER && queue.offerReserved(member, request))
+            || queue.offer(Sender.ofLink(link), request);
+    if (isQueued) {
+      notifyAll();
+    } else {
+      refused++;
+    }
+    return isQueued;
+  }
+
+  /** The request whose turn it is; null if there is none. */
+  public synchronized @Nullable T poll() {
+    return queue.poll();
+  }
+
+  /** As {@link #poll()}, but waits up to this long for a request. */
+  synchronized @Nullable T poll(long millis) throws InterruptedException {
+    if (queue.size() == 0) {
+      TimeUnit.MILLISECONDS.timedWait(this, millis);
+    }
+    return queue.poll();
+  }
+
+  /** How many requests have been refused. */
+  public synchronized long refused() {
+    return refused;
+  }
+}
