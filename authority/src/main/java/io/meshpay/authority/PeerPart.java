@@ -15,6 +15,7 @@ import io.meshpay.authority.peer.PeerInbox;
 import io.meshpay.authority.peer.PeerMessages;
 import io.meshpay.authority.peer.PeerSettings;
 import io.meshpay.authority.peer.Peers;
+import io.meshpay.authority.peer.ReplicaCheck;
 import io.meshpay.mesh.MeshNetwork;
 import io.meshpay.mesh.discovery.Announcer;
 import io.meshpay.mesh.discovery.MeshDiscovery;
@@ -22,6 +23,7 @@ import io.meshpay.mesh.fair.Sender;
 import io.meshpay.mesh.security.MeshSecurity;
 import io.meshpay.mesh.wifi.Radios;
 import io.meshpay.pipeline.admission.MessageHandler;
+import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.SignatureVerifier;
 import io.meshpay.protocol.crypto.SignatureVerifiers;
 import io.meshpay.protocol.message.Gossip;
@@ -185,6 +187,16 @@ final class PeerPart {
     planDelivery();
   }
 
+  /** Compares this authority's state with that of the others. */
+  ReplicaCheck replicas() {
+    return peers.replicas();
+  }
+
+  /** Uses the endpoints of a reloaded committee file. */
+  void moveTo(Committee reloaded) {
+    execute(() -> links.moveTo(reloaded));
+  }
+
   /** Where the others say that they are. */
   MeshDiscovery discovery() {
     return discovery;
@@ -207,6 +219,7 @@ final class PeerPart {
    */
   void start(int port) {
     Map<PublicKey, Long> known = positions.read();
+    List<Heartbeat> furthest = positions.readHeartbeats();
     List<Equivocation> proofs = notes.read();
     execute(
         () -> {
@@ -218,6 +231,7 @@ final class PeerPart {
                   peers.resume(authority, position);
                 }
               });
+          furthest.forEach(peers::resume);
           equivocations.resume(proofs);
           notes.resume(equivocations.known());
           context.owner().setPeriodic(NOTE_MILLIS, _ -> execute(this::notePositions));
@@ -298,11 +312,12 @@ final class PeerPart {
         now.put(files.committee().members().get(i).key(), peers.completePosition(i));
       }
     }
+    List<Heartbeat> furthest = peers.furthestHeartbeats();
     return context
         .owner()
         .executeBlocking(
             () -> {
-              positions.write(now);
+              positions.write(now, furthest);
               return null;
             });
   }
