@@ -1,6 +1,7 @@
 package io.meshpay.gateway.door;
 
 import io.meshpay.gateway.ledger.BookedWithdrawal;
+import io.meshpay.gateway.ledger.BookedWithdrawal.State;
 import io.meshpay.gateway.ledger.Credit;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.Withdrawal;
@@ -29,7 +30,11 @@ final class Withdrawals implements Entries {
 
   @Override
   public List<ObjectNode> after(long number, int entriesMax) throws LedgerException {
-    return books.after(number, entriesMax).stream().map(this::write).toList();
+    // A follower sees each entry once, so the feed waits until a pending one has its outcome.
+    return books.after(number, entriesMax).stream()
+        .takeWhile(each -> each.state() != State.PENDING)
+        .map(this::write)
+        .toList();
   }
 
   @Override
@@ -63,9 +68,13 @@ final class Withdrawals implements Entries {
     if (!books.paid(found.id(), reference) && !isNoted(found, reference)) {
       return Answer.error(
           Answer.CONFLICT,
-          found.withdrawal().isVoided()
-              ? "it was voided: nobody is to be paid"
-              : "it was noted as paid before, with another reference");
+          switch (found.state()) {
+            case VOIDED -> "it was voided: nobody is to be paid";
+            case PENDING -> "it is not payable yet: no quorum has acknowledged its receipt";
+            case CONTRADICTED ->
+                "it must not be paid: authorities have a different receipt; run \"gateway withdrawals --resolve\"";
+            case PAYABLE, HELD, PAID -> "it was noted as paid before, with another reference";
+          });
     }
     return show(Long.toString(found.id()));
   }
@@ -104,7 +113,7 @@ final class Withdrawals implements Entries {
     json.put("token", withdrawal.token());
     json.put("endedAt", Instant.ofEpochMilli(booked.endedMillis()).toString());
     Long paidMillis = booked.paidMillis();
-    json.put("status", withdrawal.isVoided() ? "voided" : paidMillis == null ? "payable" : "paid");
+    json.put("status", booked.state().text());
     if (paidMillis != null) {
       json.put("paidAt", Instant.ofEpochMilli(paidMillis).toString());
       json.put("reference", booked.reference());

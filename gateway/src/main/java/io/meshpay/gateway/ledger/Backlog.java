@@ -7,9 +7,13 @@ package io.meshpay.gateway.ledger;
  * @param owed credits that aren't paid out
  * @param payable withdrawals whose recipients haven't got their money
  * @param untold withdrawals of whose end no quorum of authorities is known to have heard
+ * @param held withdrawals that may have been paid before a restore or from another ledger
+ * @param contradicted withdrawals for which the authorities have seen a different receipt
  */
-public record Backlog(Entries owed, Entries payable, Entries untold) {
-  public static final Backlog NONE = new Backlog(Entries.NONE, Entries.NONE, Entries.NONE);
+public record Backlog(
+    Entries owed, Entries payable, Entries untold, Entries held, Entries contradicted) {
+  public static final Backlog NONE =
+      new Backlog(Entries.NONE, Entries.NONE, Entries.NONE, Entries.NONE, Entries.NONE);
 
   /** Of one kind. */
   public record Entries(long count, long sinceMillis) {

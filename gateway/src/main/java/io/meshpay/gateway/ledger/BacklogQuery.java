@@ -17,10 +17,8 @@ final class BacklogQuery {
             (SELECT MAX(id) FROM credit) AS last
           FROM credit LEFT JOIN deposit ON credit_id = id WHERE id > ? AND receipt IS NULL""");
 
-  private final Mark payable =
-      new Mark(ofWithdrawals("outcome = 'settled' AND paid_millis IS NULL"));
-
-  private final Mark untold = new Mark(ofWithdrawals("told_millis IS NULL"));
+  private final Mark untold =
+      new Mark(ofWithdrawals("told_millis IS NULL AND hold <> 'CONTRADICTED'"));
 
   private static String ofWithdrawals(String condition) {
     return """
@@ -31,7 +29,18 @@ final class BacklogQuery {
   }
 
   synchronized Backlog look(Connection connection) throws SQLException {
-    return new Backlog(owed.look(connection), payable.look(connection), untold.look(connection));
+    return new Backlog(
+        owed.look(connection),
+        count(connection, JdbcWithdrawals.PAYABLE),
+        untold.look(connection),
+        count(connection, JdbcWithdrawals.HELD),
+        count(connection, JdbcWithdrawals.CONTRADICTED));
+  }
+
+  /** Old withdrawals can enter these states again, so a partial index replaces the mark. */
+  private static Backlog.Entries count(Connection connection, String condition)
+      throws SQLException {
+    return new Mark(ofWithdrawals(condition)).look(connection);
   }
 
   private static final class Mark {

@@ -1,20 +1,80 @@
 package io.meshpay.gateway.ledger;
 
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A withdrawal as the books have it now.
+ * A withdrawal and the state of its payout.
  *
- * @param id its number in the books; they rise in the order in which withdrawals end
- * @param endedMillis when, in milliseconds since 1970
- * @param paidMillis when the recipient had his money; null if he hasn't, as far as anybody has said
- * @param reference what that payment is called, or until then which order to a bank has it; empty
- *     if that isn't said
+ * @param id its number in the ledger; numbers rise in the order in which withdrawals are booked
+ * @param endedMillis when it was booked, in milliseconds since 1970
+ * @param paidMillis when the payout was recorded; null if it is unpaid
+ * @param reference the payout's reference, or until then the bank order that contains it; may be
+ *     empty
+ * @param isAcknowledged whether a quorum of authorities has acknowledged this very receipt
  */
 public record BookedWithdrawal(
-    long id, Withdrawal withdrawal, long endedMillis, @Nullable Long paidMillis, String reference) {
-  /** Whether somebody still has to pay it. */
-  public boolean isPayable() {
+    long id,
+    Withdrawal withdrawal,
+    long endedMillis,
+    @Nullable Long paidMillis,
+    String reference,
+    boolean isAcknowledged,
+    Hold hold) {
+  /** Why a payout needs the operator's attention. The ledger stores these names. */
+  public enum Hold {
+    NONE,
+    /** It may have been paid before a restore, or from another ledger. */
+    UNVERIFIED,
+    /** The authorities have seen a different receipt. */
+    CONTRADICTED
+  }
+
+  /** Where a payout is in its life cycle. */
+  public enum State {
+    PENDING,
+    PAYABLE,
+    HELD,
+    CONTRADICTED,
+    PAID,
+    VOIDED;
+
+    /** The value in JSON. */
+    public String text() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /** An acknowledged withdrawal without a hold. */
+  public BookedWithdrawal(
+      long id,
+      Withdrawal withdrawal,
+      long endedMillis,
+      @Nullable Long paidMillis,
+      String reference) {
+    this(id, withdrawal, endedMillis, paidMillis, reference, true, Hold.NONE);
+  }
+
+  public State state() {
+    if (hold == Hold.CONTRADICTED) {
+      return State.CONTRADICTED;
+    }
+    if (!isUnpaid()) {
+      return withdrawal.isVoided() ? State.VOIDED : State.PAID;
+    }
+    if (!isAcknowledged) {
+      return State.PENDING;
+    }
+    return hold == Hold.NONE ? State.PAYABLE : State.HELD;
+  }
+
+  /** Whether it is settled and no payout is recorded. */
+  public boolean isUnpaid() {
     return !withdrawal.isVoided() && paidMillis == null;
+  }
+
+  /** Whether it may be paid now. */
+  public boolean isPayable() {
+    return state() == State.PAYABLE;
   }
 }

@@ -1,5 +1,6 @@
 package io.meshpay.gateway.ledger;
 
+import io.meshpay.gateway.ledger.BookedWithdrawal.Hold;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -13,6 +14,14 @@ import org.jspecify.annotations.Nullable;
 final class JdbcWithdrawals implements WithdrawalBooks {
   private static final String VOIDED = "voided";
 
+  /** The account for payouts of withdrawals that the mesh has voided. */
+  private static final String LOSS = "loss";
+
+  static final String UNPAID = "outcome = 'settled' AND paid_millis IS NULL";
+  static final String PAYABLE = UNPAID + " AND told_millis IS NOT NULL AND hold = 'NONE'";
+  static final String HELD = UNPAID + " AND told_millis IS NOT NULL AND hold = 'UNVERIFIED'";
+  static final String CONTRADICTED = "hold = 'CONTRADICTED'";
+
   private final Transactions transactions;
   private final LongSupplier clockMillis;
   private final Postings postings = new Postings("withdrawal_posting", "withdrawal_id");
@@ -24,25 +33,49 @@ final class JdbcWithdrawals implements WithdrawalBooks {
 
   @Override
   public BookedWithdrawal end(Withdrawal wanted) throws LedgerException {
+    return add(wanted, false);
+  }
+
+  @Override
+  public BookedWithdrawal adopt(Withdrawal found) throws LedgerException {
+    return add(found, true);
+  }
+
+  private BookedWithdrawal add(Withdrawal wanted, boolean isAdopted) throws LedgerException {
     long nowMillis = clockMillis.getAsLong();
     return transactions.keep(
         connection -> {
           transactions.inOrder(connection, "withdrawal");
           Long id = insert(connection, wanted, nowMillis);
           if (id != null && !wanted.isVoided()) {
-            postings.add(
-                connection,
-                id,
-                Postings.ISSUED,
-                Postings.PAYABLE,
-                wanted.token(),
-                wanted.amount(),
-                nowMillis);
+            post(connection, id, wanted, Postings.ISSUED, Postings.PAYABLE, nowMillis);
+          }
+          if (id != null && isAdopted) {
+            takeFromMesh(connection, id, wanted, nowMillis);
           }
           return select(
                   connection, "account = ? AND number = ?", 1, wanted.account(), wanted.number())
               .getFirst();
         });
+  }
+
+  private static void takeFromMesh(Connection connection, long id, Withdrawal found, long nowMillis)
+      throws SQLException {
+    update(
+        connection,
+        "outcome = ?, gateway = ?, receipt = ?, told_millis = ?, hold = ?, held_millis = ?",
+        "id = ?",
+        outcome(found),
+        found.gateway(),
+        found.receipt(),
+        nowMillis,
+        (found.isVoided() ? Hold.NONE : Hold.UNVERIFIED).name(),
+        nowMillis,
+        id);
+  }
+
+  private static String outcome(Withdrawal withdrawal) {
+    return withdrawal.isVoided() ? VOIDED : "settled";
   }
 
   /** Null if it was there already. */
@@ -60,7 +93,7 @@ final class JdbcWithdrawals implements WithdrawalBooks {
       insert.setString(3, wanted.token());
       insert.setLong(4, wanted.amount());
       insert.setString(5, wanted.recipient());
-      insert.setString(6, wanted.isVoided() ? VOIDED : "settled");
+      insert.setString(6, outcome(wanted));
       insert.setString(7, wanted.gateway());
       insert.setString(8, wanted.certificate());
       insert.setString(9, wanted.receipt());
@@ -84,13 +117,21 @@ final class JdbcWithdrawals implements WithdrawalBooks {
 
   @Override
   public List<BookedWithdrawal> payable(int withdrawalsMax) throws LedgerException {
-    return list("outcome = ? AND paid_millis IS NULL", withdrawalsMax, "settled");
+    return list(PAYABLE, withdrawalsMax);
+  }
+
+  @Override
+  public List<BookedWithdrawal> unpaid(int withdrawalsMax) throws LedgerException {
+    return list("(" + UNPAID + ") OR " + CONTRADICTED, withdrawalsMax);
   }
 
   @Override
   public List<BookedWithdrawal> untold(long endedBeforeMillis, int withdrawalsMax)
       throws LedgerException {
-    return list("told_millis IS NULL AND ended_millis < ?", withdrawalsMax, endedBeforeMillis);
+    return list(
+        "told_millis IS NULL AND hold <> 'CONTRADICTED' AND ended_millis < ?",
+        withdrawalsMax,
+        endedBeforeMillis);
   }
 
   private List<BookedWithdrawal> list(String condition, int withdrawalsMax, Object... values)
@@ -105,7 +146,7 @@ final class JdbcWithdrawals implements WithdrawalBooks {
         connection.prepareStatement(
             """
             SELECT id, account, number, token, amount, recipient, outcome, gateway, certificate,
-              receipt, ended_millis, paid_millis, reference
+              receipt, ended_millis, paid_millis, reference, told_millis, hold
             FROM withdrawal WHERE %s ORDER BY id LIMIT ?"""
                 .formatted(condition))) {
       for (int i = 0; i < values.length; i++) {
@@ -140,70 +181,186 @@ final class JdbcWithdrawals implements WithdrawalBooks {
             row.getString("receipt")),
         row.getLong("ended_millis"),
         paid,
-        reference == null ? "" : reference);
+        reference == null ? "" : reference,
+        row.getObject("told_millis") != null,
+        Hold.valueOf(row.getString("hold")));
   }
 
   @Override
   public boolean ordered(long id, String before, String order) throws LedgerException {
-    return transactions.keep(
-        connection -> {
-          try (PreparedStatement update =
-              connection.prepareStatement(
-                  """
-                  UPDATE withdrawal SET reference = ?
-                  WHERE id = ? AND COALESCE(reference, '') = ? AND paid_millis IS NULL
-                    AND outcome = 'settled'""")) {
-            update.setString(1, order);
-            update.setLong(2, id);
-            update.setString(3, before);
-            return update.executeUpdate() > 0;
-          }
-        });
+    String condition = "id = ? AND COALESCE(reference, '') = ? AND " + PAYABLE;
+    return change("reference = ?", condition, order, id, before) > 0;
   }
 
   @Override
   public boolean paid(long id, String reference) throws LedgerException {
     long nowMillis = clockMillis.getAsLong();
+    String condition = "id = ? AND ((%s) OR (%s))".formatted(PAYABLE, HELD);
     return transactions.keep(
         connection -> {
-          try (PreparedStatement update =
-              connection.prepareStatement(
-                  """
-                  UPDATE withdrawal SET paid_millis = ?, reference = ?
-                  WHERE id = ? AND paid_millis IS NULL AND outcome = 'settled'""")) {
-            update.setLong(1, nowMillis);
-            update.setString(2, reference);
-            update.setLong(3, id);
-            if (update.executeUpdate() == 0) {
-              return false;
-            }
+          if (update(
+                  connection, "paid_millis = ?, reference = ?", condition, nowMillis, reference, id)
+              == 0) {
+            return false;
           }
-          Withdrawal paid = select(connection, "id = ?", 1, id).getFirst().withdrawal();
-          postings.add(
-              connection,
-              id,
-              Postings.PAYABLE,
-              Postings.RECEIVED,
-              paid.token(),
-              paid.amount(),
-              nowMillis);
+          Withdrawal paid = row(connection, id).withdrawal();
+          post(connection, id, paid, Postings.PAYABLE, Postings.RECEIVED, nowMillis);
           return true;
         });
   }
 
   @Override
   public void told(long id) throws LedgerException {
-    long nowMillis = clockMillis.getAsLong();
     var _ =
-        transactions.keep(
-            connection -> {
-              try (PreparedStatement update =
-                  connection.prepareStatement(
-                      "UPDATE withdrawal SET told_millis = ? WHERE id = ? AND told_millis IS NULL")) {
-                update.setLong(1, nowMillis);
-                update.setLong(2, id);
-                return update.executeUpdate();
-              }
-            });
+        change("told_millis = ?", "id = ? AND told_millis IS NULL", clockMillis.getAsLong(), id);
+  }
+
+  @Override
+  public BankResult book(long id, BankEntry entry) throws LedgerException {
+    long nowMillis = clockMillis.getAsLong();
+    return transactions.keep(
+        connection -> {
+          // Takes the row lock, so that two imports of one statement run one after the other.
+          update(connection, "hold = hold", "id = ?", id);
+          PayoutChange change = effect(connection, id, entry, nowMillis);
+          if (change.isNew()) {
+            JdbcBankEntries.add(connection, id, entry);
+            apply(connection, change, nowMillis);
+          }
+          return change.result();
+        });
+  }
+
+  @Override
+  public BankResult preview(long id, BankEntry entry) throws LedgerException {
+    long nowMillis = clockMillis.getAsLong();
+    return transactions.preview(connection -> effect(connection, id, entry, nowMillis).result());
+  }
+
+  private static PayoutChange effect(
+      Connection connection, long id, BankEntry entry, long nowMillis) throws SQLException {
+    try (PreparedStatement select =
+        connection.prepareStatement("SELECT held_millis FROM withdrawal WHERE id = ?")) {
+      select.setLong(1, id);
+      try (ResultSet held = select.executeQuery()) {
+        long heldMillis = held.next() ? held.getLong(1) : 0;
+        return PayoutChange.of(
+            row(connection, id), heldMillis, JdbcBankEntries.of(connection, id), entry, nowMillis);
+      }
+    }
+  }
+
+  private void apply(Connection connection, PayoutChange change, long nowMillis)
+      throws SQLException {
+    BookedWithdrawal after = change.after();
+    long id = after.id();
+    update(
+        connection,
+        "paid_millis = ?, reference = ?, hold = ?",
+        "id = ?",
+        after.paidMillis(),
+        after.reference(),
+        after.hold().name(),
+        id);
+    String owed = after.withdrawal().isVoided() ? LOSS : Postings.PAYABLE;
+    if (change.payments() > 0) {
+      post(connection, id, after.withdrawal(), owed, Postings.RECEIVED, nowMillis);
+    } else if (change.payments() < 0) {
+      post(connection, id, after.withdrawal(), Postings.RECEIVED, owed, nowMillis);
+    }
+  }
+
+  @Override
+  public int holdUnpaid() throws LedgerException {
+    long nowMillis = clockMillis.getAsLong();
+    return transactions.keep(
+        connection -> {
+          int held = update(connection, "hold = 'UNVERIFIED'", UNPAID + " AND hold = 'NONE'");
+          // A paid one may have been returned and ordered again since the backup was taken.
+          update(
+              connection,
+              "hold = 'UNVERIFIED', held_millis = ?",
+              "outcome = 'settled' AND hold <> 'CONTRADICTED'",
+              nowMillis);
+          return held;
+        });
+  }
+
+  @Override
+  public boolean release(long id) throws LedgerException {
+    return change("hold = 'NONE'", "id = ? AND " + HELD, id) > 0;
+  }
+
+  @Override
+  public boolean contradicted(long id) throws LedgerException {
+    String condition = "id = ? AND hold <> 'CONTRADICTED'";
+    return change(CONTRADICTED + ", held_millis = ?", condition, clockMillis.getAsLong(), id) > 0;
+  }
+
+  @Override
+  public boolean resolve(long id, Withdrawal prevailing) throws LedgerException {
+    long nowMillis = clockMillis.getAsLong();
+    return transactions.keep(
+        connection -> {
+          if (update(connection, "hold = 'NONE'", "id = ? AND " + CONTRADICTED, id) == 0) {
+            return false;
+          }
+          BookedWithdrawal booked = row(connection, id);
+          // Corrections are dated like the withdrawal, because a day's turnover counts outcomes.
+          long endedMillis = booked.endedMillis();
+          if (prevailing.isVoided() && !booked.withdrawal().isVoided()) {
+            String debit = booked.isUnpaid() ? Postings.PAYABLE : LOSS;
+            post(connection, id, prevailing, debit, Postings.ISSUED, endedMillis);
+            update(connection, "paid_millis = NULL", "id = ?", id);
+          } else if (!prevailing.isVoided() && booked.withdrawal().isVoided()) {
+            post(connection, id, prevailing, Postings.ISSUED, Postings.PAYABLE, endedMillis);
+          }
+          takeFromMesh(connection, id, prevailing, nowMillis);
+          return true;
+        });
+  }
+
+  @Override
+  public void claim() throws LedgerException {
+    var _ = transactions.keep(WithdrawalClaim::write);
+  }
+
+  @Override
+  public boolean isClaimed() throws LedgerException {
+    return transactions.keep(WithdrawalClaim::isValid);
+  }
+
+  private static BookedWithdrawal row(Connection connection, long id) throws SQLException {
+    List<BookedWithdrawal> found = select(connection, "id = ?", 1, id);
+    if (found.isEmpty()) {
+      throw new SQLException("there is no withdrawal " + id);
+    }
+    return found.getFirst();
+  }
+
+  private void post(
+      Connection connection, long id, Withdrawal of, String debit, String credit, long atMillis)
+      throws SQLException {
+    postings.add(connection, id, debit, credit, of.token(), of.amount(), atMillis);
+  }
+
+  /** An {@link #update} in a transaction of its own. */
+  private int change(String assignments, String condition, Object... values)
+      throws LedgerException {
+    return transactions.keep(connection -> update(connection, assignments, condition, values));
+  }
+
+  /** Returns the number of rows that matched. */
+  private static int update(
+      Connection connection, String assignments, String condition, @Nullable Object... values)
+      throws SQLException {
+    try (PreparedStatement update =
+        connection.prepareStatement(
+            "UPDATE withdrawal SET %s WHERE %s".formatted(assignments, condition))) {
+      for (int i = 0; i < values.length; i++) {
+        update.setObject(i + 1, values[i]);
+      }
+      return update.executeUpdate();
+    }
   }
 }

@@ -95,7 +95,9 @@ public final class GatewayTelemetry {
     if (backlog != null) {
       json.put("creditsOwed", Long.toString(backlog.owed().count()))
           .put("withdrawalsPayable", Long.toString(backlog.payable().count()))
-          .put("withdrawalsUntold", Long.toString(backlog.untold().count()));
+          .put("withdrawalsUntold", Long.toString(backlog.untold().count()))
+          .put("withdrawalsHeld", Long.toString(backlog.held().count()))
+          .put("withdrawalsContradicted", Long.toString(backlog.contradicted().count()));
     }
     return json.put("uptimeSeconds", Long.toString(uptimeSeconds));
   }

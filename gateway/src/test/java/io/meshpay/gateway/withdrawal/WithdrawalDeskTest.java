@@ -87,7 +87,8 @@ final class WithdrawalDeskTest {
     assertEquals(receipt, ended(payOut(withdrawal)), "it has expired since");
     assertEquals(receipt, ended(cancel(ALICE)), "it is too late");
     assertEquals(receipt, ended(new SettlementRequest(REQUEST, ALICE.publicKey(), 0)));
-    assertEquals(1, books.payable(10).size());
+    assertEquals(1, books.unpaid(10).size());
+    assertEquals(List.of(), books.payable(10), "no quorum has acknowledged it");
   }
 
   @Test

@@ -1,8 +1,12 @@
 package io.meshpay.gateway.ledger;
 
+import io.meshpay.gateway.ledger.BookedWithdrawal.Hold;
+import io.meshpay.gateway.ledger.BookedWithdrawal.State;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -25,11 +29,14 @@ public final class SimulatedWithdrawalBooks implements WithdrawalBooks {
 
   private static final class Row {
     final long id;
-    final Withdrawal withdrawal;
     final long endedMillis;
+    final List<BankEntry> entries = new ArrayList<>();
+    Withdrawal withdrawal;
     @Nullable Long paidMillis;
     String reference = "";
     boolean isTold;
+    Hold hold = Hold.NONE;
+    long heldMillis;
 
     Row(long id, Withdrawal withdrawal, long endedMillis) {
       this.id = id;
@@ -38,13 +45,29 @@ public final class SimulatedWithdrawalBooks implements WithdrawalBooks {
     }
 
     BookedWithdrawal booked() {
-      return new BookedWithdrawal(id, withdrawal, endedMillis, paidMillis, reference);
+      return new BookedWithdrawal(id, withdrawal, endedMillis, paidMillis, reference, isTold, hold);
+    }
+
+    void set(BookedWithdrawal state) {
+      paidMillis = state.paidMillis();
+      reference = state.reference();
+      isTold = state.isAcknowledged();
+      hold = state.hold();
+    }
+
+    void takeFromMesh(Withdrawal found, long nowMillis) {
+      withdrawal = found;
+      paidMillis = found.isVoided() ? null : paidMillis;
+      isTold = true;
+      hold = found.isVoided() ? Hold.NONE : Hold.UNVERIFIED;
+      heldMillis = nowMillis;
     }
   }
 
   private final LongSupplier clockMillis;
   private final Map<Key, Row> rows = new LinkedHashMap<>();
   private int stepsUntilKill = Integer.MAX_VALUE;
+  private boolean isClaimed;
 
   public SimulatedWithdrawalBooks(LongSupplier clockMillis) {
     this.clockMillis = clockMillis;
@@ -61,6 +84,20 @@ public final class SimulatedWithdrawalBooks implements WithdrawalBooks {
   /** The gateway was started again. */
   public void startAgain() {
     stepsUntilKill = Integer.MAX_VALUE;
+  }
+
+  /** A backup: the same rows in other storage, which is therefore not claimed. */
+  public SimulatedWithdrawalBooks copy() {
+    SimulatedWithdrawalBooks copy = new SimulatedWithdrawalBooks(clockMillis);
+    rows.forEach(
+        (key, row) -> {
+          Row same = new Row(row.id, row.withdrawal, row.endedMillis);
+          same.set(row.booked());
+          same.heldMillis = row.heldMillis;
+          same.entries.addAll(row.entries);
+          copy.rows.put(key, same);
+        });
+    return copy;
   }
 
   private void step() {
@@ -98,7 +135,9 @@ public final class SimulatedWithdrawalBooks implements WithdrawalBooks {
 
   @Override
   public List<BookedWithdrawal> untold(long endedBeforeMillis, int withdrawalsMax) {
-    return list(row -> !row.isTold && row.endedMillis < endedBeforeMillis, withdrawalsMax);
+    return list(
+        row -> !row.isTold && row.hold != Hold.CONTRADICTED && row.endedMillis < endedBeforeMillis,
+        withdrawalsMax);
   }
 
   private List<BookedWithdrawal> list(Predicate<Row> condition, int withdrawalsMax) {
@@ -120,7 +159,7 @@ public final class SimulatedWithdrawalBooks implements WithdrawalBooks {
   @Override
   public boolean paid(long id, String reference) {
     Row row = row(id);
-    if (row == null || !row.booked().isPayable()) {
+    if (row == null || !(row.booked().isPayable() || row.booked().state() == State.HELD)) {
       return false;
     }
     step();
@@ -136,6 +175,102 @@ public final class SimulatedWithdrawalBooks implements WithdrawalBooks {
     if (row != null) {
       row.isTold = true;
     }
+  }
+
+  @Override
+  public List<BookedWithdrawal> unpaid(int withdrawalsMax) {
+    return list(row -> row.booked().isUnpaid() || row.hold == Hold.CONTRADICTED, withdrawalsMax);
+  }
+
+  @Override
+  public BankResult book(long id, BankEntry entry) {
+    Row row = Objects.requireNonNull(row(id));
+    PayoutChange change = effect(row, entry);
+    if (change.isNew()) {
+      step();
+      row.entries.add(entry);
+      row.set(change.after());
+      step();
+    }
+    return change.result();
+  }
+
+  @Override
+  public BankResult preview(long id, BankEntry entry) {
+    return effect(Objects.requireNonNull(row(id)), entry).result();
+  }
+
+  private PayoutChange effect(Row row, BankEntry entry) {
+    return PayoutChange.of(
+        row.booked(), row.heldMillis, row.entries, entry, clockMillis.getAsLong());
+  }
+
+  @Override
+  public synchronized BookedWithdrawal adopt(Withdrawal withdrawal) {
+    step();
+    Row row =
+        rows.computeIfAbsent(
+            new Key(withdrawal.account(), withdrawal.number()),
+            _ -> {
+              Row adopted = new Row(rows.size() + 1, withdrawal, clockMillis.getAsLong());
+              adopted.takeFromMesh(withdrawal, adopted.endedMillis);
+              return adopted;
+            });
+    step();
+    return row.booked();
+  }
+
+  @Override
+  public int holdUnpaid() {
+    int held = 0;
+    for (Row row : rows.values()) {
+      if (!row.withdrawal.isVoided() && row.hold != Hold.CONTRADICTED) {
+        held += row.paidMillis == null && row.hold == Hold.NONE ? 1 : 0;
+        row.hold = Hold.UNVERIFIED;
+        row.heldMillis = clockMillis.getAsLong();
+      }
+    }
+    return held;
+  }
+
+  @Override
+  public boolean release(long id) {
+    Row row = row(id);
+    if (row == null || row.booked().state() != State.HELD) {
+      return false;
+    }
+    row.hold = Hold.NONE;
+    return true;
+  }
+
+  @Override
+  public boolean contradicted(long id) {
+    Row row = row(id);
+    if (row == null || row.hold == Hold.CONTRADICTED) {
+      return false;
+    }
+    row.hold = Hold.CONTRADICTED;
+    return true;
+  }
+
+  @Override
+  public boolean resolve(long id, Withdrawal prevailing) {
+    Row row = row(id);
+    if (row == null || row.hold != Hold.CONTRADICTED) {
+      return false;
+    }
+    row.takeFromMesh(prevailing, clockMillis.getAsLong());
+    return true;
+  }
+
+  @Override
+  public void claim() {
+    isClaimed = true;
+  }
+
+  @Override
+  public boolean isClaimed() {
+    return isClaimed;
   }
 
   private @Nullable Row row(long id) {

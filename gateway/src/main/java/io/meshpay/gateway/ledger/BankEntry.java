@@ -1,0 +1,15 @@
+package io.meshpay.gateway.ledger;
+
+import java.time.LocalDate;
+
+/**
+ * A payout, or the return of one, on a bank statement.
+ *
+ * @param key the idempotency key: equal for one booking on any statement, different for two
+ * @param reference the bank's reference, for people
+ */
+public record BankEntry(boolean isReturn, String key, String reference, LocalDate bookingDay) {
+  boolean isSameBooking(BankEntry other) {
+    return isReturn == other.isReturn && key.equals(other.key);
+  }
+}

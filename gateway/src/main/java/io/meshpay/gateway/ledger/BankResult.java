@@ -1,0 +1,31 @@
+package io.meshpay.gateway.ledger;
+
+/**
+ * What a {@link BankEntry} means for its withdrawal.
+ *
+ * @param earlierReference the other payment's reference, for {@link Kind#CONFIRMED} and {@link
+ *     Kind#PAID_TWICE}; otherwise empty
+ */
+public record BankResult(Kind kind, String earlierReference) {
+  /** The cases. */
+  public enum Kind {
+    /** The entry was booked before. */
+    KNOWN,
+    /** The withdrawal is now paid. */
+    PAID,
+    /** The withdrawal was marked as paid without a statement, and this is taken as that payment. */
+    CONFIRMED,
+    /** The bank has made two payments and returned neither. Reported on every reading. */
+    PAID_TWICE,
+    /** The bank has paid a withdrawal that is voided, pending or contradicted. */
+    NOT_OWED,
+    /** The payout came back, and the withdrawal can go into a new order. */
+    OWED_AGAIN,
+    /** The entry is booked, and other entries keep the withdrawal's state as it was. */
+    RECORDED
+  }
+
+  static BankResult of(Kind kind) {
+    return new BankResult(kind, "");
+  }
+}

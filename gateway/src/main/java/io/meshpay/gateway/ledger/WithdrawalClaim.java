@@ -1,0 +1,62 @@
+package io.meshpay.gateway.ledger;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+
+/**
+ * Proves that a ledger is the one in which the committee's first gateway ends withdrawals. That
+ * gateway records the identity of the storage; a copied file or a restored dump contains the record
+ * but has another identity.
+ */
+final class WithdrawalClaim {
+  /** A restore creates the table anew, with another OID, even in the same database. */
+  private static final String POSTGRESQL_IDENTITY =
+      """
+      SELECT concat_ws('/', system_identifier, current_database(), 'withdrawal'::regclass::oid)
+      FROM pg_control_system()""";
+
+  private static final String SQLITE_FILE =
+      "SELECT file FROM pragma_database_list WHERE name = 'main'";
+
+  private WithdrawalClaim() {}
+
+  static int write(Connection connection) throws SQLException {
+    try (PreparedStatement upsert =
+        connection.prepareStatement(
+            """
+            INSERT INTO withdrawal_claim (id, storage) VALUES (1, ?)
+            ON CONFLICT (id) DO UPDATE SET storage = excluded.storage""")) {
+      upsert.setString(1, storage(connection));
+      return upsert.executeUpdate();
+    }
+  }
+
+  static boolean isValid(Connection connection) throws SQLException {
+    return text(connection, "SELECT storage FROM withdrawal_claim").equals(storage(connection));
+  }
+
+  private static String storage(Connection connection) throws SQLException {
+    if (connection.getMetaData().getDatabaseProductName().equals("PostgreSQL")) {
+      return text(connection, POSTGRESQL_IDENTITY);
+    }
+    Path file = Path.of(text(connection, SQLITE_FILE));
+    try {
+      return file.toRealPath() + "#" + Files.getAttribute(file, "unix:ino");
+    } catch (IOException e) {
+      throw new SQLException("cannot identify the ledger file " + file, e);
+    }
+  }
+
+  /** Empty if the query has no row. */
+  private static String text(Connection connection, String query) throws SQLException {
+    try (PreparedStatement select = connection.prepareStatement(query);
+        ResultSet row = select.executeQuery()) {
+      return row.next() ? row.getString(1) : "";
+    }
+  }
+}
