@@ -1,5 +1,12 @@
 package io.meshpay.gateway.command;
 
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Spec;
+import picocli.CommandLine.Model.CommandSpec;
+import io.meshpay.gateway.ledger.RollbackMarker;
+import io.meshpay.gateway.deposit.LedgerGuard;
 import io.meshpay.client.command.CommandFailure;
 import io.meshpay.gateway.config.GatewayConfig;
 import io.meshpay.gateway.ledger.LedgerException;
@@ -13,11 +20,23 @@ import picocli.CommandLine.Option;
 /** A gateway's wallet, and where its books are. */
 final class BooksOptions extends BooksPlaceOptions {
   @Option(
-      names = "--wallet",
-      required = true,
+      names = "--config",
       paramLabel = "FILE",
-      description = "The gateway's wallet.")
+      description =
+          "The gateway's configuration; other options override it (default: the gateway.toml beside"
+              + " --wallet, or else "
+              + GatewayDefaults.VARIABLE
+              + ", or else ./gateway.toml).")
+  @Nullable Path configFile;
+
+  @Option(
+      names = "--wallet",
+      paramLabel = "FILE",
+      description = "The gateway's wallet (default: from gateway.toml).")
   Path wallet;
+
+  @Spec(Spec.Target.MIXEE)
+  CommandSpec command;
 
   /** What names the same wallet and books in another command. */
   List<Object> words() {
@@ -31,8 +50,60 @@ final class BooksOptions extends BooksPlaceOptions {
     return words;
   }
 
-  /** Opens the books, and makes them if there are none. */
+  /** The ledger's file; null if it is a PostgreSQL database. */
+  @Nullable Path file() throws CommandFailure {
+    return file(wallet, place);
+  }
+
+  /**
+   * Opens the ledger to change it, and creates it on a gateway's first use. A lost or rolled-back
+   * ledger is refused.
+   */
   PrimaryLedger open() throws IOException, CommandFailure, LedgerException {
-    return open(wallet, new GatewayConfig.Books(place, user, passwordFile), null);
+    noteFirstUse();
+    return open(wallet, settings(), null);
+  }
+
+  /** Like {@link #open}, but never creates a ledger file. */
+  PrimaryLedger openExisting() throws IOException, CommandFailure, LedgerException {
+    Path file = file();
+    if (file != null && !Files.exists(file)) {
+      throw missing(file);
+    }
+    return open();
+  }
+
+  /** Like {@link #open}, but only warns about a rolled-back ledger. */
+  PrimaryLedger openToRead() throws IOException, CommandFailure, LedgerException {
+    noteFirstUse();
+    return checked(
+        connect(wallet, settings(), null),
+        ledger -> {
+          if (RollbackMarker.beside(wallet).isAheadOf(ledger)) {
+            note(LedgerGuard.ROLLED_BACK);
+          }
+        });
+  }
+
+  /** Opens or creates the ledger without any check. */
+  PrimaryLedger openToRestore() throws IOException, CommandFailure, LedgerException {
+    return connect(wallet, settings(), null);
+  }
+
+  private void noteFirstUse() throws IOException, CommandFailure {
+    Path file = requireFileOrFirstUse(wallet, place);
+    if (file != null) {
+      note("creating a new ledger in " + file);
+    }
+  }
+
+  private void note(String text) {
+    PrintWriter err = command.commandLine().getErr();
+    err.println("meshpay: " + text);
+    err.flush();
+  }
+
+  private GatewayConfig.Books settings() {
+    return new GatewayConfig.Books(place, user, passwordFile);
   }
 }

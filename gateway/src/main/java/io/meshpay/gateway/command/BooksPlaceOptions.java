@@ -1,5 +1,15 @@
 package io.meshpay.gateway.command;
 
+import java.nio.file.Files;
+import java.util.Objects;
+import io.meshpay.gateway.ledger.RollbackMarker;
+import io.meshpay.gateway.deposit.LedgerGuard;
+import io.meshpay.protocol.sbe.HistoryRoles;
+import io.meshpay.client.wallet.DiskWalletStorage;
+import io.meshpay.client.wallet.Wallet;
+import io.meshpay.client.wallet.WalletView;
+import io.meshpay.client.wallet.HistoryPage;
+import io.meshpay.client.wallet.WalletException;
 import io.meshpay.client.command.CommandFailure;
 import io.meshpay.client.command.PassphraseOption;
 import io.meshpay.gateway.config.GatewayConfig;
@@ -38,24 +48,108 @@ class BooksPlaceOptions {
               + " is looked at.")
   @Nullable Path passwordFile;
 
+  /** A check of a ledger that has just been opened. */
+  @FunctionalInterface
+  interface Check {
+    void run(PrimaryLedger ledger) throws IOException, CommandFailure, LedgerException;
+  }
+
   /**
-   * Opens the books of a gateway with this wallet, and makes them if there are none.
+   * Opens the ledger of the gateway with this wallet, and creates it on first use. A lost or
+   * rolled-back ledger is refused.
    *
    * @param registry gets metrics of them; null for none
    */
   static PrimaryLedger open(
       Path wallet, GatewayConfig.Books books, @Nullable MeterRegistry registry)
       throws IOException, CommandFailure, LedgerException {
-    String where = books.place();
-    if (where != null && LedgerDatabase.isServer(where)) {
-      return LedgerDatabase.onServer(
-          where, books.user(), password(books.passwordFile()), System::currentTimeMillis, registry);
+    var _ = requireFileOrFirstUse(wallet, books.place());
+    RollbackMarker marker = RollbackMarker.beside(wallet);
+    return checked(
+        connect(wallet, books, registry),
+        ledger -> {
+          if (marker.isAheadOf(ledger)) {
+            throw CommandFailure.refused(LedgerGuard.LEDGER_BEHIND, LedgerGuard.ROLLED_BACK);
+          }
+          marker.advance(ledger);
+        });
+  }
+
+  /** Returns the ledger, or closes it if the check fails. */
+  static PrimaryLedger checked(PrimaryLedger ledger, Check check)
+      throws IOException, CommandFailure, LedgerException {
+    try {
+      check.run(ledger);
+      return ledger;
+    } catch (IOException | CommandFailure | LedgerException | RuntimeException e) {
+      ledger.close();
+      throw e;
     }
-    if (where != null && where.startsWith("jdbc:")) {
+  }
+
+  static PrimaryLedger connect(
+      Path wallet, GatewayConfig.Books books, @Nullable MeterRegistry registry)
+      throws IOException, CommandFailure, LedgerException {
+    Path file = file(wallet, books.place());
+    return file != null
+        ? LedgerDatabase.inFile(file, System::currentTimeMillis, registry)
+        : LedgerDatabase.onServer(
+            Objects.requireNonNull(books.place()),
+            books.user(),
+            password(books.passwordFile()),
+            System::currentTimeMillis,
+            registry);
+  }
+
+  /**
+   * Refuses to replace the missing ledger file of a gateway that has been in use.
+   *
+   * @return the file that the gateway's first use is about to create; null if there is none
+   */
+  static @Nullable Path requireFileOrFirstUse(Path wallet, @Nullable String place)
+      throws IOException, CommandFailure {
+    Path file = file(wallet, place);
+    if (file == null || Files.exists(file)) {
+      return null;
+    }
+    if (RollbackMarker.beside(wallet).exists() || hasPaid(wallet)) {
+      throw missing(file);
+    }
+    return file;
+  }
+
+  private static boolean hasPaid(Path wallet) throws IOException, CommandFailure {
+    if (!Files.exists(wallet)) {
+      return false;
+    }
+    try (DiskWalletStorage storage = new DiskWalletStorage(wallet)) {
+      WalletView view = Wallet.view(storage);
+      return view.pendingOrder() != null
+          || !HistoryPage.read(view.history(), HistoryRoles.SENT, 0, 1).payments().isEmpty();
+    } catch (WalletException e) {
+      throw CommandFailure.of(e);
+    }
+  }
+
+  static CommandFailure missing(Path file) {
+    return CommandFailure.refused(
+        "LEDGER_MISSING",
+        "the ledger %s does not exist, and an empty one could pay money twice. Check --books; if the ledger is lost, run \"meshpay gateway restore\", with --from if you have a backup"
+            .formatted(file));
+  }
+
+  /** The ledger's file; null if it is a PostgreSQL database. */
+  static @Nullable Path file(Path wallet, @Nullable String place) throws CommandFailure {
+    if (place == null) {
+      return beside(wallet);
+    }
+    if (LedgerDatabase.isServer(place)) {
+      return null;
+    }
+    if (place.startsWith("jdbc:")) {
       throw CommandFailure.usage("--books is a file, or begins with jdbc:postgresql:");
     }
-    Path file = where == null ? beside(wallet) : Path.of(where);
-    return LedgerDatabase.inFile(file, System::currentTimeMillis, registry);
+    return Path.of(place);
   }
 
   private static Path beside(Path wallet) throws CommandFailure {
@@ -65,7 +159,7 @@ class BooksPlaceOptions {
     return wallet.resolveSibling(wallet.getFileName().toString().replace(".wallet", "") + ".books");
   }
 
-  private static @Nullable String password(@Nullable Path file) throws IOException, CommandFailure {
+  static @Nullable String password(@Nullable Path file) throws IOException, CommandFailure {
     if (file == null) {
       return System.getenv(PASSWORD_VARIABLE);
     }

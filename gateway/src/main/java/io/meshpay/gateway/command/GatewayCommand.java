@@ -14,6 +14,8 @@ import picocli.CommandLine.Command;
       GatewayStatus.class,
       GatewayReport.class,
       GatewayWithdrawals.class,
+      GatewayBackup.class,
+      GatewayRestore.class,
       GatewayRun.class
     },
     footer = {

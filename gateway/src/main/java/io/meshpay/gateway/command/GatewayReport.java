@@ -81,7 +81,7 @@ final class GatewayReport extends GatewaySubcommand {
     List<String> problems = new ArrayList<>();
     List<Payee> payees = payees(output, committee, problems);
     List<Closing> closings;
-    try (PrimaryLedger ledger = books.open()) {
+    try (PrimaryLedger ledger = books.openToRead()) {
       problems.addAll(settle(output, committee, ledger, date));
       closings = ledger.closings(millis(date), millis(date.plusDays(1)));
     }

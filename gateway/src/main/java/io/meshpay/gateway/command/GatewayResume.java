@@ -25,11 +25,10 @@ final class GatewayResume extends GatewaySubcommand {
   @Override
   int run(Output output) throws CommandFailure, IOException, WalletException, LedgerException {
     Committee committee = mesh.committee.read();
-    Progress progress = Progress.on(spec.commandLine().getErr());
     int paid;
-    try (MeshPay meshpay = mesh.open(books.wallet, committee);
-        PrimaryLedger ledger = books.open()) {
-      paid = new Payout(books, mesh, progress).run(ledger, meshpay, committee);
+    try (DeskSession session =
+        DeskSession.open(books, mesh, committee, spec.commandLine().getErr())) {
+      paid = session.payAll();
     }
     output.result(
         Output.object().put("status", "paid_out").put("paidOut", paid),

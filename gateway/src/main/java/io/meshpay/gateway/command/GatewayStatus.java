@@ -1,5 +1,7 @@
 package io.meshpay.gateway.command;
 
+import io.meshpay.gateway.ledger.RecoveryRepository;
+import io.meshpay.gateway.ledger.RollbackMarker;
 import io.meshpay.client.command.CommandFailure;
 import io.meshpay.client.command.Output;
 import io.meshpay.client.flow.QueryOutcome;
@@ -44,18 +46,28 @@ final class GatewayStatus extends GatewaySubcommand {
   @Override
   int run(Output output) throws CommandFailure, IOException, WalletException, LedgerException {
     Committee committee = mesh.committee.read();
-    PublicKey account;
-    try (DiskWalletStorage storage = new DiskWalletStorage(books.wallet)) {
-      account = Wallet.view(storage).account();
-    }
-    MeshOptions.requireGateway(committee, account, books.wallet);
+    PublicKey account = MeshOptions.gatewayAccount(committee, books.wallet);
     QueryOutcome.Answered known = mesh.ask(committee, account);
     ObjectNode json = Output.object();
     json.put("address", Address.format(account));
     ArrayNode tokens = json.putArray("tokens");
     List<String> lines = new ArrayList<>();
     boolean isRight = true;
-    try (PrimaryLedger ledger = books.open()) {
+    try (PrimaryLedger ledger = books.openToRead()) {
+      RecoveryRepository recovery = new RecoveryRepository(ledger);
+      long unknown = recovery.countUnknown(Address.format(account), 0, known.nextSequenceNumber());
+      boolean isRolledBack = RollbackMarker.beside(books.wallet).isAheadOf(ledger);
+      json.put("unknownPayments", unknown).put("rolledBack", isRolledBack);
+      if (unknown > 0 || isRolledBack) {
+        isRight = false;
+        lines.add(
+            "The ledger %s. Nothing is paid from it until you run \"meshpay gateway restore\"."
+                .formatted(
+                    unknown > 0
+                        ? "lacks %,d of this gateway's payments".formatted(unknown)
+                        : "is older than the one that this gateway used last"));
+      }
+      lines.addAll(RestoreReport.matchingByAmount(recovery.unmatched()));
       List<Turnover> all = ledger.turnover(Long.MIN_VALUE, Long.MAX_VALUE);
       List<Turnover> own = ledger.of(Address.format(account));
       for (Token token : committee.tokens()) {
@@ -106,7 +118,7 @@ final class GatewayStatus extends GatewaySubcommand {
               "; %s more has come back, and isn't in the books yet: \"gateway run\" and \"gateway report\" take note of it"
                   .formatted(token.format(difference));
           default ->
-              "; that is %s more than it should be: somebody has paid from this wallet by hand"
+              "; that is %s more than it should be: the ledger was restored, or somebody has paid from this wallet by hand"
                   .formatted(token.format(difference.negate()));
         };
     String left =

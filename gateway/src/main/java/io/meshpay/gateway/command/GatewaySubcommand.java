@@ -1,5 +1,7 @@
 package io.meshpay.gateway.command;
 
+import picocli.CommandLine.Command;
+import io.meshpay.gateway.ledger.CreditRefusedException;
 import io.meshpay.client.NotPaidException;
 import io.meshpay.client.command.CommandFailure;
 import io.meshpay.client.command.Output;
@@ -13,6 +15,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** What all gateway commands have in common: the form of the result, and how failures end. */
+@Command(modelTransformer = GatewayDefaults.class)
 abstract class GatewaySubcommand implements Callable<Integer> {
   @Spec CommandSpec spec;
 
@@ -27,6 +30,7 @@ abstract class GatewaySubcommand implements Callable<Integer> {
   public final Integer call() {
     Output output = new Output(spec.commandLine().getOut(), spec.commandLine().getErr(), isJson);
     try {
+      GatewayDefaults.apply(spec, System.getenv(GatewayDefaults.VARIABLE));
       return run(output);
     } catch (CommandFailure e) {
       return fail(output, e);
@@ -34,6 +38,8 @@ abstract class GatewaySubcommand implements Callable<Integer> {
       return fail(output, CommandFailure.of(e));
     } catch (LedgerException e) {
       return fail(output, CommandFailure.refused("BOOKS", FailureText.describe(e)));
+    } catch (CreditRefusedException e) {
+      return fail(output, CommandFailure.refused("CREDIT_REFUSED", FailureText.describe(e)));
     } catch (NotPaidException e) {
       return fail(output, failure(e));
     } catch (IOException e) {

@@ -61,6 +61,33 @@ final class MeshOptions {
     }
   }
 
+  /** Like {@link #open(Path, Committee)}; null if another process holds the wallet. */
+  @Nullable MeshPay openIfFree(Path wallet, Committee members)
+      throws IOException, CommandFailure, WalletException {
+    var _ = gatewayAccount(members, wallet);
+    try {
+      try (DiskWalletStorage storage = new DiskWalletStorage(wallet)) {
+        storage.lock(); // Before a passphrase is asked for in vain.
+      }
+      return open(wallet, members);
+    } catch (WalletException e) {
+      if (e.reason() == WalletException.Reason.BUSY) {
+        return null;
+      }
+      throw e;
+    }
+  }
+
+  /** The account of a gateway's wallet, which may be locked or in use. */
+  static PublicKey gatewayAccount(Committee members, Path wallet)
+      throws IOException, CommandFailure, WalletException {
+    try (DiskWalletStorage storage = new DiskWalletStorage(wallet)) {
+      PublicKey account = Wallet.view(storage).account();
+      requireGateway(members, account, wallet);
+      return account;
+    }
+  }
+
   /** Refuses an account that may not bring money in. */
   static void requireGateway(Committee members, PublicKey account, Path wallet)
       throws CommandFailure {

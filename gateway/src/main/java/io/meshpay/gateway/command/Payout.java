@@ -1,5 +1,8 @@
 package io.meshpay.gateway.command;
 
+import java.util.function.Predicate;
+import io.meshpay.gateway.ledger.OwedCredit;
+import io.meshpay.client.Payment;
 import io.meshpay.client.MeshPay;
 import io.meshpay.client.NotPaidException;
 import io.meshpay.client.command.CommandFailure;
@@ -20,14 +23,43 @@ record Payout(BooksOptions books, MeshOptions mesh, Progress progress) {
   /** Returns how many credits were paid out. */
   int run(PrimaryLedger ledger, MeshPay meshpay, Committee committee)
       throws CommandFailure, IOException, LedgerException, WalletException {
-    int[] paid = {0};
+    return run(new Depositor(ledger, Issuance.of(meshpay), committee), _ -> true);
+  }
+
+  /**
+   * Returns how many credits were paid out.
+   *
+   * @param isRequired the credits whose refusal makes the command fail
+   */
+  int run(Depositor depositor, Predicate<OwedCredit> isRequired)
+      throws CommandFailure, IOException, LedgerException, WalletException {
+    List<NotPaidException> refusals = new ArrayList<>();
+    Depositor.Listener listener =
+        new Depositor.Listener() {
+          private int paid;
+
+          @Override
+          public void paid(OwedCredit credit, Payment payment) {
+            progress.update(CreditOutcome.count(++paid, "credit") + " paid out");
+          }
+
+          @Override
+          public void deferred(OwedCredit credit, NotPaidException reason) {
+            progress.note("credit " + credit.id() + " stays owed: " + reason.getMessage());
+            if (isRequired.test(credit)) {
+              refusals.add(reason);
+            }
+          }
+        };
     Thread onInterrupt =
         new Thread(() -> progress.note("interrupted; go on with: " + resume(books, mesh)));
     Runtime.getRuntime().addShutdownHook(onInterrupt);
     try {
-      return new Depositor(ledger, Issuance.of(meshpay), committee)
-          .payOut(
-              (_, _) -> progress.update(CreditOutcome.count(++paid[0], "credit") + " paid out"));
+      int paid = depositor.payOut(listener);
+      if (!refusals.isEmpty()) {
+        throw failure(refusals.getFirst());
+      }
+      return paid;
     } catch (NotPaidException e) {
       throw failure(e);
     } finally {

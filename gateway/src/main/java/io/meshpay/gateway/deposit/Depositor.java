@@ -1,5 +1,12 @@
 package io.meshpay.gateway.deposit;
 
+import io.meshpay.protocol.error.ErrorCode;
+import java.util.Set;
+import java.util.HashSet;
+import java.util.Comparator;
+import io.meshpay.gateway.ledger.Credit;
+import io.meshpay.gateway.ledger.CreditOrderId;
+import io.meshpay.gateway.ledger.RecoveryRepository;
 import io.meshpay.client.NotPaidException;
 import io.meshpay.client.Payment;
 import io.meshpay.client.wallet.WalletException;
@@ -23,43 +30,72 @@ public final class Depositor {
   private final PrimaryLedger books;
   private final Issuance issuance;
   private final Committee committee;
+  private final Guard guard;
 
   /** Whether the wallet may have taken in what the books don't know, as after a failure. */
   private boolean isBehind = true;
+
+  /** Credits that were refused when they were last tried. They are tried after all others. */
+  private final Set<Long> deferred = new HashSet<>();
 
   /** Hears what is paid out. */
   @FunctionalInterface
   public interface Listener {
     void paid(OwedCredit credit, Payment payment);
+
+    /** A credit cannot be paid now. It stays owed, and the others are paid. */
+    default void deferred(OwedCredit credit, NotPaidException reason) {}
   }
 
+  /** Decides whether the ledger is complete enough to pay from. */
+  @FunctionalInterface
+  public interface Guard {
+    /**
+     * @param walletNextNumber the wallet has used every sequence number below this one
+     * @throws NotPaidException if nothing may be paid
+     */
+    void check(long walletNextNumber) throws LedgerException, NotPaidException, IOException;
+  }
+
+  /** A depositor that trusts the ledger to be complete. */
   public Depositor(PrimaryLedger books, Issuance issuance, Committee committee) {
+    this(books, issuance, committee, _ -> {});
+  }
+
+  public Depositor(PrimaryLedger books, Issuance issuance, Committee committee, Guard guard) {
     this.books = books;
     this.issuance = issuance;
     this.committee = committee;
+    this.guard = guard;
   }
 
   /**
    * Pays out all that there is.
    *
    * @return how many credits
-   * @throws NotPaidException if one can't be paid now; those before it are
+   * @throws NotPaidException if nothing more can be paid now
    */
   public int payOut(Listener listener)
       throws LedgerException, NotPaidException, IOException, WalletException {
     issuance.resume();
+    guard.check(issuance.nextNumber());
     takeBack();
     int paid = 0;
-    List<OwedCredit> owed = books.owed(issuance.address(), CREDITS_AT_ONCE);
-    while (!owed.isEmpty()) {
-      int before = paid;
-      for (OwedCredit credit : owed) {
+    Set<Long> tried = new HashSet<>();
+    for (List<OwedCredit> batch = next(tried); !batch.isEmpty(); batch = next(tried)) {
+      for (OwedCredit credit : batch) {
+        tried.add(credit.id());
         paid += payOut(credit, listener) ? 1 : 0;
       }
-      // Whatever another gateway has taken isn't there any more.
-      owed = paid == before ? List.of() : books.owed(issuance.address(), CREDITS_AT_ONCE);
     }
     return paid;
+  }
+
+  private List<OwedCredit> next(Set<Long> tried) throws LedgerException {
+    return books.owed(issuance.address(), CREDITS_AT_ONCE + deferred.size()).stream()
+        .filter(each -> !tried.contains(each.id()))
+        .sorted(Comparator.comparing(each -> each.number() == null && deferred.contains(each.id())))
+        .toList();
   }
 
   /** Has the books know what has come back to the gateway. */
@@ -75,30 +111,43 @@ public final class Depositor {
 
   private boolean payOut(OwedCredit owed, Listener listener)
       throws LedgerException, NotPaidException, IOException, WalletException {
-    Long assigned = owed.number();
-    Payment payment = assigned == null ? null : payUnder(assigned, owed);
-    while (payment == null) {
-      long number = issuance.nextNumber();
-      if (!books.assign(owed.id(), issuance.address(), number)) {
-        return false;
+    Long number = owed.number();
+    while (true) {
+      if (number == null) {
+        number = issuance.nextNumber();
+        if (!books.assign(owed.id(), issuance.address(), number)) {
+          return false;
+        }
       }
-      payment = payUnder(number, owed);
-    }
-    books.paid(owed.id(), payment.receipt());
-    listener.paid(owed, payment);
-    return true;
-  }
-
-  /** Null if the number went to another payment, so that this one wasn't made under it. */
-  private @Nullable Payment payUnder(long number, OwedCredit owed)
-      throws NotPaidException, IOException, WalletException {
-    try {
-      return issuance.pay(number, owed.credit().account(), amount(owed));
-    } catch (NotPaidException e) {
-      if (e.code().equals(NotPaidException.NUMBER_SPENT)) {
-        return null;
+      try {
+        Credit credit = owed.credit();
+        Payment payment =
+            issuance.pay(
+                number, credit.account(), amount(owed), CreditOrderId.of(credit.requestId()));
+        books.paid(owed.id(), payment.receipt());
+        deferred.remove(owed.id());
+        listener.paid(owed, payment);
+        return true;
+      } catch (NotPaidException e) {
+        // After any other failure a signed order may hold the number. Signing a second one would
+        // be an equivocation, so the credit keeps its number and the wallet resumes it.
+        boolean isUnsigned = e.code().equals(ErrorCode.INSUFFICIENT_BALANCE.name());
+        if (!isUnsigned && !e.code().equals(NotPaidException.NUMBER_SPENT)) {
+          throw e;
+        }
+        issuance.resume(); // Fails if an order is pending after all.
+        if (isUnsigned && issuance.nextNumber() != number) {
+          throw e;
+        }
+        new RecoveryRepository(books).release(issuance.address(), number);
+        if (isUnsigned) {
+          deferred.add(owed.id());
+          listener.deferred(owed, e);
+          return false;
+        }
+        guard.check(issuance.nextNumber());
+        number = null;
       }
-      throw e;
     }
   }
 

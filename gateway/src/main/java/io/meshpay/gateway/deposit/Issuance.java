@@ -1,5 +1,6 @@
 package io.meshpay.gateway.deposit;
 
+import java.util.UUID;
 import io.meshpay.client.MeshPay;
 import io.meshpay.client.NotPaidException;
 import io.meshpay.client.Payment;
@@ -19,8 +20,8 @@ public interface Issuance {
   /** The number of the account's next payment. */
   long nextNumber();
 
-  /** Pays once under a number: see {@link MeshPay#pay(long, String, String)}. */
-  Payment pay(long number, String address, String amount)
+  /** Pays once under a number: see {@link MeshPay#pay(long, String, String, UUID)}. */
+  Payment pay(long number, String address, String amount, UUID orderId)
       throws NotPaidException, IOException, WalletException;
 
   /**

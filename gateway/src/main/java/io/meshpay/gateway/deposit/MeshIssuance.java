@@ -1,5 +1,7 @@
 package io.meshpay.gateway.deposit;
 
+import io.meshpay.protocol.certificate.Certificate;
+import java.util.UUID;
 import io.meshpay.client.MeshPay;
 import io.meshpay.client.NotPaidException;
 import io.meshpay.client.Payment;
@@ -37,9 +39,9 @@ final class MeshIssuance implements Issuance {
   }
 
   @Override
-  public Payment pay(long number, String address, String amount)
+  public Payment pay(long number, String address, String amount, UUID orderId)
       throws NotPaidException, IOException, WalletException {
-    return meshpay.pay(number, address, amount);
+    return meshpay.pay(number, address, amount, orderId);
   }
 
   @Override
@@ -57,13 +59,15 @@ final class MeshIssuance implements Issuance {
   }
 
   private static Refund refund(Payment payment) {
-    Order order;
+    Order order = certificate(payment).order();
+    return new Refund(order.digest().toHex(), payment.payer(), payment.token(), order.amount());
+  }
+
+  static Certificate certificate(Payment payment) {
     try {
-      byte[] receipt = payment.receipt().getBytes(StandardCharsets.US_ASCII);
-      order = Receipt.parse(receipt).certificate().order();
+      return Receipt.parse(payment.receipt().getBytes(StandardCharsets.US_ASCII)).certificate();
     } catch (MalformedMessageException e) {
       throw new IllegalStateException("the wallet has made this receipt itself", e);
     }
-    return new Refund(order.digest().toHex(), payment.payer(), payment.token(), order.amount());
   }
 }

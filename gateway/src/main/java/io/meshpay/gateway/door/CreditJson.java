@@ -1,5 +1,6 @@
 package io.meshpay.gateway.door;
 
+import io.meshpay.gateway.ledger.CreditLimits;
 import io.meshpay.gateway.ledger.BookedCredit;
 import io.meshpay.gateway.ledger.Credit;
 import io.meshpay.protocol.address.Address;
@@ -47,12 +48,17 @@ final class CreditJson {
       }
     }
     Token token = token(json);
-    return new Credit(
+    Credit credit = new Credit(
         text(json, "id"),
         address(text(json, "address")),
         token.symbol(),
         token.parseAmount(text(json, "amount")),
         json.has("name") ? text(json, "name") : "");
+    String violation = CreditLimits.violation(committee, credit);
+    if (violation != null) {
+      throw new IllegalArgumentException(violation);
+    }
+    return credit;
   }
 
   private static String text(JsonNode json, String field) {

@@ -1,5 +1,7 @@
 package io.meshpay.gateway.door;
 
+import io.meshpay.client.Payment;
+import io.meshpay.gateway.ledger.OwedCredit;
 import io.meshpay.client.NotPaidException;
 import io.meshpay.client.wallet.WalletException;
 import io.meshpay.gateway.deposit.Depositor;
@@ -74,8 +76,12 @@ public final class Payouts implements AutoCloseable {
     while (!isClosed) {
       long pauseSeconds = LOOK_SECONDS;
       try {
-        var _ = depositor.payOut((owed, _) -> metrics.paidOut(owed.credit()));
-        problem = "";
+        Round round = new Round();
+        var _ = depositor.payOut(round);
+        if (!round.deferral.isEmpty() && !round.deferral.equals(problem)) {
+          LOG.warn("{}; other credits are not affected", round.deferral);
+        }
+        problem = round.deferral;
         retry.succeeded();
       } catch (NotPaidException
           | LedgerException
@@ -92,6 +98,21 @@ public final class Payouts implements AutoCloseable {
       }
       tell();
       pause(pauseSeconds);
+    }
+  }
+
+  /** Observes one pass over the owed credits. */
+  private final class Round implements Depositor.Listener {
+    String deferral = "";
+
+    @Override
+    public void paid(OwedCredit owed, Payment payment) {
+      metrics.paidOut(owed.credit());
+    }
+
+    @Override
+    public void deferred(OwedCredit owed, NotPaidException reason) {
+      deferral = "credit " + owed.id() + " cannot be paid: " + reason.getMessage();
     }
   }
 

@@ -1,5 +1,9 @@
 package io.meshpay.gateway.ledger;
 
+import java.util.Map;
+import java.util.HashMap;
+import java.util.Set;
+import java.util.HashSet;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -12,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** The books in a database, in the SQL that SQLite and PostgreSQL have in common. */
 final class JdbcLedger implements PrimaryLedger {
   private final Transactions transactions;
-  private final Postings postings = new Postings("posting", "credit_id");
+  private static final Postings POSTINGS = new Postings("posting", "credit_id");
   private final WithdrawalBooks withdrawals;
   private final BacklogQuery backlog = new BacklogQuery();
   private final Runnable closing;
@@ -30,66 +34,100 @@ final class JdbcLedger implements PrimaryLedger {
 
   @Override
   public List<Booking> book(List<Credit> credits) throws LedgerException {
-    return transactions.keep(booking(credits));
+    long nowMillis = clockMillis.getAsLong();
+    return transactions.keep(
+        connection -> {
+          transactions.inOrder(connection, "credit");
+          return bookings(connection, credits, nowMillis, true);
+        });
   }
 
   @Override
   public List<Booking> preview(List<Credit> credits) throws LedgerException {
-    return transactions.preview(booking(credits));
-  }
-
-  private Transactions.Work<List<Booking>> booking(List<Credit> credits) {
     long nowMillis = clockMillis.getAsLong();
-    return connection -> {
-      transactions.inOrder(connection, "credit");
-      List<Booking> bookings = new ArrayList<>();
-      for (Credit credit : credits) {
-        bookings.add(book(connection, credit, nowMillis));
-      }
-      return bookings;
-    };
+    return transactions.read(connection -> bookings(connection, credits, nowMillis, false));
   }
 
-  private Booking book(Connection connection, Credit credit, long nowMillis) throws SQLException {
-    try (PreparedStatement insert =
-        connection.prepareStatement(
-            """
-            INSERT INTO credit (request_id, account, token, amount, name, booked_millis)
-            VALUES (?, ?, ?, ?, ?, ?) ON CONFLICT (request_id) DO NOTHING RETURNING id""")) {
-      insert.setString(1, credit.requestId());
-      insert.setString(2, credit.account());
-      insert.setString(3, credit.token());
-      insert.setLong(4, credit.amount());
-      insert.setString(5, credit.name());
-      insert.setLong(6, nowMillis);
-      try (ResultSet inserted = insert.executeQuery()) {
-        if (inserted.next()) {
-          post(
-              connection, inserted.getLong(1), credit, Postings.RECEIVED, Postings.OWED, nowMillis);
-          return new Booking(credit, nowMillis, true);
+  private static List<Booking> bookings(
+      Connection connection, List<Credit> credits, long nowMillis, boolean isWriting)
+      throws SQLException {
+    List<Booking> bookings = new ArrayList<>();
+    Map<String, Booking> seen = new HashMap<>();
+    Set<Long> claimed = new HashSet<>();
+    for (Credit credit : credits) {
+      Booking booking = seen.get(credit.requestId());
+      if (booking == null) {
+        booking = find(connection, credit.requestId());
+      }
+      if (booking == null) {
+        booking = recovered(connection, credit, claimed, isWriting);
+      }
+      if (booking == null) {
+        CreditLimits.requireRoom(connection, credit);
+        if (isWriting) {
+          var _ = insert(connection, credit, nowMillis);
         }
+        booking = new Booking(credit, nowMillis, true);
       }
+      seen.put(credit.requestId(), new Booking(booking.credit(), booking.bookedMillis(), false));
+      bookings.add(booking);
     }
-    return find(connection, credit.requestId());
+    return bookings;
   }
 
-  private static Booking find(Connection connection, String requestId) throws SQLException {
-    try (PreparedStatement select =
-        connection.prepareStatement(
+  /** The payment that a restore found on the mesh for this request; null if there is none. */
+  private static @Nullable Booking recovered(
+      Connection connection, Credit request, Set<Long> claimed, boolean isWriting)
+      throws SQLException {
+    RecoveryRepository.Unmatched match = RecoveryRepository.match(connection, request, claimed);
+    if (match == null) {
+      return null;
+    }
+    claimed.add(match.id());
+    if (isWriting) {
+      RecoveryRepository.claim(connection, match.id(), request);
+    }
+    Credit paid = match.credit();
+    return new Booking(
+        new Credit(request.requestId(), paid.account(), paid.token(), paid.amount(), request.name()),
+        match.paidMillis(),
+        false);
+  }
+
+  /** Books a new credit and returns its id. The caller has locked the table. */
+  static long insert(Connection connection, Credit credit, long nowMillis) throws SQLException {
+    long id =
+        Sql.query(
+                connection,
+                """
+                INSERT INTO credit (request_id, account, token, amount, name, booked_millis)
+                VALUES (?, ?, ?, ?, ?, ?) RETURNING id""",
+                row -> row.getLong(1),
+                credit.requestId(),
+                credit.account(),
+                credit.token(),
+                credit.amount(),
+                credit.name(),
+                nowMillis)
+            .getFirst();
+    post(connection, id, credit, Postings.RECEIVED, Postings.OWED, nowMillis);
+    return id;
+  }
+
+  private static @Nullable Booking find(Connection connection, String requestId)
+      throws SQLException {
+    List<Booking> found =
+        Sql.query(
+            connection,
             """
             SELECT request_id, account, token, amount, name, booked_millis
-            FROM credit WHERE request_id = ?""")) {
-      select.setString(1, requestId);
-      try (ResultSet found = select.executeQuery()) {
-        if (!found.next()) {
-          throw new SQLException("a credit is there and isn't");
-        }
-        return new Booking(credit(found), found.getLong("booked_millis"), false);
-      }
-    }
+            FROM credit WHERE request_id = ?""",
+            row -> new Booking(credit(row), row.getLong("booked_millis"), false),
+            requestId);
+    return found.isEmpty() ? null : found.getFirst();
   }
 
-  private static Credit credit(ResultSet row) throws SQLException {
+  static Credit credit(ResultSet row) throws SQLException {
     return new Credit(
         row.getString("request_id"),
         row.getString("account"),
@@ -98,10 +136,10 @@ final class JdbcLedger implements PrimaryLedger {
         row.getString("name"));
   }
 
-  private void post(
+  private static void post(
       Connection connection, long id, Credit credit, String debit, String other, long nowMillis)
       throws SQLException {
-    postings.add(connection, id, debit, other, credit.token(), credit.amount(), nowMillis);
+    POSTINGS.add(connection, id, debit, other, credit.token(), credit.amount(), nowMillis);
   }
 
   @Override
@@ -158,7 +196,7 @@ final class JdbcLedger implements PrimaryLedger {
                   SELECT id, request_id, account, token, amount, name, number
                   FROM credit LEFT JOIN deposit ON credit_id = id
                   WHERE gateway IS NULL OR (gateway = ? AND receipt IS NULL)
-                  ORDER BY id LIMIT ?""")) {
+                  ORDER BY number IS NULL, id LIMIT ?""")) {
             select.setString(1, gateway);
             select.setInt(2, creditsMax);
             List<OwedCredit> owed = new ArrayList<>();
@@ -195,30 +233,24 @@ final class JdbcLedger implements PrimaryLedger {
   @Override
   public void paid(long credit, String receipt) throws LedgerException {
     long nowMillis = clockMillis.getAsLong();
-    var _ =
-        transactions.keep(
-            connection -> {
-              try (PreparedStatement update =
-                  connection.prepareStatement(
-                      """
-                  UPDATE deposit SET receipt = ?, paid_millis = ?
-                  WHERE credit_id = ? AND receipt IS NULL""")) {
-                update.setString(1, receipt);
-                update.setLong(2, nowMillis);
-                update.setLong(3, credit);
-                boolean isFirst = update.executeUpdate() == 1;
-                if (isFirst) {
-                  post(
-                      connection,
-                      credit,
-                      creditOf(connection, credit),
-                      Postings.OWED,
-                      Postings.ISSUED,
-                      nowMillis);
-                }
-                return isFirst;
-              }
-            });
+    var _ = transactions.keep(connection -> markPaid(connection, credit, receipt, nowMillis));
+  }
+
+  /** Records the receipt of an assigned credit; false if it already has one. */
+  static boolean markPaid(Connection connection, long credit, String receipt, long nowMillis)
+      throws SQLException {
+    boolean isFirst =
+        Sql.update(
+                connection,
+                "UPDATE deposit SET receipt = ?, paid_millis = ? WHERE credit_id = ? AND receipt IS NULL",
+                receipt,
+                nowMillis,
+                credit)
+            == 1;
+    if (isFirst) {
+      post(connection, credit, creditOf(connection, credit), Postings.OWED, Postings.ISSUED, nowMillis);
+    }
+    return isFirst;
   }
 
   private static Credit creditOf(Connection connection, long id) throws SQLException {

@@ -1,5 +1,7 @@
 package io.meshpay.gateway.ledger;
 
+import java.util.stream.Stream;
+import java.util.stream.Collectors;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.sql.Connection;
@@ -30,10 +32,8 @@ final class JdbcSums {
       throws SQLException {
     String query =
         """
-        SELECT token, SUM(received) AS received, SUM(credits) AS credits, SUM(issued) AS issued,
-          SUM(deposits) AS deposits, SUM(returned) AS returned, SUM(refunds) AS refunds,
-          SUM(withdrawn) AS withdrawn, SUM(withdrawals) AS withdrawals, SUM(opening) AS opening,
-          SUM(closing) AS closing
+        SELECT token, %s, SUM(credits) AS credits, SUM(deposits) AS deposits,
+          SUM(refunds) AS refunds, SUM(withdrawals) AS withdrawals
         FROM (
           SELECT token, amount AS received, 1 AS credits, 0 AS issued, 0 AS deposits,
             0 AS returned, 0 AS refunds, 0 AS withdrawn, 0 AS withdrawals, 0 AS opening,
@@ -52,10 +52,12 @@ final class JdbcSums {
             SELECT token, amount, posted_millis AS at_millis FROM posting WHERE credit = 'issued'
             UNION ALL SELECT token, -amount, posted_millis
             FROM withdrawal_posting WHERE debit = 'issued'
+            UNION ALL SELECT token, amount, posted_millis
+            FROM withdrawal_posting WHERE credit = 'issued'
             UNION ALL SELECT token, -amount, taken_millis FROM refund) AS circulation
           ) AS movements
-        GROUP BY token ORDER BY token""";
-    return sums(
+        GROUP BY token ORDER BY token""".formatted(sum("received", "issued", "returned", "withdrawn", "opening", "closing"));
+    return Sql.query(
             connection,
             query,
             row -> new Closing(whole(row, "opening"), turnover(row), whole(row, "closing")),
@@ -78,42 +80,18 @@ final class JdbcSums {
   static List<Turnover> of(Connection connection, String gateway) throws SQLException {
     String query =
         """
-        SELECT token, 0 AS received, 0 AS credits, SUM(issued) AS issued, SUM(deposits) AS deposits,
-          SUM(returned) AS returned, SUM(refunds) AS refunds, SUM(withdrawn) AS withdrawn,
+        SELECT token, %s, 0 AS credits, SUM(deposits) AS deposits, SUM(refunds) AS refunds,
           SUM(withdrawals) AS withdrawals
         FROM (
           SELECT posting.token AS token, posting.amount AS issued, 1 AS deposits, 0 AS returned,
-            0 AS refunds, 0 AS withdrawn, 0 AS withdrawals
+            0 AS refunds, 0 AS withdrawn, 0 AS withdrawals, 0 AS received
           FROM posting JOIN deposit ON deposit.credit_id = posting.credit_id
           WHERE posting.credit = 'issued' AND gateway = ?
-          UNION ALL SELECT token, 0, 0, amount, 1, 0, 0 FROM refund WHERE gateway = ?
-          UNION ALL SELECT token, 0, 0, 0, 0, amount, 1 FROM withdrawal
+          UNION ALL SELECT token, 0, 0, amount, 1, 0, 0, 0 FROM refund WHERE gateway = ?
+          UNION ALL SELECT token, 0, 0, 0, 0, amount, 1, 0 FROM withdrawal
           WHERE outcome = 'settled' AND told_millis IS NOT NULL AND gateway = ?) AS movements
-        GROUP BY token ORDER BY token""";
-    return sums(connection, query, JdbcSums::turnover, gateway, gateway, gateway);
-  }
-
-  /** Makes something of a row. */
-  @FunctionalInterface
-  private interface RowReader<T> {
-    T read(ResultSet row) throws SQLException;
-  }
-
-  private static <T> List<T> sums(
-      Connection connection, String query, RowReader<T> reader, Object... parameters)
-      throws SQLException {
-    try (PreparedStatement select = connection.prepareStatement(query)) {
-      for (int i = 0; i < parameters.length; i++) {
-        select.setObject(i + 1, parameters[i]);
-      }
-      List<T> sums = new ArrayList<>();
-      try (ResultSet rows = select.executeQuery()) {
-        while (rows.next()) {
-          sums.add(reader.read(rows));
-        }
-      }
-      return sums;
-    }
+        GROUP BY token ORDER BY token""".formatted(sum("received", "issued", "returned", "withdrawn"));
+    return Sql.query(connection, query, JdbcSums::turnover, gateway, gateway, gateway);
   }
 
   private static Turnover turnover(ResultSet row) throws SQLException {
@@ -129,8 +107,23 @@ final class JdbcSums {
         row.getLong("withdrawals"));
   }
 
-  /** PostgreSQL sums up 64-bit numbers to longer ones. */
-  private static BigInteger whole(ResultSet row, String column) throws SQLException {
-    return new BigDecimal(row.getString(column)).toBigIntegerExact();
+  /**
+   * Sums columns for {@link #whole}. The halves of each value are summed separately, because
+   * SQLite's SUM fails beyond 64 bits (https://www.sqlite.org/lang_aggfunc.html#sumunc).
+   */
+  static String sum(String... columns) {
+    return Stream.of(columns)
+        .map(
+            column ->
+                "COALESCE(SUM(%1$s / %2$d), 0) AS %1$s_high, COALESCE(SUM(%1$s %% %2$d), 0) AS %1$s_low"
+                    .formatted(column, 1L << Integer.SIZE))
+        .collect(Collectors.joining(", "));
+  }
+
+  /** Reads a column of {@link #sum}. */
+  static BigInteger whole(ResultSet row, String column) throws SQLException {
+    return BigInteger.valueOf(row.getLong(column + "_high"))
+        .shiftLeft(Integer.SIZE)
+        .add(BigInteger.valueOf(row.getLong(column + "_low")));
   }
 }

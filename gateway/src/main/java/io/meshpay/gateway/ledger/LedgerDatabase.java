@@ -28,6 +28,18 @@ public final class LedgerDatabase {
   private static final long CONNECT_MILLIS = 10_000;
   private static final long ANSWER_SECONDS = 60;
 
+  /**
+   * A commit must be durable before money moves, whatever the server's default is; stricter
+   * settings for replicas are kept. The time-outs end the transaction of a stopped process before
+   * those that wait for its locks give up (PostgreSQL manual, "Client Connection Defaults").
+   */
+  private static final String SESSION_SETTINGS =
+      """
+      SELECT set_config('synchronous_commit',
+          COALESCE(NULLIF(current_setting('synchronous_commit'), 'off'), 'on'), false),
+        set_config('idle_in_transaction_session_timeout', '15s', false),
+        set_config('lock_timeout', '20s', false)""";
+
   private LedgerDatabase() {}
 
   /** Whether a text names a PostgreSQL, not a file. */
@@ -90,6 +102,7 @@ public final class LedgerDatabase {
     config.setUsername(user);
     config.setPassword(password);
     config.setMaximumPoolSize(CONNECTIONS_MAX);
+    config.setConnectionInitSql(SESSION_SETTINGS);
     // Else who reads from a server that has vanished waits for ever. What the URL says wins: see
     // parseURL in pgJDBC's Driver.
     config.addDataSourceProperty("socketTimeout", Long.toString(ANSWER_SECONDS));

@@ -33,7 +33,7 @@ public interface PrimaryLedger extends AutoCloseable {
   List<BookedCredit> after(long id, int creditsMax) throws LedgerException;
 
   /**
-   * What has to be paid out, and no other gateway has begun to; the oldest first.
+   * What has to be paid out, and no other gateway has begun to: first what has a sequence number, then the oldest.
    *
    * @param gateway the address of its account
    */

@@ -39,6 +39,15 @@ public final class Transactions {
     return transact(work, false, false);
   }
 
+  /** Reads outside of a transaction, so that no lock is held between statements. */
+  <T> T read(Work<T> work) throws LedgerException {
+    try (Connection connection = database.connect(false)) {
+      return work.on(connection);
+    } catch (SQLException e) {
+      throw failure(e);
+    }
+  }
+
   /** Reads, and finds out whether the database can be reached again, for all others. */
   <T> T tryToRead(Work<T> work) throws LedgerException {
     return transact(work, false, true);
@@ -60,9 +69,13 @@ public final class Transactions {
         throw e;
       }
     } catch (SQLException e) {
-      onFailure.run();
-      throw new LedgerException("the books can't be used: " + FailureText.describe(e), e);
+      throw failure(e);
     }
+  }
+
+  private LedgerException failure(SQLException cause) {
+    onFailure.run();
+    return new LedgerException("the books can't be used: " + FailureText.describe(cause), cause);
   }
 
   /** The cause is what is told, also where the connection is gone. */

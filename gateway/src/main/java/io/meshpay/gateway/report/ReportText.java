@@ -32,16 +32,32 @@ public final class ReportText {
   private void books(TokenDay day) {
     Turnover booked = day.books().turnover();
     line(token.symbol() + " on the mesh, by the books", "", "");
-    line("  opening balance", "", format(day.books().opening()));
+    line("  opening balance", "", format(day.books().opening().max(BigInteger.ZERO)));
     line("  + top-ups", booked.deposits(), format(booked.issued()));
     line("  - refunds", booked.refunds(), format(booked.returned()));
     line("  - withdrawals", booked.withdrawals(), format(booked.withdrawn()));
-    line("  closing balance", "", format(day.books().closing()));
+    // The ledger knows only the money that gateways issued. A balance below zero means that money
+    // from the committee's genesis balances has left the mesh.
+    BigInteger genesis = belowZero(day.books().closing()).subtract(belowZero(day.books().opening()));
+    if (genesis.signum() != 0) {
+      line(
+          genesis.signum() > 0 ? "  + covered by genesis money" : "  - replaces genesis money",
+          "",
+          format(genesis.abs()));
+    }
+    line("  closing balance", "", format(day.books().closing().max(BigInteger.ZERO)));
+    if (day.books().closing().signum() < 0) {
+      line("  genesis money paid out so far", "", format(belowZero(day.books().closing())));
+    }
     line(token.symbol() + " at the desk", "", "");
     line("  + came in", booked.credits(), format(booked.received()));
     line("  - refunds", booked.refunds(), format(booked.returned()));
     line("  - withdrawals", booked.withdrawals(), format(booked.withdrawn()));
     line("  left of that day", "", format(booked.left()));
+  }
+
+  private static BigInteger belowZero(BigInteger balance) {
+    return balance.negate().max(BigInteger.ZERO);
   }
 
   private void payees(TokenDay day) {

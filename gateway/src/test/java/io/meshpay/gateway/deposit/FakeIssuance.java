@@ -1,5 +1,8 @@
 package io.meshpay.gateway.deposit;
 
+import java.util.UUID;
+import java.util.Set;
+import java.util.HashSet;
 import io.meshpay.client.NotPaidException;
 import io.meshpay.client.Payment;
 import io.meshpay.gateway.ledger.Refund;
@@ -21,6 +24,9 @@ public final class FakeIssuance implements Issuance {
 
   /** Whom each number has paid what. */
   public final List<String> payments = new CopyOnWriteArrayList<>();
+
+  /** Payments to these are refused before anything is signed. */
+  final Set<String> refusedAddresses = new HashSet<>();
 
   private final SplittableRandom random;
   private final int killOneIn;
@@ -68,8 +74,11 @@ public final class FakeIssuance implements Issuance {
   }
 
   @Override
-  public Payment pay(long number, String address, String amount) throws NotPaidException {
+  public Payment pay(long number, String address, String amount, UUID orderId) throws NotPaidException {
     mayEnd();
+    if (refusedAddresses.contains(address)) {
+      throw new NotPaidException("INSUFFICIENT_BALANCE", "the account has too little available");
+    }
     if (number == payments.size()) {
       payments.add(address + " " + amount);
       mayEnd();

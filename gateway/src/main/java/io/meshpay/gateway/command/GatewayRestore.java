@@ -1,0 +1,155 @@
+package io.meshpay.gateway.command;
+
+import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.client.MeshPay;
+import io.meshpay.client.NotPaidException;
+import io.meshpay.client.Payment;
+import io.meshpay.client.command.CommandFailure;
+import io.meshpay.client.command.Connection;
+import io.meshpay.client.command.Output;
+import io.meshpay.client.wallet.WalletException;
+import io.meshpay.gateway.deposit.Depositor;
+import io.meshpay.gateway.deposit.Issuance;
+import io.meshpay.gateway.deposit.LedgerRebuild;
+import io.meshpay.gateway.deposit.MeshAccounts;
+import io.meshpay.gateway.ledger.LedgerBackup;
+import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.PrimaryLedger;
+import io.meshpay.gateway.ledger.RecoveryRepository;
+import io.meshpay.gateway.ledger.RollbackMarker;
+import io.meshpay.protocol.address.Address;
+import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.committee.GatewayMember;
+import io.meshpay.protocol.error.ExitCode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code meshpay gateway restore}. */
+@Command(
+    name = "restore",
+    description = {
+      "Rebuild a restored or lost ledger from the mesh. Stop \"gateway run\" first.",
+      "Payments that the ledger lacks are added, so that repeating a statement, list or POST"
+          + " credits nothing twice. Unpaid withdrawals are put on hold, because the mesh does not"
+          + " show whether the bank has paid them. You can run the command again at any time."
+    },
+    mixinStandardHelpOptions = true,
+    footer = {"", "docs/gateway-backup.md describes the whole procedure."})
+final class GatewayRestore extends GatewaySubcommand {
+  @Mixin BooksOptions books;
+  @Mixin MeshOptions mesh;
+
+  @Option(
+      names = "--from",
+      paramLabel = "FILE",
+      description =
+          "First replace the ledger file with this backup; the replaced file is kept. Without it,"
+              + " the ledger in place is rebuilt, or a new one if it is lost.")
+  @Nullable Path backup;
+
+  @Option(
+      names = "--shared-with",
+      paramLabel = "GATEWAY",
+      description =
+          "The name of another gateway that used this ledger. It is needed only if neither the"
+              + " backup nor the marker file knows that gateway.")
+  List<String> sharedWith = new ArrayList<>();
+
+  @Option(
+      names = "--accept-gaps",
+      description =
+          "Continue although the authorities have deleted some of the missing payments. Repeating"
+              + " the requests for those payments credits them twice.")
+  boolean isGapAccepted;
+
+  @Option(
+      names = "--finish",
+      description =
+          "Only declare that all old requests have been repeated: new credits are no longer taken"
+              + " for recovered payments of the same address and amount.")
+  boolean isFinishing;
+
+  @Override
+  int run(Output output)
+      throws CommandFailure, IOException, WalletException, LedgerException, NotPaidException {
+    if (isFinishing) {
+      return finish(output);
+    }
+    Committee committee = mesh.committee.read();
+    List<String> gateways = named(committee);
+    PublicKey self = MeshOptions.gatewayAccount(committee, books.wallet);
+    RollbackMarker marker = RollbackMarker.beside(books.wallet);
+    RestoreReport report = new RestoreReport(committee);
+    try (MeshPay wallet = mesh.open(books.wallet, committee);
+        Connection connection =
+            Connection.open(committee, mesh.network, spec.commandLine().getErr())) {
+      MeshAccounts accounts = new MeshAccounts(committee, connection.calls());
+      var _ = accounts.query(self); // Without a quorum, change nothing.
+      gateways.add(wallet.address());
+      gateways.addAll(marker.gateways());
+      replaceLedger(marker, report);
+      try (PrimaryLedger ledger = books.openToRestore()) {
+        marker.invalidate();
+        RecoveryRepository recovery = new RecoveryRepository(ledger);
+        for (String gateway : gateways) {
+          recovery.register(gateway);
+        }
+        var _ = wallet.resume();
+        List<Payment> history = wallet.history(Integer.MAX_VALUE);
+        report.payments(LedgerRebuild.run(ledger, accounts, history, isGapAccepted));
+        new Depositor(ledger, Issuance.of(wallet), committee).takeBack();
+        report.unmatched(recovery.unmatched());
+        marker.reset(ledger);
+      }
+    }
+    report.show(output);
+    return ExitCode.DONE;
+  }
+
+  private List<String> named(Committee committee) throws CommandFailure {
+    List<String> addresses = new ArrayList<>();
+    for (String name : sharedWith) {
+      GatewayMember gateway =
+          committee.gateways().stream()
+              .filter(each -> each.name().equals(name))
+              .findFirst()
+              .orElseThrow(() -> CommandFailure.usage("the committee has no gateway " + name));
+      addresses.add(Address.format(gateway.key()));
+    }
+    return addresses;
+  }
+
+  private void replaceLedger(RollbackMarker marker, RestoreReport report)
+      throws CommandFailure, IOException, LedgerException {
+    Path source = backup;
+    if (source == null) {
+      return;
+    }
+    Path file = books.file();
+    if (file == null) {
+      throw CommandFailure.usage(
+          "--from replaces only a ledger file. Load a PostgreSQL backup into an empty database"
+              + " with pg_restore, then run this command without --from");
+    }
+    report.replaced(LedgerBackup.restoreFile(source, file, marker));
+  }
+
+  private int finish(Output output) throws CommandFailure, IOException, LedgerException {
+    if (backup != null || isGapAccepted || !sharedWith.isEmpty()) {
+      throw CommandFailure.usage("--finish is a separate, last step; give it alone");
+    }
+    try (PrimaryLedger ledger = books.openExisting()) {
+      int closed = new RecoveryRepository(ledger).stopMatchingByAmount();
+      output.result(
+          Output.object().put("status", "finished").put("closed", closed),
+          "The restore is finished. Recovered payments left without a request: " + closed + ".");
+    }
+    return ExitCode.DONE;
+  }
+}

@@ -1,0 +1,80 @@
+package io.meshpay.gateway.command;
+
+import io.meshpay.client.command.Output;
+import io.meshpay.gateway.deposit.LedgerRebuild;
+import io.meshpay.gateway.ledger.Credit;
+import io.meshpay.gateway.ledger.RecoveryRepository.Unmatched;
+import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.committee.Token;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Collects what a restore has done and what is left for the operator to do. */
+final class RestoreReport {
+  private final Committee committee;
+  private final ObjectNode json = Output.object().put("status", "restored");
+  private final List<String> lines = new ArrayList<>();
+
+  RestoreReport(Committee committee) {
+    this.committee = committee;
+  }
+
+  void replaced(@Nullable Path kept) {
+    if (kept != null) {
+      json.put("replacedLedger", kept.toString());
+      lines.add("The replaced ledger is kept as " + kept + ".");
+    }
+  }
+
+  void payments(LedgerRebuild.Result result) {
+    json.put("recoveredPayments", result.adopted());
+    json.put("unavailablePayments", result.unavailable());
+    lines.add("Recovered %s from the mesh.".formatted(count(result.adopted(), "payment")));
+    if (result.unavailable() > 0) {
+      lines.add(
+          "%s could not be fetched. Repeating their requests credits them twice."
+              .formatted(count(result.unavailable(), "payment")));
+    }
+  }
+
+  void unmatched(List<Unmatched> credits) {
+    ArrayNode entries = json.putArray("unmatched");
+    for (Unmatched each : credits) {
+      Credit credit = each.credit();
+      Token token = Objects.requireNonNull(committee.tokenBySymbol(credit.token()));
+      entries
+          .addObject()
+          .put("address", credit.account())
+          .put("amount", token.format(credit.amount()))
+          .put("token", credit.token())
+          .put("matchedBy", each.isIdentified() ? "id" : "amount");
+    }
+    lines.add(
+        "Now repeat the statements, lists and POST requests since the backup. Only what was not"
+            + " paid is credited.");
+    lines.addAll(matchingByAmount(credits));
+  }
+
+  /** A warning if new credits can be taken for recovered payments; otherwise empty. */
+  static List<String> matchingByAmount(List<Unmatched> credits) {
+    long open = credits.stream().filter(each -> !each.isIdentified()).count();
+    return open == 0
+        ? List.of()
+        : List.of(
+            "Recovered payments without a request id: %,d. For each, the next credit of the same address and amount counts as already paid. When you have repeated all old requests, run \"meshpay gateway restore --finish\"."
+                .formatted(open));
+  }
+
+  void show(Output output) {
+    output.result(json, lines.toArray(String[]::new));
+  }
+
+  private static String count(int number, String noun) {
+    return CreditOutcome.count(number, noun);
+  }
+}

@@ -1,0 +1,117 @@
+package io.meshpay.gateway.deposit;
+
+import io.meshpay.client.NotPaidException;
+import io.meshpay.client.flow.QueryOutcome;
+import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.PrimaryLedger;
+import io.meshpay.gateway.ledger.RecoveryRepository;
+import io.meshpay.gateway.ledger.RollbackMarker;
+import io.meshpay.protocol.address.Address;
+import io.meshpay.protocol.committee.GatewayMember;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Refuses to pay from a ledger that has lost entries. A gateway records a sequence number before it
+ * signs under it, so a complete ledger knows every number that its gateways have used on the mesh.
+ */
+public final class LedgerGuard implements Depositor.Guard {
+  /** The error code of a ledger that must be restored. */
+  public static final String LEDGER_BEHIND = "LEDGER_BEHIND";
+
+  /** The message for a ledger that is older than its marker. */
+  public static final String ROLLED_BACK =
+      "the ledger is older than the one that this gateway used last, or it is another ledger, so"
+          + " money could be paid twice. Check --books; after a restore from a backup, stop the"
+          + " gateway and run \"meshpay gateway restore\"";
+
+  private static final long MARKER_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+  private final PrimaryLedger ledger;
+  private final RecoveryRepository recovery;
+  private final MeshAccounts mesh;
+  private final RollbackMarker marker;
+  private final String self;
+
+  /** For each gateway, the sequence number below which the last check found everything. */
+  private final Map<String, Long> checkedBelow = new HashMap<>();
+
+  private long markerDueNanos = System.nanoTime();
+
+  /**
+   * @param self the address of this gateway
+   */
+  public LedgerGuard(PrimaryLedger ledger, MeshAccounts mesh, RollbackMarker marker, String self) {
+    this.ledger = ledger;
+    recovery = new RecoveryRepository(ledger);
+    this.mesh = mesh;
+    this.marker = marker;
+    this.self = self;
+  }
+
+  /**
+   * Checks before work is accepted. Without a quorum this passes, because booking alone is safe:
+   * {@link #check} runs again before any payment.
+   */
+  public void checkIfReachable() throws LedgerException, NotPaidException, IOException {
+    try {
+      check(0);
+    } catch (NotPaidException e) {
+      if (!e.code().equals(NotPaidException.NO_QUORUM)) {
+        throw e;
+      }
+    }
+  }
+
+  @Override
+  public void check(long walletNextNumber) throws LedgerException, NotPaidException, IOException {
+    if (marker.isAheadOf(ledger)) {
+      throw new NotPaidException(LEDGER_BEHIND, ROLLED_BACK);
+    }
+    List<String> gateways = recovery.gateways();
+    boolean isNew = !gateways.contains(self);
+    if (isNew) {
+      recovery.register(self);
+    }
+    if (isNew || System.nanoTime() - markerDueNanos >= 0 || !marker.exists()) {
+      marker.advance(ledger);
+      markerDueNanos = System.nanoTime() + MARKER_INTERVAL_NANOS;
+    }
+    for (GatewayMember gateway : mesh.committee().gateways()) {
+      String address = Address.format(gateway.key());
+      if (address.equals(self)) {
+        requireKnown(
+            gateway, Math.max(walletNextNumber, mesh.query(gateway.key()).nextSequenceNumber()));
+      } else if (gateways.contains(address)) {
+        requireKnown(gateway, usedBelow(mesh.query(gateway.key())));
+      }
+    }
+  }
+
+  /** Another gateway can finish an order that has votes at any time, so it counts as used. */
+  private static long usedBelow(QueryOutcome.Answered account) {
+    long next = account.nextSequenceNumber();
+    return account.pendingOrders().stream().anyMatch(each -> each.sequenceNumber() == next)
+        ? next + 1
+        : next;
+  }
+
+  private void requireKnown(GatewayMember gateway, long end)
+      throws LedgerException, NotPaidException {
+    String address = Address.format(gateway.key());
+    // The last known number is checked again, in case the database was restored meanwhile.
+    long from = Math.max(0, Math.min(end, checkedBelow.getOrDefault(address, 0L)) - 1);
+    long unknown = recovery.countUnknown(address, from, end);
+    if (unknown > 0) {
+      checkedBelow.remove(address);
+      throw new NotPaidException(
+          LEDGER_BEHIND,
+          "the ledger lacks %d of the payments that %s has made on the mesh, so money could be paid twice. The ledger was lost or restored from a backup, or that wallet was used by hand. Stop that gateway and run \"meshpay gateway restore\" with its wallet"
+              .formatted(unknown, gateway.name()));
+    }
+    checkedBelow.put(address, end);
+  }
+}

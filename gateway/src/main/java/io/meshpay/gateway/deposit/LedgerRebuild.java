@@ -1,0 +1,125 @@
+package io.meshpay.gateway.deposit;
+
+import io.meshpay.client.Payment;
+import io.meshpay.client.NotPaidException;
+import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.MeshPayment;
+import io.meshpay.gateway.ledger.PrimaryLedger;
+import io.meshpay.gateway.ledger.RecoveryRepository;
+import io.meshpay.protocol.address.Address;
+import io.meshpay.protocol.certificate.Certificate;
+import io.meshpay.protocol.certificate.Receipt;
+import io.meshpay.protocol.committee.GatewayMember;
+import io.meshpay.protocol.order.TransferOrder;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/** Adds to a ledger the payments that its gateways have made on the mesh. It can be repeated. */
+public final class LedgerRebuild {
+  /** The error code for payments whose certificates nobody supplied. */
+  public static final String HISTORY_INCOMPLETE = "HISTORY_INCOMPLETE";
+
+  /**
+   * @param adopted how many payments were added
+   * @param unavailable how many were skipped because their certificates could not be fetched
+   */
+  public record Result(int adopted, int unavailable) {}
+
+  private record OrderNumber(String gateway, long number) {}
+
+  private final RecoveryRepository recovery;
+  private final MeshAccounts mesh;
+  private final List<MeshPayment> payments = new ArrayList<>();
+  private final List<OrderNumber> withdrawals = new ArrayList<>();
+  private final List<OrderNumber> unavailable = new ArrayList<>();
+
+  private LedgerRebuild(PrimaryLedger ledger, MeshAccounts mesh) {
+    recovery = new RecoveryRepository(ledger);
+    this.mesh = mesh;
+  }
+
+  /**
+   * Rebuilds the payments of every gateway that is registered in the ledger.
+   *
+   * @param history the payments in the wallet's history, which authorities may have pruned
+   * @param isGapAccepted whether to go on without payments whose certificates are unavailable
+   */
+  public static Result run(
+      PrimaryLedger ledger, MeshAccounts mesh, List<Payment> history, boolean isGapAccepted)
+      throws LedgerException, NotPaidException, IOException {
+    List<Certificate> local = history.stream().map(MeshIssuance::certificate).toList();
+    LedgerRebuild rebuild = new LedgerRebuild(ledger, mesh);
+    List<String> registered = rebuild.recovery.gateways();
+    for (GatewayMember gateway : mesh.committee().gateways()) {
+      if (registered.contains(Address.format(gateway.key()))) {
+        rebuild.fetch(gateway, local);
+      }
+    }
+    return rebuild.record(isGapAccepted);
+  }
+
+  private void fetch(GatewayMember gateway, List<Certificate> local)
+      throws LedgerException, NotPaidException, IOException {
+    String address = Address.format(gateway.key());
+    long end = mesh.query(gateway.key()).nextSequenceNumber();
+    Map<Long, Certificate> certificates = new HashMap<>();
+    for (Certificate each : local) {
+      if (each.order().payer().equals(gateway.key())) {
+        certificates.put(each.order().sequenceNumber(), each);
+        end = Math.max(end, each.order().sequenceNumber() + 1);
+      }
+    }
+    List<Long> numbers = recovery.unconfirmed(address, end);
+    Set<Long> remote = new HashSet<>(numbers);
+    remote.removeAll(certificates.keySet());
+    certificates.putAll(mesh.sent(gateway.key(), remote));
+    for (long number : numbers) {
+      Certificate certificate = certificates.get(number);
+      if (certificate == null) {
+        unavailable.add(new OrderNumber(address, number));
+      } else if (certificate.order() instanceof TransferOrder transfer) {
+        payments.add(payment(transfer, certificate));
+      } else {
+        withdrawals.add(new OrderNumber(address, number));
+      }
+    }
+  }
+
+  private MeshPayment payment(TransferOrder transfer, Certificate certificate) {
+    return new MeshPayment(
+        Address.format(transfer.payer()),
+        transfer.sequenceNumber(),
+        transfer.orderId(),
+        Address.format(transfer.recipient()),
+        Objects.requireNonNull(mesh.committee().token(transfer.token())).symbol(),
+        transfer.amount(),
+        TimeUnit.MICROSECONDS.toMillis(transfer.timestampMicros()),
+        new Receipt(certificate).text());
+  }
+
+  private Result record(boolean isGapAccepted) throws LedgerException, NotPaidException {
+    if (!unavailable.isEmpty() && !isGapAccepted) {
+      throw new NotPaidException(
+          HISTORY_INCOMPLETE,
+          "neither the wallet nor any authority supplied %d of the payments that the ledger lacks, so the restore is not complete. Try again when all authorities and their archives are available, use a newer backup, or see --accept-gaps"
+              .formatted(unavailable.size()));
+    }
+    recovery.adopt(payments);
+    for (OrderNumber each : withdrawals) {
+      recovery.release(each.gateway(), each.number());
+      recovery.recordOtherOrder(each.gateway(), each.number());
+    }
+    // A credit that is assigned to an unavailable order stays assigned: it may have been paid.
+    for (OrderNumber each : unavailable) {
+      recovery.recordOtherOrder(each.gateway(), each.number());
+    }
+    return new Result(payments.size(), unavailable.size());
+  }
+}

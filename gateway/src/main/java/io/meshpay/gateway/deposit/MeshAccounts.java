@@ -1,0 +1,65 @@
+package io.meshpay.gateway.deposit;
+
+import io.meshpay.client.NotPaidException;
+import io.meshpay.client.flow.HistoryOutcome;
+import io.meshpay.client.flow.HistoryQuestion;
+import io.meshpay.client.flow.QueryOutcome;
+import io.meshpay.client.session.ClientCalls;
+import io.meshpay.protocol.certificate.Certificate;
+import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.message.ExecutedPayment;
+import io.meshpay.protocol.sbe.HistoryRoles;
+import io.meshpay.protocol.value.PublicKey;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+
+/** Asks the authorities what the gateways' accounts have sent. */
+public record MeshAccounts(Committee committee, ClientCalls calls) {
+  /** What a quorum says about an account. */
+  public QueryOutcome.Answered query(PublicKey account) throws IOException, NotPaidException {
+    return switch (calls.query(account)) {
+      case QueryOutcome.Answered answered -> answered;
+      case QueryOutcome.NoQuorum none ->
+          throw new NotPaidException(
+              NotPaidException.NO_QUORUM,
+              "authorities with %d of %d votes answered; check the network"
+                  .formatted(none.answeredPower(), none.quorum()));
+    };
+  }
+
+  /**
+   * Fetches verified certificates by sequence number. An authority can omit some, so each is asked
+   * in turn until all are found; the result lacks those that none supplied.
+   */
+  Map<Long, Certificate> sent(PublicKey account, Set<Long> numbers) throws IOException {
+    Map<Long, Certificate> found = new HashMap<>();
+    for (int authority = 0; authority < committee.members().size(); authority++) {
+      long position = 0;
+      while (found.size() < numbers.size()
+          && calls.history(
+                  new HistoryQuestion(
+                      account,
+                      HistoryRoles.SENT,
+                      authority,
+                      position,
+                      HistoryQuestion.PAYMENTS_MAX))
+              instanceof HistoryOutcome.Answered page) {
+        for (ExecutedPayment payment : page.payments()) {
+          long number = payment.certificate().order().sequenceNumber();
+          if (numbers.contains(number)) {
+            found.put(number, payment.certificate());
+          }
+        }
+        long next = page.nextBeforePosition();
+        boolean isProgress = !page.payments().isEmpty() && (position == 0 || next < position);
+        if (next == 0 || page.lacksOlder() || !isProgress) {
+          break;
+        }
+        position = next;
+      }
+    }
+    return found;
+  }
+}

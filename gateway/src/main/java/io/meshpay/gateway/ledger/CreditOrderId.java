@@ -1,0 +1,48 @@
+package io.meshpay.gateway.ledger;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.UUID;
+
+/**
+ * The order id under which a credit is paid: a hash of its idempotency key. It lets a restored
+ * ledger recognize on the mesh which requests were already paid.
+ */
+public final class CreditOrderId {
+  private static final String DOMAIN = "MeshPay credit\0";
+
+  // A name-based UUID from SHA-256 has version 8 (RFC 9562, section 5.8).
+  private static final int VERSION = 8;
+  private static final long VERSION_MASK = 0xF000L;
+  private static final long VERSION_BITS = 0x8000L;
+  private static final long VARIANT_MASK = 0xC000_0000_0000_0000L;
+  private static final long VARIANT_BITS = 0x8000_0000_0000_0000L;
+
+  /** Zero in a credit's id, and never zero in a refund's, which also has version 8. */
+  private static final long REFUND_NUMBER_MASK = 0xFFL;
+
+  private CreditOrderId() {}
+
+  public static UUID of(String requestId) {
+    ByteBuffer hash = ByteBuffer.wrap(sha256(DOMAIN + requestId));
+    return new UUID(
+        (hash.getLong() & ~VERSION_MASK) | VERSION_BITS,
+        (hash.getLong() & ~VARIANT_MASK & ~REFUND_NUMBER_MASK) | VARIANT_BITS);
+  }
+
+  /** False for the random ids of earlier versions and of payments made by hand. */
+  static boolean isDerived(UUID orderId) {
+    return orderId.version() == VERSION
+        && (orderId.getLeastSignificantBits() & REFUND_NUMBER_MASK) == 0;
+  }
+
+  private static byte[] sha256(String text) {
+    try {
+      return MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every Java platform provides SHA-256", e);
+    }
+  }
+}

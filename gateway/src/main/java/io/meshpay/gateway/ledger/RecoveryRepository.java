@@ -1,0 +1,275 @@
+package io.meshpay.gateway.ledger;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Compares the ledger with the gateways' orders on the mesh, and records those that it lacks.
+ *
+ * <p>A payment that matches no booked credit becomes a <em>recovered credit</em>: a paid credit
+ * under a placeholder key. When its request is repeated, it takes that request's key instead of
+ * being paid again.
+ */
+public final class RecoveryRepository {
+  private static final String RECORDED =
+      """
+      SELECT number FROM deposit WHERE gateway = ? AND number >= ? AND number < ? %s
+      UNION SELECT number FROM other_order WHERE gateway = ? AND number >= ? AND number < ?""";
+
+  private final Transactions transactions;
+
+  public RecoveryRepository(PrimaryLedger ledger) {
+    transactions = ledger.transactions();
+  }
+
+  /** The addresses of the gateways that use this ledger. */
+  public List<String> gateways() throws LedgerException {
+    return transactions.read(
+        connection ->
+            Sql.query(
+                connection,
+                "SELECT gateway FROM ledger_gateway ORDER BY gateway",
+                row -> row.getString(1)));
+  }
+
+  /** Records that a gateway uses this ledger. */
+  public void register(String gateway) throws LedgerException {
+    var _ =
+        transactions.keep(
+            connection ->
+                Sql.update(
+                    connection,
+                    "INSERT INTO ledger_gateway (gateway) VALUES (?) ON CONFLICT DO NOTHING",
+                    gateway));
+  }
+
+  /** Counts the sequence numbers in {@code [from, end)} of which the ledger knows nothing. */
+  public long countUnknown(String gateway, long from, long end) throws LedgerException {
+    String sql = "SELECT COUNT(*) FROM (" + RECORDED.formatted("") + ") AS recorded";
+    return end - from - numbers(sql, gateway, from, end).getFirst();
+  }
+
+  /** The sequence numbers below {@code end} whose outcome the ledger lacks, in ascending order. */
+  public List<Long> unconfirmed(String gateway, long end) throws LedgerException {
+    Set<Long> confirmed =
+        new HashSet<>(numbers(RECORDED.formatted("AND receipt IS NOT NULL"), gateway, 0, end));
+    return LongStream.range(0, end).boxed().filter(each -> !confirmed.contains(each)).toList();
+  }
+
+  private List<Long> numbers(String sql, String gateway, long from, long end)
+      throws LedgerException {
+    return transactions.read(
+        connection ->
+            Sql.query(
+                connection, sql, row -> row.getLong(1), gateway, from, end, gateway, from, end));
+  }
+
+  /** Frees a credit from a sequence number under which it was certainly not paid. */
+  public void release(String gateway, long number) throws LedgerException {
+    var _ = transactions.keep(connection -> release(connection, gateway, number));
+  }
+
+  private static int release(Connection connection, String gateway, long number)
+      throws SQLException {
+    return Sql.update(
+        connection,
+        "DELETE FROM deposit WHERE gateway = ? AND number = ? AND receipt IS NULL",
+        gateway,
+        number);
+  }
+
+  /** Records a sequence number that paid no known credit. */
+  public void recordOtherOrder(String gateway, long number) throws LedgerException {
+    var _ =
+        transactions.keep(
+            connection ->
+                Sql.update(
+                    connection,
+                    "INSERT INTO other_order (gateway, number) VALUES (?, ?) ON CONFLICT DO NOTHING",
+                    gateway,
+                    number));
+  }
+
+  /** A credit that is not known to be paid, and the order that was assigned to it, if any. */
+  private record Unpaid(long id, Credit credit, @Nullable String gateway, long number) {
+    boolean isAssignedTo(MeshPayment payment) {
+      return payment.gateway().equals(gateway) && payment.number() == number;
+    }
+  }
+
+  /**
+   * Records payments in one transaction. Each settles the unpaid credit that it matches, or else
+   * becomes a recovered credit. Payments that are already recorded are ignored.
+   */
+  public void adopt(List<MeshPayment> payments) throws LedgerException {
+    var _ =
+        transactions.keep(
+            connection -> {
+              transactions.inOrder(connection, "credit");
+              Map<String, List<Unpaid>> unpaid = unpaidByAccount(connection);
+              List<MeshPayment> unassigned = new ArrayList<>();
+              // Assignments go first, so that an equal payment cannot take their credits.
+              for (MeshPayment payment : payments) {
+                if (!isRecorded(connection, payment)
+                    && !settle(connection, payment, unpaid, true)) {
+                  var _ = release(connection, payment.gateway(), payment.number());
+                  unassigned.add(payment);
+                }
+              }
+              for (MeshPayment payment : unassigned) {
+                if (!settle(connection, payment, unpaid, false)) {
+                  recordPaid(connection, insertRecovered(connection, payment), payment);
+                }
+              }
+              return unassigned;
+            });
+  }
+
+  private static Map<String, List<Unpaid>> unpaidByAccount(Connection connection)
+      throws SQLException {
+    Map<String, List<Unpaid>> unpaid = new HashMap<>();
+    for (Unpaid each :
+        Sql.query(
+            connection,
+            """
+            SELECT id, request_id, account, token, amount, name, gateway, number
+            FROM credit LEFT JOIN deposit ON credit_id = id WHERE receipt IS NULL ORDER BY id""",
+            row ->
+                new Unpaid(
+                    row.getLong("id"),
+                    JdbcLedger.credit(row),
+                    row.getString("gateway"),
+                    row.getLong("number")))) {
+      unpaid.computeIfAbsent(each.credit().account(), _ -> new ArrayList<>()).add(each);
+    }
+    return unpaid;
+  }
+
+  private static boolean isRecorded(Connection connection, MeshPayment payment)
+      throws SQLException {
+    return !Sql.query(
+            connection,
+            "SELECT 1 FROM deposit WHERE gateway = ? AND number = ? AND receipt IS NOT NULL",
+            _ -> true,
+            payment.gateway(),
+            payment.number())
+        .isEmpty();
+  }
+
+  private static boolean settle(
+      Connection connection,
+      MeshPayment payment,
+      Map<String, List<Unpaid>> unpaid,
+      boolean isAssignmentRequired)
+      throws SQLException {
+    List<Unpaid> candidates = unpaid.getOrDefault(payment.account(), new ArrayList<>());
+    for (int i = 0; i < candidates.size(); i++) {
+      Unpaid each = candidates.get(i);
+      if ((!isAssignmentRequired || each.isAssignedTo(payment)) && payment.pays(each.credit())) {
+        recordPaid(connection, candidates.remove(i).id(), payment);
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static long insertRecovered(Connection connection, MeshPayment payment)
+      throws SQLException {
+    String placeholder = "recovered: " + payment.gateway() + "/" + payment.number();
+    Credit credit =
+        new Credit(placeholder, payment.account(), payment.token(), payment.amount(), "");
+    long id = JdbcLedger.insert(connection, credit, payment.signedMillis());
+    Sql.update(
+        connection,
+        "INSERT INTO recovered_credit (credit_id, order_id) VALUES (?, ?)",
+        id,
+        CreditOrderId.isDerived(payment.orderId()) ? payment.orderId().toString() : null);
+    return id;
+  }
+
+  private static void recordPaid(Connection connection, long credit, MeshPayment payment)
+      throws SQLException {
+    Sql.update(connection, "DELETE FROM deposit WHERE credit_id = ? AND receipt IS NULL", credit);
+    Sql.update(
+        connection,
+        "INSERT INTO deposit (credit_id, gateway, number) VALUES (?, ?, ?)",
+        credit,
+        payment.gateway(),
+        payment.number());
+    var _ = JdbcLedger.markPaid(connection, credit, payment.receipt(), payment.signedMillis());
+  }
+
+  /**
+   * A recovered credit whose request has not been repeated.
+   *
+   * @param isIdentified whether its payment names its request; if not, the next credit of the same
+   *     account and amount is taken for it
+   */
+  public record Unmatched(long id, Credit credit, long paidMillis, boolean isIdentified) {}
+
+  /** The recovered credits whose requests have not been repeated, oldest first. */
+  public List<Unmatched> unmatched() throws LedgerException {
+    return transactions.read(connection -> unmatched(connection, "1 = 1"));
+  }
+
+  /** Stops matching new credits by account and amount, and returns how many credits were open. */
+  public int stopMatchingByAmount() throws LedgerException {
+    return transactions.keep(
+        connection -> Sql.update(connection, "DELETE FROM recovered_credit WHERE order_id IS NULL"));
+  }
+
+  /**
+   * Finds the recovered credit that a request repeats.
+   *
+   * @param taken ids to leave out
+   */
+  static @Nullable Unmatched match(Connection connection, Credit request, Set<Long> taken)
+      throws SQLException {
+    List<Unmatched> candidates =
+        unmatched(connection, "order_id = ?", CreditOrderId.of(request.requestId()).toString());
+    candidates.addAll(
+        unmatched(
+            connection,
+            "order_id IS NULL AND account = ? AND token = ? AND amount = ?",
+            request.account(),
+            request.token(),
+            request.amount()));
+    return candidates.stream().filter(each -> !taken.contains(each.id())).findFirst().orElse(null);
+  }
+
+  /** Gives a recovered credit the key and name of its request. */
+  static void claim(Connection connection, long id, Credit request) throws SQLException {
+    Sql.update(connection, "DELETE FROM recovered_credit WHERE credit_id = ?", id);
+    Sql.update(
+        connection,
+        "UPDATE credit SET request_id = ?, name = ? WHERE id = ?",
+        request.requestId(),
+        request.name(),
+        id);
+  }
+
+  private static List<Unmatched> unmatched(
+      Connection connection, String condition, Object... parameters) throws SQLException {
+    return Sql.query(
+        connection,
+        """
+        SELECT id, request_id, account, token, amount, name, booked_millis, order_id
+        FROM recovered_credit JOIN credit ON id = credit_id WHERE %s ORDER BY id"""
+            .formatted(condition),
+        row ->
+            new Unmatched(
+                row.getLong("id"),
+                JdbcLedger.credit(row),
+                row.getLong("booked_millis"),
+                row.getString("order_id") != null),
+        parameters);
+  }
+}

@@ -1,0 +1,152 @@
+package io.meshpay.gateway.ledger;
+
+import io.meshpay.protocol.file.DurableFiles;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A file beside the gateway's wallet that reveals a lost or rolled-back ledger, even if the lost
+ * work left no trace on the mesh, as a payment order to the bank does. A revision is raised first
+ * in the ledger and then in the file, so the ledger's is lower only after a rollback.
+ */
+public final class RollbackMarker {
+  private static final String HEADER = "meshpay-ledger-marker 1";
+  private static final Pattern FORMAT =
+      Pattern.compile(HEADER + "\n([0-9a-f-]{36}) (\\d{1,18})\n([a-z0-9\n]*)");
+
+  private record State(String id, long revision, List<String> gateways) {}
+
+  private final Path file;
+
+  private RollbackMarker(Path file) {
+    this.file = file;
+  }
+
+  /** The marker of the gateway with this wallet. */
+  public static RollbackMarker beside(Path wallet) {
+    Path real = DurableFiles.target(wallet);
+    String name = String.valueOf(real.getFileName()).replace(".wallet", "");
+    return new RollbackMarker(real.resolveSibling(name + ".ledger-marker"));
+  }
+
+  /** Whether this gateway has had a ledger with entries. */
+  public boolean exists() {
+    return Files.exists(file);
+  }
+
+  /** The gateways that shared the ledger when the marker was last written. */
+  public List<String> gateways() throws IOException {
+    State state = read();
+    return state == null ? List.of() : state.gateways();
+  }
+
+  /** Whether the ledger is older than, or other than, the one that this gateway used last. */
+  public boolean isAheadOf(PrimaryLedger ledger) throws IOException, LedgerException {
+    State state = read();
+    return state != null
+        && ledger
+            .transactions()
+            .read(
+                connection ->
+                    Sql.query(
+                        connection,
+                        "SELECT 1 FROM rollback_marker WHERE id = ? AND revision >= ?",
+                        _ -> true,
+                        state.id(),
+                        state.revision()))
+            .isEmpty();
+  }
+
+  /**
+   * Makes every existing copy of the ledger recognizable as older. An empty ledger gets no marker,
+   * so a new gateway can still change its database, and a rolled-back ledger stays rolled back.
+   */
+  public void advance(PrimaryLedger ledger) throws IOException, LedgerException {
+    State state = read();
+    if (state != null) {
+      raise(ledger, state);
+    } else if (!ledger.after(0, 1).isEmpty() || !ledger.withdrawals().after(0, 1).isEmpty()) {
+      reset(ledger);
+    }
+  }
+
+  /** Refuses every ledger until {@link #reset}, so that an interrupted restore is noticed. */
+  public void invalidate() throws IOException {
+    write(new State(UUID.randomUUID().toString(), 0, gateways()));
+  }
+
+  /** Accepts this ledger as the current one. */
+  public void reset(PrimaryLedger ledger) throws IOException, LedgerException {
+    String id = UUID.randomUUID().toString();
+    var _ =
+        ledger
+            .transactions()
+            .keep(
+                connection ->
+                    Sql.update(
+                        connection, "INSERT INTO rollback_marker (id, revision) VALUES (?, 0)", id));
+    write(new State(id, 0, new RecoveryRepository(ledger).gateways()));
+  }
+
+  private void raise(PrimaryLedger ledger, State state) throws IOException, LedgerException {
+    List<Long> raised =
+        ledger
+            .transactions()
+            .keep(
+                connection ->
+                    Sql.query(
+                        connection,
+                        """
+                        UPDATE rollback_marker SET revision = revision + 1
+                        WHERE id = ? AND revision >= ? RETURNING revision""",
+                        row -> row.getLong(1),
+                        state.id(),
+                        state.revision()));
+    if (!raised.isEmpty()) {
+      write(new State(state.id(), raised.getFirst(), new RecoveryRepository(ledger).gateways()));
+    }
+  }
+
+  private @Nullable State read() throws IOException {
+    Matcher text;
+    try {
+      text = FORMAT.matcher(Files.readString(file, StandardCharsets.ISO_8859_1));
+    } catch (NoSuchFileException e) {
+      return null;
+    }
+    // A damaged marker matches no ledger, and a restore replaces it.
+    return text.matches()
+        ? new State(text.group(1), Long.parseLong(text.group(2)), text.group(3).lines().toList())
+        : new State("", 0, List.of());
+  }
+
+  /** Desk commands and a running gateway may write at once, so each has its own temporary file. */
+  private void write(State state) throws IOException {
+    String text =
+        String.join(
+            "\n", HEADER, state.id() + " " + state.revision(), String.join("\n", state.gateways()));
+    Path draft =
+        Files.createTempFile(
+            file.toAbsolutePath().getParent(), file.getFileName() + ".", DurableFiles.DRAFT_SUFFIX);
+    try {
+      try (FileChannel channel = FileChannel.open(draft, StandardOpenOption.WRITE)) {
+        DurableFiles.writeAndForce(channel, ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)));
+      }
+      DurableFiles.move(draft, file);
+      DurableFiles.forceFolderOf(file);
+    } finally {
+      Files.deleteIfExists(draft);
+    }
+  }
+}
