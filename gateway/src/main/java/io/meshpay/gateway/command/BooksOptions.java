@@ -1,21 +1,21 @@
 package io.meshpay.gateway.command;
 
-import java.io.PrintWriter;
-import java.nio.file.Files;
-import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Spec;
-import picocli.CommandLine.Model.CommandSpec;
-import io.meshpay.gateway.ledger.RollbackMarker;
-import io.meshpay.gateway.deposit.LedgerGuard;
 import io.meshpay.client.command.CommandFailure;
 import io.meshpay.gateway.config.GatewayConfig;
+import io.meshpay.gateway.deposit.LedgerGuard;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
+import io.meshpay.gateway.ledger.RollbackMarker;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** A gateway's wallet, and where its books are. */
 final class BooksOptions extends BooksPlaceOptions {

@@ -1,25 +1,25 @@
 package io.meshpay.gateway.command;
 
-import java.nio.file.Files;
-import java.util.Objects;
-import io.meshpay.gateway.ledger.RollbackMarker;
-import io.meshpay.gateway.deposit.LedgerGuard;
-import io.meshpay.protocol.sbe.HistoryRoles;
-import io.meshpay.client.wallet.DiskWalletStorage;
-import io.meshpay.client.wallet.Wallet;
-import io.meshpay.client.wallet.WalletView;
-import io.meshpay.client.wallet.HistoryPage;
-import io.meshpay.client.wallet.WalletException;
 import io.meshpay.client.command.CommandFailure;
 import io.meshpay.client.command.PassphraseOption;
+import io.meshpay.client.wallet.DiskWalletStorage;
+import io.meshpay.client.wallet.HistoryPage;
+import io.meshpay.client.wallet.Wallet;
+import io.meshpay.client.wallet.WalletException;
+import io.meshpay.client.wallet.WalletView;
 import io.meshpay.gateway.config.GatewayConfig;
+import io.meshpay.gateway.deposit.LedgerGuard;
 import io.meshpay.gateway.ledger.LedgerDatabase;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
+import io.meshpay.gateway.ledger.RollbackMarker;
+import io.meshpay.protocol.sbe.HistoryRoles;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 

@@ -133,7 +133,8 @@ final class DeskSession implements AutoCloseable {
   private int awaitOtherProcess(Predicate<OwedCredit> isRequired)
       throws CommandFailure, IOException, WalletException, LedgerException {
     long patienceNanos =
-        TimeUnit.MICROSECONDS.toNanos(mesh.network.flowSettings().deadlineMicros() + PICK_UP_MICROS);
+        TimeUnit.MICROSECONDS.toNanos(
+            mesh.network.flowSettings().deadlineMicros() + PICK_UP_MICROS);
     int initial = countOwed(isRequired);
     int owed = initial;
     long deadlineNanos = System.nanoTime() + patienceNanos;

@@ -1,6 +1,5 @@
 package io.meshpay.gateway.command;
 
-import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.client.MeshPay;
 import io.meshpay.client.NotPaidException;
 import io.meshpay.client.Payment;
@@ -21,6 +20,7 @@ import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.GatewayMember;
 import io.meshpay.protocol.error.ExitCode;
+import io.meshpay.protocol.value.PublicKey;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

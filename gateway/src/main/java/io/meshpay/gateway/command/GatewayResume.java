@@ -1,13 +1,10 @@
 package io.meshpay.gateway.command;
 
-import io.meshpay.client.MeshPay;
 import io.meshpay.client.command.CommandFailure;
 import io.meshpay.client.command.Output;
 import io.meshpay.client.wallet.WalletException;
 import io.meshpay.gateway.ledger.LedgerException;
-import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.protocol.committee.Committee;
-import io.meshpay.protocol.console.Progress;
 import io.meshpay.protocol.error.ExitCode;
 import java.io.IOException;
 import picocli.CommandLine.Command;

@@ -1,16 +1,14 @@
 package io.meshpay.gateway.command;
 
-import io.meshpay.gateway.ledger.RecoveryRepository;
-import io.meshpay.gateway.ledger.RollbackMarker;
 import io.meshpay.client.command.CommandFailure;
 import io.meshpay.client.command.Output;
 import io.meshpay.client.flow.QueryOutcome;
-import io.meshpay.client.wallet.DiskWalletStorage;
-import io.meshpay.client.wallet.Wallet;
 import io.meshpay.client.wallet.WalletException;
 import io.meshpay.gateway.ledger.BookedWithdrawal;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
+import io.meshpay.gateway.ledger.RecoveryRepository;
+import io.meshpay.gateway.ledger.RollbackMarker;
 import io.meshpay.gateway.ledger.Turnover;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.committee.Committee;

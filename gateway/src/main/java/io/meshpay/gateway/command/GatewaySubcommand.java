@@ -1,15 +1,15 @@
 package io.meshpay.gateway.command;
 
-import picocli.CommandLine.Command;
-import io.meshpay.gateway.ledger.CreditRefusedException;
 import io.meshpay.client.NotPaidException;
 import io.meshpay.client.command.CommandFailure;
 import io.meshpay.client.command.Output;
 import io.meshpay.client.wallet.WalletException;
+import io.meshpay.gateway.ledger.CreditRefusedException;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.protocol.file.FailureText;
 import java.io.IOException;
 import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;

@@ -1,24 +1,23 @@
 package io.meshpay.gateway.deposit;
 
-import io.meshpay.protocol.error.ErrorCode;
-import java.util.Set;
-import java.util.HashSet;
-import java.util.Comparator;
-import io.meshpay.gateway.ledger.Credit;
-import io.meshpay.gateway.ledger.CreditOrderId;
-import io.meshpay.gateway.ledger.RecoveryRepository;
 import io.meshpay.client.NotPaidException;
 import io.meshpay.client.Payment;
 import io.meshpay.client.wallet.WalletException;
+import io.meshpay.gateway.ledger.Credit;
+import io.meshpay.gateway.ledger.CreditOrderId;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.OwedCredit;
 import io.meshpay.gateway.ledger.PrimaryLedger;
+import io.meshpay.gateway.ledger.RecoveryRepository;
 import io.meshpay.gateway.ledger.Refund;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Token;
+import io.meshpay.protocol.error.ErrorCode;
 import java.io.IOException;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.Set;
 
 /**
  * Pays out what the books owe, one after the other. It may be interrupted anywhere, and called

@@ -1,6 +1,5 @@
 package io.meshpay.gateway.deposit;
 
-import java.util.UUID;
 import io.meshpay.client.MeshPay;
 import io.meshpay.client.NotPaidException;
 import io.meshpay.client.Payment;
@@ -8,6 +7,7 @@ import io.meshpay.client.wallet.WalletException;
 import io.meshpay.gateway.ledger.Refund;
 import java.io.IOException;
 import java.util.List;
+import java.util.UUID;
 
 /** The account on the mesh that pays out: a gateway's wallet, as {@link MeshPay} has it. */
 public interface Issuance {

@@ -1,7 +1,7 @@
 package io.meshpay.gateway.deposit;
 
-import io.meshpay.client.Payment;
 import io.meshpay.client.NotPaidException;
+import io.meshpay.client.Payment;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.MeshPayment;
 import io.meshpay.gateway.ledger.PrimaryLedger;

@@ -1,12 +1,11 @@
 package io.meshpay.gateway.deposit;
 
-import io.meshpay.protocol.certificate.Certificate;
-import java.util.UUID;
 import io.meshpay.client.MeshPay;
 import io.meshpay.client.NotPaidException;
 import io.meshpay.client.Payment;
 import io.meshpay.client.wallet.WalletException;
 import io.meshpay.gateway.ledger.Refund;
+import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.certificate.Receipt;
 import io.meshpay.protocol.layout.MalformedMessageException;
 import io.meshpay.protocol.order.Order;
@@ -14,6 +13,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 
 /** A gateway's wallet and its committee. */
 final class MeshIssuance implements Issuance {

@@ -1,8 +1,8 @@
 package io.meshpay.gateway.door;
 
-import io.meshpay.gateway.ledger.CreditLimits;
 import io.meshpay.gateway.ledger.BookedCredit;
 import io.meshpay.gateway.ledger.Credit;
+import io.meshpay.gateway.ledger.CreditLimits;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.address.InvalidAddressException;
 import io.meshpay.protocol.committee.Committee;
@@ -48,12 +48,13 @@ final class CreditJson {
       }
     }
     Token token = token(json);
-    Credit credit = new Credit(
-        text(json, "id"),
-        address(text(json, "address")),
-        token.symbol(),
-        token.parseAmount(text(json, "amount")),
-        json.has("name") ? text(json, "name") : "");
+    Credit credit =
+        new Credit(
+            text(json, "id"),
+            address(text(json, "address")),
+            token.symbol(),
+            token.parseAmount(text(json, "amount")),
+            json.has("name") ? text(json, "name") : "");
     String violation = CreditLimits.violation(committee, credit);
     if (violation != null) {
       throw new IllegalArgumentException(violation);

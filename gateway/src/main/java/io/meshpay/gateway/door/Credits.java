@@ -14,16 +14,16 @@ import tools.jackson.databind.node.ObjectNode;
 final class Credits implements Entries {
   private final PrimaryLedger books;
   private final CreditJson json;
-  private final Runnable onBooked;
+  private final Payouts payouts;
   private final GatewayMetrics metrics;
 
   /**
-   * @param onBooked is told that there is something to pay out
+   * @param payouts is told that there is something to pay out
    */
-  Credits(PrimaryLedger books, CreditJson json, Runnable onBooked, GatewayMetrics metrics) {
+  Credits(PrimaryLedger books, CreditJson json, Payouts payouts, GatewayMetrics metrics) {
     this.books = books;
     this.json = json;
-    this.onBooked = onBooked;
+    this.payouts = payouts;
     this.metrics = metrics;
   }
 
@@ -45,20 +45,24 @@ final class Credits implements Entries {
     if (!path.isEmpty()) {
       return Answer.error(Answer.NOT_FOUND, "new credits are posted to /credits");
     }
+    if (payouts.isLedgerBehind()) {
+      throw new LedgerException(payouts.problem(), null);
+    }
     Credit wanted;
+    Booking booking;
     try {
       wanted = json.read(body);
+      booking = books.book(List.of(wanted)).getFirst();
     } catch (IllegalArgumentException e) {
       metrics.posted(CreditResult.REFUSED);
       throw e;
     }
-    Booking booking = books.book(List.of(wanted)).getFirst();
     if (!booking.credit().equals(wanted)) {
       metrics.posted(CreditResult.REFUSED);
       return Answer.error(Answer.CONFLICT, "this id is in the books with other contents");
     }
     metrics.posted(booking.isNew() ? CreditResult.BOOKED : CreditResult.REPEATED);
-    onBooked.run();
+    payouts.booked();
     BookedCredit booked = books.find(wanted.requestId());
     return new Answer(
         booking.isNew() ? Answer.NEW : Answer.OK,

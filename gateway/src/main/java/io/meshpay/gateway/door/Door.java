@@ -1,5 +1,6 @@
 package io.meshpay.gateway.door;
 
+import io.vertx.core.http.HttpConnection;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.status.GatewayMetrics;
@@ -37,7 +38,10 @@ public final class Door implements AutoCloseable {
   private static final int BODY_BYTES_MAX = 16 << 10;
   private static final int IDLE_SECONDS = 120;
   private static final int ENTRIES_MAX = 1_000;
-  private static final int UNDER_WAY_MAX = 200;
+  private static final int UNDER_WAY_PER_SOURCE_MAX = 200;
+  private static final int UNDER_WAY_MAX = 400;
+  private static final int CONNECTIONS_PER_SOURCE_MAX = 1_024;
+  private static final int CONNECTIONS_MAX = 8_192;
   private static final int WAIT_SECONDS_MAX = 60;
   private static final long LOOK_MILLIS = 250;
   private static final long CLOSE_MILLIS = 5_000;
@@ -52,8 +56,12 @@ public final class Door implements AutoCloseable {
   private final byte[] token;
   private final boolean hasToken;
 
-  /** Of the books, by callers whom they keep waiting. */
-  private final AtomicInteger underWay = new AtomicInteger();
+  // Requests that wait for the ledger. Readers that poll cannot crowd out new credits.
+  private final SourceQuota reads = new SourceQuota(UNDER_WAY_PER_SOURCE_MAX, UNDER_WAY_MAX);
+  private final SourceQuota writes = new SourceQuota(UNDER_WAY_PER_SOURCE_MAX, UNDER_WAY_MAX);
+
+  private final SourceQuota connections =
+      new SourceQuota(CONNECTIONS_PER_SOURCE_MAX, CONNECTIONS_MAX);
 
   private @Nullable HttpServer server;
 
@@ -73,7 +81,7 @@ public final class Door implements AutoCloseable {
     this.pages = pages;
     served =
         Map.of(
-            "credits", new Credits(books, new CreditJson(committee), payouts::booked, metrics),
+            "credits", new Credits(books, new CreditJson(committee), payouts, metrics),
             "withdrawals", new Withdrawals(books.withdrawals(), committee));
     hasToken = !token.isEmpty();
     this.token = (BEARER + token).getBytes(StandardCharsets.UTF_8);
@@ -93,10 +101,19 @@ public final class Door implements AutoCloseable {
             .setIdleTimeoutUnit(TimeUnit.SECONDS);
     HttpServer listening =
         VertxFutures.bound(
-            vertx.createHttpServer(options).requestHandler(this::serve).listen(port, host),
+            vertx.createHttpServer(options).connectionHandler(this::admit).requestHandler(this::serve).listen(port, host),
             "HTTP " + host + ":" + port);
     server = listening;
     return listening.actualPort();
+  }
+
+  private void admit(HttpConnection connection) {
+    String source = connection.remoteAddress().hostAddress();
+    if (connections.tryAcquire(source)) {
+      connection.closeHandler(_ -> connections.release(source));
+    } else {
+      var _ = connection.close();
+    }
   }
 
   private void serve(HttpServerRequest request) {
@@ -185,7 +202,7 @@ public final class Door implements AutoCloseable {
 
   private void list(
       HttpServerRequest request, String name, Callable<List<ObjectNode>> find, long endNanos) {
-    ask(find)
+    ask(request, find)
         .onSuccess(
             found -> {
               if (found.isEmpty()
@@ -219,17 +236,18 @@ public final class Door implements AutoCloseable {
   }
 
   /** On another thread. Those who come while too many wait are told to ask again. */
-  private <T> Future<T> ask(Callable<T> work) {
-    if (underWay.incrementAndGet() > UNDER_WAY_MAX) {
-      underWay.decrementAndGet();
+  private <T> Future<T> ask(HttpServerRequest request, Callable<T> work) {
+    SourceQuota quota = request.method().equals(HttpMethod.POST) ? writes : reads;
+    String source = request.remoteAddress().hostAddress();
+    if (!quota.tryAcquire(source)) {
       return Future.failedFuture(
           new LedgerException("too many requests wait for the books: ask again", null));
     }
-    return vertx.executeBlocking(work, false).onComplete(_ -> underWay.decrementAndGet());
+    return vertx.executeBlocking(work, false).onComplete(_ -> quota.release(source));
   }
 
   private void work(HttpServerRequest request, Callable<Answer> work) {
-    ask(work)
+    ask(request, work)
         .onSuccess(answer -> answer(request, answer))
         .onFailure(failure -> answer(request, failed(failure)));
   }

@@ -1,11 +1,12 @@
 package io.meshpay.gateway.door;
 
-import io.meshpay.client.Payment;
-import io.meshpay.gateway.ledger.OwedCredit;
+import io.meshpay.gateway.deposit.LedgerGuard;
 import io.meshpay.client.NotPaidException;
+import io.meshpay.client.Payment;
 import io.meshpay.client.wallet.WalletException;
 import io.meshpay.gateway.deposit.Depositor;
 import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.OwedCredit;
 import io.meshpay.gateway.status.GatewayMetrics;
 import io.meshpay.node.run.Retry;
 import io.meshpay.protocol.file.FailureText;
@@ -44,6 +45,8 @@ public final class Payouts implements AutoCloseable {
   /** Why nothing can be paid out just now; empty if it can. */
   private volatile String problem = "";
 
+  private volatile boolean isLedgerBehind;
+
   private Payouts(Depositor depositor, Chore telling, GatewayMetrics metrics) {
     this.depositor = depositor;
     this.telling = telling;
@@ -72,6 +75,11 @@ public final class Payouts implements AutoCloseable {
     return problem;
   }
 
+  /** Whether the last check found that the ledger must be restored; see {@link #problem}. */
+  public boolean isLedgerBehind() {
+    return isLedgerBehind;
+  }
+
   private void run() {
     while (!isClosed) {
       long pauseSeconds = LOOK_SECONDS;
@@ -82,6 +90,7 @@ public final class Payouts implements AutoCloseable {
           LOG.warn("{}; other credits are not affected", round.deferral);
         }
         problem = round.deferral;
+        isLedgerBehind = false;
         retry.succeeded();
       } catch (NotPaidException
           | LedgerException
@@ -92,6 +101,9 @@ public final class Payouts implements AutoCloseable {
           return; // What it works with is closed, too.
         }
         problem = FailureText.describe(e);
+        isLedgerBehind =
+            e instanceof NotPaidException refusal
+                && refusal.code().equals(LedgerGuard.LEDGER_BEHIND);
         metrics.payoutFailed();
         pauseSeconds = retry.failed();
         LOG.warn("nothing is paid out for {} s: {}", pauseSeconds, problem, bug(e));

@@ -1,15 +1,15 @@
 package io.meshpay.gateway.ledger;
 
-import java.util.Map;
-import java.util.HashMap;
-import java.util.Set;
-import java.util.HashSet;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -89,7 +89,8 @@ final class JdbcLedger implements PrimaryLedger {
     }
     Credit paid = match.credit();
     return new Booking(
-        new Credit(request.requestId(), paid.account(), paid.token(), paid.amount(), request.name()),
+        new Credit(
+            request.requestId(), paid.account(), paid.token(), paid.amount(), request.name()),
         match.paidMillis(),
         false);
   }
@@ -248,7 +249,13 @@ final class JdbcLedger implements PrimaryLedger {
                 credit)
             == 1;
     if (isFirst) {
-      post(connection, credit, creditOf(connection, credit), Postings.OWED, Postings.ISSUED, nowMillis);
+      post(
+          connection,
+          credit,
+          creditOf(connection, credit),
+          Postings.OWED,
+          Postings.ISSUED,
+          nowMillis);
     }
     return isFirst;
   }

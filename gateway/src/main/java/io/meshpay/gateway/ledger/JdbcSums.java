@@ -1,15 +1,12 @@
 package io.meshpay.gateway.ledger;
 
-import java.util.stream.Stream;
-import java.util.stream.Collectors;
-import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Sums over the books, in the SQL that SQLite and PostgreSQL have in common. */
 final class JdbcSums {
@@ -56,7 +53,8 @@ final class JdbcSums {
             FROM withdrawal_posting WHERE credit = 'issued'
             UNION ALL SELECT token, -amount, taken_millis FROM refund) AS circulation
           ) AS movements
-        GROUP BY token ORDER BY token""".formatted(sum("received", "issued", "returned", "withdrawn", "opening", "closing"));
+        GROUP BY token ORDER BY token"""
+            .formatted(sum("received", "issued", "returned", "withdrawn", "opening", "closing"));
     return Sql.query(
             connection,
             query,
@@ -90,7 +88,8 @@ final class JdbcSums {
           UNION ALL SELECT token, 0, 0, amount, 1, 0, 0, 0 FROM refund WHERE gateway = ?
           UNION ALL SELECT token, 0, 0, 0, 0, amount, 1, 0 FROM withdrawal
           WHERE outcome = 'settled' AND told_millis IS NOT NULL AND gateway = ?) AS movements
-        GROUP BY token ORDER BY token""".formatted(sum("received", "issued", "returned", "withdrawn"));
+        GROUP BY token ORDER BY token"""
+            .formatted(sum("received", "issued", "returned", "withdrawn"));
     return Sql.query(connection, query, JdbcSums::turnover, gateway, gateway, gateway);
   }
 

@@ -33,7 +33,8 @@ public interface PrimaryLedger extends AutoCloseable {
   List<BookedCredit> after(long id, int creditsMax) throws LedgerException;
 
   /**
-   * What has to be paid out, and no other gateway has begun to: first what has a sequence number, then the oldest.
+   * What has to be paid out, and no other gateway has begun to: first what has a sequence number,
+   * then the oldest.
    *
    * @param gateway the address of its account
    */

@@ -223,7 +223,8 @@ public final class RecoveryRepository {
   /** Stops matching new credits by account and amount, and returns how many credits were open. */
   public int stopMatchingByAmount() throws LedgerException {
     return transactions.keep(
-        connection -> Sql.update(connection, "DELETE FROM recovered_credit WHERE order_id IS NULL"));
+        connection ->
+            Sql.update(connection, "DELETE FROM recovered_credit WHERE order_id IS NULL"));
   }
 
   /**

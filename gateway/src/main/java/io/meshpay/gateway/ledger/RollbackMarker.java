@@ -95,7 +95,9 @@ public final class RollbackMarker {
             .keep(
                 connection ->
                     Sql.update(
-                        connection, "INSERT INTO rollback_marker (id, revision) VALUES (?, 0)", id));
+                        connection,
+                        "INSERT INTO rollback_marker (id, revision) VALUES (?, 0)",
+                        id));
     write(new State(id, 0, new RecoveryRepository(ledger).gateways()));
   }
 

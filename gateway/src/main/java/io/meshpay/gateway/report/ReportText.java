@@ -38,7 +38,8 @@ public final class ReportText {
     line("  - withdrawals", booked.withdrawals(), format(booked.withdrawn()));
     // The ledger knows only the money that gateways issued. A balance below zero means that money
     // from the committee's genesis balances has left the mesh.
-    BigInteger genesis = belowZero(day.books().closing()).subtract(belowZero(day.books().opening()));
+    BigInteger genesis =
+        belowZero(day.books().closing()).subtract(belowZero(day.books().opening()));
     if (genesis.signum() != 0) {
       line(
           genesis.signum() > 0 ? "  + covered by genesis money" : "  - replaces genesis money",

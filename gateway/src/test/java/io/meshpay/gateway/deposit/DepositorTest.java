@@ -78,6 +78,21 @@ final class DepositorTest {
   }
 
   @Test
+  void aCreditThatIsRefusedBeforeSigningBlocksNoOther() throws Exception {
+    FakeIssuance issuance = new FakeIssuance(new SplittableRandom(1), Integer.MAX_VALUE);
+    issuance.refusedAddresses.add("mp1guest0");
+    try (PrimaryLedger books = LedgerDatabase.inFile(folder.resolve("desk.books"), () -> 0)) {
+      books.book(credits());
+      Depositor depositor = new Depositor(books, issuance, committee.committee());
+      assertEquals(CREDITS - 1, depositor.payOut((_, _) -> {}));
+      assertEquals(0, depositor.payOut((_, _) -> {}));
+      issuance.refusedAddresses.clear();
+      assertEquals(1, depositor.payOut((_, _) -> {}));
+    }
+    assertEquals(wanted().stream().sorted().toList(), issuance.payments.stream().sorted().toList());
+  }
+
+  @Test
   void whatCameBackWhileTheBooksWereAwayIsBookedLater() throws Exception {
     FakeIssuance issuance = new FakeIssuance(new SplittableRandom(1), Integer.MAX_VALUE);
     Path file = folder.resolve("desk.books");

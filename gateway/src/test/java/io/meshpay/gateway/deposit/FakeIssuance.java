@@ -1,15 +1,15 @@
 package io.meshpay.gateway.deposit;
 
-import java.util.UUID;
-import java.util.Set;
-import java.util.HashSet;
 import io.meshpay.client.NotPaidException;
 import io.meshpay.client.Payment;
 import io.meshpay.gateway.ledger.Refund;
 import java.math.BigDecimal;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
@@ -74,7 +74,8 @@ public final class FakeIssuance implements Issuance {
   }
 
   @Override
-  public Payment pay(long number, String address, String amount, UUID orderId) throws NotPaidException {
+  public Payment pay(long number, String address, String amount, UUID orderId)
+      throws NotPaidException {
     mayEnd();
     if (refusedAddresses.contains(address)) {
       throw new NotPaidException("INSUFFICIENT_BALANCE", "the account has too little available");

@@ -26,6 +26,18 @@ final class FileLedgerTest extends PrimaryLedgerContract {
     return LedgerDatabase.inFile(folder.resolve("desk.books"), nowMillis::get);
   }
 
+  @Override
+  public void backUp(Path file) throws Exception {
+    LedgerBackup.ofFile(folder.resolve("desk.books"), file);
+  }
+
+  @Override
+  public PrimaryLedger openRestored(Path backup) throws Exception {
+    Path file = folder.resolve("restored.books");
+    var _ = LedgerBackup.restoreFile(backup, file, RollbackMarker.beside(folder.resolve("w")));
+    return LedgerDatabase.inFile(file, nowMillis::get);
+  }
+
   @Test
   void nobodyElseReadsThem() throws Exception {
     try (var files = Files.list(folder)) {

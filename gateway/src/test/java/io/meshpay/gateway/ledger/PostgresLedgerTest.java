@@ -4,6 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.nio.file.Path;
+import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.util.List;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -44,6 +50,56 @@ final class PostgresLedgerTest extends PrimaryLedgerContract {
   @Override
   PrimaryLedger open() throws Exception {
     return server().open(url, nowMillis::get);
+  }
+
+  @Override
+  public void backUp(Path file) throws Exception {
+    LedgerBackup.ofServer(url, "postgres", null, file);
+  }
+
+  @Override
+  public PrimaryLedger openRestored(Path backup) throws Exception {
+    String empty = server().newDatabase();
+    Process restore =
+        new ProcessBuilder(
+                "pg_restore",
+                "--single-transaction",
+                "--username=postgres",
+                "--dbname=" + empty.substring("jdbc:".length()),
+                backup.toString())
+            .redirectErrorStream(true)
+            .start();
+    String output = new String(restore.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertEquals(0, restore.waitFor(), output);
+    return server().open(empty, nowMillis::get);
+  }
+
+  private static String setting(PrimaryLedger ledger, String name) throws LedgerException {
+    return ledger
+        .transactions()
+        .keep(connection -> Sql.query(connection, "SHOW " + name, row -> row.getString(1)))
+        .getFirst();
+  }
+
+  @Test
+  void commitsAreDurableAndLocksExpireWhateverTheServerSays() throws Exception {
+    String options = url + "?options=-c%20synchronous_commit%3D";
+    try (PrimaryLedger off = server().open(options + "off", () -> 0);
+        PrimaryLedger stricter = server().open(options + "remote_apply", () -> 0)) {
+      assertEquals("on", setting(off, "synchronous_commit"));
+      assertEquals("remote_apply", setting(stricter, "synchronous_commit"));
+      assertEquals("15s", setting(off, "idle_in_transaction_session_timeout"));
+      assertEquals("20s", setting(off, "lock_timeout"));
+    }
+  }
+
+  @Test
+  void aDryRunNeedsNoLock() throws Exception {
+    try (Connection other = DriverManager.getConnection(url, "postgres", "")) {
+      other.setAutoCommit(false);
+      Sql.update(other, "LOCK TABLE credit IN EXCLUSIVE MODE");
+      assertTrue(ledger().preview(List.of(FIRST)).getFirst().isNew());
+    }
   }
 
   @Test

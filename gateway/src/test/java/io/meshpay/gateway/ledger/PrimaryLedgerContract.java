@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** What holds of the books wherever they are. */
-abstract class PrimaryLedgerContract implements WithdrawalBooksContract {
+abstract class PrimaryLedgerContract implements WithdrawalBooksContract, RecoveryContract {
   private static final String DESK = "mp1desk";
   private static final String OTHER_DESK = "mp1other";
   private static final Credit ANNA = new Credit("a", "mp1anna", "USD", 1_000, "Anna");
@@ -45,6 +45,11 @@ abstract class PrimaryLedgerContract implements WithdrawalBooksContract {
   @Override
   public WithdrawalBooks withdrawals() {
     return books.withdrawals();
+  }
+
+  @Override
+  public PrimaryLedger ledger() {
+    return books;
   }
 
   private List<String> owedTo(String gateway) throws LedgerException {
