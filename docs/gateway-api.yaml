@@ -25,7 +25,7 @@ paths:
         "400": {$ref: "#/components/responses/Error"}
         "409": {description: The id is in the books with other contents; nothing has changed}
         "413": {description: The body is longer than 16 KiB}
-        "503": {description: "The books can't be reached: ask again"}
+        "503": {description: "The ledger is unreachable, busy, or must be restored; nothing has changed. Ask again later"}
     get:
       summary: Credits in the order in which they were booked
       description: >
@@ -54,7 +54,8 @@ paths:
     get:
       summary: Money that was withdrawn, in that order
       description: >
-        Who is in "to" is to be paid outside of the mesh, unless the withdrawal was voided. To follow them, as with credits.
+        Who is in "to" is to be paid outside of the mesh if the status is payable. Follow them as you do credits. The list stops before a
+        withdrawal that is still pending.
       parameters:
         - {name: after, in: query, description: The last number that is known, schema: {type: integer, minimum: 0, default: 0}}
         - {name: limit, in: query, description: How many at most, schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
@@ -89,7 +90,7 @@ paths:
       responses:
         "200": {description: "It is noted, now or before", content: {application/json: {schema: {$ref: "#/components/schemas/Withdrawal"}}}}
         "404": {description: No withdrawal has this number}
-        "409": {description: "It was voided, or noted with another reference; nothing has changed"}
+        "409": {description: "It is voided, pending or contradicted, or was noted with another reference; nothing has changed"}
   /status:
     get:
       summary: How the gateway is
@@ -148,7 +149,7 @@ components:
         to: {type: string, description: "Who is to get it, as the payer has written: often an IBAN"}
         amount: {type: string}
         token: {type: string}
-        status: {enum: [payable, paid, voided]}
+        status: {enum: [pending, payable, held, contradicted, paid, voided], description: Pay only what is payable}
         endedAt: {type: string, format: date-time}
         paidAt: {type: string, format: date-time}
         reference: {type: string}

@@ -42,7 +42,8 @@ final class GatewayRestoreIT {
     return JsonMapper.shared().readTree(run.out());
   }
 
-  private static JsonNode credit(int gateway, int exitCode, int account, String id, String... more) {
+  private static JsonNode credit(
+      int gateway, int exitCode, int account, String id, String... more) {
     List<String> words = new ArrayList<>(List.of(more));
     words.addAll(List.of("--to", address(wallet(account)), "--amount=10", "--id", id));
     return gateway(gateway, exitCode, "credit", words.toArray());

@@ -1,6 +1,5 @@
 package io.meshpay.gateway.door;
 
-import io.vertx.core.http.HttpConnection;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.status.GatewayMetrics;
@@ -12,6 +11,7 @@ import io.meshpay.protocol.file.FailureText;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -101,7 +100,11 @@ public final class Door implements AutoCloseable {
             .setIdleTimeoutUnit(TimeUnit.SECONDS);
     HttpServer listening =
         VertxFutures.bound(
-            vertx.createHttpServer(options).connectionHandler(this::admit).requestHandler(this::serve).listen(port, host),
+            vertx
+                .createHttpServer(options)
+                .connectionHandler(this::admit)
+                .requestHandler(this::serve)
+                .listen(port, host),
             "HTTP " + host + ":" + port);
     server = listening;
     return listening.actualPort();

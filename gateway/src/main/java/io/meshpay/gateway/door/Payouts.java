@@ -1,10 +1,10 @@
 package io.meshpay.gateway.door;
 
-import io.meshpay.gateway.deposit.LedgerGuard;
 import io.meshpay.client.NotPaidException;
 import io.meshpay.client.Payment;
 import io.meshpay.client.wallet.WalletException;
 import io.meshpay.gateway.deposit.Depositor;
+import io.meshpay.gateway.deposit.LedgerGuard;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.OwedCredit;
 import io.meshpay.gateway.status.GatewayMetrics;

@@ -49,8 +49,7 @@ interface RecoveryContract {
     assertEquals(0, recovery.countUnknown(GATEWAY, 0, 1));
     assertEquals(List.of(true, false), areNew(ledger().preview(List.of(EQUAL, FIRST))));
     assertEquals(1, recovery.unmatched().size(), "a preview changes nothing");
-    assertEquals(
-        new Booking(FIRST, 7, false), ledger().book(List.of(EQUAL, FIRST)).getLast());
+    assertEquals(new Booking(FIRST, 7, false), ledger().book(List.of(EQUAL, FIRST)).getLast());
     assertEquals(List.of(EQUAL), owedCredits());
     assertEquals(List.of(), recovery.unmatched());
     assertEquals(BigInteger.ZERO, ledger().closings(0, Long.MAX_VALUE).getFirst().unexplained());
