@@ -50,6 +50,8 @@ public final class Depositor {
   @FunctionalInterface
   public interface Guard {
     /**
+     * Returns normally if credits may be paid.
+     *
      * @param walletNextNumber the wallet has used every sequence number below this one
      * @throws NotPaidException if nothing may be paid
      */

@@ -42,6 +42,8 @@ public final class LedgerGuard implements Depositor.Guard {
   private long markerDueNanos = System.nanoTime();
 
   /**
+   * Creates the guard of one gateway.
+   *
    * @param self the address of this gateway
    */
   public LedgerGuard(PrimaryLedger ledger, MeshAccounts mesh, RollbackMarker marker, String self) {

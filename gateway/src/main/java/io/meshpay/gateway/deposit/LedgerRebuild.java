@@ -27,6 +27,8 @@ public final class LedgerRebuild {
   public static final String HISTORY_INCOMPLETE = "HISTORY_INCOMPLETE";
 
   /**
+   * What a rebuild has done.
+   *
    * @param adopted how many payments were added
    * @param unavailable how many were skipped because their certificates could not be fetched
    */

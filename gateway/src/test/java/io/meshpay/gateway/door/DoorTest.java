@@ -155,8 +155,8 @@ final class DoorTest {
 
   @Test
   void whoPaysWithdrawalsNotesThatOnce() throws Exception {
-    books.withdrawals().end(withdrawal(0, false));
-    books.withdrawals().end(withdrawal(1, true));
+    books.withdrawals().told(books.withdrawals().end(withdrawal(0, false)).id());
+    books.withdrawals().told(books.withdrawals().end(withdrawal(1, true)).id());
     JsonNode listed = json(send(to("/withdrawals").build())).path("withdrawals");
     assertEquals("payable", listed.path(0).path("status").asString());
     assertEquals("20.00", listed.path(0).path("amount").asString());
@@ -257,7 +257,7 @@ final class DoorTest {
   @Test
   void whatTheDocumentNamesIsServed() throws Exception {
     credit("first", "1.00");
-    books.withdrawals().end(withdrawal(0, false));
+    books.withdrawals().told(books.withdrawals().end(withdrawal(0, false)).id());
     Path root = Path.of(System.getProperty("meshpay.root", ".."));
     List<String> paths =
         Files.readAllLines(root.resolve("docs/gateway-api.yaml")).stream()

@@ -104,9 +104,9 @@ abstract class PrimaryLedgerContract implements WithdrawalBooksContract, Recover
     BookedWithdrawal settled = books.withdrawals().end(withdrawal(0, false));
     BookedWithdrawal voided = books.withdrawals().end(withdrawal(1, true));
     Backlog.Entries one = new Backlog.Entries(1, nowMillis.get());
-    assertEquals(one, books.backlog().payable());
     assertEquals(2, books.backlog().untold().count());
     books.withdrawals().told(settled.id());
+    assertEquals(one, books.backlog().payable());
     assertEquals(one, books.backlog().untold());
     assertTrue(books.withdrawals().paid(settled.id(), ""));
     books.withdrawals().told(voided.id());
