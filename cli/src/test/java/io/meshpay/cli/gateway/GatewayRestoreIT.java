@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,12 +25,17 @@ import tools.jackson.databind.json.JsonMapper;
 final class GatewayRestoreIT {
   @TempDir private static Path folder;
   private static FoundedCommittee files;
-  @AutoClose private static EmbeddedAuthorities authorities;
+  private static EmbeddedAuthorities authorities;
 
   @BeforeAll
   static void start() throws Exception {
     files = FoundedCommittee.found(folder.resolve("committee"), 6, 6);
     authorities = EmbeddedAuthorities.start(files.members());
+  }
+
+  @AfterAll
+  static void stop() {
+    authorities.close();
   }
 
   private static JsonNode gateway(int number, int exitCode, String command, Object... options) {

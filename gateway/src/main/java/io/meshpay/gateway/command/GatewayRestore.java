@@ -96,6 +96,7 @@ final class GatewayRestore extends GatewaySubcommand {
       replaceLedger(marker, report);
       try (PrimaryLedger ledger = books.openToRestore()) {
         marker.invalidate();
+        report.held(ledger.withdrawals().holdUnpaid());
         RecoveryRepository recovery = new RecoveryRepository(ledger);
         for (String gateway : gateways) {
           recovery.register(gateway);

@@ -42,6 +42,15 @@ final class RestoreReport {
     }
   }
 
+  void held(int withdrawals) {
+    json.put("heldWithdrawals", withdrawals);
+    if (withdrawals > 0) {
+      lines.add(
+          "Put %s on hold. Check each against the bank, then mark it as paid or release it with \"meshpay gateway withdrawals\"."
+              .formatted(count(withdrawals, "unpaid withdrawal")));
+    }
+  }
+
   void unmatched(List<Unmatched> credits) {
     ArrayNode entries = json.putArray("unmatched");
     for (Unmatched each : credits) {
