@@ -1,6 +1,7 @@
 package io.meshpay.gateway.bank;
 
 import java.util.Locale;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.iban4j.CountryCode;
@@ -16,6 +17,13 @@ import org.jspecify.annotations.Nullable;
 public record BankRecipient(String iban, String name) {
   /** As many as a credit transfer has room for (EPC132-08). */
   private static final int NAME_MAX = 70;
+
+  /** The IBAN country codes of the SEPA schemes' geographical scope (EPC409-09). */
+  private static final Set<String> SEPA_COUNTRIES =
+      Set.of(
+          ("AD AL AT BE BG CH CY CZ DE DK EE ES FI FR GB GI GR HR HU IE IS IT LI LT LU LV MC MD ME"
+                  + " MK MT NL NO PL PT RO RS SE SI SK SM VA")
+              .split(" "));
 
   private static final Pattern IBAN_BEGIN =
       Pattern.compile("(?<![\\p{L}\\p{N}])[A-Za-z]{2}[0-9]{2}");
@@ -48,6 +56,11 @@ public record BankRecipient(String iban, String name) {
       }
     }
     return found == null || found.name.length() > NAME_MAX ? null : found;
+  }
+
+  /** Whether a SEPA credit transfer can reach the account. */
+  boolean isInSepa() {
+    return SEPA_COUNTRIES.contains(iban.substring(0, 2));
   }
 
   /** Returns where the IBAN ends that begins here; 0 if none does. */

@@ -5,7 +5,6 @@ import io.meshpay.protocol.committee.Token;
 import java.io.ByteArrayOutputStream;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
-import java.text.Normalizer;
 import java.time.LocalDateTime;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
@@ -30,6 +29,8 @@ import org.jspecify.annotations.Nullable;
 public record CreditTransfer(String id, Debtor debtor, LocalDateTime time, List<Payment> payments) {
   private static final String NAMESPACE = "urn:iso:std:iso:20022:tech:xsd:pain.001.001.09";
 
+  private static final String EURO = "EUR";
+
   /** What ISO 20022 has for what must be said and isn't known. */
   private static final String UNKNOWN = "NOTPROVIDED";
 
@@ -38,7 +39,19 @@ public record CreditTransfer(String id, Debtor debtor, LocalDateTime time, List<
    *
    * @param bic his bank; null where the IBAN is enough, as in SEPA
    */
-  public record Debtor(String name, String iban, @Nullable String bic) {}
+  public record Debtor(String name, String iban, @Nullable String bic) {
+    /**
+     * Transliterates the name.
+     *
+     * @throws IllegalArgumentException if no bank would accept it
+     */
+    public Debtor {
+      name = SepaText.name(name);
+      if (name.isEmpty()) {
+        throw new IllegalArgumentException("the name has no letters or digits");
+      }
+    }
+  }
 
   /** A withdrawal that a bank can pay. */
   public record Payment(
@@ -49,21 +62,51 @@ public record CreditTransfer(String id, Debtor debtor, LocalDateTime time, List<
      * The payment of a withdrawal.
      *
      * @param token null if the committee hasn't got it
-     * @return null if a bank can't make it: to no IBAN, in no currency, or of a part of a cent
+     * @return null if it must be paid manually; {@link #obstacle} says why
      */
     public static @Nullable Payment of(BookedWithdrawal withdrawal, @Nullable Token token) {
-      BankRecipient to = BankRecipient.find(withdrawal.withdrawal().recipient());
-      Currency currency = token == null ? null : currency(token.symbol());
-      if (to == null || token == null || currency == null) {
+      try {
+        return validated(withdrawal, token);
+      } catch (IllegalArgumentException manual) {
         return null;
+      }
+    }
+
+    /** Why a withdrawal must be paid manually; null if an order can contain it. */
+    public static @Nullable String obstacle(BookedWithdrawal withdrawal, @Nullable Token token) {
+      try {
+        var _ = validated(withdrawal, token);
+        return null;
+      } catch (IllegalArgumentException manual) {
+        return manual.getMessage();
+      }
+    }
+
+    private static Payment validated(BookedWithdrawal withdrawal, @Nullable Token token) {
+      BankRecipient to = BankRecipient.find(withdrawal.withdrawal().recipient());
+      if (to == null) {
+        throw new IllegalArgumentException(
+            "the recipient is not one valid IBAN with a name of at most 70 characters");
+      }
+      Currency currency = token == null ? null : currency(token.symbol());
+      if (token == null || currency == null) {
+        throw new IllegalArgumentException("the token is not an ISO 4217 currency");
+      }
+      if (token.symbol().equals(EURO) && !to.isInSepa()) {
+        throw new IllegalArgumentException("the IBAN is outside SEPA");
       }
       BigDecimal amount =
           BigDecimal.valueOf(withdrawal.withdrawal().amount(), token.decimals())
               .stripTrailingZeros();
       int decimals = currency.getDefaultFractionDigits();
-      return amount.scale() > decimals || amount.compareTo(AMOUNT_MAX) > 0
-          ? null
-          : new Payment(withdrawal, to, amount.setScale(decimals), token.symbol());
+      if (amount.scale() > decimals) {
+        throw new IllegalArgumentException("the amount has more decimals than the currency");
+      }
+      if (amount.compareTo(AMOUNT_MAX) > 0) {
+        throw new IllegalArgumentException("the amount is above " + AMOUNT_MAX);
+      }
+      BankRecipient latin = new BankRecipient(to.iban(), SepaText.name(to.name()));
+      return new Payment(withdrawal, latin, amount.setScale(decimals), token.symbol());
     }
 
     private static @Nullable Currency currency(String symbol) {
@@ -111,7 +154,7 @@ public record CreditTransfer(String id, Debtor debtor, LocalDateTime time, List<
         "CreDtTm",
         DateTimeFormatter.ISO_LOCAL_DATE_TIME.format(time.truncatedTo(ChronoUnit.SECONDS)));
     writeSums(out, payments);
-    write(out, "InitgPty/Nm", latin(debtor.name()));
+    write(out, "InitgPty/Nm", debtor.name());
     out.writeEndElement();
   }
 
@@ -135,7 +178,7 @@ public record CreditTransfer(String id, Debtor debtor, LocalDateTime time, List<
 
   private void writeGroup(XMLStreamWriter out, String currency, List<Payment> group)
       throws XMLStreamException {
-    boolean isSepa = currency.equals("EUR");
+    boolean isSepa = currency.equals(EURO) && new BankRecipient(debtor.iban(), "").isInSepa();
     out.writeStartElement("PmtInf");
     write(out, "PmtInfId", id + "-" + currency);
     write(out, "PmtMtd", "TRF");
@@ -146,7 +189,7 @@ public record CreditTransfer(String id, Debtor debtor, LocalDateTime time, List<
       write(out, "PmtTpInf/SvcLvl/Cd", "SEPA");
     }
     write(out, "ReqdExctnDt/Dt", time.toLocalDate().toString());
-    write(out, "Dbtr/Nm", latin(debtor.name()));
+    write(out, "Dbtr/Nm", debtor.name());
     write(out, "DbtrAcct/Id/IBAN", debtor.iban());
     String bic = debtor.bic();
     if (bic == null) {
@@ -164,7 +207,7 @@ public record CreditTransfer(String id, Debtor debtor, LocalDateTime time, List<
   }
 
   private static void writePayment(XMLStreamWriter out, Payment payment) throws XMLStreamException {
-    String name = latin(payment.to().name());
+    String name = payment.to().name();
     out.writeStartElement("CdtTrfTxInf");
     write(out, "PmtId/EndToEndId", TransferName.of(payment.withdrawal()));
     out.writeStartElement("Amt");
@@ -190,29 +233,5 @@ public record CreditTransfer(String id, Debtor debtor, LocalDateTime time, List<
     for (int i = 0; i < names.length; i++) {
       out.writeEndElement();
     }
-  }
-
-  /**
-   * A name in the letters that all banks of SEPA take, with the nearest ones for others (European
-   * Payments Council, SEPA Requirements for an Extended Character Set).
-   */
-  static String latin(String name) {
-    String plain =
-        name.replace("\u00df", "ss")
-            .replace("\u00e6", "ae")
-            .replace("\u00c6", "AE")
-            .replace("\u0153", "oe")
-            .replace('\u00f8', 'o')
-            .replace('\u00d8', 'O')
-            .replace('\u0142', 'l')
-            .replace('\u0141', 'L')
-            .replace('\u0111', 'd')
-            .replace('\u0110', 'D')
-            .replace('\u2019', '\'')
-            .replace("&", "+");
-    return Normalizer.normalize(plain, Normalizer.Form.NFKD)
-        .replaceAll("\\p{M}", "")
-        .replaceAll("[^A-Za-z0-9/?:().,'+-]+", " ")
-        .strip();
   }
 }

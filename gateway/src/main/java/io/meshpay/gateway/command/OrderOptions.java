@@ -93,7 +93,13 @@ final class OrderOptions {
     if (debtorBic != null && !debtorBic.matches(BIC)) {
       throw CommandFailure.usage("--debtor-bic: " + debtorBic + " is no BIC, such as BYLADEM1001");
     }
-    return new Debtor(debtorName, account.iban(), debtorBic);
+    try {
+      return new Debtor(debtorName, account.iban(), debtorBic);
+    } catch (IllegalArgumentException e) {
+      throw CommandFailure.usage(
+          "--debtor-name: %s; give the account holder's name in at most 70 Latin characters"
+              .formatted(FailureText.describe(e)));
+    }
   }
 
   /**

@@ -3,6 +3,7 @@ package io.meshpay.gateway.bank;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.gateway.bank.CreditTransfer.Debtor;
@@ -73,6 +74,46 @@ final class CreditTransferTest {
     assertTrue(
         write(new Debtor("M", MARKET.iban(), "BYLADEM1001"), payment(1, EUR, 1, iban))
             .contains("<BICFI>BYLADEM1001</BICFI>"));
+  }
+
+  @Test
+  void namesAreTransliterated() throws Exception {
+    String file =
+        write(
+            new Debtor(
+                "\u039b\u03ad\u03c3\u03c7\u03b7 \u0392\u03cc\u03bb\u03bf\u03c2",
+                MARKET.iban(),
+                null),
+            payment(1, EUR, 1, "DE02120300000000202051 I\u015f\u0131l \u00de\u00f3r"),
+            payment(
+                2,
+                EUR,
+                1,
+                "GR1601101250000000012300695 \u0418\u0432\u0430\u043d \u0416\u0435\u043a\u043e\u0432"));
+    for (String name : List.of("Leschi Volos", "Isil THor", "Ivan ZHekov")) {
+      assertTrue(file.contains("<Nm>" + name + "</Nm>"), file);
+    }
+    for (String name : List.of("\u5e02\u5834", "***", "\u00df".repeat(36))) {
+      assertThrows(IllegalArgumentException.class, () -> new Debtor(name, MARKET.iban(), null));
+    }
+  }
+
+  @Test
+  void aPayoutThatNoOrderCanContainHasAReason() {
+    String iban = "DE02120300000000202051 ";
+    assertNull(Payment.obstacle(withdrawal(1, EUR, 1, iban + "\u00df".repeat(35)), EUR));
+    for (String[] each :
+        new String[][] {
+          {
+            iban + "\u00df".repeat(36),
+            "the name has 72 characters in Latin letters, and banks accept 70"
+          },
+          {iban + "Li \u660e", "the name has letters that cannot be transliterated"},
+          {"TR330006100519786457841326 Deniz", "the IBAN is outside SEPA"}
+        }) {
+      assertNull(Payment.of(withdrawal(1, EUR, 1, each[0]), EUR));
+      assertEquals(each[1], Payment.obstacle(withdrawal(1, EUR, 1, each[0]), EUR));
+    }
   }
 
   @Test

@@ -1,0 +1,88 @@
+package io.meshpay.gateway.ledger;
+
+import java.math.BigDecimal;
+import java.time.LocalDate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A booked transaction as one report of the bank describes it. Other reports may describe the same
+ * payment with other references. A text that the bank has omitted is empty.
+ *
+ * @param report a hash of the report's contents
+ * @param ordinal the line's position in the report
+ * @param account the bank account that the report is about
+ * @param day the booking day; null if the report gives none
+ * @param amount without trailing zeros, so that equal amounts are {@code equals}
+ * @param entryAmount the amount of the whole entry, which differs if the entry is a batch
+ * @param subject the address in the remittance text, or the hash that identifies a withdrawal
+ * @param partyName the name of the payer or recipient
+ * @param legacyId the id from which earlier versions derived the credit's idempotency key
+ */
+public record BankLine(
+    String report,
+    int ordinal,
+    Format format,
+    Kind kind,
+    boolean isCredit,
+    String account,
+    @Nullable LocalDate day,
+    String currency,
+    BigDecimal amount,
+    BigDecimal entryAmount,
+    String subject,
+    String partyName,
+    String partyAccount,
+    References references,
+    String legacyId) {
+  /** The message that contained the line. The ledger stores these names. */
+  public enum Format {
+    /** camt.054. */
+    NOTIFICATION,
+    /** camt.052. */
+    INTRADAY,
+    /** camt.053. */
+    STATEMENT
+  }
+
+  /** What the line means to a gateway. The ledger stores these names. */
+  public enum Kind {
+    /** Incoming money for an address. */
+    TOP_UP,
+    /** Incoming money that only the treasurer can assign. */
+    UNASSIGNED,
+    /** A batch entry whose transactions are missing or do not add up. */
+    BATCH,
+    /** A debit that reverses, recalls or returns incoming money. */
+    REVERSAL,
+    /** The payout of a withdrawal or, if it is a credit, the return of one. */
+    PAYOUT
+  }
+
+  /**
+   * The references of a transaction.
+   *
+   * @param entry the bank's reference for the entry (AcctSvcrRef)
+   * @param transaction the bank's reference for the transaction within the entry
+   */
+  public record References(
+      String entry, String transaction, String endToEndId, String transactionId, String uetr) {}
+
+  /** Identifies the line among the lines of all reports. */
+  public String key() {
+    return report + "/" + ordinal;
+  }
+
+  /** Whether the entry contains other transactions too. */
+  public boolean isInBatch() {
+    return amount.compareTo(entryAmount) != 0;
+  }
+
+  /** The reference under which the treasurer finds the payment at the bank; may be empty. */
+  public String reference() {
+    String banks =
+        references.entry().isEmpty() || (isInBatch() && !references.transaction().isEmpty())
+            ? references.transaction()
+            : references.entry();
+    return banks.isEmpty() ? references.endToEndId() : banks;
+  }
+}
