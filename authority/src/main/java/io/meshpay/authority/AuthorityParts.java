@@ -196,7 +196,7 @@ final class AuthorityParts {
 
     UpkeepPart upkeep = new UpkeepPart(config, storage, state, pipeline, telemetry);
     upkeep.watch(mesh.vertx(), clockMicros, condition, onFailure);
-    SegmentKeeper segments = upkeep.segments(history);
+    SegmentKeeper segments = upkeep.segments(history, files, peers.replicas());
     JournalCheck check = upkeep.journalCheck();
     closing.add("journal check", check::close);
     check.start();
@@ -208,6 +208,7 @@ final class AuthorityParts {
     if (!storage.isReadOnly()) {
       telemetry.add(peers::view, peers::equivocators);
       peers.start(meshPort); // Another process may be the authority whose data this one only reads.
+      upkeep.watchCommitteeFile(mesh.vertx(), files.committee(), peers::moveTo);
       peers.awaitWord();
     }
     String interfaceName = config.mesh().networkInterface();

@@ -2,6 +2,7 @@ package io.meshpay.authority;
 
 import io.meshpay.authority.check.Findings;
 import io.meshpay.authority.config.AuthorityConfig;
+import io.meshpay.authority.reach.ContactProbe;
 import io.meshpay.authority.reach.EndpointAnswer;
 import io.meshpay.authority.reach.EndpointTrial;
 import io.meshpay.authority.reach.QuestionWatch;
@@ -96,6 +97,9 @@ final class NetworkCheck {
     try {
       Fallbacks.of(config, mesh.transport()).forEach(each -> findings.warning("machine", each));
       tryEndpoints(mesh, network, tryPorts(mesh, network, user));
+      if (findings.isRunning() && config.http().port() != 0) {
+        ContactProbe.check(mesh.vertx(), config.http().host(), config.http().port(), findings);
+      }
     } finally {
       close(network.close());
       close(mesh.close());

@@ -1,22 +1,28 @@
 package io.meshpay.authority;
 
 import io.meshpay.authority.config.AuthorityConfig;
+import io.meshpay.authority.config.AuthorityFiles;
 import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.authority.data.OpenedStorage;
 import io.meshpay.authority.history.HistoryService;
+import io.meshpay.authority.peer.ReplicaCheck;
+import io.meshpay.authority.reach.CommitteeFileWatch;
 import io.meshpay.authority.state.ServiceState;
 import io.meshpay.authority.status.ClockWatch;
 import io.meshpay.authority.status.Telemetry;
 import io.meshpay.authority.upkeep.DiskWatch;
 import io.meshpay.authority.upkeep.JournalCheck;
+import io.meshpay.authority.upkeep.PruneGuard;
 import io.meshpay.authority.upkeep.SegmentKeeper;
 import io.meshpay.authority.upkeep.SnapshotKeeper;
 import io.meshpay.authority.upkeep.SnapshotMaker;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.pipeline.Pipeline;
 import io.meshpay.pipeline.apply.SigningTime;
+import io.meshpay.protocol.committee.Committee;
 import io.vertx.core.Vertx;
 import java.io.IOException;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -84,6 +90,16 @@ final class UpkeepPart {
         signingTimes);
   }
 
+  /** Reloads the members' endpoints from the committee file until the Vert.x is closed. */
+  void watchCommitteeFile(Vertx vertx, Committee committee, Consumer<Committee> onMoved) {
+    CommitteeFileWatch watch = new CommitteeFileWatch(config.committee(), committee, onMoved);
+    vertx.setPeriodic(
+        CommitteeFileWatch.PERIOD_MILLIS,
+        _ -> {
+          var _ = vertx.executeBlocking(Executors.callable(watch::reload));
+        });
+  }
+
   /** Two authorities on one data folder would vote twice, so this one rather ends. */
   private static void requireLock(DataDirectory directory, Consumer<Throwable> onFailure) {
     try {
@@ -94,7 +110,7 @@ final class UpkeepPart {
   }
 
   /** Keeps the journal's old segments, or lets them go, as the snapshots say. */
-  SegmentKeeper segments(HistoryService history) {
+  SegmentKeeper segments(HistoryService history, AuthorityFiles files, ReplicaCheck replicas) {
     SegmentKeeper segments =
         new SegmentKeeper(
             config.journal().segments(),
@@ -103,6 +119,14 @@ final class UpkeepPart {
             telemetry.segments(),
             new SegmentKeeper.Source(
                 state.rebuild().journal(), state.rebuild().identity(), history::flush),
+            new PruneGuard(
+                files.committee(),
+                files.index(),
+                config.journal().segments().deleteWithout(),
+                replicas,
+                state.rebuild().journal(),
+                state.rebuild().identity(),
+                System::nanoTime),
             System::nanoTime);
     segments.lookAtFolder();
     return segments;

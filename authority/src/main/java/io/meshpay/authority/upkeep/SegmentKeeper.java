@@ -46,10 +46,17 @@ public final class SegmentKeeper {
   private final DataIdentity owner;
   private final SegmentFigures figures;
   private final Source source;
+  private final PruneGuard guard;
   private final Retry retry;
 
   /** Segments up to here may go, and some may be left; 0 if none are. */
   private long covered;
+
+  /** Where the oldest segment that awaits the members' confirmation ends; 0 if none does. */
+  private long heldPosition;
+
+  /** Where the newest such segment ends. */
+  private long wantedPosition;
 
   public SegmentKeeper(
       SegmentPolicy policy,
@@ -57,12 +64,14 @@ public final class SegmentKeeper {
       DataIdentity owner,
       SegmentFigures figures,
       Source source,
+      PruneGuard guard,
       LongSupplier nanoClock) {
     this.policy = policy;
     this.directory = directory;
     this.owner = owner;
     this.figures = figures;
     this.source = source;
+    this.guard = guard;
     retry = new Retry(nanoClock);
   }
 
@@ -88,8 +97,8 @@ public final class SegmentKeeper {
       }
     } else if (policy.deletes()) {
       LOG.warn(
-          "journal.segments = \"delete\": old segments of the journal are deleted. The payments in"
-              + " them can't be shown, proven or brought to another authority from here any more,"
+          "journal.segments = \"delete\": old segments of the journal are deleted once every member"
+              + " has them. The payments in them can't be shown or proven from here any more,"
               + " and an audit takes all before the oldest snapshot on trust");
     }
   }
@@ -111,6 +120,7 @@ public final class SegmentKeeper {
    */
   void mayGo(long position) {
     covered = policy.keepsAll() ? 0 : position;
+    heldPosition = 0;
   }
 
   /** Lets go what may go, unless that has just failed. */
@@ -119,8 +129,11 @@ public final class SegmentKeeper {
       return;
     }
     try {
+      if (heldPosition > 0 && deletablePosition() < heldPosition) {
+        return;
+      }
       if (letGo()) {
-        covered = 0;
+        covered = heldPosition > 0 ? covered : 0;
         retry.succeeded();
       } else {
         retry.failed(); // The index of the history follows at its own pace.
@@ -144,7 +157,7 @@ public final class SegmentKeeper {
     }
   }
 
-  /** Returns whether none is left that may go. */
+  /** Returns whether none is left that may go now. */
   private boolean letGo()
       throws IOException,
           OperatorException,
@@ -153,6 +166,9 @@ public final class SegmentKeeper {
           TimeoutException {
     List<OldSegment> old =
         OldSegment.find(source.journal(), source.identity(), covered, policy.segmentsKept());
+    if (policy.deletes() && !old.isEmpty()) {
+      old = confirmedOf(old); // Archived segments are still served, so they need no confirmation.
+    }
     if (old.isEmpty()) {
       return true;
     }
@@ -161,6 +177,21 @@ public final class SegmentKeeper {
         old.stream().filter(segment -> segment.lastPosition() <= indexed).toList();
     take(ready);
     return ready.size() == old.size();
+  }
+
+  private List<OldSegment> confirmedOf(List<OldSegment> old) throws IOException {
+    wantedPosition = old.getLast().lastPosition();
+    long deletable = deletablePosition();
+    List<OldSegment> confirmed =
+        old.stream().filter(segment -> segment.lastPosition() <= deletable).toList();
+    heldPosition = confirmed.size() < old.size() ? old.get(confirmed.size()).lastPosition() : 0;
+    return confirmed;
+  }
+
+  private long deletablePosition() throws IOException {
+    long position = guard.deletablePosition(wantedPosition);
+    figures.setHeldBy(guard.heldBy());
+    return position;
   }
 
   private void take(List<OldSegment> old) throws OperatorException, IOException {

@@ -67,7 +67,9 @@ final class AuthorityConfigTest {
             new Mesh("::1", "mesh0", 1, "io_uring", 600, 7, 8),
             new Http("localhost", 2),
             new JournalConfig("none", true, 1 << 20, 1, 1 << 21)
-                .with(new SegmentPolicy("archive", Path.of("/mnt/archive"), 3)),
+                .with(
+                    new SegmentPolicy(
+                        "archive", Path.of("/mnt/archive"), 3, List.of("mill", "harbour"))),
             new Limits(3, 64, 4, 32, 5, 600, false),
             new AuthorityConfig.Verifier("tink", 1 << 20));
     String toml = config.toToml(FOLDER);

@@ -11,6 +11,7 @@ import io.meshpay.authority.config.SegmentPolicy;
 import io.meshpay.authority.data.ArchiveDirectory;
 import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.authority.data.DataIdentity;
+import io.meshpay.authority.peer.TestReplicas;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.node.run.Retry;
 import io.meshpay.protocol.order.TransferOrder;
@@ -49,6 +50,8 @@ final class SegmentKeeperTest {
   private CompletableFuture<Long> index = CompletableFuture.completedFuture(5L);
   private @Nullable Error breakdown;
   private long nowNanos;
+  private final TestReplicas replicas = new TestReplicas();
+  private TestCommittee members = TestCommittee.of(1);
 
   @BeforeEach
   void write() throws Exception {
@@ -90,7 +93,44 @@ final class SegmentKeeperTest {
         owner,
         figures,
         new SegmentKeeper.Source(data.journal(), identity, () -> index),
+        guard(),
         () -> nowNanos);
+  }
+
+  private PruneGuard guard() throws IOException {
+    return new PruneGuard(
+        members.committee(),
+        0,
+        List.of(),
+        replicas.check,
+        data.journal(),
+        identity,
+        () -> nowNanos);
+  }
+
+  @Test
+  void deletesOnlyWhatEveryMemberHasConfirmed() throws Exception {
+    members = TestCommittee.of(1, 1, 1);
+    SegmentKeeper keeper = keeper("delete", null, 0);
+    replicas.confirm(1, 5);
+    assertUnchanged(keeper, 3, 5);
+    lookIn(60, keeper);
+    assertEquals(List.of("authority-3"), figures.heldBy());
+
+    replicas.confirm(2, 1);
+    lookIn(1, keeper);
+    assertEquals(1, figures.deleted());
+    replicas.confirm(2, 5);
+    lookIn(1, keeper);
+    assertEquals(3, figures.deleted());
+    assertEquals(List.of(), figures.heldBy());
+  }
+
+  @Test
+  void archivingWaitsForNobody() throws Exception {
+    members = TestCommittee.of(1, 1, 1);
+    letGo(keeper("archive", archive, 0), 3, 5);
+    assertEquals(3, figures.archived());
   }
 
   /** What a snapshot has it do. */
@@ -283,6 +323,7 @@ final class SegmentKeeperTest {
             owner,
             figures,
             new SegmentKeeper.Source(data.journal(), identity, this::flushOrFail),
+            guard(),
             () -> nowNanos);
     breakdown = new OutOfMemoryError("heap");
     letGo(keeper, 3, 5);

@@ -11,6 +11,7 @@ import io.meshpay.authority.config.JournalConfig;
 import io.meshpay.authority.config.SegmentPolicy;
 import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.authority.data.OpenedStorage;
+import io.meshpay.authority.peer.TestReplicas;
 import io.meshpay.protocol.order.TransferOrder;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -64,6 +65,14 @@ final class SnapshotKeeperTest {
                 state.rebuild().journal(),
                 state.rebuild().identity(),
                 () -> CompletableFuture.completedFuture(state.journal().durablePosition())),
+            new PruneGuard(
+                folder.committee,
+                0,
+                List.of(),
+                new TestReplicas().check,
+                state.rebuild().journal(),
+                state.rebuild().identity(),
+                () -> nowNanos),
             () -> nowNanos);
     keeper =
         new SnapshotKeeper(
