@@ -14,11 +14,13 @@ public record LedgerReading(
     long votes,
     long executions,
     long equivocations,
+    long receiptConflicts,
+    double mapUsage,
     Digest stateDigest) {
 
   /** Of no ledger yet. */
   public static final LedgerReading NONE =
-      new LedgerReading(0, 0, 0, 0, 0, 0, 0, Digest.of(new byte[Digest.BYTES]));
+      new LedgerReading(0, 0, 0, 0, 0, 0, 0, 0, 0, Digest.of(new byte[Digest.BYTES]));
 
   /** The first 48 bits of the digest: what a double holds exactly. */
   public long stateDigestPrefix() {
@@ -37,6 +39,8 @@ public record LedgerReading(
         ledger.votes(),
         ledger.executions(),
         ledger.equivocations().seen(),
+        ledger.withdrawals().conflicts(),
+        ledger.usage(),
         Digest.read(digest, 0));
   }
 }

@@ -19,6 +19,7 @@ import io.meshpay.state.journal.JournalIdentityException;
 import io.meshpay.state.journal.JournalReader;
 import io.meshpay.state.journal.SegmentsMissingException;
 import io.meshpay.state.recovery.Rebuild;
+import io.meshpay.state.recovery.ReceiptMigration;
 import io.meshpay.state.recovery.ReplayException;
 import io.meshpay.state.recovery.StoreTooSmallException;
 import io.meshpay.state.rules.Issuers;
@@ -301,12 +302,23 @@ public final class StateOpening {
     } else if (cleanStop != null) {
       Rebuild.Built kept = keep(cleanStop);
       if (kept != null) {
-        return kept;
+        return withReceipts(kept, rebuild);
       }
     } else if (!directory.isNew()) {
       LOG.info("the last stop was not a clean one: rebuilding the account map");
     }
     return build(journal, rebuild);
+  }
+
+  /** A rebuild migrates the map of an earlier version by itself; a map that is kept needs this. */
+  private Rebuild.Built withReceipts(Rebuild.Built kept, Rebuild rebuild) throws IOException {
+    try (JournalReader reader = JournalReader.open(rebuild.journal(), identity)) {
+      ReceiptMigration.run(kept.ledger(), reader);
+      return kept;
+    } catch (IOException | RuntimeException failure) {
+      kept.store().close();
+      throw failure;
+    }
   }
 
   private Rebuild.Built build(Journal journal, Rebuild rebuild) throws IOException {

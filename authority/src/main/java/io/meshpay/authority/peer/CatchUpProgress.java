@@ -1,6 +1,9 @@
 package io.meshpay.authority.peer;
 
 import io.meshpay.protocol.delivery.Backoff;
+import io.meshpay.protocol.message.ExecutionsResponse.Execution;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -14,6 +17,12 @@ import java.util.concurrent.TimeUnit;
  */
 final class CatchUpProgress {
   private static final long RESCAN_MICROS_MAX = TimeUnit.HOURS.toMicros(1);
+
+  /** As many entries as a page can list. */
+  private static final int COMPARED_MAX = 4096;
+
+  /** Receipts of the unfinished page that were compared: a page may take several sessions. */
+  private final Set<Execution> compared = new HashSet<>();
 
   private long equalPosition;
   private long completePosition;
@@ -43,9 +52,20 @@ final class CatchUpProgress {
 
   /** Records that everything the peer serves up to a position was applied. */
   void advance(long position) {
+    compared.clear();
     scannedPosition = Math.max(scannedPosition, position);
     if (!hasSkipped) {
       completePosition = Math.max(completePosition, position);
+    }
+  }
+
+  boolean isCompared(Execution withdrawal) {
+    return compared.contains(withdrawal);
+  }
+
+  void markCompared(Execution withdrawal) {
+    if (compared.size() < COMPARED_MAX) {
+      compared.add(withdrawal);
     }
   }
 
@@ -65,6 +85,7 @@ final class CatchUpProgress {
   /** The state digests were equal at this position of the peer's journal. */
   void confirmEqual(long position) {
     equalPosition = position;
+    compared.clear();
     hasSkipped = false;
     hasEverSkipped = false;
     isRefusedInScan = false;
@@ -94,6 +115,7 @@ final class CatchUpProgress {
     } else if (rescanAtMicros <= nowMicros) {
       rescanAtMicros = Peer.NEVER;
       rescans++;
+      compared.clear();
       scannedPosition = equalPosition;
       hasSkipped = false;
       isRefusedInScan = false;

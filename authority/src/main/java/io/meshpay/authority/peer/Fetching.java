@@ -5,7 +5,9 @@ import io.meshpay.protocol.certificate.WithdrawalCertificate;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.message.ConfirmationResponse;
 import io.meshpay.protocol.message.ErrorMessage;
+import io.meshpay.protocol.message.ExecutionsResponse.Execution;
 import io.meshpay.protocol.message.Message;
+import io.meshpay.protocol.message.Settlement;
 import io.meshpay.protocol.message.SettlementRequest;
 import io.meshpay.protocol.message.SettlementResponse;
 import io.meshpay.protocol.message.SyncRequest;
@@ -32,20 +34,20 @@ final class Fetching {
   private final OwnState own;
   private final Questions questions;
   private final Runnable onDone;
-  private final Runnable onDeleted;
+  private final CatchUpProgress progress;
   private final Map<PublicKey, Lack> lacks = new LinkedHashMap<>();
   private boolean hasGivenUp;
   private long fetched;
 
   /**
    * @param onDone run each time that nothing is left to fetch
-   * @param onDeleted run when something is skipped because the peer has deleted it
+   * @param progress is told what was compared, and what the peer has deleted
    */
-  Fetching(OwnState own, Questions questions, Runnable onDone, Runnable onDeleted) {
+  Fetching(OwnState own, Questions questions, Runnable onDone, CatchUpProgress progress) {
     this.own = own;
     this.questions = questions;
     this.onDone = onDone;
-    this.onDeleted = onDeleted;
+    this.progress = progress;
   }
 
   /** Begins with these, when nothing else is being fetched. */
@@ -132,17 +134,17 @@ final class Fetching {
           given.receipt(),
           taken -> {
             // A receipt that the pipeline refused is requested again when the timer expires.
-            if (lack.receiptOf == number
-                && isWanted(lack)
-                && taken instanceof ConfirmationResponse) {
-              fetched++;
+            if (lack.receiptOf == number && isWanted(lack) && isApplied(taken)) {
+              fetched += lack.isComparing ? 0 : 1;
               lack.attempts = 0;
               passReceipt(lack);
             }
           });
     } else if (isRefusal(answer, ErrorCode.HISTORY_UNAVAILABLE)) {
-      lack.deletedReceipt = number;
-      onDeleted.run();
+      if (!lack.isComparing) {
+        lack.deletedReceipt = number;
+        progress.skipNeeded();
+      }
       passReceipt(lack);
     } else if (answer instanceof ErrorMessage refusal && isFinal(refusal)) {
       passReceipt(lack);
@@ -156,15 +158,27 @@ final class Fetching {
     return receiptRefusal.code() == ErrorCode.NOT_ENDED;
   }
 
+  /** The ledger resolves a contradicting receipt by precedence, but never acknowledges it. */
+  private static boolean isApplied(Message.Response taken) {
+    return taken instanceof ConfirmationResponse
+        || (taken instanceof ErrorMessage refusal
+            && refusal.code() == ErrorCode.UNKNOWN_WITHDRAWAL
+            && refusal.detail() == Settlement.CONTRADICTED);
+  }
+
   private static boolean isRefusal(Message.Response answer, ErrorCode code) {
     return answer instanceof ErrorMessage refusal && refusal.code() == code;
   }
 
   private void passReceipt(Lack lack) {
+    if (lack.isComparing) {
+      progress.markCompared(new Execution(lack.account, lack.receiptOf));
+    }
     if (lack.withdrawn == lack.receiptOf) {
       lack.withdrawn = AccountView.NONE;
     }
     lack.receiptOf = AccountView.NONE;
+    lack.isComparing = false;
     goOn(lack);
   }
 
@@ -199,7 +213,7 @@ final class Fetching {
   /** Certificates execute in sequence, so the account's later ones are of no use either. */
   private void skipDeleted(Lack lack) {
     if (lack.lacksTold()) {
-      onDeleted.run();
+      progress.skipNeeded();
       remove(lack);
     } else {
       forgoRest(lack);

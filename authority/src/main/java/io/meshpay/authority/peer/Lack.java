@@ -2,6 +2,8 @@ package io.meshpay.authority.peer;
 
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.state.rules.AccountView;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Certificates of one account that this authority lacks, and receipts of its withdrawals, while
@@ -39,6 +41,12 @@ final class Lack {
   /** How many certificates the pipeline has, and hasn't answered. */
   int executing;
 
+  /** Withdrawals that have ended here, for which the peer may hold a contradicting receipt. */
+  private final List<Long> toCompare = new ArrayList<>(0);
+
+  /** Whether {@link #receiptOf} is one of those. */
+  boolean isComparing;
+
   Lack(PublicKey account, long next, long told) {
     this.account = account;
     this.next = next;
@@ -73,11 +81,21 @@ final class Lack {
     return next > last && receiptOf == AccountView.NONE;
   }
 
-  /** Has the receipt of the last withdrawal asked for when nothing else is lacking. */
+  /** Has the peer's receipt fetched last, although the withdrawal has ended here. */
+  void compareReceipt(long number) {
+    toCompare.add(number);
+  }
+
+  /** Selects the next receipt to ask for when nothing else is lacking. */
   void finish() {
     if (next > last && receiptOf == AccountView.NONE) {
       receiptOf = withdrawn;
       withdrawn = AccountView.NONE;
+      if (receiptOf == AccountView.NONE && !toCompare.isEmpty()) {
+        receiptOf = toCompare.removeLast();
+        isComparing = true;
+        attempts = 0;
+      }
     }
   }
 }

@@ -5,6 +5,7 @@ import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.layout.MalformedMessageException;
 import io.meshpay.protocol.message.ConfirmationRequest;
 import io.meshpay.protocol.message.ConfirmationResponse;
+import io.meshpay.protocol.message.ExecutionsResponse;
 import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.message.MessageCodec;
 import io.meshpay.protocol.message.Settlement;
@@ -130,6 +131,21 @@ public final class OwnPipeline implements OwnState, OwnVotes, Chains.Own {
 
   private Progress progress(Ledger ledger, PublicKey account) {
     return new Progress(nextNumber(ledger, account), view.openWithdrawal());
+  }
+
+  @Override
+  public void endedWithdrawals(
+      List<ExecutionsResponse.Execution> listed, Consumer<List<ExecutionsResponse.Execution>> use) {
+    var _ =
+        pipeline.read(
+            ledger ->
+                listed.stream()
+                    .filter(
+                        each ->
+                            ledger.withdrawals().receipt(each.account(), each.sequenceNumber())
+                                != null)
+                    .toList(),
+            ended -> thread.accept(() -> use.accept(ended)));
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.meshpay.authority.peer;
 
 import io.meshpay.protocol.certificate.Certificate;
+import io.meshpay.protocol.message.ExecutionsResponse.Execution;
 import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.message.Settlement;
 import io.meshpay.protocol.value.Digest;
@@ -35,6 +36,9 @@ public interface OwnState {
 
   /** Asks how far each of these accounts is. */
   void progress(List<PublicKey> accounts, Consumer<List<Progress>> use);
+
+  /** Selects those of the listed orders that are withdrawals and have ended here. */
+  void endedWithdrawals(List<Execution> listed, Consumer<List<Execution>> use);
 
   /** Has a certificate verified and executed, like one that a client brings. */
   void execute(Certificate certificate, Consumer<Message.Response> answer);

@@ -7,10 +7,10 @@ import io.meshpay.protocol.message.ExecutionsResponse;
 import io.meshpay.protocol.message.ExecutionsResponse.Execution;
 import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.value.PublicKey;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.LongSupplier;
 
 /**
@@ -59,7 +59,7 @@ final class Retrieval {
     walk =
         new JournalWalk(
             peer.progress.scannedPosition() + 1, peer.journalPosition(), peer.mayHaveGap());
-    fetching = new Fetching(own, questions, this::passPage, peer.progress::skipNeeded);
+    fetching = new Fetching(own, questions, this::passPage, peer.progress);
   }
 
   void start() {
@@ -166,26 +166,36 @@ final class Retrieval {
     }
     own.progress(
         List.copyOf(told.keySet()),
-        found -> {
-          if (comparedId == pageId && !isEnded) {
-            fetch(lacks(told, found), page.nextPosition());
-          }
-        });
+        found ->
+            own.endedWithdrawals(
+                page.executions().stream()
+                    .distinct()
+                    .filter(each -> !peer.progress.isCompared(each))
+                    .toList(),
+                ended -> {
+                  if (comparedId == pageId && !isEnded) {
+                    fetch(lacks(told, found, ended), page.nextPosition());
+                  }
+                }));
   }
 
-  private static List<Lack> lacks(Map<PublicKey, Long> told, List<OwnState.Progress> found) {
-    List<Lack> lacks = new ArrayList<>();
+  private static List<Lack> lacks(
+      Map<PublicKey, Long> told, List<OwnState.Progress> found, List<Execution> ended) {
+    Map<PublicKey, Lack> lacks = new LinkedHashMap<>();
     int i = 0;
     for (Map.Entry<PublicKey, Long> account : told.entrySet()) {
       OwnState.Progress progress = found.get(i++);
       Lack lack = new Lack(account.getKey(), progress.nextNumber(), account.getValue());
       // A withdrawal is told of again when it has ended.
       lack.receiptOf = progress.openWithdrawal();
-      if (!lack.isOver()) {
-        lacks.add(lack);
-      }
+      lacks.put(lack.account, lack);
     }
-    return lacks;
+    for (Execution withdrawal : ended) {
+      Objects.requireNonNull(lacks.get(withdrawal.account()))
+          .compareReceipt(withdrawal.sequenceNumber());
+    }
+    lacks.values().forEach(Lack::finish);
+    return lacks.values().stream().filter(lack -> !lack.isOver()).toList();
   }
 
   private void fetch(List<Lack> lacks, long nextPosition) {

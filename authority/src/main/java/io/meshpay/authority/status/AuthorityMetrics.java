@@ -190,6 +190,14 @@ final class AuthorityMetrics {
   void addLedger(LedgerWindow ledger) {
     gauge("accounts", "Accounts that exist.", ledger, LedgerReading::accounts);
     gauge(
+        "receipt.conflicts",
+        "Withdrawals for which gateways have signed contradicting receipts.",
+        ledger,
+        LedgerReading::receiptConflicts);
+    Gauge.builder("meshpay.account.map.usage.ratio", ledger, window -> window.last().mapUsage())
+        .description("How full the account map is; at 1, transfers to new accounts are refused.")
+        .register(registry);
+    gauge(
         "entries",
         "Entries of the account map: accounts, and each further token that one holds.",
         ledger,

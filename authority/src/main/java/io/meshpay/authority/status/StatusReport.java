@@ -155,6 +155,7 @@ public record StatusReport(
         .put("votes", Long.toString(ledger.votes()))
         .put("executions", Long.toString(ledger.executions()))
         .put("equivocations", Long.toString(ledger.equivocations()))
+        .put("receiptConflicts", Long.toString(ledger.receiptConflicts()))
         .put("stateDigest", ledger.stateDigest().toHex());
   }
 }

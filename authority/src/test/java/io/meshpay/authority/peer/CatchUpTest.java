@@ -52,6 +52,8 @@ final class CatchUpTest {
   private Standing theirs = standing(END, 2);
   private long openWithdrawal = AccountView.NONE;
   private @Nullable ErrorCode ownRefusal;
+  private boolean hasEnded;
+  private int contradictions;
   private final Peers peers = peers();
 
   @BeforeEach
@@ -153,6 +155,16 @@ final class CatchUpTest {
     ownRefusal = code;
     run(15, this::serveReceipt);
     assertNoProgressUntilTheReceiptIsApplied();
+  }
+
+  @Test
+  void aContradictingReceiptIsFetchedOnceFromEachPeer() {
+    nextNumbers.put(PAYER.publicKey(), 1L);
+    hasEnded = true;
+    run(15, this::serveReceipt);
+    assertEquals(3, contradictions);
+    assertEquals(END, peers.completePosition(1));
+    assertEquals(0, peers.view().retrieved());
   }
 
   @Test
@@ -267,6 +279,11 @@ final class CatchUpTest {
 
   private final class Own implements OwnState {
     @Override
+    public void endedWithdrawals(List<Execution> listed, Consumer<List<Execution>> use) {
+      use.accept(listed.stream().filter(_ -> hasEnded).toList());
+    }
+
+    @Override
     public void read(Consumer<Standing> use) {
       use.accept(own);
     }
@@ -287,6 +304,11 @@ final class CatchUpTest {
 
     @Override
     public void settle(Settlement receipt, Consumer<Message.Response> answer) {
+      if (hasEnded) {
+        contradictions++;
+        answer.accept(refuse(receipt, ErrorCode.UNKNOWN_WITHDRAWAL, Settlement.CONTRADICTED));
+        return;
+      }
       if (ownRefusal != null) {
         answer.accept(refuse(receipt, ownRefusal, 0));
         return;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.message.ConfirmationResponse;
+import io.meshpay.protocol.message.ExecutionsResponse.Execution;
 import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.message.Settlement;
 import io.meshpay.protocol.message.SyncResponse;
@@ -24,7 +25,7 @@ final class FetchingTest {
   private final TestCommittee committee = TestCommittee.of(1, 1, 1, 1);
   private final Queue<Runnable> executions = new ArrayDeque<>();
   private final Fetching fetching =
-      new Fetching(new SlowPipeline(), new Counted(), this::done, () -> {});
+      new Fetching(new SlowPipeline(), new Counted(), this::done, new CatchUpProgress());
   private long lastRequestId;
   private int timesDone;
 
@@ -55,6 +56,11 @@ final class FetchingTest {
           () ->
               answer.accept(
                   new ConfirmationResponse(0, digest, committee.acknowledgement(0, digest))));
+    }
+
+    @Override
+    public void endedWithdrawals(List<Execution> listed, Consumer<List<Execution>> use) {
+      use.accept(List.of());
     }
 
     @Override

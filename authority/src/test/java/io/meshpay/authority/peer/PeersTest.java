@@ -81,6 +81,11 @@ final class PeersTest {
 
   private final class Own implements OwnState {
     @Override
+    public void endedWithdrawals(List<Execution> listed, Consumer<List<Execution>> use) {
+      use.accept(List.of());
+    }
+
+    @Override
     public void read(Consumer<Standing> use) {
       use.accept(own);
     }

@@ -1,6 +1,7 @@
 package io.meshpay.authority.peer;
 
 import io.meshpay.protocol.certificate.Certificate;
+import io.meshpay.protocol.message.ExecutionsResponse.Execution;
 import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.message.Settlement;
 import io.meshpay.protocol.value.PublicKey;
@@ -21,6 +22,11 @@ public final class TestReplicas implements OwnState {
   @Override
   public void progress(List<PublicKey> accounts, Consumer<List<Progress>> use) {
     use.accept(List.of(new Progress(Long.MAX_VALUE, openWithdrawal)));
+  }
+
+  @Override
+  public void endedWithdrawals(List<Execution> listed, Consumer<List<Execution>> use) {
+    use.accept(List.of());
   }
 
   @Override

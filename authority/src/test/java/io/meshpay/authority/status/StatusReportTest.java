@@ -41,7 +41,7 @@ final class StatusReportTest {
   @Test
   void whatIsAheadOfTheDiskIsCalledThat() throws Exception {
     Digest digest = Digest.of(new byte[Digest.BYTES]);
-    LedgerReading ledger = new LedgerReading(2, 2, 0, 110, 60, 50, 0, digest);
+    LedgerReading ledger = new LedgerReading(2, 2, 0, 110, 60, 50, 0, 0, 0, digest);
     JsonObject broken = report(ledger, 100);
     assertEquals("110", broken.getString("journalPosition"));
     assertEquals("100", broken.getString("journalDurablePosition"));
