@@ -74,10 +74,7 @@ final class HistoryAnswers {
           Answer answer = Answer.of(history.executed(request, bytesMax));
           yield ledger -> answer;
         }
-        case SettlementRequest request -> {
-          Answer answer = Answer.of(ended(request));
-          yield ledger -> answer;
-        }
+        case SettlementRequest request -> ended(request);
         case ArrivalRequest request -> {
           Answer answer = Answer.of(arrived(request));
           yield ledger -> answer;
@@ -116,11 +113,46 @@ final class HistoryAnswers {
     };
   }
 
-  private Message.Response ended(SettlementRequest request) throws IOException {
-    Settlement receipt = history.settlement(request.account(), request.sequenceNumber());
-    return receipt == null
-        ? new ErrorMessage(request.requestId(), ErrorCode.NOT_ENDED, request.templateId(), 0)
-        : new SettlementResponse(receipt.withRequestId(request.requestId()));
+  /** The ledger has the prevailing receipt; the index adds those that older versions applied. */
+  private Function<Ledger, Answer> ended(SettlementRequest request) throws IOException {
+    long indexedPosition = history.fedPosition();
+    Message.Response indexed = indexedReceipt(request);
+    UnsafeBuffer account = new UnsafeBuffer(request.account().toBytes());
+    return ledger -> {
+      long number = request.sequenceNumber();
+      Settlement receipt = ledger.withdrawals().receipt(request.account(), number);
+      if (receipt != null) {
+        return new Answer(response(request, receipt), ledger.journalPosition());
+      }
+      if (indexed instanceof SettlementResponse) {
+        return Answer.of(indexed);
+      }
+      if (!ledger.readAccount(account, 0, view)
+          || number >= view.nextSequenceNumber()
+          || number == view.openWithdrawal()) {
+        return Answer.of(error(request, ErrorCode.NOT_ENDED, 0));
+      }
+      // An index that lags behind the account cannot show that there is no receipt.
+      boolean isIndexBehind = view.journalPosition() > indexedPosition;
+      return Answer.of(isIndexBehind ? error(request, ErrorCode.OVERLOADED, 0) : indexed);
+    };
+  }
+
+  private Message.Response indexedReceipt(SettlementRequest request) throws IOException {
+    try {
+      Settlement receipt = history.settlement(request.account(), request.sequenceNumber());
+      return receipt == null ? error(request, ErrorCode.NOT_ENDED, 0) : response(request, receipt);
+    } catch (HistoryUnavailableException e) {
+      return error(request, ErrorCode.HISTORY_UNAVAILABLE, e.begin());
+    }
+  }
+
+  private static SettlementResponse response(SettlementRequest request, Settlement receipt) {
+    return new SettlementResponse(receipt.withRequestId(request.requestId()));
+  }
+
+  private static ErrorMessage error(Message.Request request, ErrorCode code, long detail) {
+    return new ErrorMessage(request.requestId(), code, request.templateId(), detail);
   }
 
   /** What has come until now, with the first position that is to count in the request. */

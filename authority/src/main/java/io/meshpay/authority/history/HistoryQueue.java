@@ -16,7 +16,7 @@ public final class HistoryQueue<T> {
   static final int CLIENTS_MAX = 1_024;
   static final int MEMBER_RESERVE = 256;
 
-  private final FairQueue<T> queue = new FairQueue<>(CLIENTS_MAX, MEMBER_RESERVE);
+  private final FairQueue<T> queue;
   private final ToIntFunction<Link> memberOf;
   private long refused;
 
@@ -24,6 +24,12 @@ public final class HistoryQueue<T> {
    * @param memberOf see {@link PeerAdmission#memberOf}
    */
   public HistoryQueue(ToIntFunction<Link> memberOf) {
+    this(CLIENTS_MAX, MEMBER_RESERVE, memberOf);
+  }
+
+  /** A queue with other limits, see {@link FairQueue#FairQueue}. */
+  public HistoryQueue(int clientsMax, int memberReserve, ToIntFunction<Link> memberOf) {
+    queue = new FairQueue<>(clientsMax, memberReserve);
     this.memberOf = memberOf;
   }
 
