@@ -9,6 +9,7 @@ import io.meshpay.gateway.bank.CreditTransfer;
 import io.meshpay.gateway.bank.CreditTransfer.Payment;
 import io.meshpay.gateway.bank.WithdrawalSheet;
 import io.meshpay.gateway.ledger.BookedWithdrawal;
+import io.meshpay.gateway.ledger.BookedWithdrawal.State;
 import io.meshpay.gateway.ledger.Credit;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
@@ -54,6 +55,7 @@ final class GatewayWithdrawals extends GatewaySubcommand {
   @Mixin BooksOptions books;
   @Mixin CommitteeOption committee;
   @Mixin OrderOptions order;
+  @Mixin HoldOptions holds;
 
   @Option(
       names = "--paid",
@@ -85,9 +87,13 @@ final class GatewayWithdrawals extends GatewaySubcommand {
     order.check();
     Committee members = committee.read();
     try (PrimaryLedger ledger = books.open()) {
+      holds.apply(members, ledger.withdrawals(), books.wallet);
       if (paid != null && !ledger.withdrawals().paid(paid, reference)) {
         throw CommandFailure.refused(
-            "NOT_PAYABLE", "withdrawal " + paid + " isn't to be paid, or was noted as paid before");
+            "NOT_PAYABLE",
+            "withdrawal "
+                + paid
+                + " is not payable: it is unknown, voided, already paid, contradicted, or not yet acknowledged by a quorum");
       }
       List<BookedWithdrawal> payable = ledger.withdrawals().payable(LISTED_MAX);
       CreditTransfer written = null;
@@ -98,7 +104,11 @@ final class GatewayWithdrawals extends GatewaySubcommand {
       if (sheet != null) {
         DurableFiles.replace(sheet, WithdrawalSheet.write(payable, members));
       }
-      show(output, members, payable, written);
+      List<BookedWithdrawal> blocked =
+          ledger.withdrawals().unpaid(LISTED_MAX).stream()
+              .filter(each -> !each.isPayable())
+              .toList();
+      show(output, members, payable, blocked, written);
     }
     return ExitCode.DONE;
   }
@@ -114,6 +124,7 @@ final class GatewayWithdrawals extends GatewaySubcommand {
       Output output,
       Committee members,
       List<BookedWithdrawal> payable,
+      List<BookedWithdrawal> blocked,
       @Nullable CreditTransfer written) {
     ObjectNode json = Output.object();
     ArrayNode all = json.putArray("payable");
@@ -122,16 +133,9 @@ final class GatewayWithdrawals extends GatewaySubcommand {
     for (BookedWithdrawal each : payable) {
       Withdrawal withdrawal = each.withdrawal();
       Token token = members.tokenBySymbol(withdrawal.token());
-      String amount = token == null ? "?" : token.format(withdrawal.amount());
+      String amount = amount(withdrawal, members);
       boolean isForBank = Payment.of(each, token) != null;
-      all.addObject()
-          .put("number", Long.toString(each.id()))
-          .put("to", withdrawal.recipient())
-          .put("amount", amount)
-          .put("token", withdrawal.token())
-          .put("address", withdrawal.account())
-          .put("byBank", isForBank)
-          .put("order", each.reference());
+      add(all, each, members).put("byBank", isForBank).put("order", each.reference());
       if (order.file == null || !isForBank) {
         first = first == null ? each : first;
         lines.add(
@@ -153,6 +157,7 @@ final class GatewayWithdrawals extends GatewaySubcommand {
     } else if (lines.isEmpty()) {
       lines.add("Nobody is to be paid.");
     }
+    addBlocked(json.putArray("notPayable"), lines, blocked, members);
     output.result(json, lines.stream().map(SavedText::printable).toArray(String[]::new));
     if (first != null) {
       List<Object> words = new ArrayList<>(List.of("gateway", "withdrawals"));
@@ -160,6 +165,52 @@ final class GatewayWithdrawals extends GatewaySubcommand {
       words.addAll(List.of("--committee", committee.file(), "--paid", first.id()));
       output.note("When one is paid: " + Launcher.command(words.toArray()));
     }
+  }
+
+  private static void addBlocked(
+      ArrayNode json, List<String> lines, List<BookedWithdrawal> blocked, Committee members) {
+    if (!blocked.isEmpty()) {
+      lines.add("Do not pay these:");
+    }
+    for (BookedWithdrawal each : blocked) {
+      Withdrawal withdrawal = each.withdrawal();
+      add(json, each, members).put("status", each.state().text());
+      lines.add(
+          "%d  %s %s to %s: %s"
+              .formatted(
+                  each.id(),
+                  amount(withdrawal, members),
+                  withdrawal.token(),
+                  withdrawal.recipient(),
+                  advice(each)));
+    }
+  }
+
+  private static String advice(BookedWithdrawal blocked) {
+    if (blocked.state() == State.PENDING) {
+      return "no quorum has acknowledged its receipt yet; \"gateway run\" keeps trying";
+    }
+    return blocked.state() == State.HELD
+        ? "on hold, because it may have been paid before a restore or from another ledger; import"
+            + " the bank statements, then use --paid or --release"
+        : "authorities have a different receipt"
+            + (blocked.paidMillis() == null ? "" : ", and it was paid")
+            + "; use --resolve";
+  }
+
+  private static ObjectNode add(ArrayNode list, BookedWithdrawal booked, Committee members) {
+    Withdrawal withdrawal = booked.withdrawal();
+    return list.addObject()
+        .put("number", Long.toString(booked.id()))
+        .put("to", withdrawal.recipient())
+        .put("amount", amount(withdrawal, members))
+        .put("token", withdrawal.token())
+        .put("address", withdrawal.account());
+  }
+
+  private static String amount(Withdrawal withdrawal, Committee members) {
+    Token token = members.tokenBySymbol(withdrawal.token());
+    return token == null ? "?" : token.format(withdrawal.amount());
   }
 
   private String describe(@Nullable CreditTransfer written) {

@@ -2,6 +2,7 @@ package io.meshpay.gateway.command;
 
 import io.meshpay.gateway.config.GatewayConfig;
 import io.meshpay.gateway.ledger.LedgerDatabase;
+import io.meshpay.gateway.withdrawal.WithdrawalPart;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Endpoint;
 import io.meshpay.protocol.committee.GatewayMember;
@@ -9,9 +10,8 @@ import io.meshpay.protocol.value.PublicKey;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a gateway takes withdrawals. Two gateways with books of their own would each pay the same
- * one out. So of those that keep them in files only the committee's first takes any, unless their
- * operator says where the others do.
+ * Where a gateway listens for withdrawals. A gateway other than the first listens only if it could
+ * share the first one's ledger; whether it does is verified for each withdrawal.
  *
  * @param endpoint null if it takes none
  * @param whyNot for people; empty if it takes them
@@ -28,13 +28,9 @@ record WithdrawalPlace(@Nullable Endpoint endpoint, String whyNot) {
           "the committee file doesn't say where this gateway is, and there is no --withdrawals");
     }
     String books = config.books().place();
-    boolean areShared = books != null && LedgerDatabase.isServer(books);
-    GatewayMember first =
-        committee.gateways().stream()
-            .filter(each -> each.endpoint() != null)
-            .findFirst()
-            .orElse(self);
-    return areShared || self.equals(first)
+    boolean mayBeShared = books != null && LedgerDatabase.isServer(books);
+    GatewayMember first = WithdrawalPart.first(committee);
+    return mayBeShared || self.equals(first)
         ? new WithdrawalPlace(self.endpoint(), "")
         : none(
             first.name()

@@ -12,13 +12,16 @@ import io.meshpay.gateway.deposit.Depositor;
 import io.meshpay.gateway.deposit.Issuance;
 import io.meshpay.gateway.door.Door;
 import io.meshpay.gateway.door.Payouts;
+import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.status.GatewayMetrics;
 import io.meshpay.gateway.status.GatewayState;
 import io.meshpay.gateway.status.GatewayTelemetry;
 import io.meshpay.gateway.status.ServiceWatch;
+import io.meshpay.gateway.withdrawal.MeshReceipts;
 import io.meshpay.gateway.withdrawal.ReceiptTeller;
 import io.meshpay.gateway.withdrawal.WithdrawalPart;
+import io.meshpay.gateway.withdrawal.WithdrawalReconciler;
 import io.meshpay.mesh.discovery.Announcer;
 import io.meshpay.mesh.discovery.MeshDiscovery;
 import io.meshpay.mesh.security.MeshSecurity;
@@ -100,7 +103,7 @@ public final class RunningGateway implements AutoCloseable {
    * @throws OperatorException if it can't; whatever was opened is closed again
    */
   public static RunningGateway start(Means means, Places places)
-      throws OperatorException, IOException, InterruptedException {
+      throws OperatorException, IOException, InterruptedException, LedgerException {
     RunningGateway gateway = new RunningGateway(means);
     boolean isOpen = false;
     try {
@@ -114,7 +117,8 @@ public final class RunningGateway implements AutoCloseable {
     }
   }
 
-  private void open(Places places) throws OperatorException, IOException, InterruptedException {
+  private void open(Places places)
+      throws OperatorException, IOException, InterruptedException, LedgerException {
     Committee committee = means.committee();
     PrometheusMeterRegistry registry = means.registry();
     PrimaryLedger books = means.books();
@@ -125,11 +129,15 @@ public final class RunningGateway implements AutoCloseable {
     closing.add("Vert.x", millis -> VertxFutures.await(mesh.close(), millis));
     CommitteeClient client = CommitteeClient.open(committee, means.options());
     closing.add("client", _ -> client.close());
+    MeshReceipts receipts = MeshReceipts.of(calls(client));
     WithdrawalPart desk =
-        new WithdrawalPart(mesh, committee, means.key(), books.withdrawals(), metrics);
+        new WithdrawalPart(mesh, committee, means.key(), books.withdrawals(), receipts, metrics);
     closing.add("withdrawals", _ -> desk.close());
     ReceiptTeller teller =
-        new ReceiptTeller(books.withdrawals(), calls(client), System::currentTimeMillis);
+        new ReceiptTeller(
+            books.withdrawals(),
+            new WithdrawalReconciler(committee, books.withdrawals(), receipts),
+            System::currentTimeMillis);
     Payouts payouts =
         Payouts.start(
             new Depositor(books, Issuance.of(means.wallet()), committee), teller::tell, metrics);

@@ -14,7 +14,6 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import java.math.BigDecimal;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Locale;
@@ -138,6 +137,16 @@ public final class GatewayMetrics {
         "withdrawals.untold",
         "Withdrawals of whose end no quorum of authorities has heard",
         Backlog::untold);
+    addEntries(
+        view,
+        "withdrawals.held",
+        "Withdrawals on hold because they may have been paid already",
+        Backlog::held);
+    addEntries(
+        view,
+        "withdrawals.contradicted",
+        "Withdrawals for which authorities have a different receipt",
+        Backlog::contradicted);
   }
 
   private void addEntries(
@@ -164,8 +173,8 @@ public final class GatewayMetrics {
   }
 
   /** Shows how many requests of wallets wait for the books. */
-  public void addQueue(Collection<?> queue) {
-    Gauge.builder("meshpay.gateway.requests.waiting", queue, Collection::size)
+  public void addQueue(Supplier<Number> size) {
+    Gauge.builder("meshpay.gateway.requests.waiting", size)
         .description("Requests of wallets that wait for the books.")
         .register(registry);
   }

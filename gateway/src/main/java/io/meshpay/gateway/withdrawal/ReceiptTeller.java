@@ -1,72 +1,62 @@
 package io.meshpay.gateway.withdrawal;
 
-import io.meshpay.client.flow.PaymentOutcome;
-import io.meshpay.client.flow.SettlementOutcome;
-import io.meshpay.client.session.ClientCalls;
 import io.meshpay.gateway.ledger.BookedWithdrawal;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.WithdrawalBooks;
-import io.meshpay.protocol.certificate.Certificate;
-import io.meshpay.protocol.certificate.Receipt;
-import io.meshpay.protocol.layout.MalformedMessageException;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.util.concurrent.TimeUnit;
+import java.util.List;
 import java.util.function.LongSupplier;
 
 /**
- * Tells the authorities how withdrawals ended. The payer does so as a rule; this is for those that
- * were interrupted, so that nothing stays locked, and the books know that nothing is.
+ * The periodic work on receipts: delivers those that no quorum has acknowledged, and compares those
+ * of payable withdrawals with the mesh in turn. Used by one thread.
  */
 public final class ReceiptTeller {
-  private static final int AT_ONCE = 100;
+  private static final int LISTED_MAX = 10_000;
+  private static final int DELIVERIES_MAX = 100;
+  private static final int CHECKS_MAX = 20;
 
-  /** How long the payer has for it. */
-  private static final long PATIENCE_MILLIS = TimeUnit.SECONDS.toMillis(10);
+  /** Younger receipts are being delivered by the request that booked them. */
+  private static final long PATIENCE_MILLIS = 2_000;
 
   private final WithdrawalBooks books;
-  private final ClientCalls calls;
+  private final WithdrawalReconciler reconciler;
   private final LongSupplier clockMillis;
+  private long deliveredId;
+  private long checkedId;
 
   /**
-   * @param clockMillis the one of the books
+   * @param clockMillis the ledger's clock
    */
-  public ReceiptTeller(WithdrawalBooks books, ClientCalls calls, LongSupplier clockMillis) {
+  public ReceiptTeller(
+      WithdrawalBooks books, WithdrawalReconciler reconciler, LongSupplier clockMillis) {
     this.books = books;
-    this.calls = calls;
+    this.reconciler = reconciler;
     this.clockMillis = clockMillis;
   }
 
   /**
-   * Tells what is due, some of it if it is much.
+   * Does one round. It ends at the first failure, and the next round continues behind that
+   * withdrawal, so that one stuck withdrawal blocks no other.
    *
-   * @throws IOException if too few authorities could be told
+   * @throws IOException if too few authorities answered
    */
   public void tell() throws LedgerException, IOException {
-    int left = 0;
-    for (BookedWithdrawal each : books.untold(clockMillis.getAsLong() - PATIENCE_MILLIS, AT_ONCE)) {
-      if (isTold(each)) {
-        books.told(each.id());
-      } else {
-        left++;
-      }
+    long dueMillis = clockMillis.getAsLong() - PATIENCE_MILLIS;
+    for (BookedWithdrawal each :
+        next(books.untold(dueMillis, LISTED_MAX), deliveredId, DELIVERIES_MAX)) {
+      deliveredId = each.id();
+      reconciler.confirm(each);
     }
-    if (left > 0) {
-      throw new IOException("no quorum has acknowledged the end of " + left);
+    for (BookedWithdrawal each : next(books.payable(LISTED_MAX), checkedId, CHECKS_MAX)) {
+      checkedId = each.id();
+      reconciler.check(each);
     }
   }
 
-  private boolean isTold(BookedWithdrawal ended) throws IOException {
-    return calls.deliver(certificate(ended)) instanceof PaymentOutcome.Confirmed
-        && calls.deliver(WithdrawalDesk.receipt(ended)) instanceof SettlementOutcome.Ended;
-  }
-
-  private static Certificate certificate(BookedWithdrawal ended) {
-    try {
-      byte[] text = ended.withdrawal().certificate().getBytes(StandardCharsets.UTF_8);
-      return Receipt.parse(text).certificate();
-    } catch (MalformedMessageException e) {
-      throw new IllegalStateException("the books have what was verified", e);
-    }
+  /** Those behind {@code lastId}, or the first ones again if there are none. */
+  private static List<BookedWithdrawal> next(List<BookedWithdrawal> all, long lastId, int max) {
+    long fromId = all.isEmpty() || all.getLast().id() <= lastId ? 0 : lastId;
+    return all.stream().filter(each -> each.id() > fromId).limit(max).toList();
   }
 }

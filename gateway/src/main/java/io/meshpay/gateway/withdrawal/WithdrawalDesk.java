@@ -1,18 +1,16 @@
 package io.meshpay.gateway.withdrawal;
 
 import io.meshpay.gateway.ledger.BookedWithdrawal;
+import io.meshpay.gateway.ledger.BookedWithdrawal.Hold;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.Withdrawal;
 import io.meshpay.gateway.ledger.WithdrawalBooks;
 import io.meshpay.protocol.address.Address;
-import io.meshpay.protocol.buffer.Buffers;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.certificate.CertificateCheck;
-import io.meshpay.protocol.certificate.Receipt;
 import io.meshpay.protocol.certificate.Verdict;
 import io.meshpay.protocol.certificate.WithdrawalCertificate;
 import io.meshpay.protocol.committee.Committee;
-import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.crypto.SignatureVerifier;
 import io.meshpay.protocol.crypto.Signer;
 import io.meshpay.protocol.error.ErrorCode;
@@ -26,9 +24,6 @@ import io.meshpay.protocol.message.SettlementResponse;
 import io.meshpay.protocol.message.VoidRequest;
 import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.protocol.sbe.Outcome;
-import io.meshpay.protocol.text.SavedText;
-import java.util.Base64;
-import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -37,9 +32,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Answers who wants a withdrawal paid out or voided. The receipt is written into the books in the
- * transaction that decides, and leaves only when that is kept: so it can't say anything else than
- * the books, whatever is interrupted. Used by one thread.
+ * Decides requests to settle or void a withdrawal. It does no network I/O: the caller first tries
+ * {@link #answerFromLedger}, and otherwise asks a quorum of authorities for a receipt and passes
+ * the result to {@link #answer(Message.Request, Settlement)}. A receipt is sent only after the
+ * transaction that books it has committed. Used by one thread at a time.
  */
 public final class WithdrawalDesk {
   private static final Logger LOG = LoggerFactory.getLogger(WithdrawalDesk.class);
@@ -91,31 +87,69 @@ public final class WithdrawalDesk {
     wishes = new SettlementCheck(committee, verifier);
   }
 
-  /** Answers a request, whatever it is. */
+  /** Answers a request about a withdrawal for which the authorities have no receipt. */
   public Message.Response answer(Message.Request request) {
+    return answer(request, null);
+  }
+
+  /**
+   * Answers a request if that needs no new receipt.
+   *
+   * @return null if the request is valid and the ledger does not have the withdrawal
+   */
+  public Message.@Nullable Response answerFromLedger(Message.Request request) {
     try {
       return switch (request) {
-        case ConfirmationRequest asked -> end(asked, asked.certificate(), null);
-        case VoidRequest asked -> end(asked, asked.certificate(), asked);
+        case ConfirmationRequest asked -> known(asked, asked.certificate());
+        case VoidRequest asked -> known(asked, asked.certificate());
         case SettlementRequest asked -> find(asked);
         default -> refused(request, ErrorCode.UNSUPPORTED, 0);
       };
     } catch (LedgerException e) {
-      LOG.warn("a withdrawal has to wait: {}", e.getMessage());
-      return refused(request, ErrorCode.NOT_VOTING, 0);
+      return unavailable(request, e);
     }
+  }
+
+  /**
+   * Answers any request.
+   *
+   * @param onMesh the withdrawal's verified receipt, which is adopted; null if a quorum has none
+   */
+  public Message.Response answer(Message.Request request, @Nullable Settlement onMesh) {
+    Message.Response known = answerFromLedger(request);
+    if (known != null) {
+      return known;
+    }
+    WithdrawalCertificate certificate = certificate(request);
+    try {
+      return onMesh == null
+          ? end(request, certificate)
+          : ended(request, books.adopt(WithdrawalEntries.of(committee, certificate, onMesh)));
+    } catch (LedgerException e) {
+      return unavailable(request, e);
+    }
+  }
+
+  /** The certificate of a request that {@link #answerFromLedger} has left unanswered. */
+  public static WithdrawalCertificate certificate(Message.Request request) {
+    return (WithdrawalCertificate)
+        (request instanceof VoidRequest voiding
+            ? voiding.certificate()
+            : ((ConfirmationRequest) request).certificate());
   }
 
   private Message.Response find(SettlementRequest asked) throws LedgerException {
     BookedWithdrawal found = books.find(Address.format(asked.account()), asked.sequenceNumber());
-    return found == null ? refused(asked, ErrorCode.NOT_ENDED, 0) : ended(asked, found);
+    if (found == null) {
+      return refused(asked, ErrorCode.NOT_ENDED, 0);
+    }
+    Settlement receipt = WithdrawalEntries.receipt(found);
+    return wishes.isReceipt(receipt) && found.hold() != Hold.CONTRADICTED
+        ? new SettlementResponse(receipt.withRequestId(asked.requestId()))
+        : refused(asked, ErrorCode.UNKNOWN_WITHDRAWAL, 0);
   }
 
-  /**
-   * @param voiding null to have it paid out
-   */
-  private Message.Response end(
-      Message.Request request, Certificate certificate, @Nullable VoidRequest voiding)
+  private Message.@Nullable Response known(Message.Request request, Certificate certificate)
       throws LedgerException {
     if (!(certificate instanceof WithdrawalCertificate withdrawal)) {
       return refused(request, ErrorCode.UNSUPPORTED, 0);
@@ -125,18 +159,27 @@ public final class WithdrawalDesk {
     }
     WithdrawalOrder order = withdrawal.order();
     BookedWithdrawal known = books.find(Address.format(order.sender()), order.sequenceNumber());
-    if (known != null) {
-      return ended(request, known);
-    }
+    return known == null ? null : ended(request, known);
+  }
+
+  private Message.Response end(Message.Request request, WithdrawalCertificate certificate)
+      throws LedgerException {
     long nowMicros = epochMicros.getAsLong();
-    boolean hasExpired = nowMicros > order.expiryMicros();
-    if (voiding == null && hasExpired) {
-      return refused(request, ErrorCode.WITHDRAWAL_EXPIRED, order.expiryMicros());
+    long expiryMicros = certificate.order().expiryMicros();
+    boolean hasExpired = nowMicros > expiryMicros;
+    Outcome outcome = Outcome.SETTLED;
+    if (request instanceof VoidRequest voiding) {
+      if (!hasExpired && !wishes.isPayersWish(voiding)) {
+        return refused(request, ErrorCode.BAD_SIGNATURE, 0);
+      }
+      outcome = Outcome.VOIDED;
+    } else if (hasExpired) {
+      return refused(request, ErrorCode.WITHDRAWAL_EXPIRED, expiryMicros);
     }
-    if (voiding != null && !hasExpired && !wishes.isPayersWish(voiding)) {
-      return refused(request, ErrorCode.BAD_SIGNATURE, 0);
-    }
-    Withdrawal wanted = entry(withdrawal, voiding != null, nowMicros);
+    Settlement receipt =
+        Settlement.sign(
+            signer, committee.signingContext(), gateway, outcome, certificate, nowMicros);
+    Withdrawal wanted = WithdrawalEntries.of(committee, certificate, receipt);
     BookedWithdrawal booked = books.end(wanted);
     if (booked.withdrawal().equals(wanted)) { // Else another gateway was quicker.
       onEnded.accept(wanted);
@@ -144,40 +187,28 @@ public final class WithdrawalDesk {
     return ended(request, booked);
   }
 
-  private Withdrawal entry(WithdrawalCertificate certificate, boolean isVoided, long nowMicros) {
-    WithdrawalOrder order = certificate.order();
-    Token token = Objects.requireNonNull(committee.token(order.token()), "the check knows it");
-    Settlement receipt =
-        Settlement.sign(
-            signer,
-            committee.signingContext(),
-            gateway,
-            isVoided ? Outcome.VOIDED : Outcome.SETTLED,
-            certificate,
-            nowMicros);
-    return new Withdrawal(
-        Address.format(order.sender()),
-        order.sequenceNumber(),
-        token.symbol(),
-        order.amount(),
-        SavedText.printable(order.externalRecipient()),
-        isVoided,
-        Address.format(signer.publicKey()),
-        new Receipt(certificate).text(),
-        Base64.getUrlEncoder().encodeToString(receipt.block()));
+  /** The ledger's key is the account and sequence number; the receipt names committee and order. */
+  private Message.Response ended(Message.Request request, BookedWithdrawal booked) {
+    Settlement receipt = WithdrawalEntries.receipt(booked);
+    if (!wishes.isReceiptOf(certificate(request).order(), receipt)) {
+      LOG.error(
+          "a withdrawal is refused: withdrawal {} in the ledger has the same account and sequence"
+              + " number, but another order or committee. Give each committee its own ledger",
+          booked.id());
+      return refused(request, ErrorCode.UNKNOWN_WITHDRAWAL, 0);
+    }
+    // The payer gets the prevailing receipt of a contradicted withdrawal from the authorities.
+    return booked.hold() == Hold.CONTRADICTED
+        ? refused(request, ErrorCode.UNKNOWN_WITHDRAWAL, 0)
+        : new SettlementResponse(receipt.withRequestId(request.requestId()));
   }
 
-  private static Message.Response ended(Message.Request request, BookedWithdrawal booked) {
-    return new SettlementResponse(receipt(booked).withRequestId(request.requestId()));
+  private static Message.Response unavailable(Message.Request request, LedgerException cause) {
+    LOG.warn("a withdrawal has to wait: {}", cause.getMessage());
+    return refused(request, ErrorCode.NOT_VOTING, 0);
   }
 
-  /** The receipt that the books have. */
-  static Settlement receipt(BookedWithdrawal booked) {
-    byte[] block = Base64.getUrlDecoder().decode(booked.withdrawal().receipt());
-    return Settlement.readBlock(Buffers.of(block), 0);
-  }
-
-  private static Message.Response refused(Message.Request request, ErrorCode code, long detail) {
+  static Message.Response refused(Message.Request request, ErrorCode code, long detail) {
     return new ErrorMessage(request.requestId(), code, request.templateId(), detail);
   }
 

@@ -1,5 +1,6 @@
 package io.meshpay.gateway.withdrawal;
 
+import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.WithdrawalBooks;
 import io.meshpay.gateway.status.GatewayMetrics;
 import io.meshpay.mesh.MeshNetwork;
@@ -9,8 +10,10 @@ import io.meshpay.node.run.OperatorException;
 import io.meshpay.node.run.VertxFutures;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Endpoint;
+import io.meshpay.protocol.committee.GatewayMember;
 import io.meshpay.protocol.crypto.SignatureVerifiers;
 import io.meshpay.protocol.crypto.Signer;
+import io.meshpay.protocol.value.PublicKey;
 import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
 
@@ -19,6 +22,7 @@ public final class WithdrawalPart implements AutoCloseable {
   private static final long CLOSE_SECONDS = 5;
 
   private final MeshNetwork network;
+  private final WithdrawalService service;
   private final WithdrawalServer server;
   private final Signer signer;
 
@@ -33,19 +37,39 @@ public final class WithdrawalPart implements AutoCloseable {
       Committee committee,
       Signer signer,
       WithdrawalBooks books,
+      MeshReceipts receipts,
       GatewayMetrics metrics) {
     this.signer = signer;
     network = new MeshNetwork(mesh, 1);
-    server =
-        new WithdrawalServer(
-            new WithdrawalDesk(
-                committee,
-                signer,
-                SignatureVerifiers.ready(),
-                books,
-                WithdrawalDesk::nowMicros,
-                metrics::ended),
-            metrics);
+    WithdrawalDesk desk =
+        new WithdrawalDesk(
+            committee,
+            signer,
+            SignatureVerifiers.ready(),
+            books,
+            WithdrawalDesk::nowMicros,
+            metrics::ended);
+    service =
+        new WithdrawalService(
+            desk,
+            books,
+            receipts,
+            new WithdrawalReconciler(committee, books, receipts),
+            isFirst(committee, signer.publicKey()));
+    server = new WithdrawalServer(service::answer, metrics);
+  }
+
+  /** The gateway whose ledger all others must share: the first with an endpoint, if any has one. */
+  public static GatewayMember first(Committee committee) {
+    return committee.gateways().stream()
+        .filter(each -> each.endpoint() != null)
+        .findFirst()
+        .orElse(committee.gateways().getFirst());
+  }
+
+  /** Whether a key is that of the {@link #first} gateway. */
+  public static boolean isFirst(Committee committee, PublicKey gateway) {
+    return first(committee).key().equals(gateway);
   }
 
   /**
@@ -57,7 +81,8 @@ public final class WithdrawalPart implements AutoCloseable {
    * @return the port
    */
   public int listen(Committee committee, Endpoint place, MeshSecurity security, int node)
-      throws OperatorException, InterruptedException {
+      throws OperatorException, InterruptedException, LedgerException {
+    service.start();
     InetSocketAddress address = new InetSocketAddress(place.host(), place.port());
     return VertxFutures.bound(
         server.listen(

@@ -3,6 +3,8 @@ package io.meshpay.gateway.withdrawal;
 import io.meshpay.gateway.status.GatewayMetrics;
 import io.meshpay.mesh.MeshLimits;
 import io.meshpay.mesh.MeshNetwork;
+import io.meshpay.mesh.fair.FairQueue;
+import io.meshpay.mesh.fair.Sender;
 import io.meshpay.mesh.security.MeshSecurity;
 import io.meshpay.protocol.buffer.Buffers;
 import io.meshpay.protocol.committee.Committee;
@@ -18,37 +20,48 @@ import io.meshpay.protocol.transport.FrameReceiver;
 import io.meshpay.protocol.transport.Link;
 import io.vertx.core.Future;
 import java.net.InetSocketAddress;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadPoolExecutor;
+import java.util.Objects;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Takes withdrawals from the mesh. The books work on a thread of their own; who asks while too many
- * wait for it is told to ask again.
+ * Takes withdrawals from the mesh. Requests wait in a fair queue for a pool of workers, which block
+ * on the ledger and the authorities. A source that has used up its share gets OVERLOADED.
  */
 public final class WithdrawalServer implements FrameReceiver, AutoCloseable {
-  private static final int WAITING_MAX = 1_000;
+  static final int WAITING_MAX = 1_000;
+  static final int WORKERS = 16;
   private static final long CLOSE_SECONDS = 5;
 
-  private final WithdrawalDesk desk;
+  private final Function<Message.Request, Message.Response> service;
   private final GatewayMetrics metrics;
-  private final ThreadPoolExecutor worker =
-      new ThreadPoolExecutor(
-          1,
-          1,
-          0,
-          TimeUnit.SECONDS,
-          new ArrayBlockingQueue<>(WAITING_MAX),
-          Thread.ofPlatform().name("withdrawals").factory());
 
-  public WithdrawalServer(WithdrawalDesk desk, GatewayMetrics metrics) {
-    this.desk = desk;
+  /** Guarded by itself. Authorities send nothing to a gateway, so members have no reserve. */
+  private final FairQueue<Runnable> waiting = new FairQueue<>(WAITING_MAX, 0);
+
+  /** Has one task for each waiting request; the fair queue decides which request a task serves. */
+  private final ExecutorService worker =
+      Executors.newFixedThreadPool(WORKERS, Thread.ofPlatform().name("withdrawals-", 1).factory());
+
+  /**
+   * @param service called by several threads at once
+   */
+  public WithdrawalServer(
+      Function<Message.Request, Message.Response> service, GatewayMetrics metrics) {
+    this.service = service;
     this.metrics = metrics;
-    metrics.addQueue(worker.getQueue());
+    metrics.addQueue(this::waitingCount);
+  }
+
+  private int waitingCount() {
+    synchronized (waiting) {
+      return waiting.size();
+    }
   }
 
   /**
@@ -86,19 +99,38 @@ public final class WithdrawalServer implements FrameReceiver, AutoCloseable {
       link.completed(1); // Nobody asks anything with it.
       return;
     }
+    if (!offer(Sender.ofLink(link), () -> serve(link, request, arrivedNanos))) {
+      answer(link, WithdrawalDesk.refused(request, ErrorCode.OVERLOADED, 0));
+    }
+  }
+
+  private boolean offer(Sender sender, Runnable request) {
+    synchronized (waiting) {
+      if (worker.isShutdown() || !waiting.offer(sender, request)) {
+        return false;
+      }
+      worker.execute(() -> next().run());
+      return true;
+    }
+  }
+
+  private Runnable next() {
+    synchronized (waiting) {
+      return Objects.requireNonNull(waiting.poll(), "there is a request for each task");
+    }
+  }
+
+  private void serve(Link link, Message.Request request, long arrivedNanos) {
+    Message.Response response = WithdrawalDesk.refused(request, ErrorCode.NOT_VOTING, 0);
     try {
-      worker.execute(
-          () -> {
-            Message.Response response = desk.answer(request);
-            answer(link, response);
-            if (response instanceof SettlementResponse && request instanceof ConfirmationRequest) {
-              metrics.receipted(System.nanoTime() - arrivedNanos);
-            }
-          });
-    } catch (RejectedExecutionException full) {
-      answer(
-          link,
-          new ErrorMessage(request.requestId(), ErrorCode.OVERLOADED, request.templateId(), 0));
+      response = service.apply(request);
+    } finally {
+      synchronized (link) { // A link allows one answering thread beside its event loop.
+        answer(link, response);
+      }
+    }
+    if (response instanceof SettlementResponse && request instanceof ConfirmationRequest) {
+      metrics.receipted(System.nanoTime() - arrivedNanos);
     }
   }
 
@@ -128,7 +160,9 @@ public final class WithdrawalServer implements FrameReceiver, AutoCloseable {
   /** What is under way is finished. */
   @Override
   public void close() {
-    worker.shutdown();
+    synchronized (waiting) {
+      worker.shutdown();
+    }
     try {
       if (!worker.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS)) {
         worker.shutdownNow();

@@ -15,7 +15,6 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
@@ -78,7 +77,7 @@ final class GatewayDocumentTest {
         ServiceWatch watch = ServiceWatch.start(books, () -> "", _ -> {})) {
       GatewayMetrics metrics = new GatewayMetrics(registry, committee.committee());
       metrics.add("gateway-1", watch::view);
-      metrics.addQueue(List.of());
+      metrics.addQueue(() -> 0);
       assertEquals(
           // Micrometer adds the maximum of a timer, which goes with that.
           names("# TYPE (meshpay_[a-z_]+)(?<!_max) ", registry.scrape()),

@@ -1,0 +1,108 @@
+package io.meshpay.gateway.command;
+
+import io.meshpay.client.command.CommandFailure;
+import io.meshpay.client.command.NetworkOptions;
+import io.meshpay.client.net.ClientOptions;
+import io.meshpay.client.net.CommitteeClient;
+import io.meshpay.client.session.ClientCalls;
+import io.meshpay.client.wallet.DiskWalletStorage;
+import io.meshpay.client.wallet.Wallet;
+import io.meshpay.client.wallet.WalletException;
+import io.meshpay.gateway.ledger.BookedWithdrawal;
+import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.WithdrawalBooks;
+import io.meshpay.gateway.withdrawal.MeshReceipts;
+import io.meshpay.gateway.withdrawal.WithdrawalPart;
+import io.meshpay.gateway.withdrawal.WithdrawalReconciler;
+import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.file.FailureText;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The operator's decisions that unblock withdrawals. */
+final class HoldOptions {
+  @Mixin NetworkOptions network;
+
+  @Option(
+      names = "--release",
+      paramLabel = "NUMBER",
+      description =
+          "Make a withdrawal that is on hold payable. First verify that it was neither paid nor"
+              + " ordered at the bank, from any ledger.")
+  @Nullable Long release;
+
+  @Option(
+      names = "--resolve",
+      paramLabel = "NUMBER",
+      description =
+          "Replace a contradicted withdrawal's receipt with the one that prevails on the mesh.")
+  @Nullable Long resolve;
+
+  @Option(
+      names = "--claim",
+      description =
+          "With the first gateway's wallet: let other gateways end withdrawals in this ledger."
+              + " The first gateway does this itself when it runs.")
+  boolean isClaiming;
+
+  void apply(Committee committee, WithdrawalBooks books, Path wallet)
+      throws CommandFailure, IOException, LedgerException, WalletException {
+    if (isClaiming) {
+      requireFirst(committee, wallet);
+      books.claim();
+    }
+    if (resolve != null && !resolve(committee, books, resolve)) {
+      throw CommandFailure.refused(
+          "NOT_CONTRADICTED",
+          "withdrawal "
+              + resolve
+              + " is not contradicted; run without --resolve to list those that are");
+    }
+    if (release != null && !books.release(release)) {
+      throw CommandFailure.refused(
+          "NOT_HELD",
+          "withdrawal "
+              + release
+              + " is not on hold; run without --release to list those that are");
+    }
+  }
+
+  private static void requireFirst(Committee committee, Path wallet)
+      throws CommandFailure, IOException, WalletException {
+    try (DiskWalletStorage storage = new DiskWalletStorage(wallet)) {
+      var account = Wallet.view(storage).account();
+      MeshOptions.requireGateway(committee, account, wallet);
+      if (!WithdrawalPart.isFirst(committee, account)) {
+        throw CommandFailure.usage(
+            "--claim needs the wallet of " + WithdrawalPart.first(committee).name());
+      }
+    }
+  }
+
+  private boolean resolve(Committee committee, WithdrawalBooks books, long id)
+      throws CommandFailure, IOException, LedgerException {
+    List<BookedWithdrawal> found = id < 1 ? List.of() : books.after(id - 1, 1);
+    if (found.isEmpty() || found.getFirst().id() != id) {
+      return false;
+    }
+    ClientOptions options = network.clientOptions();
+    try (CommitteeClient client = CommitteeClient.open(committee, options)) {
+      ClientCalls calls =
+          new ClientCalls(
+              client,
+              network.flowSettings(),
+              options.microClock(),
+              ClientCalls.ProgressDisplay.NONE);
+      try {
+        return new WithdrawalReconciler(committee, books, MeshReceipts.of(calls))
+            .resolve(found.getFirst());
+      } catch (IOException e) {
+        throw CommandFailure.noQuorum(FailureText.describe(e));
+      }
+    }
+  }
+}

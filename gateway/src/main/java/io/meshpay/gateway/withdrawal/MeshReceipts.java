@@ -1,0 +1,54 @@
+package io.meshpay.gateway.withdrawal;
+
+import io.meshpay.client.flow.PaymentOutcome;
+import io.meshpay.client.flow.ReceiptConfirmation;
+import io.meshpay.client.flow.ReceiptLookup;
+import io.meshpay.client.session.ClientCalls;
+import io.meshpay.protocol.certificate.WithdrawalCertificate;
+import io.meshpay.protocol.message.Settlement;
+import io.meshpay.protocol.order.WithdrawalOrder;
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+
+/** The port to the authorities' receipts. A missing quorum is never taken for an answer. */
+public interface MeshReceipts {
+  /** The receipt that prevails on the mesh; null if a quorum has none. */
+  @Nullable Settlement find(WithdrawalCertificate certificate) throws IOException;
+
+  /** Delivers a certificate and its receipt, and reports whether a quorum accepted that receipt. */
+  ReceiptConfirmation deliver(WithdrawalCertificate certificate, Settlement receipt)
+      throws IOException;
+
+  /** Asks the committee through blocking calls. */
+  static MeshReceipts of(ClientCalls calls) {
+    return new MeshReceipts() {
+      @Override
+      public @Nullable Settlement find(WithdrawalCertificate certificate) throws IOException {
+        WithdrawalOrder order = certificate.order();
+        return switch (calls.findReceipt(order.sender(), order.sequenceNumber())) {
+          case ReceiptLookup.Found found
+              when found.receipt().orderDigest().equals(order.digest()) ->
+              found.receipt();
+          case ReceiptLookup.Found _ ->
+              throw new IOException(
+                  "the authorities' receipt is for another order with this sequence number");
+          case ReceiptLookup.NotEnded _ -> null;
+          case ReceiptLookup.Unknown _ -> throw noQuorum("said whether the withdrawal has ended");
+        };
+      }
+
+      @Override
+      public ReceiptConfirmation deliver(WithdrawalCertificate certificate, Settlement receipt)
+          throws IOException {
+        if (!(calls.deliver(certificate) instanceof PaymentOutcome.Confirmed)) {
+          throw noQuorum("acknowledged the withdrawal's certificate");
+        }
+        return calls.confirm(receipt);
+      }
+
+      private static IOException noQuorum(String what) {
+        return new IOException("no quorum of authorities has " + what + "; check the network");
+      }
+    };
+  }
+}

@@ -1,0 +1,158 @@
+package io.meshpay.gateway.withdrawal;
+
+import io.meshpay.client.flow.ReceiptConfirmation;
+import io.meshpay.gateway.ledger.BookedWithdrawal;
+import io.meshpay.gateway.ledger.BookedWithdrawal.State;
+import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.WithdrawalBooks;
+import io.meshpay.protocol.certificate.WithdrawalCertificate;
+import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.message.Settlement;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the ledger's receipts consistent with those of the authorities.
+ *
+ * <p>A withdrawal is paid at most once because it becomes payable only in the ledger that signed
+ * its receipt, and only after a quorum has acknowledged that receipt. Any two quorums share an
+ * honest authority, which acknowledges and holds only one. A receipt that the ledger learns from
+ * the mesh is booked on hold.
+ */
+public final class WithdrawalReconciler {
+  private static final Logger LOG = LoggerFactory.getLogger(WithdrawalReconciler.class);
+  private static final int PAGE = 100;
+
+  /**
+   * The result of {@link #compare}.
+   *
+   * @param unanswered how many were not compared because no quorum answered
+   */
+  public record Report(long compared, List<BookedWithdrawal> contradicted, long unanswered) {}
+
+  private final Committee committee;
+  private final WithdrawalBooks books;
+  private final MeshReceipts mesh;
+
+  public WithdrawalReconciler(Committee committee, WithdrawalBooks books, MeshReceipts mesh) {
+    this.committee = committee;
+    this.books = books;
+    this.mesh = mesh;
+  }
+
+  /**
+   * Delivers a booked receipt, and records it as acknowledged or contradicted.
+   *
+   * @throws IOException if neither is known yet
+   */
+  public void confirm(BookedWithdrawal booked) throws LedgerException, IOException {
+    Settlement own = WithdrawalEntries.receipt(booked);
+    switch (mesh.deliver(WithdrawalEntries.certificate(booked), own)) {
+      case ReceiptConfirmation.Acknowledged _ -> books.told(booked.id());
+      case ReceiptConfirmation.Contradicted other ->
+          markContradicted(booked, own, other.prevailing());
+      case ReceiptConfirmation.Unknown _ ->
+          throw new IOException(
+              "no quorum has acknowledged the receipt of withdrawal " + booked.id());
+    }
+  }
+
+  private void markContradicted(BookedWithdrawal booked, Settlement own, Settlement prevailing)
+      throws LedgerException {
+    if (books.contradicted(booked.id())) {
+      LOG.error(
+          "withdrawal {} is contradicted: the ledger has {} by {}, but authorities have seen a different"
+              + " receipt, and {} by {} prevails. Do not pay it; run \"gateway withdrawals --resolve {}\"",
+          booked.id(),
+          own.outcome(),
+          committee.gateways().get(own.gateway()).name(),
+          prevailing.outcome(),
+          committee.gateways().get(prevailing.gateway()).name(),
+          booked.id());
+    }
+  }
+
+  /** Compares one booked receipt with the one that prevails on the mesh. */
+  void check(BookedWithdrawal booked) throws LedgerException, IOException {
+    Settlement own = WithdrawalEntries.receipt(booked);
+    Settlement found = mesh.find(WithdrawalEntries.certificate(booked));
+    if (found == null) {
+      return;
+    }
+    if (found.supersedes(own)) {
+      markContradicted(booked, own, found);
+    } else if (found.contradicts(own) || !booked.isAcknowledged()) {
+      confirm(booked); // One authority may be behind, so a quorum decides.
+    }
+  }
+
+  /** Compares every booked receipt with the mesh, and marks those that are contradicted. */
+  public Report compare() throws LedgerException {
+    long compared = 0;
+    long unanswered = 0;
+    List<BookedWithdrawal> contradicted = new ArrayList<>();
+    for (List<BookedWithdrawal> page = books.after(0, PAGE);
+        !page.isEmpty();
+        page = books.after(page.getLast().id(), PAGE)) {
+      for (BookedWithdrawal each : page) {
+        // After one time-out the rest is only counted: each would wait just as long.
+        if (unanswered == 0 && isChecked(each)) {
+          compared++;
+        } else {
+          unanswered++;
+        }
+      }
+      books.after(page.getFirst().id() - 1, page.size()).stream()
+          .filter(each -> each.state() == State.CONTRADICTED)
+          .forEach(contradicted::add);
+    }
+    return new Report(compared, contradicted, unanswered);
+  }
+
+  private boolean isChecked(BookedWithdrawal booked) throws LedgerException {
+    try {
+      check(booked);
+      return true;
+    } catch (IOException noQuorum) {
+      return false;
+    }
+  }
+
+  /**
+   * Books a withdrawal that the ledger may lack with the receipt that the mesh has.
+   *
+   * @param certificate one that verifies
+   * @return what the ledger has now; null if the withdrawal has not ended on the mesh
+   * @throws IOException if no quorum answered
+   */
+  public @Nullable BookedWithdrawal adopt(WithdrawalCertificate certificate)
+      throws LedgerException, IOException {
+    Settlement found = mesh.find(certificate);
+    return found == null ? null : books.adopt(WithdrawalEntries.of(committee, certificate, found));
+  }
+
+  /**
+   * Accepts the receipt that prevails on the mesh for a contradicted withdrawal.
+   *
+   * @return false if the withdrawal is not contradicted
+   * @throws IOException if no quorum answered
+   */
+  public boolean resolve(BookedWithdrawal booked) throws LedgerException, IOException {
+    if (booked.state() != State.CONTRADICTED) {
+      return false;
+    }
+    WithdrawalCertificate certificate = WithdrawalEntries.certificate(booked);
+    // The booked receipt may be the one that takes precedence, so the authorities must have seen
+    // it.
+    var _ = mesh.deliver(certificate, WithdrawalEntries.receipt(booked));
+    Settlement found = mesh.find(certificate);
+    if (found == null) {
+      throw new IOException("the authorities that answered have no receipt yet; try again later");
+    }
+    return books.resolve(booked.id(), WithdrawalEntries.of(committee, certificate, found));
+  }
+}

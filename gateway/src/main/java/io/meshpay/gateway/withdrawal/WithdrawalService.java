@@ -1,0 +1,118 @@
+package io.meshpay.gateway.withdrawal;
+
+import io.meshpay.gateway.ledger.BookedWithdrawal;
+import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.WithdrawalBooks;
+import io.meshpay.protocol.address.Address;
+import io.meshpay.protocol.certificate.WithdrawalCertificate;
+import io.meshpay.protocol.error.ErrorCode;
+import io.meshpay.protocol.file.FailureText;
+import io.meshpay.protocol.message.Message;
+import io.meshpay.protocol.message.Settlement;
+import io.meshpay.protocol.message.SettlementResponse;
+import io.meshpay.protocol.order.WithdrawalOrder;
+import java.io.IOException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Drives a {@link WithdrawalDesk} with blocking calls to the authorities: asks a quorum for a
+ * receipt, has the desk decide, and delivers the new receipt before it answers, so that a
+ * withdrawal is normally payable when the payer sees it settled. Thread-safe.
+ */
+public final class WithdrawalService {
+  private static final Logger LOG = LoggerFactory.getLogger(WithdrawalService.class);
+
+  private final WithdrawalDesk desk;
+  private final WithdrawalBooks books;
+  private final MeshReceipts mesh;
+  private final WithdrawalReconciler reconciler;
+  private final boolean isFirstGateway;
+  private final AtomicBoolean isRefusing = new AtomicBoolean();
+
+  /**
+   * @param isFirstGateway false if it may end withdrawals only in a ledger that the first has
+   *     claimed
+   */
+  public WithdrawalService(
+      WithdrawalDesk desk,
+      WithdrawalBooks books,
+      MeshReceipts mesh,
+      WithdrawalReconciler reconciler,
+      boolean isFirstGateway) {
+    this.desk = desk;
+    this.books = books;
+    this.mesh = mesh;
+    this.reconciler = reconciler;
+    this.isFirstGateway = isFirstGateway;
+  }
+
+  /**
+   * Called at start: the first gateway claims its ledger, and any other logs if that claim is
+   * missing.
+   */
+  public void start() throws LedgerException {
+    if (isFirstGateway) {
+      books.claim();
+    }
+    var _ = mayEnd();
+  }
+
+  /** Answers any request; may block until the authorities answer. */
+  public Message.Response answer(Message.Request request) {
+    Message.Response known;
+    synchronized (desk) {
+      known = desk.answerFromLedger(request);
+    }
+    if (known != null) {
+      return known;
+    }
+    try {
+      return mayEnd() ? end(request) : WithdrawalDesk.refused(request, ErrorCode.NOT_VOTING, 0);
+    } catch (LedgerException | IOException e) {
+      LOG.warn("a withdrawal has to wait: {}", FailureText.describe(e));
+      return WithdrawalDesk.refused(request, ErrorCode.NOT_VOTING, 0);
+    }
+  }
+
+  private boolean mayEnd() throws LedgerException {
+    boolean mayEnd = isFirstGateway || books.isClaimed();
+    if (!isRefusing.getAndSet(!mayEnd) && !mayEnd) {
+      LOG.warn(
+          "withdrawals are refused: the committee's first gateway has not used this ledger, so both"
+              + " could end one withdrawal. Start the first gateway on this very file or database, or run"
+              + " \"gateway withdrawals --claim\" on it with that gateway's wallet");
+    }
+    return mayEnd;
+  }
+
+  private Message.Response end(Message.Request request) throws LedgerException, IOException {
+    WithdrawalCertificate certificate = WithdrawalDesk.certificate(request);
+    Settlement found = mesh.find(certificate);
+    Message.Response response;
+    synchronized (desk) {
+      response = desk.answer(request, found);
+    }
+    if (!(response instanceof SettlementResponse)) {
+      return response;
+    }
+    confirm(certificate.order());
+    // The receipt may have turned out to be contradicted, and then it is withheld.
+    synchronized (desk) {
+      return desk.answer(request, found);
+    }
+  }
+
+  /** The receipt is booked, so the payer gets it even if this fails; the teller tries again. */
+  private void confirm(WithdrawalOrder order) {
+    try {
+      BookedWithdrawal booked = books.find(Address.format(order.sender()), order.sequenceNumber());
+      if (booked != null && !booked.isAcknowledged()) {
+        reconciler.confirm(booked);
+      }
+    } catch (LedgerException | IOException e) {
+      LOG.warn("a withdrawal is not payable yet: {}", FailureText.describe(e));
+    }
+  }
+}

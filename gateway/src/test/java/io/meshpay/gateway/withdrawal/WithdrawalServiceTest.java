@@ -1,0 +1,237 @@
+package io.meshpay.gateway.withdrawal;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.meshpay.client.flow.ReceiptConfirmation;
+import io.meshpay.gateway.ledger.BookedWithdrawal;
+import io.meshpay.gateway.ledger.BookedWithdrawal.State;
+import io.meshpay.gateway.ledger.SimulatedWithdrawalBooks;
+import io.meshpay.protocol.certificate.WithdrawalCertificate;
+import io.meshpay.protocol.crypto.SignatureVerifiers;
+import io.meshpay.protocol.crypto.SigningKey;
+import io.meshpay.protocol.error.ErrorCode;
+import io.meshpay.protocol.message.ConfirmationRequest;
+import io.meshpay.protocol.message.ErrorMessage;
+import io.meshpay.protocol.message.Message;
+import io.meshpay.protocol.message.Settlement;
+import io.meshpay.protocol.message.SettlementResponse;
+import io.meshpay.protocol.message.VoidRequest;
+import io.meshpay.protocol.sbe.Outcome;
+import io.meshpay.protocol.value.Digest;
+import io.meshpay.testing.TestCommittee;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** A withdrawal has one outcome and one payout, whatever happens to the ledgers. */
+final class WithdrawalServiceTest {
+  private static final SigningKey ALICE = TestCommittee.key(1);
+  private static final SigningKey FIRST = TestCommittee.key(50);
+  private static final SigningKey SECOND = TestCommittee.key(51);
+
+  private final TestCommittee committee =
+      TestCommittee.of(1, 1, 1, 1).withGateways(FIRST.publicKey(), SECOND.publicKey());
+  private final WithdrawalCertificate withdrawal = certificate(2_000, 0);
+  private final SimulatedWithdrawalBooks books = new SimulatedWithdrawalBooks(() -> 0);
+  private final Mesh mesh = new Mesh();
+  private long nowMicros = TestCommittee.NOW_MICROS;
+
+  /** A committee that acknowledges the first receipt and converges by precedence. */
+  private static final class Mesh implements MeshReceipts {
+    final Map<Digest, Settlement> receipts = new HashMap<>();
+    final Set<Digest> undeliverable = new HashSet<>();
+    boolean isDown;
+
+    @Override
+    public @Nullable Settlement find(WithdrawalCertificate certificate) throws IOException {
+      if (isDown) {
+        throw new IOException("no quorum");
+      }
+      return receipts.get(certificate.order().digest());
+    }
+
+    @Override
+    public ReceiptConfirmation deliver(WithdrawalCertificate certificate, Settlement receipt) {
+      Digest order = receipt.orderDigest();
+      if (isDown || undeliverable.contains(order)) {
+        return new ReceiptConfirmation.Unknown(List.of());
+      }
+      Settlement before = receipts.putIfAbsent(order, receipt);
+      if (before == null || before.equals(receipt)) {
+        return new ReceiptConfirmation.Acknowledged();
+      }
+      Settlement prevailing = receipt.supersedes(before) ? receipt : before;
+      receipts.put(order, prevailing);
+      return new ReceiptConfirmation.Contradicted(prevailing);
+    }
+  }
+
+  private WithdrawalCertificate certificate(long amount, long number) {
+    return committee.certificate(committee.withdrawal(ALICE, amount, number), 0, 1, 2);
+  }
+
+  private WithdrawalReconciler reconciler(SimulatedWithdrawalBooks ledger) {
+    return new WithdrawalReconciler(committee.committee(), ledger, mesh);
+  }
+
+  private WithdrawalService gateway(SigningKey key, SimulatedWithdrawalBooks ledger)
+      throws Exception {
+    WithdrawalDesk desk =
+        new WithdrawalDesk(
+            committee.committee(), key, SignatureVerifiers.best(), ledger, () -> ++nowMicros);
+    WithdrawalService service =
+        new WithdrawalService(
+            desk,
+            ledger,
+            mesh,
+            reconciler(ledger),
+            WithdrawalPart.isFirst(committee.committee(), key.publicKey()));
+    service.start();
+    return service;
+  }
+
+  private static Message.Response settle(WithdrawalService gateway, WithdrawalCertificate which) {
+    return gateway.answer(new ConfirmationRequest(1, which));
+  }
+
+  private static Settlement receipt(Message.Response response) {
+    return assertInstanceOf(SettlementResponse.class, response).receipt();
+  }
+
+  private static ErrorCode refusal(Message.Response response) {
+    return assertInstanceOf(ErrorMessage.class, response).code();
+  }
+
+  private static BookedWithdrawal only(SimulatedWithdrawalBooks ledger) {
+    assertEquals(1, ledger.after(0, 10).size());
+    return ledger.after(0, 1).getFirst();
+  }
+
+  private void putOnMesh(Outcome outcome) {
+    mesh.receipts.put(
+        withdrawal.order().digest(),
+        Settlement.sign(SECOND, committee.context(), 1, outcome, withdrawal, nowMicros));
+  }
+
+  @Test
+  void aWithdrawalIsPayableWhenItsPayerGetsTheReceipt() throws Exception {
+    assertEquals(Outcome.SETTLED, receipt(settle(gateway(FIRST, books), withdrawal)).outcome());
+    assertEquals(State.PAYABLE, only(books).state());
+  }
+
+  @Test
+  void aRestoredLedgerAdoptsACancellation() throws Exception {
+    SimulatedWithdrawalBooks restored = books.copy();
+    Settlement voided =
+        receipt(
+            gateway(FIRST, books)
+                .answer(VoidRequest.sign(1, withdrawal, ALICE, committee.context())));
+    assertEquals(voided, receipt(settle(gateway(FIRST, restored), withdrawal)));
+    assertEquals(State.VOIDED, only(restored).state());
+  }
+
+  @Test
+  void aRestoredLedgerHoldsWhatMayHaveBeenPaid() throws Exception {
+    SimulatedWithdrawalBooks asked = books.copy();
+    SimulatedWithdrawalBooks rebuilt = books.copy();
+    assertNull(reconciler(rebuilt).adopt(withdrawal), "it has not ended");
+    Settlement settled = receipt(settle(gateway(FIRST, books), withdrawal));
+    assertEquals(settled, receipt(settle(gateway(FIRST, asked), withdrawal)));
+    var _ = reconciler(rebuilt).adopt(withdrawal);
+    assertEquals(State.HELD, only(asked).state());
+    assertEquals(only(asked), only(rebuilt));
+  }
+
+  @Test
+  void withoutAQuorumNothingEnds() throws Exception {
+    mesh.isDown = true;
+    assertEquals(ErrorCode.NOT_VOTING, refusal(settle(gateway(FIRST, books), withdrawal)));
+    assertEquals(List.of(), books.after(0, 10));
+  }
+
+  @Test
+  void anotherGatewayEndsWithdrawalsOnlyInTheFirstOnesLedger() throws Exception {
+    WithdrawalService second = gateway(SECOND, books);
+    assertEquals(ErrorCode.NOT_VOTING, refusal(settle(second, withdrawal)));
+    var _ = gateway(FIRST, books);
+    SimulatedWithdrawalBooks copy = books.copy();
+    assertEquals(ErrorCode.NOT_VOTING, refusal(settle(gateway(SECOND, copy), withdrawal)));
+    assertEquals(List.of(), copy.after(0, 10));
+    assertEquals(1, receipt(settle(second, withdrawal)).gateway());
+  }
+
+  @Test
+  void ofTwoProcessesOfOneGatewayOnlyOnePays() throws Exception {
+    SimulatedWithdrawalBooks other = books.copy();
+    mesh.undeliverable.add(withdrawal.order().digest());
+    var _ = settle(gateway(FIRST, books), withdrawal);
+    var _ = settle(gateway(FIRST, other), withdrawal);
+    assertEquals(State.PENDING, only(books).state());
+    mesh.undeliverable.clear();
+    reconciler(books).confirm(only(books));
+    reconciler(other).confirm(only(other));
+    assertEquals(State.PAYABLE, only(books).state());
+    assertEquals(State.CONTRADICTED, only(other).state());
+  }
+
+  @Test
+  void aReceiptThatOverridesAnAcknowledgedOneIsNotPayable() throws Exception {
+    mesh.undeliverable.add(withdrawal.order().digest());
+    var _ = settle(gateway(FIRST, books), withdrawal);
+    mesh.undeliverable.clear();
+    putOnMesh(Outcome.SETTLED);
+    reconciler(books).confirm(only(books));
+    assertEquals(State.CONTRADICTED, only(books).state());
+    assertTrue(reconciler(books).resolve(only(books)));
+    assertEquals(State.HELD, only(books).state());
+  }
+
+  @Test
+  void theComparisonFindsALateCancellation() throws Exception {
+    WithdrawalService gateway = gateway(FIRST, books);
+    var _ = settle(gateway, withdrawal);
+    assertEquals(new WithdrawalReconciler.Report(1, List.of(), 0), reconciler(books).compare());
+    assertFalse(reconciler(books).resolve(only(books)));
+    putOnMesh(Outcome.VOIDED);
+    mesh.isDown = true;
+    assertEquals(new WithdrawalReconciler.Report(0, List.of(), 1), reconciler(books).compare());
+    mesh.isDown = false;
+    assertEquals(1, reconciler(books).compare().contradicted().size());
+    assertEquals(List.of(), books.payable(10));
+    assertEquals(ErrorCode.UNKNOWN_WITHDRAWAL, refusal(settle(gateway, withdrawal)));
+    assertTrue(reconciler(books).resolve(only(books)));
+    assertEquals(Outcome.VOIDED, receipt(settle(gateway, withdrawal)).outcome());
+  }
+
+  @Test
+  void aStuckReceiptBlocksNoOther() throws Exception {
+    WithdrawalCertificate later = certificate(2_000, 1);
+    mesh.undeliverable.addAll(List.of(withdrawal.order().digest(), later.order().digest()));
+    var _ = settle(gateway(FIRST, books), withdrawal);
+    var _ = settle(gateway(FIRST, books), later);
+    mesh.undeliverable.remove(later.order().digest());
+    ReceiptTeller teller = new ReceiptTeller(books, reconciler(books), () -> 60_000);
+    assertThrows(IOException.class, teller::tell);
+    teller.tell();
+    assertEquals(List.of(2L), books.payable(10).stream().map(BookedWithdrawal::id).toList());
+  }
+
+  @Test
+  void anotherOrderWithTheSameNumberDoesNotGetTheBookedReceipt() throws Exception {
+    WithdrawalService gateway = gateway(FIRST, books);
+    var _ = settle(gateway, withdrawal);
+    BookedWithdrawal before = only(books);
+    assertEquals(ErrorCode.UNKNOWN_WITHDRAWAL, refusal(settle(gateway, certificate(3_000, 0))));
+    assertEquals(before, only(books));
+  }
+}
