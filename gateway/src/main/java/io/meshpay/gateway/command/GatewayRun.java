@@ -14,6 +14,7 @@ import io.meshpay.gateway.config.GatewayConfig;
 import io.meshpay.gateway.config.GatewayConfig.Http;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
+import io.meshpay.gateway.ledger.RollbackMarker;
 import io.meshpay.gateway.service.RunningGateway;
 import io.meshpay.gateway.service.RunningGateway.Means;
 import io.meshpay.gateway.service.RunningGateway.Places;
@@ -187,7 +188,14 @@ final class GatewayRun extends GatewaySubcommand {
         PrimaryLedger ledger = BooksPlaceOptions.open(config.wallet(), config.books(), registry);
         RunningGateway gateway =
             RunningGateway.start(
-                new Means(committee, opened.meshpay(), opened.key(), ledger, options, registry),
+                new Means(
+                    committee,
+                    opened.meshpay(),
+                    opened.key(),
+                    ledger,
+                    RollbackMarker.beside(config.wallet()),
+                    options,
+                    registry),
                 new Places(http, token, place(config, committee, opened).endpoint()))) {
       tell(output, gateway, http, !token.isEmpty(), place(config, committee, opened).whyNot());
       isToldToStop.await();

@@ -10,10 +10,13 @@ import io.meshpay.client.session.ClientCalls;
 import io.meshpay.gateway.config.GatewayConfig.Http;
 import io.meshpay.gateway.deposit.Depositor;
 import io.meshpay.gateway.deposit.Issuance;
+import io.meshpay.gateway.deposit.LedgerGuard;
+import io.meshpay.gateway.deposit.MeshAccounts;
 import io.meshpay.gateway.door.Door;
 import io.meshpay.gateway.door.Payouts;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
+import io.meshpay.gateway.ledger.RollbackMarker;
 import io.meshpay.gateway.status.GatewayMetrics;
 import io.meshpay.gateway.status.GatewayState;
 import io.meshpay.gateway.status.GatewayTelemetry;
@@ -63,6 +66,7 @@ public final class RunningGateway implements AutoCloseable {
       MeshPay wallet,
       SigningKey key,
       PrimaryLedger books,
+      RollbackMarker marker,
       ClientOptions options,
       PrometheusMeterRegistry registry) {
     GatewayMember self() {
@@ -138,9 +142,17 @@ public final class RunningGateway implements AutoCloseable {
             books.withdrawals(),
             new WithdrawalReconciler(committee, books.withdrawals(), receipts),
             System::currentTimeMillis);
+    LedgerGuard guard =
+        new LedgerGuard(
+            books,
+            new MeshAccounts(committee, calls(client)),
+            means.marker(),
+            means.wallet().address());
     Payouts payouts =
         Payouts.start(
-            new Depositor(books, Issuance.of(means.wallet()), committee), teller::tell, metrics);
+            new Depositor(books, Issuance.of(means.wallet()), committee, guard),
+            teller::tell,
+            metrics);
     closing.add("payouts", _ -> payouts.close());
     ClientCalls asking = calls(client);
     ServiceWatch watch =
