@@ -140,7 +140,7 @@ final class GatewayRestoreIT {
   void deskCommandsReadTheConfigurationBesideTheWallet() throws Exception {
     Path config = files.files().gatewayConfig(5);
     Files.writeString(
-        config, Files.readString(config).replace("[books]", "[books]\nplace = \"other.books\""));
+        config, Files.readString(config).replace("gateway.books", "other.books"));
     CommandRun run =
         CommandRun.of("gateway", "status", "--wallet=" + files.files().gatewayWallet(5));
     assertEquals(0, run.exitCode(), run.err());
@@ -153,10 +153,24 @@ final class GatewayRestoreIT {
   }
 
   @Test
-  void aRunningGatewayPaysWhatTheDeskBooks() throws Exception {
+  void aRunningGatewayPaysWhatTheDeskBooksAndItsLostWithdrawalsAreHeld() throws Exception {
+    Path backup = folder.resolve("running.backup");
     try (var _ = files.startGateway(folder.resolve("logs"))) {
       assertEquals(1, credit(1, 0, 6, "desk").path("paidOut").asInt());
       assertGain(6, 10);
+      try (MeshPay visitor = MeshPay.open(wallet(6), files.files().committee());
+          MeshPay stall = MeshPay.open(wallet(5), files.files().committee())) {
+        visitor.withdraw("cash", "1 USD");
+        gateway(1, 0, "backup", "--to", backup);
+        visitor.pay(stall.address(), "2 USD");
+        stall.withdraw("cash", "2 USD");
+      }
     }
+    JsonNode restored = gateway(1, 0, "restore", "--from", backup);
+    assertEquals(1, restored.path("heldWithdrawals").asInt(), restored.toString());
+    assertEquals(1, restored.path("recoveredWithdrawals").asInt(), restored.toString());
+    assertEquals(0, restored.path("missingWithdrawals").size());
+    assertEquals(0, gateway(1, 0, "withdrawals").path("payable").size());
+    assertEquals("3.00", gateway(1, 0, "status").path("tokens").path(0).path("withdrawn").asString());
   }
 }

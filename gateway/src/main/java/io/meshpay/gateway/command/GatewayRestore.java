@@ -1,5 +1,7 @@
 package io.meshpay.gateway.command;
 
+import io.meshpay.gateway.deposit.WithdrawalRebuild;
+import io.meshpay.protocol.address.InvalidAddressException;
 import io.meshpay.client.MeshPay;
 import io.meshpay.client.NotPaidException;
 import io.meshpay.client.Payment;
@@ -62,6 +64,12 @@ final class GatewayRestore extends GatewaySubcommand {
   List<String> sharedWith = new ArrayList<>();
 
   @Option(
+      names = "--payer",
+      paramLabel = "ADDRESS",
+      description = "Also search this account for withdrawals that the ledger has lost.")
+  List<String> payers = new ArrayList<>();
+
+  @Option(
       names = "--accept-gaps",
       description =
           "Continue although the authorities have deleted some of the missing payments. Repeating"
@@ -84,6 +92,7 @@ final class GatewayRestore extends GatewaySubcommand {
     Committee committee = mesh.committee.read();
     List<String> gateways = named(committee);
     PublicKey self = MeshOptions.gatewayAccount(committee, books.wallet);
+    List<PublicKey> payerAccounts = payerAccounts();
     RollbackMarker marker = RollbackMarker.beside(books.wallet);
     RestoreReport report = new RestoreReport(committee);
     try (MeshPay wallet = mesh.open(books.wallet, committee);
@@ -105,6 +114,7 @@ final class GatewayRestore extends GatewaySubcommand {
         List<Payment> history = wallet.history(Integer.MAX_VALUE);
         report.payments(LedgerRebuild.run(ledger, accounts, history, isGapAccepted));
         new Depositor(ledger, Issuance.of(wallet), committee).takeBack();
+        report.withdrawals(WithdrawalRebuild.run(ledger, accounts, self, payerAccounts));
         report.unmatched(recovery.unmatched());
         marker.reset(ledger);
       }
@@ -126,6 +136,18 @@ final class GatewayRestore extends GatewaySubcommand {
     return addresses;
   }
 
+  private List<PublicKey> payerAccounts() throws CommandFailure {
+    List<PublicKey> accounts = new ArrayList<>();
+    for (String payer : payers) {
+      try {
+        accounts.add(Address.parse(payer));
+      } catch (InvalidAddressException e) {
+        throw CommandFailure.usage("invalid --payer: " + e.getMessage());
+      }
+    }
+    return accounts;
+  }
+
   private void replaceLedger(RollbackMarker marker, RestoreReport report)
       throws CommandFailure, IOException, LedgerException {
     Path source = backup;
@@ -142,7 +164,7 @@ final class GatewayRestore extends GatewaySubcommand {
   }
 
   private int finish(Output output) throws CommandFailure, IOException, LedgerException {
-    if (backup != null || isGapAccepted || !sharedWith.isEmpty()) {
+    if (backup != null || isGapAccepted || !sharedWith.isEmpty() || !payers.isEmpty()) {
       throw CommandFailure.usage("--finish is a separate, last step; give it alone");
     }
     try (PrimaryLedger ledger = books.openExisting()) {

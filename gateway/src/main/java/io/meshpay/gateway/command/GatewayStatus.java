@@ -1,5 +1,8 @@
 package io.meshpay.gateway.command;
 
+import io.meshpay.gateway.withdrawal.WithdrawalReconciler;
+import io.meshpay.gateway.withdrawal.MeshReceipts;
+import io.meshpay.client.command.Connection;
 import io.meshpay.client.command.CommandFailure;
 import io.meshpay.client.command.Output;
 import io.meshpay.client.flow.QueryOutcome;
@@ -66,6 +69,20 @@ final class GatewayStatus extends GatewaySubcommand {
                         : "is older than the one that this gateway used last"));
       }
       lines.addAll(RestoreReport.matchingByAmount(recovery.unmatched()));
+      WithdrawalReconciler.Report receipts = compareReceipts(committee, ledger);
+      ArrayNode contradicted = json.putArray("contradictedWithdrawals");
+      for (BookedWithdrawal each : receipts.contradicted()) {
+        isRight = false;
+        contradicted.add(Long.toString(each.id()));
+        lines.add(
+            "Withdrawal %1$d has a different receipt on the mesh. Do not pay it; run \"meshpay gateway withdrawals --resolve %1$d\"."
+                .formatted(each.id()));
+      }
+      if (isRight && receipts.unanswered() > 0) {
+        throw CommandFailure.noQuorum(
+            "the receipts of %,d withdrawals could not be compared, because no quorum answered; try again"
+                .formatted(receipts.unanswered()));
+      }
       List<Turnover> all = ledger.turnover(Long.MIN_VALUE, Long.MAX_VALUE);
       List<Turnover> own = ledger.of(Address.format(account));
       for (Token token : committee.tokens()) {
@@ -103,6 +120,16 @@ final class GatewayStatus extends GatewaySubcommand {
     return isRight ? ExitCode.DONE : ExitCode.REFUSED;
   }
 
+  private WithdrawalReconciler.Report compareReceipts(Committee committee, PrimaryLedger ledger)
+      throws CommandFailure, IOException, LedgerException {
+    try (Connection connection =
+        Connection.open(committee, mesh.network, spec.commandLine().getErr())) {
+      return new WithdrawalReconciler(
+              committee, ledger.withdrawals(), MeshReceipts.of(connection.calls()))
+          .compare();
+    }
+  }
+
   private static String describe(
       Token token,
       Turnover noted,
@@ -113,7 +140,7 @@ final class GatewayStatus extends GatewaySubcommand {
         switch (difference.signum()) {
           case 0 -> "";
           case 1 ->
-              "; %s more has come back, and isn't in the books yet: \"gateway run\" and \"gateway report\" take note of it"
+              "; %s more has come back, and isn't in the books yet: \"gateway run\" and \"gateway report\" take note of refunds, and \"gateway restore\" finds lost withdrawals"
                   .formatted(token.format(difference));
           default ->
               "; that is %s more than it should be: the ledger was restored, or somebody has paid from this wallet by hand"

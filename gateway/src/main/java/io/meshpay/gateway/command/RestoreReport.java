@@ -1,5 +1,8 @@
 package io.meshpay.gateway.command;
 
+import io.meshpay.gateway.deposit.WithdrawalRebuild;
+import java.util.Map;
+import java.math.BigInteger;
 import io.meshpay.client.command.Output;
 import io.meshpay.gateway.deposit.LedgerRebuild;
 import io.meshpay.gateway.ledger.Credit;
@@ -48,6 +51,24 @@ final class RestoreReport {
       lines.add(
           "Put %s on hold. Check each against the bank, then mark it as paid or release it with \"meshpay gateway withdrawals\"."
               .formatted(count(withdrawals, "unpaid withdrawal")));
+    }
+  }
+
+  void withdrawals(WithdrawalRebuild.Result result) {
+    json.put("recoveredWithdrawals", result.adopted());
+    if (result.adopted() > 0) {
+      lines.add(
+          "Recovered %s from the mesh, on hold. Check each against the bank before you release it."
+              .formatted(count(result.adopted(), "withdrawal")));
+    }
+    ArrayNode missing = json.putArray("missingWithdrawals");
+    for (Map.Entry<Token, BigInteger> each : result.missing().entrySet()) {
+      String symbol = each.getKey().symbol();
+      String amount = each.getKey().format(each.getValue());
+      missing.addObject().put("token", symbol).put("amount", amount);
+      lines.add(
+          "The gateway has received %s %s that the ledger lacks, probably as withdrawals. If you know the payers, run this command again with --payer ADDRESS."
+              .formatted(amount, symbol));
     }
   }
 

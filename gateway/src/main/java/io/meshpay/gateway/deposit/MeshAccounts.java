@@ -1,5 +1,7 @@
 package io.meshpay.gateway.deposit;
 
+import java.util.function.Predicate;
+import io.meshpay.client.flow.AuthorityAnswer;
 import io.meshpay.client.NotPaidException;
 import io.meshpay.client.flow.HistoryOutcome;
 import io.meshpay.client.flow.HistoryQuestion;
@@ -35,31 +37,57 @@ public record MeshAccounts(Committee committee, ClientCalls calls) {
    */
   Map<Long, Certificate> sent(PublicKey account, Set<Long> numbers) throws IOException {
     Map<Long, Certificate> found = new HashMap<>();
-    for (int authority = 0; authority < committee.members().size(); authority++) {
-      long position = 0;
-      while (found.size() < numbers.size()
-          && calls.history(
-                  new HistoryQuestion(
-                      account,
-                      HistoryRoles.SENT,
-                      authority,
-                      position,
-                      HistoryQuestion.PAYMENTS_MAX))
-              instanceof HistoryOutcome.Answered page) {
-        for (ExecutedPayment payment : page.payments()) {
-          long number = payment.certificate().order().sequenceNumber();
-          if (numbers.contains(number)) {
-            found.put(number, payment.certificate());
-          }
-        }
-        long next = page.nextBeforePosition();
-        boolean isProgress = !page.payments().isEmpty() && (position == 0 || next < position);
-        if (next == 0 || page.lacksOlder() || !isProgress) {
-          break;
-        }
-        position = next;
-      }
+    for (int authority = 0;
+        authority < committee.members().size() && found.size() < numbers.size();
+        authority++) {
+      var _ =
+          readSent(
+              account,
+              authority,
+              certificate -> {
+                if (numbers.contains(certificate.order().sequenceNumber())) {
+                  found.put(certificate.order().sequenceNumber(), certificate);
+                }
+                return found.size() < numbers.size();
+              });
     }
     return found;
+  }
+
+  /**
+   * Reads what one authority has of an account's orders, newest first.
+   *
+   * @param reader returns whether it wants more
+   * @return false if the authority is silent
+   */
+  boolean readSent(PublicKey account, int authority, Predicate<Certificate> reader)
+      throws IOException {
+    long position = 0;
+    while (true) {
+      HistoryQuestion question =
+          new HistoryQuestion(
+              account, HistoryRoles.SENT, authority, position, HistoryQuestion.PAYMENTS_MAX);
+      switch (calls.history(question)) {
+        case HistoryOutcome.NoAnswer none -> {
+          return none.answers().stream()
+              .noneMatch(
+                  each ->
+                      each.authority() == authority && each.state() == AuthorityAnswer.State.SILENT);
+        }
+        case HistoryOutcome.Answered page -> {
+          for (ExecutedPayment payment : page.payments()) {
+            if (!reader.test(payment.certificate())) {
+              return true;
+            }
+          }
+          long next = page.nextBeforePosition();
+          boolean isProgress = !page.payments().isEmpty() && (position == 0 || next < position);
+          if (next == 0 || page.lacksOlder() || !isProgress) {
+            return true;
+          }
+          position = next;
+        }
+      }
+    }
   }
 }

@@ -40,6 +40,18 @@ public final class RecoveryRepository {
                 row -> row.getString(1)));
   }
 
+  /** The addresses of all accounts that the ledger mentions. */
+  public List<String> accounts() throws LedgerException {
+    return transactions.read(
+        connection ->
+            Sql.query(
+                connection,
+                """
+                SELECT account FROM withdrawal UNION SELECT account FROM credit
+                UNION SELECT payer FROM refund""",
+                row -> row.getString(1)));
+  }
+
   /** Records that a gateway uses this ledger. */
   public void register(String gateway) throws LedgerException {
     var _ =
