@@ -139,8 +139,7 @@ final class GatewayRestoreIT {
   @Test
   void deskCommandsReadTheConfigurationBesideTheWallet() throws Exception {
     Path config = files.files().gatewayConfig(5);
-    Files.writeString(
-        config, Files.readString(config).replace("gateway.books", "other.books"));
+    Files.writeString(config, Files.readString(config).replace("gateway.books", "other.books"));
     CommandRun run =
         CommandRun.of("gateway", "status", "--wallet=" + files.files().gatewayWallet(5));
     assertEquals(0, run.exitCode(), run.err());
@@ -171,6 +170,7 @@ final class GatewayRestoreIT {
     assertEquals(1, restored.path("recoveredWithdrawals").asInt(), restored.toString());
     assertEquals(0, restored.path("missingWithdrawals").size());
     assertEquals(0, gateway(1, 0, "withdrawals").path("payable").size());
-    assertEquals("3.00", gateway(1, 0, "status").path("tokens").path(0).path("withdrawn").asString());
+    assertEquals(
+        "3.00", gateway(1, 0, "status").path("tokens").path(0).path("withdrawn").asString());
   }
 }

@@ -1,7 +1,5 @@
 package io.meshpay.gateway.command;
 
-import io.meshpay.gateway.deposit.WithdrawalRebuild;
-import io.meshpay.protocol.address.InvalidAddressException;
 import io.meshpay.client.MeshPay;
 import io.meshpay.client.NotPaidException;
 import io.meshpay.client.Payment;
@@ -13,12 +11,14 @@ import io.meshpay.gateway.deposit.Depositor;
 import io.meshpay.gateway.deposit.Issuance;
 import io.meshpay.gateway.deposit.LedgerRebuild;
 import io.meshpay.gateway.deposit.MeshAccounts;
+import io.meshpay.gateway.deposit.WithdrawalRebuild;
 import io.meshpay.gateway.ledger.LedgerBackup;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.RecoveryRepository;
 import io.meshpay.gateway.ledger.RollbackMarker;
 import io.meshpay.protocol.address.Address;
+import io.meshpay.protocol.address.InvalidAddressException;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.GatewayMember;
 import io.meshpay.protocol.error.ExitCode;

@@ -1,9 +1,7 @@
 package io.meshpay.gateway.command;
 
-import io.meshpay.gateway.withdrawal.WithdrawalReconciler;
-import io.meshpay.gateway.withdrawal.MeshReceipts;
-import io.meshpay.client.command.Connection;
 import io.meshpay.client.command.CommandFailure;
+import io.meshpay.client.command.Connection;
 import io.meshpay.client.command.Output;
 import io.meshpay.client.flow.QueryOutcome;
 import io.meshpay.client.wallet.WalletException;
@@ -13,6 +11,8 @@ import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.RecoveryRepository;
 import io.meshpay.gateway.ledger.RollbackMarker;
 import io.meshpay.gateway.ledger.Turnover;
+import io.meshpay.gateway.withdrawal.MeshReceipts;
+import io.meshpay.gateway.withdrawal.WithdrawalReconciler;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Token;

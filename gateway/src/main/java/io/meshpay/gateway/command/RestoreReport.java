@@ -1,17 +1,17 @@
 package io.meshpay.gateway.command;
 
-import io.meshpay.gateway.deposit.WithdrawalRebuild;
-import java.util.Map;
-import java.math.BigInteger;
 import io.meshpay.client.command.Output;
 import io.meshpay.gateway.deposit.LedgerRebuild;
+import io.meshpay.gateway.deposit.WithdrawalRebuild;
 import io.meshpay.gateway.ledger.Credit;
 import io.meshpay.gateway.ledger.RecoveryRepository.Unmatched;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Token;
+import java.math.BigInteger;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ArrayNode;

@@ -1,8 +1,7 @@
 package io.meshpay.gateway.deposit;
 
-import java.util.function.Predicate;
-import io.meshpay.client.flow.AuthorityAnswer;
 import io.meshpay.client.NotPaidException;
+import io.meshpay.client.flow.AuthorityAnswer;
 import io.meshpay.client.flow.HistoryOutcome;
 import io.meshpay.client.flow.HistoryQuestion;
 import io.meshpay.client.flow.QueryOutcome;
@@ -16,6 +15,7 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Asks the authorities what the gateways' accounts have sent. */
 public record MeshAccounts(Committee committee, ClientCalls calls) {
@@ -72,7 +72,8 @@ public record MeshAccounts(Committee committee, ClientCalls calls) {
           return none.answers().stream()
               .noneMatch(
                   each ->
-                      each.authority() == authority && each.state() == AuthorityAnswer.State.SILENT);
+                      each.authority() == authority
+                          && each.state() == AuthorityAnswer.State.SILENT);
         }
         case HistoryOutcome.Answered page -> {
           for (ExecutedPayment payment : page.payments()) {
