@@ -143,7 +143,7 @@ final class GatewayRestoreIT {
     CommandRun run =
         CommandRun.of("gateway", "status", "--wallet=" + files.files().gatewayWallet(5));
     assertEquals(0, run.exitCode(), run.err());
-    assertTrue(run.err().contains("creating a new ledger"), run.err());
+    assertTrue(run.err().contains("has no ledger yet"), run.err());
     assertTrue(Files.exists(besideWallet(5, "other.books")));
     assertFalse(Files.exists(besideWallet(5, "gateway.books")));
 
@@ -157,6 +157,7 @@ final class GatewayRestoreIT {
     try (var _ = files.startGateway(folder.resolve("logs"))) {
       assertEquals(1, credit(1, 0, 6, "desk").path("paidOut").asInt());
       assertGain(6, 10);
+      assertRefused("WALLET_BUSY", gateway(1, 1, "restore"));
       try (MeshPay visitor = MeshPay.open(wallet(6), files.files().committee());
           MeshPay stall = MeshPay.open(wallet(5), files.files().committee())) {
         visitor.withdraw("cash", "1 USD");

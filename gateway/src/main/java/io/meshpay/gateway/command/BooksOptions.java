@@ -56,11 +56,10 @@ final class BooksOptions extends BooksPlaceOptions {
   }
 
   /**
-   * Opens the ledger to change it, and creates it on a gateway's first use. A lost or rolled-back
+   * Opens the ledger to change it, and creates it on a gateway's first use. A rolled-back
    * ledger is refused.
    */
   PrimaryLedger open() throws IOException, CommandFailure, LedgerException {
-    noteFirstUse();
     return open(wallet, settings(), null);
   }
 
@@ -75,7 +74,6 @@ final class BooksOptions extends BooksPlaceOptions {
 
   /** Like {@link #open}, but only warns about a rolled-back ledger. */
   PrimaryLedger openToRead() throws IOException, CommandFailure, LedgerException {
-    noteFirstUse();
     return checked(
         connect(wallet, settings(), null),
         ledger -> {
@@ -88,13 +86,6 @@ final class BooksOptions extends BooksPlaceOptions {
   /** Opens or creates the ledger without any check. */
   PrimaryLedger openToRestore() throws IOException, CommandFailure, LedgerException {
     return connect(wallet, settings(), null);
-  }
-
-  private void noteFirstUse() throws IOException, CommandFailure {
-    Path file = requireFileOrFirstUse(wallet, place);
-    if (file != null) {
-      note("creating a new ledger in " + file);
-    }
   }
 
   private void note(String text) {

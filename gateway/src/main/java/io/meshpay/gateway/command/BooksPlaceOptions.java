@@ -55,15 +55,14 @@ class BooksPlaceOptions {
   }
 
   /**
-   * Opens the ledger of the gateway with this wallet, and creates it on first use. A lost or
-   * rolled-back ledger is refused.
+   * Opens the ledger of the gateway with this wallet, and refuses one that was rolled back. A missing
+   * file is created, so {@link #requireFileOrFirstUse} must have passed.
    *
    * @param registry gets metrics of them; null for none
    */
   static PrimaryLedger open(
       Path wallet, GatewayConfig.Books books, @Nullable MeterRegistry registry)
       throws IOException, CommandFailure, LedgerException {
-    var _ = requireFileOrFirstUse(wallet, books.place());
     RollbackMarker marker = RollbackMarker.beside(wallet);
     return checked(
         connect(wallet, books, registry),
@@ -102,9 +101,10 @@ class BooksPlaceOptions {
   }
 
   /**
-   * Refuses to replace the missing ledger file of a gateway that has been in use.
+   * Refuses to replace the missing ledger file of a gateway that has been in use. This reads the
+   * wallet, so it must run before this process locks it.
    *
-   * @return the file that the gateway's first use is about to create; null if there is none
+   * @return the file that the gateway's first use creates; null if the ledger exists
    */
   static @Nullable Path requireFileOrFirstUse(Path wallet, @Nullable String place)
       throws IOException, CommandFailure {

@@ -84,6 +84,11 @@ final class GatewayRestore extends GatewaySubcommand {
   boolean isFinishing;
 
   @Override
+  void requireLedger(Output output) {
+    // This is the one command that may replace a lost ledger.
+  }
+
+  @Override
   int run(Output output)
       throws CommandFailure, IOException, WalletException, LedgerException, NotPaidException {
     if (isFinishing) {

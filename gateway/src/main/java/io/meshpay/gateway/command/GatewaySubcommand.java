@@ -1,5 +1,6 @@
 package io.meshpay.gateway.command;
 
+import java.nio.file.Path;
 import io.meshpay.client.NotPaidException;
 import io.meshpay.client.command.CommandFailure;
 import io.meshpay.client.command.Output;
@@ -31,6 +32,7 @@ abstract class GatewaySubcommand implements Callable<Integer> {
     Output output = new Output(spec.commandLine().getOut(), spec.commandLine().getErr(), isJson);
     try {
       GatewayDefaults.apply(spec, System.getenv(GatewayDefaults.VARIABLE));
+      requireLedger(output);
       return run(output);
     } catch (CommandFailure e) {
       return fail(output, e);
@@ -44,6 +46,16 @@ abstract class GatewaySubcommand implements Callable<Integer> {
       return fail(output, failure(e));
     } catch (IOException e) {
       return fail(output, CommandFailure.of(e));
+    }
+  }
+
+  /** Refuses a lost ledger file, and announces the one that a new gateway is about to get. */
+  void requireLedger(Output output) throws CommandFailure, IOException {
+    Path created =
+        BooksPlaceOptions.requireFileOrFirstUse(
+            spec.findOption("--wallet").getValue(), spec.findOption("--books").getValue());
+    if (created != null) {
+      output.note("meshpay: this gateway has no ledger yet; its first use creates " + created);
     }
   }
 

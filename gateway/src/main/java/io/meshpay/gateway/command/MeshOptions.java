@@ -50,8 +50,13 @@ final class MeshOptions {
   static OpenGateway open(
       Path wallet, char @Nullable [] secret, Committee members, Path file, ClientOptions options)
       throws IOException, CommandFailure, WalletException {
-    try (DiskWalletStorage storage = new DiskWalletStorage(wallet)) {
-      SigningKey key = Wallet.view(storage).unlock(secret);
+    try {
+      // The view is closed first: closing any channel of a file releases all of this process's
+      // locks on it (java.nio.channels.FileLock, "Platform dependencies").
+      SigningKey key;
+      try (DiskWalletStorage storage = new DiskWalletStorage(wallet)) {
+        key = Wallet.view(storage).unlock(secret);
+      }
       requireGateway(members, key.publicKey(), wallet);
       return new OpenGateway(MeshPay.open(wallet, secret, file, options), key);
     } finally {
