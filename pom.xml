@@ -57,7 +57,7 @@
     <build.folder>target</build.folder>
 
     <!-- The newest version that programs are promised to go on working with. -->
-    <released.version>8e50caa</released.version>
+    <released.version>a68d1f16</released.version>
 
     <agrona.version>2.6.0</agrona.version>
     <sbe.version>1.38.1</sbe.version>

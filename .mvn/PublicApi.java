@@ -34,9 +34,11 @@ final class PublicApi {
    */
   private static final Set<String> PACKAGES =
       Set.of(
+          "io/meshpay/client",
           "io/meshpay/client/committee",
           "io/meshpay/client/flow",
           "io/meshpay/client/net",
+          "io/meshpay/client/request",
           "io/meshpay/client/session",
           "io/meshpay/client/wallet",
           "io/meshpay/protocol/address",

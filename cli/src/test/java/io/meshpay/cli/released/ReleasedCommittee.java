@@ -2,8 +2,12 @@ package io.meshpay.cli.released;
 
 import io.meshpay.authority.Authority;
 import io.meshpay.authority.config.AuthorityConfig;
+import io.meshpay.cli.cluster.GatewayProcess;
+import io.meshpay.client.committee.CommitteeFile;
 import io.meshpay.mesh.FreePorts;
 import io.meshpay.node.run.OperatorException;
+import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.committee.Endpoint;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -16,6 +20,7 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A copy of the folder that a released version has left of a committee of four. Only the ports are
@@ -23,13 +28,15 @@ import java.util.zip.ZipInputStream;
  */
 final class ReleasedCommittee {
   private static final int AUTHORITIES = 4;
-  private static final int FIRST_PORT = 28000;
+  private static final String GATEWAY_CONFIG = "gateway-1/gateway.toml";
 
   /** Later than any order, whatever time it is on the machine of a build. */
   private static final long CLOCK_MICROS =
       TimeUnit.SECONDS.toMicros(Instant.parse("2100-01-01T00:00:00Z").getEpochSecond());
 
   private final Path folder;
+  private @Nullable Endpoint gatewayEndpoint;
+  private int gatewayHttpPort;
 
   private ReleasedCommittee(Path folder) {
     this.folder = folder;
@@ -58,13 +65,34 @@ final class ReleasedCommittee {
   }
 
   private void moveToFreePorts() throws IOException {
-    List<Integer> free = FreePorts.onLoopback(2 * AUTHORITIES);
+    Committee committee = CommitteeFile.read(file("committee.json"));
+    List<Integer> free = FreePorts.onLoopback(2 * AUTHORITIES + 2);
+    int firstPort = committee.members().getFirst().endpoint().port();
     for (int i = 0; i < AUTHORITIES; i++) {
-      int mesh = FIRST_PORT + 10 * i;
+      int mesh = firstPort + 10 * i;
       replace(file("committee.json"), ":" + mesh, ":" + free.get(2 * i));
       replace(config(i + 1), "port = " + mesh, "port = " + free.get(2 * i));
       replace(config(i + 1), "port = " + (mesh + 1), "port = " + free.get(2 * i + 1));
     }
+    if (Files.exists(file(GATEWAY_CONFIG))) {
+      gatewayEndpoint = Endpoint.parse("127.0.0.1:" + free.get(2 * AUTHORITIES));
+      gatewayHttpPort = free.getLast();
+      replace(file("committee.json"), ":" + (firstPort + 40), ":" + gatewayEndpoint.port());
+      replace(file(GATEWAY_CONFIG), "port = " + (firstPort + 50), "port = " + gatewayHttpPort);
+    }
+  }
+
+  /** Starts the gateway as a process, and waits until it accepts withdrawals. */
+  GatewayProcess startGateway() throws Exception {
+    GatewayProcess gateway =
+        new GatewayProcess(
+            "gateway-1", Objects.requireNonNull(gatewayEndpoint), file(GATEWAY_CONFIG), folder);
+    gateway.awaitReady();
+    return gateway;
+  }
+
+  int gatewayHttpPort() {
+    return gatewayHttpPort;
   }
 
   private static void replace(Path file, String what, String by) throws IOException {
@@ -110,7 +138,9 @@ final class ReleasedCommittee {
 
   private Authority start(AuthorityConfig config)
       throws IOException, OperatorException, InterruptedException {
-    char[] passphrase = Files.readString(file("authority-passphrase")).strip().toCharArray();
+    Path sealed = file("authority-passphrase");
+    char[] passphrase =
+        Files.exists(sealed) ? Files.readString(sealed).strip().toCharArray() : null;
     return Authority.start(config, passphrase, false, () -> CLOCK_MICROS);
   }
 

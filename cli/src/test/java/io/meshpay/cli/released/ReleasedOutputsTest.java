@@ -3,6 +3,7 @@ package io.meshpay.cli.released;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.meshpay.cli.CommandRun;
+import io.meshpay.cli.cluster.GatewayProcess;
 import io.meshpay.cli.released.ReleasedCommittee.Running;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -10,6 +11,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +20,9 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** What programs read goes on having its fields: JSON of commands, HTTP and metrics. */
 final class ReleasedOutputsTest {
@@ -48,6 +52,12 @@ final class ReleasedOutputsTest {
       askOverHttp(running.authorities().getFirst().httpPort());
     }
     auditJournal();
+    committee = ReleasedCommittee.unpack("a68d1f16", folder.resolve("with-gateway"));
+    try (Running _ = committee.start()) {
+      useTill();
+      useDesk();
+      useRunningGateway();
+    }
     ReleasedList.JSON.check("", json);
     ReleasedList.ROUTES.check("", routes);
     ReleasedList.METRICS.check("", metrics);
@@ -99,6 +109,79 @@ final class ReleasedOutputsTest {
     run(0, "wallet verify", "--committee", file("committee.json"), "--receipt", receipt);
     ofCommittee("wallet history", "0002");
     ofCommittee("wallet history", "0002", "--from-committee", "--save");
+  }
+
+  private void useTill() {
+    ofCommittee("wallet request", "0002", "--amount", "4.20", "--for", "two teas");
+    ofCommittee("wallet takings", "0002");
+    ofCommittee(
+        "wallet refund", "0002", "--receipt", file("receipt-1"), "--number", "2", "--amount", "1");
+    ofCommittee("wallet withdrawals", "0003");
+  }
+
+  private void useDesk() {
+    ofGateway("gateway credit", "--to", address("0001"), "--amount", "1", "--dry-run");
+    ofGateway("gateway credit", "--to", address("0001"), "--amount", "1", "--id", "slip-2");
+    ofGateway("gateway resume");
+    ofGateway("gateway status");
+    ofGateway("gateway withdrawals");
+    ofGateway("gateway report");
+  }
+
+  private void useRunningGateway() throws Exception {
+    GatewayProcess gateway = committee.startGateway();
+    try (HttpClient http = HttpClient.newHttpClient()) {
+      ofCommittee("wallet withdraw", "0001", "--amount", "2", "--to", "cash");
+      int port = committee.gatewayHttpPort();
+      String token = "Bearer " + Files.readString(committee.file("gateway-1/token")).strip();
+      String credit =
+          "{\"id\": \"a\", \"address\": \"" + address("0001") + "\", \"amount\": \"1\"}";
+      for (String route :
+          List.of(
+              "GET /health",
+              "POST /credits",
+              "GET /credits",
+              "GET /withdrawals",
+              "GET /status",
+              "GET /metrics")) {
+        String[] words = route.split(" ");
+        HttpRequest request =
+            HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + words[1]))
+                .header("Authorization", token)
+                .method(
+                    words[0],
+                    words[0].equals("POST")
+                        ? BodyPublishers.ofString(credit)
+                        : BodyPublishers.noBody())
+                .build();
+        HttpResponse<String> answer = http.send(request, BodyHandlers.ofString());
+        routes.add("gateway " + route, "" + answer.statusCode());
+        if (route.endsWith("/metrics")) {
+          noteMetrics(answer.body());
+        } else {
+          JsonFields.add("gateway " + route, withoutProgress(JSON.readTree(answer.body())), json);
+        }
+      }
+    } finally {
+      gateway.handle().destroyForcibly();
+      gateway.handle().onExit().join();
+    }
+  }
+
+  /** Replaces the words that depend on how far the gateway's background work has come. */
+  private static JsonNode withoutProgress(JsonNode document) {
+    for (String field : List.of("state", "status")) {
+      document.findParents(field).forEach(each -> ((ObjectNode) each).put(field, "any"));
+    }
+    document.findParents("reason").forEach(each -> ((ObjectNode) each).remove("reason"));
+    return document;
+  }
+
+  private void ofGateway(String command, String... more) {
+    List<String> words = new ArrayList<>(List.of("--wallet", file("gateway-1/gateway.wallet")));
+    words.addAll(List.of("--committee", file("committee.json")));
+    words.addAll(List.of(more));
+    run(0, command, words.toArray(String[]::new));
   }
 
   private void auditJournal() {

@@ -21,11 +21,17 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class ReleasedMessagesTest {
   private static final Path RESOURCES =
       Path.of(System.getProperty("meshpay.root", "..")).resolve("protocol/src/test/resources");
-  private static final Path RELEASED = RESOURCES.resolve("released/8e50caa/messages");
+  private static final Path RELEASED = RESOURCES.resolve("released");
 
+  /** The recorded files of all versions, as {@code VERSION/messages/NAME}. */
   static List<String> files() throws IOException {
-    try (Stream<Path> files = Files.list(RELEASED)) {
-      List<String> names = files.map(file -> file.getFileName().toString()).sorted().toList();
+    try (Stream<Path> files = Files.walk(RELEASED)) {
+      List<String> names =
+          files
+              .map(file -> RELEASED.relativize(file).toString())
+              .filter(name -> name.contains("/messages/"))
+              .sorted()
+              .toList();
       assertFalse(names.isEmpty());
       return names;
     }
@@ -40,7 +46,7 @@ final class ReleasedMessagesTest {
   void theGoldenFileIsAsItWasReleased(String name) throws IOException {
     assertEquals(
         Files.readString(RELEASED.resolve(name)),
-        Files.readString(RESOURCES.resolve("golden").resolve(name)),
+        Files.readString(RESOURCES.resolve("golden").resolve(Path.of(name).getFileName())),
         "released clients would no longer be understood: bring the golden file back");
   }
 

@@ -17,6 +17,7 @@ import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.opentest4j.AssertionFailedError;
 import org.w3c.dom.Element;
 import org.w3c.dom.Node;
@@ -34,9 +35,9 @@ final class ReleasedSchemaTest {
 
   private static final Set<String> BLOCKS = Set.of("sbe:message", "group");
 
-  private static String released() throws Exception {
+  private static String released(String version) throws Exception {
     return Files.readString(
-        ROOT.resolve("protocol/src/test/resources/released/8e50caa/meshpay.xml"));
+        ROOT.resolve("protocol/src/test/resources/released/" + version + "/meshpay.xml"));
   }
 
   private static void check(String released, String now) throws Exception {
@@ -113,9 +114,10 @@ final class ReleasedSchemaTest {
     return children;
   }
 
-  @Test
-  void itHasOnlyGrown() throws Exception {
-    check(released(), Files.readString(ROOT.resolve("protocol/src/main/sbe/meshpay.xml")));
+  @ParameterizedTest
+  @ValueSource(strings = {"8e50caa", "a68d1f16"})
+  void itHasOnlyGrown(String version) throws Exception {
+    check(released(version), Files.readString(ROOT.resolve("protocol/src/main/sbe/meshpay.xml")));
   }
 
   @ParameterizedTest
@@ -131,14 +133,14 @@ final class ReleasedSchemaTest {
     "VOIDED\">2<, VOIDED\">3<",
   })
   void whatWouldBreakClientsIsFound(String before, String after) throws Exception {
-    String schema = released();
+    String schema = released("8e50caa");
     assertTrue(schema.contains(before), before);
     assertThrows(AssertionFailedError.class, () -> check(schema, schema.replace(before, after)));
   }
 
   @Test
   void whatSbeAllowsIsFree() throws Exception {
-    String schema = released();
+    String schema = released("8e50caa");
     String data = "<data name=\"certificate\" id=\"2\" type=\"varDataEncoding\"/>";
     String more = "<data name=\"more\" id=\"3\" type=\"varDataEncoding\" sinceVersion=\"2\"/>";
     String value = "<validValue name=\"VOIDED\">2</validValue>";
