@@ -123,7 +123,12 @@ final class CreditOutcome {
       fresh.forEach(
           each ->
               lines.add(
-                  "  %s: %s, %s".formatted(each.place(), each.describe(), amount(each.credit()))));
+                  "  %s: %s, %s%s"
+                      .formatted(
+                          each.place(),
+                          each.describe(),
+                          amount(each.credit()),
+                          each.destination())));
     }
     addKnown(lines);
     if (before > 0) {

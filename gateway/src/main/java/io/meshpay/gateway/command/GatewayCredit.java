@@ -6,7 +6,6 @@ import io.meshpay.client.command.Output;
 import io.meshpay.client.command.TokenOption;
 import io.meshpay.client.wallet.WalletException;
 import io.meshpay.gateway.bank.PaidTransfer;
-import io.meshpay.gateway.desk.NewWallets;
 import io.meshpay.gateway.desk.WalletCards;
 import io.meshpay.gateway.ledger.BookedWithdrawal;
 import io.meshpay.gateway.ledger.Credit;
@@ -78,19 +77,15 @@ final class GatewayCredit extends GatewaySubcommand {
     if (incoming.isStatement()) {
       requireNoListOptions();
     }
-    NewWallets wallets = list.newWallets == null ? null : new NewWallets(list.newWallets);
-    String batch = incoming.isStatement() ? STATEMENTS : list.batch();
-    List<PlannedCredit> planned =
-        PlannedCredit.of(incoming.credits().lines(), batch, wallets, isTrial);
     CreditOutcome outcome = new CreditOutcome(committee, incoming, isTrial);
     if (isTrial) {
       try (PrimaryLedger ledger = books.open()) {
+        List<PlannedCredit> planned = plan(ledger, incoming);
         outcome.take(planned, ledger.preview(credits(planned)));
-        requireNoCopy(ledger, planned, incoming);
         notePaid(ledger.withdrawals(), committee, incoming, outcome);
       }
     } else {
-      credit(committee, incoming, planned, outcome);
+      credit(committee, incoming, outcome);
     }
     outcome.report(output);
     return outcome.isWhole() ? ExitCode.DONE : ExitCode.REFUSED;
@@ -125,12 +120,11 @@ final class GatewayCredit extends GatewaySubcommand {
     }
   }
 
-  private void credit(
-      Committee committee, Incoming incoming, List<PlannedCredit> planned, CreditOutcome outcome)
+  private void credit(Committee committee, Incoming incoming, CreditOutcome outcome)
       throws CommandFailure, IOException, WalletException, LedgerException {
     try (MeshPay meshpay = mesh.open(books.wallet, committee);
         PrimaryLedger ledger = books.open()) {
-      requireNoCopy(ledger, planned, incoming);
+      List<PlannedCredit> planned = plan(ledger, incoming);
       if (cards != null) {
         writeCards(cards, planned);
       }
@@ -141,19 +135,11 @@ final class GatewayCredit extends GatewaySubcommand {
     }
   }
 
-  /** A list that was saved under another name is another list, unless somebody says so. */
-  private void requireNoCopy(PrimaryLedger ledger, List<PlannedCredit> planned, Incoming incoming)
-      throws CommandFailure, LedgerException {
-    if (incoming.isStatement() || list.isBatchNamed() || planned.size() < 2) {
-      return;
-    }
-    int alike = ledger.alike(credits(planned));
-    if (alike > planned.size() / 2) {
-      throw CommandFailure.refused(
-          "SAME_PEOPLE",
-          "%s of this list have got the same money by another list: nothing was done. If it is new money, name the list with --batch"
-              .formatted(alike == planned.size() ? "all" : alike + " of " + planned.size()));
-    }
+  private List<PlannedCredit> plan(PrimaryLedger ledger, Incoming incoming)
+      throws CommandFailure, IOException, WalletException, LedgerException {
+    return incoming.isStatement()
+        ? PlannedCredit.of(incoming.credits().lines(), STATEMENTS, null, isTrial)
+        : ListPlan.of(ledger, list, incoming.credits().lines(), isTrial);
   }
 
   private static void writeCards(Path file, List<PlannedCredit> planned) throws IOException {

@@ -56,8 +56,9 @@ final class ListOptions {
       names = "--batch",
       paramLabel = "TEXT",
       description =
-          "What names the list: a line of it is credited once, however often it is run (default:"
-              + " the file's name). Give the same list another one for new money.")
+          "The name of the list (default: the file's name). Each line of a batch is credited once,"
+              + " however often you run it. Without this option, a list that resembles an earlier"
+              + " one is refused. Give the same list another batch for new money.")
   @Nullable String batch;
 
   @Option(

@@ -57,6 +57,14 @@ record PlannedCredit(String place, Credit credit, boolean hadWallet) {
     return credit.name().isEmpty() ? credit.account() : credit.name();
   }
 
+  /** Where the money would go, unless {@link #describe} has said so; for a dry run. */
+  String destination() {
+    if (credit.account().isEmpty()) {
+      return ", to a new wallet";
+    }
+    return credit.name().isEmpty() ? "" : ", to " + credit.account();
+  }
+
   /** Whether it is this one that the books have; a trial may know no address. */
   boolean isSameAs(Credit booked) {
     return (credit.account().isEmpty() || booked.account().equals(credit.account()))

@@ -1,15 +1,34 @@
 package io.meshpay.gateway.desk;
 
 import io.meshpay.protocol.committee.Token;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Amounts as people and spreadsheets write them in any country. */
 final class Amounts {
-  /** What may stand before or after the number: a symbol or a sign of a currency. */
+  /** A number with the text before and after it. */
   private static final Pattern NUMBER =
-      Pattern.compile("[\\p{L}\\p{Sc}\\s]*([0-9][0-9.,'\\s]*+)[\\p{L}\\p{Sc}\\s]*");
+      Pattern.compile(
+          "([\\p{L}\\p{Sc}\\s]*+)([0-9][0-9.,'\\s]*+)([\\p{L}\\p{Sc}][\\p{L}\\p{N}\\p{Sc}\\s]*+)?");
+
+  /** Other spellings of a token's symbol, in upper case. */
+  private static final Map<String, Set<String>> SIGNS =
+      Map.of(
+          "EUR", Set.of("€", "EURO", "EUROS"),
+          "USD", Set.of("$", "US$"),
+          "CAD", Set.of("$", "C$", "CA$"),
+          "AUD", Set.of("$", "A$", "AU$"),
+          "NZD", Set.of("$", "NZ$"),
+          "MXN", Set.of("$", "MX$"),
+          "GBP", Set.of("£"),
+          "JPY", Set.of("¥", "￥", "円"),
+          "INR", Set.of("₹"),
+          "CHF", Set.of("FR", "SFR"));
 
   private static final Pattern GROUPED =
       Pattern.compile("[0-9]{1,3}(?:([.,' ])[0-9]{3})(?:\\1[0-9]{3})*(?:([.,])([0-9]*))?");
@@ -29,7 +48,9 @@ final class Amounts {
     if (!number.matches()) {
       throw new IllegalArgumentException("\"" + text + "\" is no amount");
     }
-    String digits = number.group(1).strip();
+    requireOwnUnit(number.group(1), '"' + text + '"', token);
+    requireOwnUnit(Objects.requireNonNullElse(number.group(3), ""), '"' + text + '"', token);
+    String digits = number.group(2).strip();
     Matcher plain = PLAIN.matcher(digits);
     Matcher grouped = GROUPED.matcher(digits);
     boolean isGrouped = grouped.matches();
@@ -56,6 +77,23 @@ final class Amounts {
     String fraction = grouped.group(3);
     String whole = fraction == null ? digits : digits.substring(0, grouped.start(2));
     return parse(whole(whole), fraction, token);
+  }
+
+  /**
+   * Checks that a unit is absent or is the token's own.
+   *
+   * @param subject what has the unit, for the message
+   * @throws IllegalArgumentException if it is any other text
+   */
+  static void requireOwnUnit(String unit, String subject, Token token) {
+    String symbol = unit.strip().toUpperCase(Locale.ROOT);
+    if (!symbol.isEmpty()
+        && !symbol.equals(token.symbol())
+        && !SIGNS.getOrDefault(token.symbol(), Set.of()).contains(symbol)) {
+      throw new IllegalArgumentException(
+          "%s has the unit \"%s\", but the credit is in %s; write the amount in %<s"
+              .formatted(subject, unit.strip(), token.symbol()));
+    }
   }
 
   /** Spreadsheets group thousands with spaces that don't break, and with typographic quotes. */

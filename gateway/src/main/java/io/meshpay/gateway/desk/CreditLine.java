@@ -18,4 +18,9 @@ public record CreditLine(
     String person,
     String address,
     String token,
-    long amount) {}
+    long amount) {
+  /** The same line for this address. */
+  public CreditLine withAddress(String recipient) {
+    return new CreditLine(place, id, name, person, recipient, token, amount);
+  }
+}

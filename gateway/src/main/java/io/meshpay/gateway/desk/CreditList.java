@@ -1,6 +1,6 @@
 package io.meshpay.gateway.desk;
 
-import io.meshpay.gateway.desk.DeskTable.Column;
+import io.meshpay.gateway.desk.DeskTable.Header;
 import io.meshpay.gateway.desk.DeskTable.Row;
 import io.meshpay.gateway.office.Workbook;
 import io.meshpay.protocol.committee.Token;
@@ -10,6 +10,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * Who gets how much, from a spreadsheet: a line that names the columns, and one for each credit.
@@ -25,7 +28,16 @@ public record CreditList(List<CreditLine> lines, List<String> problems) {
           columns ->
               columns.contains(Column.AMOUNT)
                   && (columns.contains(Column.ADDRESS) || columns.contains(Column.NAME)),
+          Set.of(Column.AMOUNT, Column.ADDRESS, Column.CURRENCY),
           "name,address,amount");
+
+  /** Words with which people and spreadsheet programs label a total, as {@link Column#fold}ed. */
+  private static final String TOTAL =
+      "(grand |sous |sub ?)?total(s|e|es|i)?|totaux|sum|summe|(gesamt|zwischen|end)summe|gesamt"
+          + "|gesamtbetrag|insgesamt|(gesamt|teil)?ergebnis|somme|suma|somma";
+
+  private static final Pattern TOTAL_LABEL = Pattern.compile(TOTAL);
+  private static final Pattern TOTAL_WORD = Pattern.compile("\\b(" + TOTAL + ")\\b");
 
   public CreditList {
     lines = List.copyOf(lines);
@@ -47,6 +59,12 @@ public record CreditList(List<CreditLine> lines, List<String> problems) {
   }
 
   private static CreditList read(List<Row> rows, Token token) {
+    if (!rows.isEmpty()) {
+      Header header = rows.getFirst().header();
+      int amount = Objects.requireNonNull(header.columns().get(Column.AMOUNT));
+      Amounts.requireOwnUnit(
+          Column.unit(header.titles().get(amount)), "the column " + header.title(amount), token);
+    }
     Reading reading = new Reading(token);
     rows.forEach(reading::take);
     return reading.end();
@@ -74,13 +92,20 @@ public record CreditList(List<CreditLine> lines, List<String> problems) {
     }
 
     private CreditLine line(Row row) {
+      row.requireRegular();
       String name = row.cell(Column.NAME);
       String address = row.address();
+      String given = row.cell(Column.ID);
       if (name.isEmpty() && address.isEmpty()) {
         throw new IllegalArgumentException("it has neither a name nor an address");
       }
+      if (address.isEmpty() && isTotal(name, given)) {
+        throw new IllegalArgumentException(
+            "\"%s\" looks like a total; if it is a person, give the line an address"
+                .formatted(name));
+      }
+      Amounts.requireOwnUnit(row.cell(Column.CURRENCY), "the line", token);
       long amount = Amounts.parse(row.cell(Column.AMOUNT), token);
-      String given = row.cell(Column.ID);
       String id = given.isEmpty() ? (address.isEmpty() ? name : address) : given;
       hasLastOnlyName = given.isEmpty() && address.isEmpty();
       int times = seen.merge(id, 1, Integer::sum);
@@ -91,6 +116,13 @@ public record CreditList(List<CreditLine> lines, List<String> problems) {
       String person = given.isEmpty() ? once : name + " " + given;
       return new CreditLine(
           "line " + row.number(), once, name, person, address, token.symbol(), amount);
+    }
+
+    /** With an id, "Anna Sum" is a person; without one, it may be the subtotal of Anna's rows. */
+    private static boolean isTotal(String name, String id) {
+      String label = Column.fold(name);
+      return TOTAL_LABEL.matcher(label).matches()
+          || TOTAL_WORD.matcher(id.isEmpty() ? label : Column.fold(id)).find();
     }
 
     /** Below a list often stands what it comes to, and nobody is to get that. */

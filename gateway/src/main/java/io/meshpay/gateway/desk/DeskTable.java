@@ -9,7 +9,6 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -31,17 +30,28 @@ final class DeskTable {
 
   private static final String SEPARATORS = ",;\t|";
 
-  /** What a column has, and how people call it. */
-  enum Column {
-    AMOUNT("amount", "value", "sum", "betrag", "summe", "montant", "importe", "importo", "valor"),
-    ADDRESS("address", "account", "wallet", "adresse", "konto", "compte", "direccion", "cuenta"),
-    NAME("name", "visitor", "guest", "besucher", "gast", "nom", "nombre", "nome"),
-    ID("id", "reference", "number", "referenz", "nummer", "référence", "referencia");
+  /** Anything that was meant as an address, also with a typing error. */
+  private static final Pattern ADDRESS_LIKE = Pattern.compile("(?i)mp1[a-z0-9]{40}");
 
-    private final Set<String> names;
+  /**
+   * The line that names the columns.
+   *
+   * @param columns the index of each column that is read; empty if the line is no header
+   */
+  record Header(List<String> titles, Map<Column, Integer> columns) {
+    /** The number of columns up to the last one with a title. */
+    int width() {
+      int width = titles.size();
+      while (width > 0 && titles.get(width - 1).isBlank()) {
+        width--;
+      }
+      return width;
+    }
 
-    Column(String... names) {
-      this.names = Set.of(names);
+    String title(int index) {
+      return index < titles.size() && !titles.get(index).isBlank()
+          ? '"' + titles.get(index).strip() + '"'
+          : "column " + (index + 1);
     }
   }
 
@@ -49,11 +59,35 @@ final class DeskTable {
    * A line that isn't empty.
    *
    * @param number of the line in its file, from 1
+   * @param isHidden whether the spreadsheet hides it, for example by a filter
    */
-  record Row(long number, List<String> cells, Map<Column, Integer> columns) {
+  record Row(long number, List<String> cells, Header header, boolean isHidden) {
+    /**
+     * Checks that the row is visible and that its cells line up with the header.
+     *
+     * @throws IllegalArgumentException naming the cause
+     */
+    void requireRegular() {
+      if (isHidden) {
+        throw new IllegalArgumentException(
+            "the row is hidden in the spreadsheet; show it (clear the filter) or delete it");
+      }
+      Integer amount = header.columns().get(Column.AMOUNT);
+      // "Anna,12,50," under "name,amount,note" has only an empty cell too many.
+      boolean isAmountSplit =
+          amount != null
+              && cells.size() > header.titles().size()
+              && cells.get(amount + 1).matches("[0-9]{1,3}(\\.[0-9]+)?");
+      if (isAmountSplit || cells.stream().skip(header.width()).anyMatch(cell -> !cell.isBlank())) {
+        throw new IllegalArgumentException(
+            "it has more cells than the header has titles; put quotes around a value that"
+                + " contains the separator, such as \"12,50\", or give the extra column a title");
+      }
+    }
+
     /** What stands in a column; empty if nothing does. */
     String cell(Column column) {
-      Integer index = columns.get(column);
+      Integer index = header.columns().get(column);
       return index == null || index >= cells.size() ? "" : cells.get(index).strip();
     }
 
@@ -71,13 +105,16 @@ final class DeskTable {
   /** Takes a table line by line. */
   private final class Reading {
     final List<Row> rows = new ArrayList<>();
-    private Map<Column, Integer> columns = Map.of();
+    private Header header = new Header(List.of(), Map.of());
 
-    void take(List<String> cells, long number) {
-      if (columns.isEmpty()) {
-        columns = columns(cells);
+    void take(List<String> cells, long number, boolean isHidden) {
+      if (header.columns().isEmpty()) {
+        header = new Header(cells, columns(cells));
+        requireUnambiguous(header);
       } else if (cells.stream().anyMatch(cell -> !cell.isBlank())) {
-        rows.add(new Row(number, cells, columns));
+        Row row = new Row(number, cells, header, isHidden);
+        requireNoUnreadAddress(row);
+        rows.add(row);
       }
       if (rows.size() > LINES_MAX) {
         throw new IllegalArgumentException("the list has more than " + LINES_MAX + " lines");
@@ -85,7 +122,7 @@ final class DeskTable {
     }
 
     List<Row> end(String where) {
-      if (columns.isEmpty()) {
+      if (header.columns().isEmpty()) {
         throw unnamed(where);
       }
       return rows;
@@ -93,13 +130,16 @@ final class DeskTable {
   }
 
   private final Predicate<Set<Column>> isEnough;
+  private final Set<Column> unique;
   private final String example;
 
   /**
    * @param isEnough whether these columns are what the table is about
+   * @param unique columns of which a second one makes the table ambiguous
    * @param example a line that names them
    */
-  DeskTable(Predicate<Set<Column>> isEnough, String example) {
+  DeskTable(Predicate<Set<Column>> isEnough, Set<Column> unique, String example) {
+    this.unique = unique;
     this.isEnough = isEnough;
     this.example = example;
   }
@@ -115,7 +155,7 @@ final class DeskTable {
     try (var parsed = format.parse(new StringReader(text))) {
       Reading reading = new Reading();
       for (CSVRecord row : parsed) {
-        reading.take(row.toList(), parsed.getCurrentLineNumber());
+        reading.take(row.toList(), parsed.getCurrentLineNumber(), false);
       }
       return reading.end("");
     } catch (UncheckedIOException e) {
@@ -149,14 +189,43 @@ final class DeskTable {
   private Map<Column, Integer> columns(List<String> titles) {
     Map<Column, Integer> found = new EnumMap<>(Column.class);
     for (int i = 0; i < titles.size(); i++) {
-      String title = titles.get(i).strip().toLowerCase(Locale.ROOT).replaceFirst("[.:]$", "");
-      for (Column column : Column.values()) {
-        if (column.names.contains(title)) {
-          found.putIfAbsent(column, i);
-        }
+      Column column = Column.titled(titles.get(i));
+      if (column != null) {
+        found.putIfAbsent(column, i);
       }
     }
     return isEnough.test(found.keySet()) ? found : Map.of();
+  }
+
+  private void requireUnambiguous(Header header) {
+    for (int i = 0; i < header.titles().size(); i++) {
+      Column column = Column.titled(header.titles().get(i));
+      if (column != null && unique.contains(column)) {
+        int first = header.columns().getOrDefault(column, i);
+        if (first != i) {
+          throw new IllegalArgumentException(
+              "both %s and %s could be the %s; rename or delete the one that is not"
+                  .formatted(header.title(first), header.title(i), Column.fold(column.name())));
+        }
+      }
+    }
+  }
+
+  /** An ignored address would send the money to a new wallet instead. */
+  private static void requireNoUnreadAddress(Row row) {
+    String address = SavedText.withoutGaps(row.cell(Column.ADDRESS));
+    boolean hasAddressColumn = row.header().columns().containsKey(Column.ADDRESS);
+    if (hasAddressColumn && row.cells().size() > row.header().titles().size()) {
+      return; // Its cells may have shifted, which is a problem of this row alone.
+    }
+    for (int i = 0; i < row.cells().size(); i++) {
+      String cell = SavedText.withoutGaps(row.cells().get(i));
+      if (!cell.equals(address) && ADDRESS_LIKE.matcher(cell).find()) {
+        throw new IllegalArgumentException(
+            "line %d has an address under %s, which is not read; give the column of recipients the title \"address\", and delete other addresses"
+                .formatted(row.number(), row.header().title(i)));
+      }
+    }
   }
 
   private IllegalArgumentException unnamed(String where) {

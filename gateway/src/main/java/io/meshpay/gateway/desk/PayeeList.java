@@ -1,6 +1,5 @@
 package io.meshpay.gateway.desk;
 
-import io.meshpay.gateway.desk.DeskTable.Column;
 import io.meshpay.gateway.desk.DeskTable.Row;
 import io.meshpay.gateway.office.Workbook;
 import java.io.IOException;
@@ -18,7 +17,8 @@ import java.util.Set;
  */
 public record PayeeList(List<Payee> payees, List<String> problems) {
   private static final DeskTable TABLE =
-      new DeskTable(columns -> columns.contains(Column.ADDRESS), "name,address");
+      new DeskTable(
+          columns -> columns.contains(Column.ADDRESS), Set.of(Column.ADDRESS), "name,address");
 
   /**
    * One of them.
@@ -52,6 +52,7 @@ public record PayeeList(List<Payee> payees, List<String> problems) {
     Set<String> addresses = new HashSet<>();
     for (Row row : rows) {
       try {
+        row.requireRegular();
         String address = row.address();
         if (address.isEmpty()) {
           throw new IllegalArgumentException("it has no address");

@@ -3,6 +3,7 @@ package io.meshpay.gateway.office;
 import io.meshpay.protocol.file.FailureText;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.zip.ZipEntry;
@@ -26,7 +27,10 @@ public final class Archive {
   public static Map<String, byte[]> unpack(byte[] zip) {
     Map<String, byte[]> files = new LinkedHashMap<>();
     int left = BYTES_MAX;
-    try (ZipInputStream in = new ZipInputStream(new ByteArrayInputStream(zip))) {
+    // Names without the UTF-8 flag are in a code page (PKWARE APPNOTE, appendix D). They only tell
+    // entries apart here, so any encoding that accepts every byte will do.
+    try (ZipInputStream in =
+        new ZipInputStream(new ByteArrayInputStream(zip), StandardCharsets.ISO_8859_1)) {
       for (ZipEntry each = in.getNextEntry(); each != null; each = in.getNextEntry()) {
         byte[] content = in.readNBytes(left + 1);
         left -= content.length;

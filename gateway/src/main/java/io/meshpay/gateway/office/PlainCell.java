@@ -1,17 +1,20 @@
 package io.meshpay.gateway.office;
 
-/** Text of strangers in a CSV that spreadsheet programs open. */
+import java.util.regex.Pattern;
+
+/** Keeps untrusted text from becoming a formula when a spreadsheet program opens a CSV file. */
 public final class PlainCell {
   /**
-   * With these a cell is a formula, to spreadsheet programs (OWASP, CSV Injection); in East Asia
-   * also with their wide forms.
+   * The start of a formula (OWASP, CSV Injection), including the full-width forms of East Asia. In
+   * a locale that separates cells by semicolons, a cell also starts after each of those.
    */
-  private static final String FORMULA_BEGINS = "=+-@\t\r\n\uFF1D\uFF0B\uFF0D\uFF20";
+  private static final Pattern FORMULA =
+      Pattern.compile("(?:^|(?<=[;\t]))(?=[ \"]*[=+\\-@\t\r\n\uFF1D\uFF0B\uFF0D\uFF20])");
 
   private PlainCell() {}
 
-  /** The cell: what strangers have written is no formula, whatever it begins with. */
+  /** The text, with an apostrophe wherever a formula could start. */
   public static String of(String text) {
-    return !text.isEmpty() && FORMULA_BEGINS.indexOf(text.charAt(0)) >= 0 ? "'" + text : text;
+    return FORMULA.matcher(text).replaceAll("'");
   }
 }

@@ -6,12 +6,17 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.MathContext;
+import java.math.RoundingMode;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.Deflater;
@@ -27,6 +32,7 @@ import org.dhatim.fastexcel.reader.ReadingOptions;
 import org.dhatim.fastexcel.reader.Row;
 import org.dhatim.fastexcel.reader.Sheet;
 import org.dhatim.fastexcel.reader.SheetVisibility;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A spreadsheet program's own file (XLSX, ISO/IEC 29500), of which the first sheet that is to be
@@ -40,8 +46,9 @@ public final class Workbook {
      * Takes one.
      *
      * @param number as it stands beside the row, from 1
+     * @param isHidden whether a filter or the user has hidden it
      */
-    void take(List<String> cells, long number);
+    void take(List<String> cells, long number, boolean isHidden);
   }
 
   /** Names the part that all files of Microsoft's Office have. */
@@ -67,12 +74,22 @@ public final class Workbook {
   /** With more places a number is neither money nor a date, and could fill the memory as text. */
   private static final int PLACES_MAX = 18;
 
+  /** In a number format: {@code [$€-407]}, {@code "EUR"} or a bare sign (ECMA-376, 18.8.31). */
+  private static final Pattern UNIT =
+      Pattern.compile("\\[\\$([^\\]-]+)|\" ?([A-Z]{3}) ?\"|[\\p{Sc}%]");
+
+  private static final int NOISELESS_PLACES = 6;
+  private static final BigDecimal NOISE_MAX = new BigDecimal("1e-9");
+
   private static final int SECONDS_A_DAY = 86_400;
 
   /** The end of the year 9999. */
   private static final BigDecimal DAYS_MAX = BigDecimal.valueOf(2_958_465);
 
   private final Map<String, byte[]> parts;
+
+  /** Cells whose formula has a text result. The library reads an empty one as no result at all. */
+  private final Set<String> textFormulas = new HashSet<>();
 
   /**
    * @param parts of the file, unpacked
@@ -97,7 +114,8 @@ public final class Workbook {
     try (ReadableWorkbook book =
             new ReadableWorkbook(new ByteArrayInputStream(packedAgain()), options);
         Stream<Row> rows = firstSheet(book).openStream()) {
-      rows.forEach(row -> taker.take(texts(row, book.isDate1904()), row.getRowNum()));
+      rows.forEach(
+          row -> taker.take(texts(row, book.isDate1904()), row.getRowNum(), row.isHidden()));
     } catch (ExcelReaderException | IllegalStateException | IndexOutOfBoundsException e) {
       throw new IllegalArgumentException("the file is damaged: " + FailureText.describe(e), e);
     }
@@ -136,7 +154,7 @@ public final class Workbook {
     }
   }
 
-  private static void requireRoom(XMLStreamReader in) throws XMLStreamException {
+  private void requireRoom(XMLStreamReader in) throws XMLStreamException {
     boolean isOfTexts = false;
     while (in.hasNext()) {
       if (SafeXml.next(in) != XMLStreamReader.START_ELEMENT) {
@@ -146,6 +164,9 @@ public final class Workbook {
       boolean isRight = true;
       if (in.getLocalName().equals("c")) {
         isOfTexts = "s".equals(in.getAttributeValue(null, "t"));
+        if (place != null && "str".equals(in.getAttributeValue(null, "t"))) {
+          textFormulas.add(place);
+        }
         isRight = place == null || CELL.matcher(place).matches();
       } else if (in.getLocalName().equals("v") && isOfTexts) {
         isRight = in.getElementText().strip().length() <= TEXT_NUMBER_DIGITS;
@@ -157,7 +178,7 @@ public final class Workbook {
     }
   }
 
-  private static List<String> texts(Row row, boolean isFrom1904) {
+  private List<String> texts(Row row, boolean isFrom1904) {
     List<String> texts = new ArrayList<>();
     for (Cell cell : row) {
       texts.add(cell == null ? "" : text(cell, isFrom1904));
@@ -165,9 +186,11 @@ public final class Workbook {
     return texts;
   }
 
-  private static String text(Cell cell, boolean isFrom1904) {
+  private String text(Cell cell, boolean isFrom1904) {
     Object value = cell.getValue();
-    if (value == null && cell.getType() == CellType.FORMULA) {
+    if (value == null
+        && cell.getType() == CellType.FORMULA
+        && !textFormulas.contains(cell.getAddress().toString())) {
       throw new IllegalArgumentException(
           "%s has a formula without its result; open the file in a spreadsheet program, and save it"
                   .formatted(cell.getAddress())
@@ -182,7 +205,33 @@ public final class Workbook {
     String format = cell.getDataFormatString();
     return format != null && PARTS_OF_TIME.matcher(LITERALS.matcher(format).replaceAll("")).find()
         ? date(number, isFrom1904)
-        : plain(number);
+        : plain(withoutNoise(number)) + unit(format);
+  }
+
+  /** The currency or percent sign that a number format displays, as a CSV export would have it. */
+  private static String unit(@Nullable String format) {
+    Matcher unit =
+        UNIT.matcher(format == null ? "" : format.replaceAll("\\[\\$-[^\\]]*]|[_*].", ""));
+    if (!unit.find()) {
+      return "";
+    }
+    return " "
+        + Stream.of(unit.group(1), unit.group(2), unit.group())
+            .filter(Objects::nonNull)
+            .findFirst()
+            .orElseThrow();
+  }
+
+  /**
+   * Binary subtraction leaves an error that 15 digits still show: 100-99.9 is 0.0999999999999943.
+   */
+  private static BigDecimal withoutNoise(BigDecimal number) {
+    BigDecimal rounded = number.setScale(NOISELESS_PLACES, RoundingMode.HALF_EVEN);
+    boolean isNoise =
+        number.stripTrailingZeros().scale() > NOISE_MAX.scale()
+            && number.precision() > NOISE_MAX.scale()
+            && number.subtract(rounded).abs().compareTo(NOISE_MAX) < 0;
+    return isNoise ? rounded : number;
   }
 
   private static String plain(BigDecimal number) {

@@ -2,6 +2,7 @@ package io.meshpay.gateway.desk;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.protocol.committee.Token;
 import org.junit.jupiter.api.Test;
@@ -57,5 +58,13 @@ final class AmountsTest {
   @Test
   void whereThereAreNoDecimalsAThousandIsAThousand() {
     assertEquals(1_234, Amounts.parse("1,234", new Token(1, "BEANS", 0)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"$20", "20 USD", "20 cents", "20k", "EUR 20 CHF", "ca 20", "£ 20"})
+  void aUnitOtherThanTheTokensIsRefused(String text) {
+    String message =
+        assertThrows(IllegalArgumentException.class, () -> Amounts.parse(text, EUR)).getMessage();
+    assertTrue(String.valueOf(message).contains("has the unit"), message);
   }
 }

@@ -11,6 +11,9 @@ import io.meshpay.testing.TestCommittee;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class CreditListTest {
   private static final Token EUR = new Token(1, "EUR", 2);
@@ -89,7 +92,7 @@ final class CreditListTest {
 
   @Test
   void theSumBelowAListIsNobodysMoney() throws Exception {
-    CreditList read = CreditList.read("name,amount\nAnna,12.50\nBen,3\nTotal,15.50\n", EUR);
+    CreditList read = CreditList.read("name,amount\nAnna,12.50\nBen,3\nAll of them,15.50\n", EUR);
     assertEquals(2, read.lines().size());
     assertTrue(read.problems().getFirst().startsWith("line 4: it is the sum of all above"));
   }
@@ -119,5 +122,62 @@ final class CreditListTest {
         assertTrue(!String.valueOf(refused.getMessage()).isEmpty());
       }
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "nombre;dirección;importe",
+        "Nome;Indirizzo;Importo (EUR)",
+        "Name;Wallet address;Amount in €",
+        "Name;Wallet-Adresse;Betrag EUR",
+        "NOM;Adresse du portefeuille;Montant [€]"
+      })
+  void titlesInTheDocumentedLanguagesAreRead(String header) throws Exception {
+    assertEquals(
+        List.of(new CreditLine("line 2", ANNA, "Anna", ANNA, ANNA, "EUR", 500)),
+        lines(header + "\nAnna;" + ANNA + ";5\n"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "Name;Sum;Amount|Anna;120;20|both \"Sum\" and \"Amount\"",
+        "Name;Adresse;Wallet;Amount|Anna;;@;5|both \"Adresse\" and \"Wallet\"",
+        "Name;Pay to;Amount|Anna;@;5|address under \"Pay to\"",
+        "Name;Amount|@;5|address under \"Name\"",
+        "Name;Amount|Anna;5;@|address under column 3",
+        "Name;Amount (USD)|Anna;5|has the unit \"USD\"",
+        "Name;Amount in cents|Anna;500|has the unit \"cents\""
+      })
+  void anAmbiguousListIsRefusedWithItsCause(String header, String row, String cause) {
+    String message =
+        assertThrows(
+                IllegalArgumentException.class,
+                () -> CreditList.read(header + "\n" + row.replace("@", ANNA), EUR))
+            .getMessage();
+    assertTrue(String.valueOf(message).contains(cause), message);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "Total,1050,|looks like a total",
+        "Zwischensumme:,7,|looks like a total",
+        "Anna Ergebnis,7,|looks like a total",
+        "Sous-total,7,|looks like a total",
+        "Bert,12,50,|more cells",
+        "Bert,1,250.00,EUR|more cells",
+        "Bert,5,USD|has the unit \"USD\""
+      })
+  void aDoubtfulLineIsNamedAndLeftOut(String row, String cause) throws Exception {
+    CreditList read =
+        CreditList.read("name,amount,currency\nAnna,5,eur\n" + row + "\nCara,1,\n", EUR);
+    assertEquals(List.of("Anna", "Cara"), read.lines().stream().map(CreditLine::name).toList());
+    assertEquals(1, read.problems().size());
+    assertTrue(
+        read.problems().getFirst().matches("line 3: .*" + cause + ".*"), read.problems()::toString);
   }
 }

@@ -15,4 +15,10 @@ final class PlainCellTest {
       assertEquals(name, PlainCell.of(name));
     }
   }
+
+  @Test
+  void aFormulaAfterAnotherSeparatorIsNeutralised() {
+    assertEquals("cash;'=1+1;x", PlainCell.of("cash;=1+1;x"));
+    assertEquals("a\t'@b", PlainCell.of("a\t@b"));
+  }
 }

@@ -4,8 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.meshpay.gateway.desk.CreditLine;
+import io.meshpay.gateway.desk.CreditList;
+import io.meshpay.protocol.committee.Token;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -24,7 +28,9 @@ final class WorkbookTest {
     assertTrue(Workbook.isOne(parts));
     List<String> rows = new ArrayList<>();
     new Workbook(parts)
-        .forEachRow((cells, number) -> rows.add(number + ": " + String.join("|", cells)));
+        .forEachRow(
+            (cells, number, isHidden) ->
+                rows.add(number + (isHidden ? " hidden: " : ": ") + String.join("|", cells)));
     return rows;
   }
 
@@ -57,8 +63,11 @@ final class WorkbookTest {
     parts.put(
         "xl/styles.xml",
         """
-        <styleSheet><numFmts><numFmt numFmtId="164" formatCode="#,##0.00\\ &quot;mph&quot;"/></numFmts>
-        <cellXfs><xf numFmtId="0"/><xf numFmtId="14"/><xf numFmtId="164"/></cellXfs></styleSheet>""");
+        <styleSheet><numFmts><numFmt numFmtId="164" formatCode="#,##0.00\\ &quot;mph&quot;"/>
+        <numFmt numFmtId="165" formatCode="[$$-409]#,##0.00"/><numFmt numFmtId="166" formatCode="0.00\\ &quot;CHF&quot;"/>
+        <numFmt numFmtId="167" formatCode="[$-407]0.00_€"/></numFmts>
+        <cellXfs><xf numFmtId="0"/><xf numFmtId="14"/><xf numFmtId="164"/>
+        <xf numFmtId="165"/><xf numFmtId="166"/><xf numFmtId="9"/><xf numFmtId="167"/></cellXfs></styleSheet>""");
     parts.put(
         "xl/sharedStrings.xml",
         "<sst><si><t>Zo\u00eb</t></si><si><r><t>Ben, </t></r><r><t>the cook</t></r></si></sst>");
@@ -162,5 +171,56 @@ final class WorkbookTest {
     assertEquals(FileKind.TEXT, FileKind.of("name,amount".getBytes(StandardCharsets.UTF_16)));
     assertEquals(FileKind.TEXT, FileKind.of(new byte[0]));
     assertEquals(FileKind.PDF, FileKind.of("%PDF-1.7".getBytes(StandardCharsets.UTF_8)));
+  }
+
+  @Test
+  void anEmptyTextResultAndBinaryNoiseAreOrdinary() throws Exception {
+    assertEquals(
+        List.of("3: |0.1|0.000000000001"),
+        rows(
+            excel(
+                """
+                <c r="A3" t="str"><f>""</f><v></v></c>
+                <c r="B3"><f>100-99.9</f><v>9.9999999999994316E-2</v></c><c r="C3"><v>1E-12</v></c>""")));
+  }
+
+  @Test
+  void theUnitOfANumberFormatIsPartOfTheCell() throws Exception {
+    assertEquals(
+        List.of("3: 20 $|20 CHF|0.2 %|20"),
+        rows(
+            excel(
+                """
+                <c r="A3" s="3"><v>20</v></c><c r="B3" s="4"><v>20</v></c>
+                <c r="C3" s="5"><v>0.2</v></c><c r="D3" s="6"><v>20</v></c>""")));
+  }
+
+  @Test
+  void aHiddenRowIsNamedAndNotCredited() throws Exception {
+    String cells =
+        "<c r=\"A%d\" t=\"inlineStr\"><is><t>%s</t></is></c><c r=\"B%1$d\" t=\"inlineStr\"><is><t>%3$s</t></is></c>";
+    Map<String, byte[]> parts =
+        excel(
+            cells.formatted(3, "name", "amount")
+                + "</row><row r=\"4\" hidden=\"1\">"
+                + cells.formatted(4, "Anna", "5")
+                + "</row><row r=\"5\" hidden=\"true\">"
+                + cells.formatted(5, "Bert", "6")
+                + "</row><row r=\"6\" hidden=\"false\">"
+                + cells.formatted(6, "Cara", "7"));
+    CreditList list = CreditList.read(new Workbook(parts), new Token(1, "EUR", 2));
+    assertEquals(List.of("Cara"), list.lines().stream().map(CreditLine::name).toList());
+    assertEquals(2, list.problems().size());
+    assertTrue(list.problems().getFirst().startsWith("line 4: the row is hidden"));
+  }
+
+  @Test
+  void anArchiveWithACodePageNameOpens() throws Exception {
+    ByteArrayOutputStream zip = new ByteArrayOutputStream();
+    try (ZipOutputStream out = new ZipOutputStream(zip, Charset.forName("IBM437"))) {
+      out.putNextEntry(new ZipEntry("Auszüge.xml"));
+      out.write('<');
+    }
+    assertEquals(1, Archive.unpack(zip.toByteArray()).size());
   }
 }

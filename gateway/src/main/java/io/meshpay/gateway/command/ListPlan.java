@@ -1,0 +1,104 @@
+package io.meshpay.gateway.command;
+
+import io.meshpay.client.command.CommandFailure;
+import io.meshpay.client.wallet.WalletException;
+import io.meshpay.gateway.desk.CreditLine;
+import io.meshpay.gateway.desk.ListHistory;
+import io.meshpay.gateway.desk.ListHistory.Resemblance;
+import io.meshpay.gateway.desk.NewWallets;
+import io.meshpay.gateway.ledger.BookedCredit;
+import io.meshpay.gateway.ledger.Booking;
+import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.PrimaryLedger;
+import io.meshpay.protocol.file.FailureText;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Turns a list into credits, after comparing it with the lists that the ledger already has. */
+final class ListPlan {
+  /** The batch of credits that a restore has found on the mesh and that no file has claimed yet. */
+  private static final String RECOVERED = "recovered";
+
+  /** Batches that hold unrelated credits rather than a list. */
+  private static final List<String> NO_LISTS = List.of("desk: ", "bank: ");
+
+  private static final int PAGE_CREDITS = 1_000;
+
+  private ListPlan() {}
+
+  /**
+   * Plans the credits. Wallets are made only once the list is accepted, and never in a dry run.
+   *
+   * @throws CommandFailure if the list may have been credited under another name
+   */
+  static List<PlannedCredit> of(
+      PrimaryLedger ledger, ListOptions list, List<CreditLine> lines, boolean isDryRun)
+      throws CommandFailure, IOException, WalletException, LedgerException {
+    NewWallets wallets = list.newWallets == null ? null : new NewWallets(list.newWallets);
+    String batch = list.batch();
+    if (list.file == null) {
+      return PlannedCredit.of(lines, batch, wallets, isDryRun);
+    }
+    List<CreditLine> aligned;
+    try {
+      aligned = history(ledger, batch, lines).aligned();
+    } catch (IllegalArgumentException shifted) {
+      throw CommandFailure.refused("SAME_PEOPLE", FailureText.describe(shifted));
+    }
+    if (!list.isBatchNamed()) {
+      requireNoCopy(ledger, batch, aligned, wallets);
+    }
+    return PlannedCredit.of(aligned, batch, wallets, isDryRun);
+  }
+
+  private static void requireNoCopy(
+      PrimaryLedger ledger, String batch, List<CreditLine> lines, @Nullable NewWallets wallets)
+      throws CommandFailure, IOException, WalletException, LedgerException {
+    List<PlannedCredit> planned = PlannedCredit.of(lines, batch, wallets, true);
+    List<Booking> bookings = ledger.preview(planned.stream().map(PlannedCredit::credit).toList());
+    List<CreditLine> addressed = new ArrayList<>();
+    List<CreditLine> fresh = new ArrayList<>();
+    for (int i = 0; i < lines.size(); i++) {
+      // A recovered credit has no name, so it is recognised by the address of the line's wallet.
+      addressed.add(lines.get(i).withAddress(planned.get(i).credit().account()));
+      if (bookings.get(i).isNew()) {
+        fresh.add(addressed.getLast());
+      }
+    }
+    Resemblance copy =
+        fresh.isEmpty() ? null : history(ledger, batch, addressed).resemblance(fresh, RECOVERED);
+    if (copy == null) {
+      return;
+    }
+    boolean isRecovered = copy.batch().equals(RECOVERED);
+    throw CommandFailure.refused(
+        "SAME_PEOPLE",
+        "%d of the %d lines equal credits %s; nothing was credited. If this is the same list, continue it with --batch %s. If it is new money, confirm that with --batch \"%s\""
+            .formatted(
+                copy.lines(),
+                lines.size(),
+                isRecovered
+                    ? "that were recovered from the mesh"
+                    : "of the list \"" + copy.batch() + '"',
+                isRecovered ? "and its earlier name" : '"' + copy.batch() + '"',
+                batch));
+  }
+
+  private static ListHistory history(PrimaryLedger ledger, String batch, List<CreditLine> lines)
+      throws LedgerException {
+    ListHistory history = new ListHistory(batch, lines);
+    List<BookedCredit> page = ledger.after(0, PAGE_CREDITS);
+    while (!page.isEmpty()) {
+      for (BookedCredit each : page) {
+        String key = each.credit().requestId();
+        if (key.startsWith(batch + ": ") || NO_LISTS.stream().noneMatch(key::startsWith)) {
+          history.add(each.credit());
+        }
+      }
+      page = ledger.after(page.getLast().id(), PAGE_CREDITS);
+    }
+    return history;
+  }
+}

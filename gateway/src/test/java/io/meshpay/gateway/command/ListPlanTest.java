@@ -1,0 +1,117 @@
+package io.meshpay.gateway.command;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.meshpay.client.command.CommandFailure;
+import io.meshpay.gateway.desk.CreditList;
+import io.meshpay.gateway.ledger.BookedCredit;
+import io.meshpay.gateway.ledger.Booking;
+import io.meshpay.gateway.ledger.LedgerDatabase;
+import io.meshpay.gateway.ledger.PrimaryLedger;
+import io.meshpay.protocol.address.Address;
+import io.meshpay.protocol.committee.Token;
+import io.meshpay.testing.TestCommittee;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * A list is recognised by its contents, whatever happens to its name and the order of its lines.
+ */
+final class ListPlanTest {
+  private static final Token EUR = new Token(1, "EUR", 0);
+  private static final String A = Address.format(TestCommittee.key(1).publicKey());
+  private static final String B = Address.format(TestCommittee.key(2).publicKey());
+
+  @TempDir private Path folder;
+  private PrimaryLedger ledger;
+
+  @BeforeEach
+  void open() throws Exception {
+    ledger = LedgerDatabase.inFile(folder.resolve("gateway.books"), () -> 1);
+  }
+
+  @AfterEach
+  void close() {
+    ledger.close();
+  }
+
+  /** Books a list whose lines are separated by spaces, and returns the amounts that were new. */
+  private List<Long> credit(String file, @Nullable String batch, String text) throws Exception {
+    ListOptions options = new ListOptions();
+    options.file = Path.of(file);
+    options.batch = batch;
+    options.newWallets = folder.resolve("wallets");
+    CreditList list =
+        CreditList.read(text.replace(' ', '\n').replace("@A", A).replace("@B", B), EUR);
+    assertEquals(List.of(), list.problems());
+    List<PlannedCredit> planned = ListPlan.of(ledger, options, list.lines(), false);
+    return ledger.book(planned.stream().map(PlannedCredit::credit).toList()).stream()
+        .filter(Booking::isNew)
+        .map(each -> each.credit().amount())
+        .toList();
+  }
+
+  private void assertRefused(String file, String text, String advice) throws Exception {
+    List<BookedCredit> before = ledger.after(0, 100);
+    String message =
+        assertThrows(CommandFailure.class, () -> credit(file, null, text)).getMessage();
+    assertTrue(String.valueOf(message).contains(advice), message);
+    assertEquals(before, ledger.after(0, 100));
+  }
+
+  @Test
+  void aCopyUnderAnotherNameIsRefusedUntilItsBatchIsNamed() throws Exception {
+    String list = "id,address,amount T1,@A,20 T2,@B,30";
+    assertEquals(List.of(20L, 30L), credit("a.csv", null, list));
+    assertRefused("a (1).csv", list, "--batch \"a.csv\"");
+    assertRefused("b.csv", "address,amount @B,30", "--batch \"a.csv\"");
+    assertEquals(List.of(), credit("a (1).csv", "a.csv", list));
+    assertEquals(List.of(20L, 30L), credit("tuesday.csv", "tuesday.csv", list));
+    assertEquals(List.of(), credit("tuesday.csv", null, list));
+  }
+
+  @Test
+  void aGrownCopyCreditsOnlyItsNewLines() throws Exception {
+    credit("a.csv", null, "id,name,amount 1,Anna,5 2,Bert,6");
+    String grown = "id,name,amount 1,Anna,5 2,Bert,6 3,Cara,7 4,Dirk,8 5,Eve,9";
+    assertRefused("b.csv", grown, "2 of the 5 lines");
+    assertEquals(List.of(7L, 8L, 9L), credit("b.csv", "a.csv", grown));
+  }
+
+  @Test
+  void aDifferentListWithOneRegularVisitorIsNewMoney() throws Exception {
+    credit("monday.csv", null, "name,amount Anna,5 Bert,6 Cara,7");
+    assertEquals(
+        List.of(5L, 8L, 9L), credit("tuesday.csv", null, "name,amount Anna,5 Dirk,8 Eve,9"));
+  }
+
+  @Test
+  void anInsertedRemovedOrMovedLineRepeatsNothing() throws Exception {
+    credit("a.csv", null, "address,amount @A,20");
+    assertEquals(List.of(50L), credit("a.csv", null, "address,amount @A,50 @A,20"));
+    assertEquals(List.of(), credit("a.csv", null, "address,amount @A,50"));
+    assertEquals(List.of(70L), credit("a.csv", null, "address,amount @A,70 @A,50 @A,20"));
+    assertEquals(List.of(20L), credit("a.csv", null, "address,amount @A,20 @A,20 @A,70 @A,50"));
+  }
+
+  @Test
+  void addingAnIdOrAddressColumnRepeatsNothing() throws Exception {
+    credit("a.csv", null, "name,amount Anna,5 Bert,6");
+    assertEquals(List.of(), credit("a.csv", null, "id,name,amount 1,Anna,5 2,Bert,6"));
+    assertEquals(List.of(), credit("a.csv", null, "name,address,amount Anna,@A,5 Bert,@B,6"));
+  }
+
+  @Test
+  void renumberedIdsAreRefused() throws Exception {
+    credit("a.csv", null, "id,name,amount 1,Anna,5 2,Bert,6");
+    assertRefused("a.csv", "id,name,amount 1,Zoe,4 2,Anna,5 3,Bert,6", "under the id 1");
+    assertEquals(List.of(5L), credit("a.csv", null, "id,name,amount 1,Anna,5 2,Bert,6 3,Anna,5"));
+  }
+}
