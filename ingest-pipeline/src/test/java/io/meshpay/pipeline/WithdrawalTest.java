@@ -102,6 +102,22 @@ final class WithdrawalTest {
   }
 
   @Test
+  void aSupersedingReceiptIsAppliedAndNeverAcknowledged() throws Exception {
+    WithdrawalCertificate certificate = committee.certificate(order, 0, 1, 2);
+    acknowledges(order.digest(), new ConfirmationRequest(6, certificate));
+    Settlement paid = receipt(certificate, GATEWAY, 0);
+    acknowledges(paid.digest(), paid);
+
+    Settlement voided =
+        Settlement.sign(GATEWAY, committee.context(), 0, Outcome.VOIDED, certificate, 8);
+    assertInstanceOf(ErrorMessage.class, running.ask(voided));
+    assertEquals(BigInteger.valueOf(1000), balance(PAYER).balance());
+    assertEquals(BigInteger.valueOf(1000), balance(GATEWAY).balance());
+    refuses(ErrorCode.UNKNOWN_WITHDRAWAL, Settlement.CONTRADICTED, voided);
+    acknowledges(paid.digest(), paid);
+  }
+
+  @Test
   void anAuthorityThatHearsNoQuorumVotesForNoneAndExecutesAll() throws Exception {
     running.pipeline.setWithdrawing(false);
     refuses(ErrorCode.PARTITIONED, 0, new WithdrawalRequest(5, EPOCH, order));

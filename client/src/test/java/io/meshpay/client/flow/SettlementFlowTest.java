@@ -101,6 +101,110 @@ final class SettlementFlowTest {
     return assertInstanceOf(SettlementOutcome.Ended.class, harness.settlement()).receipt();
   }
 
+  /** Makes an authority one that acknowledged {@code first} and now applies {@code held}. */
+  private void hold(int index, Settlement first, Settlement held) {
+    nodes.set(
+        index,
+        request -> {
+          if (!(request instanceof Settlement receipt)) {
+            return List.of(new SettlementResponse(held.withRequestId(request.requestId())));
+          }
+          return List.of(
+              receipt.contradicts(first)
+                  ? FakeAuthority.error(
+                      request, ErrorCode.UNKNOWN_WITHDRAWAL, Settlement.CONTRADICTED)
+                  : authority(index, request));
+        });
+  }
+
+  private void holdAll(Settlement first, Settlement held) {
+    for (int i = 0; i < AUTHORITIES; i++) {
+      hold(i, first, held);
+    }
+  }
+
+  private AnswerCheck check() {
+    return AnswerCheck.of(committee.committee());
+  }
+
+  private <T> @Nullable T outcomeOf(ReceiptInquiry<T> flow) {
+    var _ = new FlowHarness(flow, nodes).run();
+    return flow.outcome();
+  }
+
+  private @Nullable ReceiptLookup find() {
+    return outcomeOf(
+        new ReceiptQuery(
+            committee.committee(), check(), FlowSettings.DEFAULT, 0, ALICE.publicKey(), 0));
+  }
+
+  private @Nullable ReceiptConfirmation confirm(Settlement receipt) {
+    return outcomeOf(
+        new ReceiptConfirmationFlow(
+            committee.committee(), check(), FlowSettings.DEFAULT, 0, receipt));
+  }
+
+  @Test
+  void aWalletFinishesWithTheReceiptThatPrevailsInASplitCommittee() {
+    Settlement paid = receipt(0, Outcome.SETTLED);
+    Settlement voided = receipt(1, Outcome.VOIDED);
+    holdAll(voided, voided);
+    hold(0, paid, voided);
+    hold(1, paid, voided);
+    FlowHarness harness =
+        run(
+            SettlementFlow.ofReceipt(
+                committee.committee(), check(), FlowSettings.DEFAULT, 0, paid));
+    assertEquals(voided, ended(harness));
+    assertTrue(harness.effects().contains(new Effect.PersistReceipt(voided)));
+  }
+
+  @Test
+  void onlyAQuorumSaysThatAWithdrawalHasNotEnded() {
+    nodes.set(0, Answering.SILENT);
+    assertEquals(new ReceiptLookup.NotEnded(), find());
+    nodes.set(
+        1, request -> List.of(FakeAuthority.error(request, ErrorCode.HISTORY_UNAVAILABLE, 0)));
+    assertInstanceOf(ReceiptLookup.Unknown.class, find());
+    Settlement paid = receipt(0, Outcome.SETTLED);
+    hold(2, paid, paid);
+    assertEquals(new ReceiptLookup.Found(paid), find());
+  }
+
+  @Test
+  void aLookupIgnoresAForgedReceipt() {
+    Settlement forged =
+        Settlement.sign(ALICE, committee.context(), 0, Outcome.VOIDED, withdrawal, 1);
+    hold(0, forged, forged);
+    assertEquals(new ReceiptLookup.NotEnded(), find());
+  }
+
+  @Test
+  void aReceiptIsConfirmedByAQuorumThatAcknowledgesAndHoldsIt() {
+    Settlement paid = receipt(0, Outcome.SETTLED);
+    assertInstanceOf(ReceiptConfirmation.Unknown.class, confirm(paid));
+    holdAll(paid, paid);
+    nodes.set(0, Answering.SILENT);
+    assertEquals(new ReceiptConfirmation.Acknowledged(), confirm(paid));
+  }
+
+  @Test
+  void aSecondPayoutIsNeverConfirmed() {
+    Settlement paid = receipt(1, Outcome.SETTLED);
+    holdAll(paid, paid);
+    Settlement signedAgain =
+        Settlement.sign(GATEWAYS.get(1), committee.context(), 1, Outcome.SETTLED, withdrawal, 1);
+    assertEquals(new ReceiptConfirmation.Contradicted(paid), confirm(signedAgain));
+
+    Settlement superseding = receipt(0, Outcome.SETTLED);
+    holdAll(paid, superseding);
+    assertEquals(new ReceiptConfirmation.Contradicted(superseding), confirm(superseding));
+
+    // Older authorities acknowledge every receipt of an ended withdrawal.
+    holdAll(superseding, paid);
+    assertEquals(new ReceiptConfirmation.Contradicted(paid), confirm(superseding));
+  }
+
   @Test
   void whatIsPaidOutIsKeptAndToldToAll() {
     FlowHarness harness = run((Signature) null);

@@ -42,7 +42,8 @@ import java.nio.ByteOrder;
  *
  *  EXECUTION (4): {@link CertificatePacking}
  *
- *  SETTLEMENT (5): the block of the SETTLEMENT message, its request id zero
+ *  SETTLEMENT (5): the block of the SETTLEMENT message, its request id zero. A further one
+ *  for the same withdrawal contradicts the first.
  * </pre>
  */
 final class JournalFormat {
@@ -72,9 +73,12 @@ final class JournalFormat {
   static final long HEADER_MAGIC = 0x4A79_6150_6873_654DL; // "MeshPayJ"
 
   /** The version of segments that are written. */
-  static final int VERSION = 3;
+  static final int VERSION = 4;
 
-  /** The version in which a vote was for a transfer. Version 2 has no SETTLEMENT. */
+  /**
+   * The version in which a vote was for a transfer. Version 2 has no SETTLEMENT, and version 3 at
+   * most one for each withdrawal.
+   */
   static final int VERSION_OF_TRANSFERS = 1;
 
   static final int HEADER_MAGIC_AT = 0;

@@ -67,7 +67,7 @@ class JournalFormatTest {
   void aHeaderSaysWhoseJournalItIsAndWhereItStands() throws IOException {
     assertEquals(
         HexFormat.of().formatHex("MeshPayJ".getBytes(StandardCharsets.US_ASCII)), hex(0, 8));
-    assertEquals("03000000" + "00000200" + "0700000000000000", hex(8, 16));
+    assertEquals("04000000" + "00000200" + "0700000000000000", hex(8, 16));
     assertEquals(JournalFixture.IDENTITY.committeeId().toHex(), hex(24, 32));
     assertEquals(JournalFixture.IDENTITY.authority().toHex(), hex(56, 32));
     assertEquals("0100000000000000" + "0100000000000000", hex(88, 16));
@@ -116,6 +116,6 @@ class JournalFormatTest {
   @Test
   void noByteHasChanged() throws NoSuchAlgorithmException {
     assertEquals(
-        "5bdfbd32b7d79576d38f60618e9228b9c7a0cd6ae68ea8ae365050a919a4bab2", sha256(segment));
+        "6b830db60ab86b5e7cdcc6f945e72dccba391b552cf45f651114cd82055d2c2e", sha256(segment));
   }
 }

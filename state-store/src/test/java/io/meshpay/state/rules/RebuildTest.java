@@ -10,8 +10,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.protocol.certificate.SignedLeaf;
 import io.meshpay.protocol.certificate.TransferCertificate;
+import io.meshpay.protocol.certificate.WithdrawalCertificate;
+import io.meshpay.protocol.crypto.SigningKey;
+import io.meshpay.protocol.message.Settlement;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.sbe.OrderKind;
+import io.meshpay.protocol.sbe.Outcome;
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.protocol.value.Signature;
@@ -28,6 +32,7 @@ import io.meshpay.state.snapshot.Snapshots;
 import io.meshpay.state.store.AccountStore;
 import io.meshpay.state.store.HeapAccountStore;
 import io.meshpay.testing.Seed;
+import io.meshpay.testing.TestCommittee;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -113,6 +118,50 @@ final class RebuildTest {
 
   private Rebuild.Built at(long position, Told told) throws IOException {
     return rebuild().at(position, () -> new HeapAccountStore(1000), told);
+  }
+
+  @Test
+  void aWithdrawalThatEndedUnderAnEarlierVersionCanStillBeSuperseded() throws IOException {
+    SigningKey payer = TestCommittee.key(1);
+    SigningKey gateway = TestCommittee.key(50);
+    TestCommittee committee = TestCommittee.of(1, 1, 1, 1).withGateways(gateway.publicKey());
+    Issuers issuers = Issuers.of(List.of(gateway.publicKey()));
+    Rebuild rebuild =
+        new Rebuild(
+            journalDisk,
+            IDENTITY,
+            snapshots,
+            store -> LedgerFixture.open(store, issuers),
+            () -> store -> new LedgerFixture(store, issuers).credit(payer.publicKey(), USD, 1000));
+    WithdrawalCertificate withdrawal =
+        committee.certificate(committee.withdrawal(payer, 400, 0), 0, 1, 2);
+    journal.appendExecution(new UnsafeBuffer(withdrawal.toBytes()), 0, withdrawal.encodedLength());
+    for (Outcome outcome : List.of(Outcome.SETTLED, Outcome.VOIDED)) {
+      Settlement receipt = Settlement.sign(gateway, committee.context(), 0, outcome, withdrawal, 7);
+      journal.appendSettlement(
+          new UnsafeBuffer(receipt.block()), 0, new UnsafeBuffer(receipt.digest().toBytes()));
+    }
+    journal.commit();
+    Rebuild.Built expected = rebuild.at(3, () -> new HeapAccountStore(1000), new Told());
+
+    Rebuild.Built settled = rebuild.at(2, () -> new HeapAccountStore(1000), new Told());
+    AccountStore withoutReceipts = new HeapAccountStore(1000);
+    settled
+        .store()
+        .forEach(
+            (account, offset, slot, record) -> {
+              if (slot != AccountStore.RECEIPT_SLOT) {
+                withoutReceipts.store(account, offset, slot, record);
+              }
+            });
+    snapshots.write(withoutReceipts, 2, StateDigest.of(withoutReceipts));
+
+    Rebuild.Built migrated = rebuild.at(3, () -> new HeapAccountStore(1000), new Told());
+    assertEquals(2, migrated.snapshotPosition());
+    assertEquals(1, migrated.ledger().withdrawals().conflicts());
+    assertEquals(
+        LedgerState.of(expected.ledger(), expected.store()),
+        LedgerState.of(migrated.ledger(), migrated.store()));
   }
 
   private void vote(TestOrder order) {

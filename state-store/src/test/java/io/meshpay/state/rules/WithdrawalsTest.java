@@ -19,12 +19,14 @@ import io.meshpay.protocol.sbe.OrderKind;
 import io.meshpay.protocol.sbe.Outcome;
 import io.meshpay.protocol.sbe.SettlementDecoder;
 import io.meshpay.protocol.sbe.WithdrawalOrderDecoder;
+import io.meshpay.protocol.value.Digest;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.protocol.value.Signature;
 import io.meshpay.state.store.HeapAccountStore;
 import io.meshpay.testing.Seed;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
 import java.util.SplittableRandom;
@@ -220,10 +222,135 @@ final class WithdrawalsTest {
     accepts(execute(order));
     accepts(settle(receipt(order, Outcome.VOIDED, 0)));
     assertEquals("1000", authority.balance(ALICE, USD));
-    LedgerState after = authority.state();
-    settle(receipt(order, Outcome.SETTLED, 0)).to(authority);
-    assertFalse(authority.verdict.hasChanged());
-    assertEquals(after, authority.state());
+    Digest voided = authority.state().digest();
+    Request paid = settle(receipt(order, Outcome.SETTLED, 0));
+    paid.to(authority);
+    assertEquals(ErrorCode.UNKNOWN_WITHDRAWAL, authority.verdict.error());
+    assertTrue(authority.verdict.hasChanged(), "the proof is journaled");
+    assertEquals(voided, authority.state().digest());
+    refuses(ErrorCode.UNKNOWN_WITHDRAWAL, Settlement.CONTRADICTED, paid);
+    refuses(
+        ErrorCode.UNKNOWN_WITHDRAWAL,
+        Settlement.CONTRADICTED,
+        settle(receipt(order, Outcome.SETTLED, 1)));
+  }
+
+  @Test
+  void contradictingReceiptsConvergeAndOnlyTheFirstIsAcknowledged() {
+    SplittableRandom random = Seed.splittable();
+    for (int round = 0; round < 50 * Seed.ROUNDS; round++) {
+      WithdrawalOrder order = withdraw(ALICE, 400, 0);
+      List<Settlement> receipts = new ArrayList<>();
+      for (int i = 0; i < 3; i++) {
+        Outcome outcome = random.nextInt(3) == 0 ? Outcome.VOIDED : Outcome.SETTLED;
+        receipts.add(receipt(order, outcome, random.nextInt(2)));
+      }
+      Settlement first = receipts.getFirst();
+      Settlement winner = Collections.min(receipts, Comparator.comparingInt(Settlement::rank));
+      LedgerFixture expected = afterLaterWithdrawals(order, winner);
+      LedgerFixture ledger = afterLaterWithdrawals(order, first);
+      for (Settlement receipt : receipts) {
+        ledger = new LedgerFixture(ledger.store, GATEWAYS); // A restart.
+        settle(receipt).to(ledger);
+        assertEquals(!receipt.contradicts(first), ledger.verdict.isAccepted());
+        settle(receipt).to(ledger);
+        assertEquals(!receipt.contradicts(first), ledger.verdict.isAccepted());
+        assertFalse(ledger.verdict.hasChanged());
+      }
+      assertEquals(expected.state().digest(), ledger.state().digest());
+      assertEquals(StateDigest.of(ledger.store), ledger.state().digest());
+      assertEquals(winner.withRequestId(0), ledger.ledger.withdrawals().receipt(ALICE, 0));
+      assertEquals(
+          receipts.stream().anyMatch(first::contradicts) ? 1 : 0,
+          ledger.ledger.withdrawals().conflicts());
+    }
+  }
+
+  /** A ledger in which an order has ended, a later one too, and a third is open. */
+  private static LedgerFixture afterLaterWithdrawals(WithdrawalOrder order, Settlement receipt) {
+    LedgerFixture ledger = authority(1000);
+    WithdrawalOrder later = withdraw(ALICE, EUR, 50, 1, "x");
+    for (Request request :
+        List.of(
+            execute(order),
+            settle(receipt),
+            execute(later),
+            settle(receipt(later, Outcome.SETTLED, 0)),
+            execute(withdraw(ALICE, 100, 2)))) {
+      request.to(ledger);
+      assertTrue(ledger.verdict.hasChanged());
+    }
+    return ledger;
+  }
+
+  @Test
+  void aReceiptThatIsSignedAgainIsAcknowledgedAndChangesNothing() {
+    WithdrawalOrder order = withdraw(ALICE, 400, 0);
+    accepts(execute(order));
+    accepts(settle(receipt(order, Outcome.SETTLED, 1)));
+    LedgerState before = authority.state();
+    settle(new Settlement(9, 1, 1, Outcome.SETTLED, order.digest(), ALICE, 0, 5, order.signature()))
+        .to(authority);
+    assertTrue(authority.verdict.isAccepted());
+    assertEquals(before, authority.state());
+  }
+
+  @Test
+  void aReceiptForAnotherOrderSupersedesNothing() {
+    WithdrawalOrder order = withdraw(ALICE, 400, 0);
+    accepts(execute(order));
+    accepts(settle(receipt(order, Outcome.SETTLED, 0)));
+    refuses(
+        ErrorCode.UNKNOWN_WITHDRAWAL,
+        0,
+        settle(receipt(withdraw(ALICE, 399, 0), Outcome.VOIDED, 0)));
+  }
+
+  @Test
+  void aSupersedingReceiptIsReplayed() {
+    WithdrawalOrder order = withdraw(ALICE, 400, 0);
+    LedgerFixture live = afterLaterWithdrawals(order, receipt(order, Outcome.SETTLED, 0));
+    LedgerFixture replayed = afterLaterWithdrawals(order, receipt(order, Outcome.SETTLED, 0));
+    Settlement voided = receipt(order, Outcome.VOIDED, 1);
+    settle(voided).to(live);
+    replayed.ledger.withdrawals().restoreSettlement(decoder(voided));
+    assertEquals(live.state(), replayed.state());
+    assertEquals("900", replayed.balance(ALICE, USD));
+  }
+
+  @Test
+  void newAccountsLeaveRoomForCreditsAndThoseForWithdrawals() {
+    LedgerFixture filling = authority(100);
+    assertEquals(80, fill(filling, ALICE, 1000));
+    assertEquals(1.0, filling.ledger.usage());
+    assertEquals(90, fill(filling, GATEWAY, 2000));
+    vote(withdraw(BOB, EUR, 10, 0, "x")).to(filling);
+    assertTrue(filling.verdict.isAccepted());
+  }
+
+  /** Pays new accounts until that is refused, and returns the number of entries. */
+  private static long fill(LedgerFixture ledger, PublicKey payer, int firstAccount) {
+    for (int number = 0; ; number++) {
+      TestOrder order = pay(payer, account(firstAccount + number), 1, number);
+      ledger.vote(order);
+      if (!ledger.verdict.isAccepted()) {
+        ledger.assertVoteRefused(order, ErrorCode.ACCOUNTS_FULL, 0);
+        return ledger.ledger.entries();
+      }
+      ledger.assertExecute(order);
+    }
+  }
+
+  @Test
+  void allGatewaysShareTheSupplyLimitOfAToken() {
+    TestOrder most = pay(GATEWAY, ALICE, Long.MAX_VALUE - 5, 0);
+    TestOrder tooMuch = pay(OTHER_GATEWAY, ALICE, 6, 0);
+    authority.assertVote(most);
+    authority.assertVoteRefused(tooMuch, ErrorCode.INSUFFICIENT_BALANCE, 0);
+    authority.assertExecute(most);
+    authority.assertVoteRefused(tooMuch, ErrorCode.INSUFFICIENT_BALANCE, 0);
+    authority.assertVote(pay(OTHER_GATEWAY, ALICE, 5, 0));
+    authority.assertVote(pay(GATEWAY, ALICE, 6, 1).in(EUR));
   }
 
   @Test
@@ -287,7 +414,7 @@ final class WithdrawalsTest {
   }
 
   @Test
-  void aVoteNeedsRoomOnce() {
+  void aVoteNeedsRoomForTheReceipt() {
     // Two tokens of each gateway, two of Alice, and one of Bob.
     LedgerFixture full = authority(7);
     vote(withdraw(ALICE, 400, 0)).to(full);
@@ -296,8 +423,21 @@ final class WithdrawalsTest {
     execute(withdraw(ALICE, 400, 0)).to(full);
     assertTrue(full.verdict.hasChanged());
     settle(receipt(withdraw(ALICE, 400, 0), Outcome.VOIDED, 0)).to(full);
-    vote(withdraw(ALICE, 400, 1)).to(full);
     assertTrue(full.verdict.isAccepted());
+    vote(withdraw(ALICE, 400, 1)).to(full);
+    assertEquals(ErrorCode.ACCOUNTS_FULL, full.verdict.error());
+
+    // The first withdrawal of an account takes two entries, and each later one takes one.
+    LedgerFixture roomy = authority(10);
+    for (int number = 0; number < 2; number++) {
+      WithdrawalOrder order = withdraw(ALICE, 400, number);
+      for (Request step :
+          List.of(vote(order), execute(order), settle(receipt(order, Outcome.VOIDED, 0)))) {
+        step.to(roomy);
+        assertTrue(roomy.verdict.isAccepted());
+      }
+    }
+    assertEquals(10, roomy.ledger.entries());
   }
 
   @Test
