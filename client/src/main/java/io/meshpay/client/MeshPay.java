@@ -69,9 +69,6 @@ public final class MeshPay implements AutoCloseable {
   private final WalletSession session;
   private final IncomingPayments incoming;
 
-  /** The request that was asked for last. */
-  private @Nullable AwaitedPayment awaited;
-
   /** What the next order is to be called; null for anything. */
   private @Nullable UUID nextOrderId;
 
@@ -316,7 +313,6 @@ public final class MeshPay implements AutoCloseable {
       throw new NotPaidException(
           "OTHER_PAYEE", "the receipt is of a payment to " + payment.payee());
     }
-    awaited = null; // It may be what was waited for, and is no longer new.
     return results.payment(session.receive(certificate, sale));
   }
 
@@ -332,7 +328,6 @@ public final class MeshPay implements AutoCloseable {
    */
   public synchronized List<Payment> collect()
       throws NotPaidException, IOException, WalletException {
-    awaited = null; // What was waited for may be among it.
     List<Certificate> collected = incoming.takeIn(epochMicros());
     if (collected == null) {
       throw new NotPaidException(
@@ -358,10 +353,16 @@ public final class MeshPay implements AutoCloseable {
    * Whether a request of this wallet is paid.
    *
    * @return the payment; null if it hasn't come
+   * @throws NotPaidException with the code {@code NO_QUORUM} if that is unknown
    */
   public @Nullable Payment paid(String request)
       throws NotPaidException, IOException, WalletException {
-    return paid(request, HistoryQuestion.ANY);
+    AwaitedPayment awaited = awaited(request);
+    Payment paid = look(awaited, HistoryQuestion.ANY);
+    if (paid == null && !awaited.isCommitteeReachable()) {
+      throw unknownWhetherPaid();
+    }
+    return paid;
   }
 
   /**
@@ -372,25 +373,60 @@ public final class MeshPay implements AutoCloseable {
    *
    * @param waitMax for how long
    * @return the payment; null if it hasn't come in time. It can still come
+   * @throws NotPaidException with the code {@code NO_QUORUM} if it is unknown whether it came
    * @throws IOException also if this is closed meanwhile
    */
   public @Nullable Payment paid(String request, Duration waitMax)
       throws NotPaidException, IOException, WalletException {
-    return incoming.await(waitMax.toMillis(), authority -> paid(request, authority));
+    AwaitedPayment awaited = awaited(request);
+    Payment paid = incoming.await(waitMax.toMillis(), authority -> look(awaited, authority));
+    return paid == null ? conclude(awaited) : paid;
   }
 
-  private synchronized @Nullable Payment paid(String request, int authority)
+  /**
+   * All payments that the wallet holds under a request's id, the oldest first. Call it after {@link
+   * #paid} to find those of another amount, or a second one, and {@linkplain #refund refund} them.
+   */
+  public synchronized List<Payment> paymentsFor(String request)
+      throws IOException, WalletException {
+    return wallet
+        .view()
+        .history()
+        .received(PaymentRequest.parse(request, committee)::isNamedBy)
+        .stream()
+        .map(each -> Payment.of(committee, each))
+        .toList();
+  }
+
+  private AwaitedPayment awaited(String request) {
+    return new AwaitedPayment(PaymentRequest.parse(request, committee), wallet, incoming);
+  }
+
+  private synchronized @Nullable Payment look(AwaitedPayment awaited, int authority)
       throws NotPaidException, IOException, WalletException {
-    PaymentRequest wanted = PaymentRequest.parse(request, committee);
-    AwaitedPayment looking = awaited;
-    if (looking == null || !looking.request().equals(wanted)) {
-      looking = new AwaitedPayment(wanted, wallet, incoming);
-      awaited = looking;
+    return accept(awaited.request(), awaited.look(authority, epochMicros()));
+  }
+
+  private synchronized @Nullable Payment conclude(AwaitedPayment awaited)
+      throws NotPaidException, IOException, WalletException {
+    if (!awaited.conclude(epochMicros())) {
+      throw unknownWhetherPaid();
     }
-    Certificate paid = looking.look(authority, epochMicros());
+    return accept(awaited.request(), awaited.payment());
+  }
+
+  private @Nullable Payment accept(PaymentRequest request, @Nullable Certificate paid)
+      throws NotPaidException, IOException, WalletException {
     return paid == null
         ? null
-        : results.payment(session.receive(paid, "request " + wanted.orderId()));
+        : results.payment(session.receive(paid, "request " + request.orderId()));
+  }
+
+  private static NotPaidException unknownWhetherPaid() {
+    return new NotPaidException(
+        NotPaidException.NO_QUORUM,
+        "no quorum answered, so it is unknown whether the request was paid; ask the payer for the"
+            + " receipt, or check again later");
   }
 
   /**
@@ -438,7 +474,6 @@ public final class MeshPay implements AutoCloseable {
 
   private Payment refund(Certificate receipt, long units, int number)
       throws NotPaidException, IOException, WalletException {
-    awaited = null; // The receipt may be of what was waited for.
     Refunds refunds =
         new Refunds(
             wallet,

@@ -179,7 +179,7 @@ final class CommitteeHistory {
       throws CommandFailure, IOException, WalletException {
     List<Certificate> all =
         answered.payments().reversed().stream().map(ExecutedPayment::certificate).toList();
-    try (Wallet opened = Wallet.open(wallet.storage())) {
+    try (Wallet opened = wallet.open()) {
       output.warn(range.isEverything() ? opened.notice() : steps.notice(opened));
       Saved saved =
           new Saved(

@@ -1,6 +1,8 @@
 package io.meshpay.client.command;
 
+import io.meshpay.client.request.PaymentRequest;
 import io.meshpay.client.wallet.Wallet;
+import io.meshpay.protocol.order.Order;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +16,16 @@ record NextSteps(Path wallet, Path committee) {
   /** Shows all receipts. */
   String history() {
     return command("history") + " --json";
+  }
+
+  /** Tells whether a request has been paid. */
+  String check(PaymentRequest request) {
+    return command("request") + " " + Launcher.line("--check", request.text());
+  }
+
+  /** Gives a payment back. */
+  String refund(Order payment) {
+    return command("refund") + " --order " + Results.shortDigest(payment);
   }
 
   private String restore() {

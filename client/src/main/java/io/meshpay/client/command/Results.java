@@ -18,6 +18,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Orders, certificates and answers as JSON and as words. 64-bit numbers are decimal strings. */
 final class Results {
+  private static final int DIGEST_CHARACTERS_SHOWN = 16;
+
   private Results() {}
 
   /** Adds an amount: as people write it, and in the token's smallest unit. */
@@ -46,6 +48,11 @@ final class Results {
     ArrayNode votes = json.putArray("votes");
     certificate.votes().forEach(vote -> votes.add(name(committee, vote.authority())));
     json.put("receipt", new Receipt(certificate).text());
+  }
+
+  /** Names one payment. Payers choose order ids, so several payments can share an id. */
+  static String shortDigest(Order order) {
+    return order.digest().toHex().substring(0, DIGEST_CHARACTERS_SHOWN);
   }
 
   /** Who is paid, as text. */

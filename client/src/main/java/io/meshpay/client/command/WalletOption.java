@@ -1,6 +1,9 @@
 package io.meshpay.client.command;
 
 import io.meshpay.client.wallet.DiskWalletStorage;
+import io.meshpay.client.wallet.Wallet;
+import io.meshpay.client.wallet.WalletException;
+import java.io.IOException;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -8,6 +11,8 @@ import picocli.CommandLine.Option;
 /** {@code --wallet}. */
 @Command(defaultValueProvider = UserDefaults.class)
 final class WalletOption {
+  private static final long LOCK_TIMEOUT_MILLIS = 3_000;
+
   @Option(
       names = "--wallet",
       required = true,
@@ -20,10 +25,23 @@ final class WalletOption {
     return storage(file);
   }
 
+  /** Locks the wallet, waiting briefly if another command has it. */
+  Wallet open() throws CommandFailure, IOException, WalletException {
+    return shared().open();
+  }
+
+  SharedWallet shared() throws CommandFailure {
+    return new SharedWallet(checked(file), LOCK_TIMEOUT_MILLIS);
+  }
+
   static DiskWalletStorage storage(Path file) throws CommandFailure {
+    return new DiskWalletStorage(checked(file));
+  }
+
+  private static Path checked(Path file) throws CommandFailure {
     if (file.getFileName() == null || file.toString().isEmpty()) {
       throw CommandFailure.usage("--wallet needs the name of a file");
     }
-    return new DiskWalletStorage(file);
+    return file;
   }
 }

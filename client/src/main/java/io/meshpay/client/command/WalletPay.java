@@ -67,7 +67,7 @@ final class WalletPay extends WalletSubcommand {
     Committee committee = committeeOption.read();
     NextSteps next = new NextSteps(wallet.file, committeeOption.file);
     PaymentRequest wanted = wanted(committee);
-    try (Wallet opened = Wallet.open(wallet.storage())) {
+    try (Wallet opened = wallet.open()) {
       output.warn(next.notice(opened));
       if (receipt != null) {
         PendingOrder pending = opened.pendingOrder();

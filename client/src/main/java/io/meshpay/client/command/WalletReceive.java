@@ -69,7 +69,7 @@ final class WalletReceive extends WalletSubcommand {
     Certificate certificate = ReceiptFile.read(receipt).certificate();
     WalletVerify.check(committee, certificate);
     NextSteps next = new NextSteps(wallet.file, committeeOption.file);
-    try (Wallet opened = Wallet.open(wallet.storage())) {
+    try (Wallet opened = wallet.open()) {
       output.warn(next.notice(opened));
       String own = Address.format(opened.account());
       if (!Results.recipient(certificate.order()).equals(own)) {

@@ -89,7 +89,7 @@ final class WalletRefund extends WalletSubcommand {
     }
     Committee committee = committeeOption.read();
     NextSteps next = new NextSteps(wallet.file, committeeOption.file);
-    try (Wallet opened = Wallet.open(wallet.storage())) {
+    try (Wallet opened = wallet.open()) {
       output.warn(next.notice(opened));
       Certificate paid = paid(committee, opened);
       WalletVerify.check(committee, paid);

@@ -3,14 +3,8 @@ package io.meshpay.client.command;
 import io.meshpay.client.net.NoTransportException;
 import io.meshpay.client.request.PaymentRequest;
 import io.meshpay.client.request.QrCode;
-import io.meshpay.client.session.AwaitedPayment;
-import io.meshpay.client.session.IncomingPayments;
-import io.meshpay.client.session.PaymentResult;
-import io.meshpay.client.session.WalletSession;
 import io.meshpay.client.wallet.Wallet;
 import io.meshpay.client.wallet.WalletException;
-import io.meshpay.protocol.address.Address;
-import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.error.ExitCode;
@@ -19,6 +13,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -33,7 +28,7 @@ import tools.jackson.databind.node.ObjectNode;
       "Ask for a payment: prints a text, and on a terminal its QR code, which \"wallet pay"
           + " --request\" takes.",
       "With --wait it says when that is paid. A till hands out the goods then, and at exit code 0"
-          + " alone."
+          + " alone; 1 means not paid, and 3 unknown. The wallet can be used while it waits."
     },
     mixinStandardHelpOptions = true)
 final class WalletRequest extends WalletSubcommand {
@@ -42,12 +37,14 @@ final class WalletRequest extends WalletSubcommand {
   @Mixin TokenOption tokenOption;
   @Mixin NetworkOptions network;
 
+  @Option(names = "--amount", paramLabel = "AMOUNT", description = "How much, such as 12.50.")
+  @Nullable String amountText;
+
   @Option(
-      names = "--amount",
-      required = true,
-      paramLabel = "AMOUNT",
-      description = "How much, such as 12.50.")
-  String amountText;
+      names = "--check",
+      paramLabel = "REQUEST",
+      description = "Instead of making a request, tell whether this earlier one has been paid.")
+  @Nullable String earlier;
 
   @Option(
       names = "--for",
@@ -76,17 +73,45 @@ final class WalletRequest extends WalletSubcommand {
   @Override
   int run(Output output) throws CommandFailure, IOException, WalletException, NoTransportException {
     Committee committee = committeeOption.read();
-    Token token = tokenOption.of(committee);
-    try (Wallet opened = Wallet.open(wallet.storage())) {
+    if ((amountText == null) == (earlier == null)) {
+      throw CommandFailure.usage(
+          "give either --amount for a new request or --check for an earlier one");
+    }
+    NextSteps next = new NextSteps(wallet.file, committeeOption.file);
+    PaymentRequest request;
+    try (Wallet opened = wallet.open()) {
+      output.warn(next.notice(opened));
       opened.checkLedger(committee);
-      PaymentRequest request = request(opened, token);
+      request =
+          earlier == null
+              ? request(opened, tokenOption.of(committee))
+              : parse(earlier, opened, committee);
+    }
+    if (earlier == null) {
       show(output, request);
-      Long millis = waitMillis;
-      if (millis != null) {
-        await(output, committee, opened, request, millis);
+    }
+    if (waitMillis != null || earlier != null) {
+      try (Connection connection =
+          Connection.open(committee, network, spec.commandLine().getErr())) {
+        new RequestWait(output, connection, next, request)
+            .run(Objects.requireNonNullElse(waitMillis, 0L), failureDetails);
       }
     }
     return ExitCode.DONE;
+  }
+
+  private static PaymentRequest parse(String text, Wallet opened, Committee committee)
+      throws CommandFailure {
+    PaymentRequest request;
+    try {
+      request = PaymentRequest.parse(text, committee);
+    } catch (IllegalArgumentException e) {
+      throw CommandFailure.usage("invalid --check: " + e.getMessage());
+    }
+    if (!request.payee().equals(opened.account())) {
+      throw CommandFailure.usage("invalid --check: another wallet made that request; use that one");
+    }
+    return request;
   }
 
   private PaymentRequest request(Wallet opened, Token token) throws CommandFailure {
@@ -94,7 +119,7 @@ final class WalletRequest extends WalletSubcommand {
       return new PaymentRequest(
           opened.account(),
           token,
-          token.parseAmount(amountText),
+          token.parseAmount(Objects.requireNonNull(amountText)),
           UUID.randomUUID(),
           reference.strip());
     } catch (IllegalArgumentException e) {
@@ -119,43 +144,5 @@ final class WalletRequest extends WalletSubcommand {
     json.put("request", request.text());
     json.put("orderId", request.orderId().toString());
     output.result(json, request.text());
-  }
-
-  private void await(
-      Output output, Committee committee, Wallet opened, PaymentRequest request, long millis)
-      throws CommandFailure, IOException, WalletException, NoTransportException {
-    NextSteps next = new NextSteps(wallet.file, committeeOption.file);
-    try (Connection connection = Connection.open(committee, network, spec.commandLine().getErr())) {
-      IncomingPayments incoming = new IncomingPayments(connection.calls(), opened);
-      AwaitedPayment awaited = new AwaitedPayment(request, opened, incoming);
-      Certificate paid =
-          incoming.await(millis, authority -> awaited.look(authority, Connection.epochMicros()));
-      if (paid == null) {
-        throw CommandFailure.refused(
-            "NOT_PAID",
-            "it wasn't paid in time: don't hand out anything. It can still be paid; wallet history"
-                + " --from-committee --received shows whether it was");
-      }
-      note(connection.session(opened, next), request, paid);
-      ObjectNode json = Output.object();
-      json.put("status", "paid");
-      Results.putCertificate(json, committee, paid);
-      output.result(
-          json,
-          "Paid: "
-              + Results.amount(committee, paid.order())
-              + " by "
-              + Address.format(paid.order().payer())
-              + (request.reference().isEmpty() ? "." : ", for " + request.reference() + "."));
-    }
-  }
-
-  /** Whoever shows this receipt later gets nothing more for it. */
-  private static void note(WalletSession session, PaymentRequest request, Certificate paid)
-      throws CommandFailure, IOException, WalletException {
-    if (session.receive(paid, "request " + request.orderId())
-        instanceof PaymentResult.Refused refused) {
-      throw CommandFailure.refused(refused.code(), refused.message());
-    }
   }
 }

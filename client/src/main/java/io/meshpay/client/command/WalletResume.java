@@ -46,7 +46,7 @@ final class WalletResume extends WalletSubcommand {
   int run(Output output) throws CommandFailure, IOException, WalletException, NoTransportException {
     Committee committee = committeeOption.read();
     NextSteps next = new NextSteps(wallet.file, committeeOption.file);
-    try (Wallet opened = Wallet.open(wallet.storage())) {
+    try (Wallet opened = wallet.open()) {
       output.warn(next.notice(opened));
       PendingOrder pending = opened.pendingOrder();
       if (receipt != null && pending != null) {

@@ -76,7 +76,7 @@ final class WalletWithdraw extends WalletSubcommand {
     checkOptions();
     requireGateway(committee);
     NextSteps next = new NextSteps(wallet.file, committeeOption.file);
-    try (Wallet opened = Wallet.open(wallet.storage())) {
+    try (Wallet opened = wallet.open()) {
       output.warn(next.notice(opened));
       boolean isCertified =
           isCancelling

@@ -2,27 +2,20 @@ package io.meshpay.client.session;
 
 import io.meshpay.client.flow.HistoryQuestion;
 import io.meshpay.client.request.PaymentRequest;
-import io.meshpay.client.wallet.HistoryEntry;
-import io.meshpay.client.wallet.HistoryPage;
 import io.meshpay.client.wallet.Wallet;
 import io.meshpay.client.wallet.WalletException;
 import io.meshpay.protocol.certificate.Certificate;
-import io.meshpay.protocol.order.Order;
-import io.meshpay.protocol.sbe.HistoryRoles;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Looks for the payment of a request, for a payee who waits for it. */
 public final class AwaitedPayment {
-  /** How far back it looks at first, for a till that was started again meanwhile. */
-  private static final int EARLIER_MAX = 200;
-
   private final PaymentRequest request;
-  private final Wallet wallet;
+  private final WalletAccess wallet;
   private final IncomingPayments incoming;
-  private boolean hasLooked;
+  private List<Certificate> arrived = List.of();
+  private boolean isAnswered;
   private @Nullable Certificate found;
 
   /**
@@ -30,6 +23,11 @@ public final class AwaitedPayment {
    * @param incoming of the same
    */
   public AwaitedPayment(PaymentRequest request, Wallet wallet, IncomingPayments incoming) {
+    this(request, WalletAccess.of(wallet), incoming);
+  }
+
+  /** For a wallet that other processes use meanwhile. */
+  public AwaitedPayment(PaymentRequest request, WalletAccess wallet, IncomingPayments incoming) {
     this.request = request;
     this.wallet = wallet;
     this.incoming = incoming;
@@ -60,36 +58,40 @@ public final class AwaitedPayment {
     if (found != null) {
       return found;
     }
-    List<Certificate> fresh = incoming.takeIn(authority, nowMicros);
-    List<Certificate> candidates = new ArrayList<>(fresh == null ? List.of() : fresh);
-    if (!hasLooked) {
-      candidates.addAll(earlier());
-      hasLooked = true;
-    }
-    for (Certificate candidate : candidates) {
-      if (pays(candidate.order())) {
-        found = candidate;
-      }
-    }
+    isAnswered = incoming.takeIn(authority, nowMicros) != null;
+    return search();
+  }
+
+  /** Whether the last look reached an authority, and a quorum answers now. */
+  public boolean isCommitteeReachable() throws IOException {
+    return isAnswered && incoming.isQuorumReachable();
+  }
+
+  /**
+   * Asks a quorum at the end of a wait, as one authority may lag or withhold the payment.
+   *
+   * @return false if it remains unknown whether the request was paid; else see {@link #payment}
+   */
+  public boolean conclude(long nowMicros) throws IOException, WalletException {
+    boolean isQuorum = incoming.takeInFromQuorum(IncomingPayments.UNTIL_KNOWN, nowMicros);
+    return search() != null || isQuorum;
+  }
+
+  /** The payment of the request; null if it has not been found. */
+  public @Nullable Certificate payment() {
     return found;
   }
 
-  private List<Certificate> earlier() throws IOException, WalletException {
-    List<Certificate> received = new ArrayList<>();
-    HistoryPage page =
-        HistoryPage.read(wallet.view().history(), HistoryRoles.RECEIVED, 0, EARLIER_MAX);
-    for (HistoryPage.Payment payment : page.payments()) {
-      if (payment.entry() instanceof HistoryEntry.Received entry) {
-        received.add(entry.certificate());
-      }
-    }
-    return received;
+  /** All payments found under the request's id, whatever their amount, the oldest first. */
+  public List<Certificate> arrived() {
+    return arrived;
   }
 
-  /** Less is no payment of it, and more is no mistake that could be made with a request. */
-  private boolean pays(Order order) {
-    return order.orderId().equals(request.orderId())
-        && order.token() == request.token().id()
-        && order.amount() == request.amount();
+  /** Searches the whole history, as another command may have stored the payment. */
+  private @Nullable Certificate search() throws IOException, WalletException {
+    arrived = wallet.read(view -> view.history().received(request::isNamedBy));
+    found =
+        arrived.stream().filter(each -> request.isPaidBy(each.order())).findFirst().orElse(null);
+    return found;
   }
 }

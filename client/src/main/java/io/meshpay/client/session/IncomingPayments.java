@@ -2,12 +2,15 @@ package io.meshpay.client.session;
 
 import io.meshpay.client.flow.HistoryOutcome;
 import io.meshpay.client.flow.HistoryQuestion;
+import io.meshpay.client.flow.QueryOutcome;
 import io.meshpay.client.wallet.Wallet;
 import io.meshpay.client.wallet.WalletException;
 import io.meshpay.protocol.certificate.Certificate;
+import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.message.ExecutedPayment;
 import io.meshpay.protocol.sbe.HistoryRoles;
+import io.meshpay.protocol.value.PublicKey;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,8 +36,23 @@ public final class IncomingPayments {
   /** As they are kept in memory, about 1 KiB each. */
   private static final int PAYMENTS_MAX = 50_000;
 
+  /** The part of the time-out after which an authority is skipped, or a quorum given up on. */
+  private static final int PARTS_FOR_A_CHECK = 4;
+
+  /** Instead of a time to go back to: stop at the first payment that the wallet already has. */
+  public static final long UNTIL_KNOWN = Long.MAX_VALUE;
+
+  /**
+   * What one authority reported.
+   *
+   * @param certificates those that the wallet lacks, the oldest first
+   * @param isComplete false if payments in the requested period may have been archived
+   */
+  private record Fetched(List<Certificate> certificates, boolean isComplete) {}
+
   private final ClientCalls calls;
-  private final Wallet wallet;
+  private final PublicKey account;
+  private final WalletAccess wallet;
 
   /** Of those that wait. */
   private final Set<PaymentBell> bells = ConcurrentHashMap.newKeySet();
@@ -55,7 +73,13 @@ public final class IncomingPayments {
    * @param wallet of the account that is paid
    */
   public IncomingPayments(ClientCalls calls, Wallet wallet) {
+    this(calls, wallet.account(), WalletAccess.of(wallet));
+  }
+
+  /** For a wallet that is locked only while a payment is stored in it. */
+  public IncomingPayments(ClientCalls calls, PublicKey account, WalletAccess wallet) {
     this.calls = calls;
+    this.account = account;
     this.wallet = wallet;
   }
 
@@ -69,7 +93,7 @@ public final class IncomingPayments {
   public <T, E extends Exception> @Nullable T await(long millisMax, Look<T, E> look)
       throws IOException, WalletException, E {
     long endMicros = calls.nowMicros() + TimeUnit.MILLISECONDS.toMicros(millisMax);
-    try (PaymentBell bell = calls.bell(wallet.account(), bells)) {
+    try (PaymentBell bell = calls.bell(account, bells)) {
       T found = look.look(HistoryQuestion.ANY);
       long leftMicros = endMicros - calls.nowMicros();
       while (found == null && leftMicros > 0) {
@@ -104,50 +128,100 @@ public final class IncomingPayments {
    */
   public @Nullable List<Certificate> takeIn(int authority, long nowMicros)
       throws IOException, WalletException {
-    List<Certificate> lacking = authority == HistoryQuestion.ANY ? null : lacking(authority);
-    if (lacking == null) {
-      lacking = lacking(HistoryQuestion.ANY);
+    Fetched fetched =
+        authority == HistoryQuestion.ANY
+            ? null
+            : fetch(question(authority, 0, TOLD_PAYMENTS), PARTS_FOR_A_TELLER, UNTIL_KNOWN);
+    if (fetched == null) {
+      fetched = fetch(question(HistoryQuestion.ANY, 0, PAGE_PAYMENTS), 1, UNTIL_KNOWN);
     }
-    if (lacking != null) {
-      wallet.receive(calls.committee(), lacking, nowMicros);
+    if (fetched == null) {
+      return null;
     }
-    return lacking;
+    store(fetched, nowMicros);
+    return fetched.certificates();
+  }
+
+  /**
+   * Takes in what a quorum of authorities reports. Any two quorums share an honest authority, so no
+   * payment that a quorum has executed is missed.
+   *
+   * @param sinceMicros how far to go back, by the payers' clocks; or {@link #UNTIL_KNOWN}
+   * @return false if no quorum answered, so that payments may be missing
+   */
+  public boolean takeInFromQuorum(long sinceMicros, long nowMicros)
+      throws IOException, WalletException {
+    Committee committee = calls.committee();
+    int paymentsMax = sinceMicros == UNTIL_KNOWN ? PAGE_PAYMENTS : HistoryQuestion.PAYMENTS_MAX;
+    long answeredPower = 0;
+    for (int i = 0; i < committee.members().size() && answeredPower < committee.quorum(); i++) {
+      Fetched fetched = fetch(question(i, 0, paymentsMax), PARTS_FOR_A_CHECK, sinceMicros);
+      if (fetched != null) {
+        store(fetched, nowMicros);
+        answeredPower += fetched.isComplete() ? committee.members().get(i).votingPower() : 0;
+      }
+    }
+    return answeredPower >= committee.quorum();
+  }
+
+  /** Whether a quorum answers at the moment. */
+  public boolean isQuorumReachable() throws IOException {
+    return calls.begin().query(account, PARTS_FOR_A_CHECK) instanceof QueryOutcome.Answered;
+  }
+
+  private void store(Fetched fetched, long nowMicros) throws IOException, WalletException {
+    if (!fetched.certificates().isEmpty()) {
+      var _ =
+          wallet.write(open -> open.receive(calls.committee(), fetched.certificates(), nowMicros));
+    }
   }
 
   /**
    * Kept all at once: the next call stops at what is known, and would never see a gap before it.
    */
-  private @Nullable List<Certificate> lacking(int teller) throws IOException, WalletException {
+  private @Nullable Fetched fetch(HistoryQuestion first, int parts, long sinceMicros)
+      throws IOException, WalletException {
     List<Certificate> newestFirst = new ArrayList<>();
-    boolean isTold = teller != HistoryQuestion.ANY;
-    HistoryQuestion question = question(teller, 0, isTold ? TOLD_PAYMENTS : PAGE_PAYMENTS);
-    while (true) {
-      switch (calls.begin().history(question, isTold ? PARTS_FOR_A_TELLER : 1)) {
+    HistoryQuestion question = first;
+    for (int seen = 0; ; ) {
+      switch (calls.begin().history(question, parts)) {
         case HistoryOutcome.Answered page -> {
           if (page.payments().isEmpty() && page.nextBeforePosition() != 0) {
             return null; // All the time that there was has brought nothing.
           }
           List<Certificate> paid = paidByOthers(question, page);
-          List<Certificate> unknown = wallet.view().history().lacking(paid);
+          List<Certificate> unknown = wallet.read(view -> view.history().lacking(paid));
           newestFirst.addAll(unknown);
-          if (unknown.size() < paid.size()
-              || page.nextBeforePosition() == 0
-              || newestFirst.size() > PAYMENTS_MAX - PAGE_PAYMENTS) {
-            return newestFirst.reversed();
+          seen += page.payments().size();
+          boolean isFarEnough =
+              sinceMicros == UNTIL_KNOWN
+                  ? unknown.size() < paid.size()
+                  : isBefore(page, sinceMicros);
+          boolean isComplete = isFarEnough || page.nextBeforePosition() == 0;
+          if (isComplete || seen > PAYMENTS_MAX - PAGE_PAYMENTS) {
+            return new Fetched(newestFirst.reversed(), isComplete);
           }
-          question = question(page.authority(), page.nextBeforePosition(), PAGE_PAYMENTS);
+          int paymentsMax = Math.max(PAGE_PAYMENTS, first.paymentsMax());
+          question = question(page.authority(), page.nextBeforePosition(), paymentsMax);
         }
         case HistoryOutcome.NoAnswer none -> {
-          boolean isEnd = question.beforePosition() != 0 && isArchived(none);
-          return isEnd ? newestFirst.reversed() : null;
+          // One authority of several that has archived everything says nothing about the others.
+          boolean isEnd = question.authority() != HistoryQuestion.ANY && isArchived(none);
+          return isEnd ? new Fetched(newestFirst.reversed(), sinceMicros == UNTIL_KNOWN) : null;
         }
       }
     }
   }
 
+  /** A whole page must be older, as a single payer's clock may be wrong. */
+  private static boolean isBefore(HistoryOutcome.Answered page, long micros) {
+    return page.payments().stream()
+        .allMatch(each -> each.certificate().order().timestampMicros() < micros);
+  }
+
   private HistoryQuestion question(int authority, long beforePosition, int paymentsMax) {
     return new HistoryQuestion(
-        wallet.account(), HistoryRoles.RECEIVED, authority, beforePosition, paymentsMax);
+        account, HistoryRoles.RECEIVED, authority, beforePosition, paymentsMax);
   }
 
   private static List<Certificate> paidByOthers(

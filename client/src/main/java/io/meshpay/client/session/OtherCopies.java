@@ -94,10 +94,15 @@ final class OtherCopies {
    * authorities have its certificate.
    */
   PaymentResult onSpent(Order order) throws IOException, WalletException {
-    return calls.query(wallet.account()) instanceof QueryOutcome.Answered account
-            && account.nextSequenceNumber() > order.sequenceNumber()
-        ? spent(order, account.nextSequenceNumber())
-        : outcomeUnknown(order);
+    return switch (calls.query(wallet.account())) {
+      case QueryOutcome.NoQuorum none ->
+          new PaymentResult.NoQuorum(
+              none.answeredPower(), none.quorum(), none.answers(), staysPending());
+      case QueryOutcome.Answered account ->
+          account.nextSequenceNumber() > order.sequenceNumber()
+              ? spent(order, account.nextSequenceNumber())
+              : outcomeUnknown(order);
+    };
   }
 
   private PaymentResult spent(Order order, long next) throws IOException, WalletException {

@@ -2,10 +2,14 @@ package io.meshpay.client.wallet;
 
 import io.meshpay.client.wallet.WalletException.Reason;
 import io.meshpay.protocol.certificate.Certificate;
+import io.meshpay.protocol.order.Order;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
+import java.util.function.Predicate;
 import org.agrona.collections.LongHashSet;
 import org.jspecify.annotations.Nullable;
 
@@ -75,6 +79,19 @@ public final class History {
       }
     }
     return null;
+  }
+
+  /** The received payments that match, the oldest first. */
+  public List<Certificate> received(Predicate<Order> filter) throws IOException, WalletException {
+    Map<Order, Certificate> found = new LinkedHashMap<>();
+    Reader reader = read();
+    for (HistoryEntry entry = reader.next(); entry != null; entry = reader.next()) {
+      if (entry instanceof HistoryEntry.Received(Certificate certificate, _)
+          && filter.test(certificate.order())) {
+        found.putIfAbsent(certificate.order(), certificate);
+      }
+    }
+    return List.copyOf(found.values());
   }
 
   /** How much of it can't be read. */
