@@ -28,11 +28,24 @@ final class PaymentReport {
       @Nullable Path receipt,
       ObjectNode failureDetails)
       throws CommandFailure {
+    show("Paid", output, committee, result, next, receipt, failureDetails);
+  }
+
+  /** The same with another verb for a payment that was made. */
+  static void show(
+      String verb,
+      Output output,
+      Committee committee,
+      PaymentResult result,
+      NextSteps next,
+      @Nullable Path receipt,
+      ObjectNode failureDetails)
+      throws CommandFailure {
     switch (result) {
       case PaymentResult.Confirmed paid -> {
         ObjectNode json = paid("confirmed", paid.isResumed(), committee, paid.certificate());
         String written = write(output, json, receipt, paid.certificate(), next);
-        output.result(json, "Paid " + payment(committee, paid.certificate()) + "." + written);
+        output.result(json, verb + " " + payment(committee, paid.certificate()) + "." + written);
       }
       case PaymentResult.Certified paid -> {
         ObjectNode json = paid("certified", paid.isResumed(), committee, paid.certificate());
@@ -40,8 +53,9 @@ final class PaymentReport {
         String written = write(output, json, receipt, paid.certificate(), next);
         output.result(
             json,
-            "Paid %s: certified and final, not yet acknowledged by a quorum. To deliver it, run: %s%s"
+            "%s %s: certified and final, not yet acknowledged by a quorum. To deliver it, run: %s%s"
                 .formatted(
+                    verb,
                     payment(committee, paid.certificate()),
                     next.resume(),
                     written.isEmpty() ? "" : "\n" + written.strip()));

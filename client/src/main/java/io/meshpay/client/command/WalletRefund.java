@@ -4,22 +4,20 @@ import io.meshpay.client.net.NoTransportException;
 import io.meshpay.client.request.RefundId;
 import io.meshpay.client.session.PaymentResult;
 import io.meshpay.client.session.Refunds;
+import io.meshpay.client.session.Wording;
 import io.meshpay.client.wallet.History;
-import io.meshpay.client.wallet.HistoryEntry;
 import io.meshpay.client.wallet.Wallet;
 import io.meshpay.client.wallet.WalletException;
+import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.protocol.error.ExitCode;
-import io.meshpay.protocol.order.Order;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -42,7 +40,10 @@ import picocli.CommandLine.Option;
       "    --order 1c9d0a77 --amount 2.50"
     })
 final class WalletRefund extends WalletSubcommand {
-  private static final int NAMED_MAX = 5;
+  /** More than an id has before its first hyphen, so that no id can be mistaken for a digest. */
+  private static final int DIGEST_CHARACTERS_MIN = 9;
+
+  private static final int NAMED_MAX = 20;
 
   @Mixin WalletOption wallet;
   @Mixin CommitteeOption committeeOption;
@@ -59,7 +60,7 @@ final class WalletRefund extends WalletSubcommand {
       names = "--order",
       paramLabel = "ID",
       description =
-          "Instead: its order's id as \"wallet history\" shows it, or how that begins. Payments that"
+          "Instead: its order's id as \"wallet history\" shows it, or its digest, or how either begins. Payments that"
               + " nobody handed over a receipt of are there after \"wallet history --from-committee"
               + " --received --all --save\".")
   @Nullable String orderId;
@@ -108,7 +109,8 @@ final class WalletRefund extends WalletSubcommand {
               "Refund %d of that payment, %s, was paid before: nothing more was paid. For another one add --number %d."
                   .formatted(number, Results.amount(committee, made.order()), number + 1));
         } else {
-          PaymentReport.show(output, committee, result.payment(), next, null, failureDetails);
+          PaymentReport.show(
+              "Refunded", output, committee, result.payment(), next, null, failureDetails);
         }
         connection.linger();
       }
@@ -130,13 +132,11 @@ final class WalletRefund extends WalletSubcommand {
     if (begin.isEmpty()) {
       throw CommandFailure.usage("--order needs an order's id, or how it begins");
     }
-    Map<Order, Certificate> found = new LinkedHashMap<>();
-    History.Reader reader = opened.view().history().read();
-    for (HistoryEntry entry = reader.next(); entry != null; entry = reader.next()) {
-      if (entry instanceof HistoryEntry.Received received
-          && received.certificate().order().orderId().toString().startsWith(begin)) {
-        found.put(received.certificate().order(), received.certificate());
-      }
+    History history = opened.view().history();
+    List<Certificate> found =
+        history.received(order -> order.orderId().toString().startsWith(begin));
+    if (found.isEmpty() && begin.length() >= DIGEST_CHARACTERS_MIN) {
+      found = history.received(order -> order.digest().toHex().startsWith(begin));
     }
     if (found.isEmpty()) {
       throw CommandFailure.refused(
@@ -147,14 +147,22 @@ final class WalletRefund extends WalletSubcommand {
     }
     if (found.size() > 1) {
       List<String> all =
-          found.keySet().stream()
+          found.stream()
               .limit(NAMED_MAX)
-              .map(each -> each.orderId() + " of " + Results.amount(committee, each))
+              .map(Certificate::order)
+              .map(
+                  each ->
+                      "%n  --order %s  %s from %s at %s"
+                          .formatted(
+                              Results.shortDigest(each),
+                              Results.amount(committee, each),
+                              Address.format(each.payer()),
+                              Wording.time(each.timestampMicros())))
               .toList();
       throw CommandFailure.usage(
-          "%d payments begin with %s, such as %s; give more of the id, or the --receipt"
-              .formatted(found.size(), begin, String.join(", ", all)));
+          "%d payments begin with %s; name one by its digest (\"wallet history --json\" has all of them):%s"
+              .formatted(found.size(), begin, String.join("", all)));
     }
-    return found.values().iterator().next();
+    return found.getFirst();
   }
 }
