@@ -15,6 +15,7 @@ import io.meshpay.client.session.PaymentResult;
 import io.meshpay.client.session.Refunds;
 import io.meshpay.client.session.RequestPayments;
 import io.meshpay.client.session.WalletSession;
+import io.meshpay.client.session.Wording;
 import io.meshpay.client.wallet.DiskWalletStorage;
 import io.meshpay.client.wallet.HistoryEntry;
 import io.meshpay.client.wallet.HistoryPage;
@@ -28,6 +29,7 @@ import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.crypto.SigningKey;
+import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.sbe.HistoryRoles;
 import io.meshpay.protocol.sbe.Outcome;
 import java.io.IOException;
@@ -314,6 +316,24 @@ public final class MeshPay implements AutoCloseable {
           "OTHER_PAYEE", "the receipt is of a payment to " + payment.payee());
     }
     return results.payment(session.receive(certificate, sale));
+  }
+
+  /**
+   * Like {@link #receive(byte[], String)}, but refuses any other amount with the code {@code
+   * WRONG_AMOUNT}.
+   *
+   * @param amount the price, such as {@code 12.50 USD}
+   */
+  public synchronized Payment receive(byte[] receipt, String sale, String amount)
+      throws NotPaidException, IOException, WalletException {
+    WantedPayment wanted = WantedPayment.parse(committee, address(), amount);
+    Order order = results.verified(receipt).order();
+    if (order.token() != wanted.token().id() || order.amount() != wanted.units()) {
+      throw new NotPaidException(
+          "WRONG_AMOUNT",
+          Wording.wrongAmount(committee, order, wanted.token().id(), wanted.units()));
+    }
+    return receive(receipt, sale);
   }
 
   /**

@@ -11,6 +11,7 @@ import io.meshpay.client.wallet.WalletException;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.protocol.order.Order;
 import java.io.IOException;
@@ -36,6 +37,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class WalletReceive extends WalletSubcommand {
   @Mixin WalletOption wallet;
   @Mixin CommitteeOption committeeOption;
+  @Mixin TokenOption tokenOption;
   @Mixin NetworkOptions network;
 
   @Mixin UnusedPassphraseOption passphrase;
@@ -55,6 +57,13 @@ final class WalletReceive extends WalletSubcommand {
               + Wallet.SALE_CHARACTERS_MAX
               + " characters.")
   @Nullable String sale;
+
+  @Option(
+      names = "--amount",
+      paramLabel = "AMOUNT",
+      description =
+          "The price, such as 12.50. A receipt for any other amount is refused (WRONG_AMOUNT).")
+  @Nullable String amountText;
 
   @Override
   int run(Output output) throws CommandFailure, IOException, WalletException, NoTransportException {
@@ -80,6 +89,7 @@ final class WalletReceive extends WalletSubcommand {
                 + ", this wallet is "
                 + own);
       }
+      checkAmount(committee, certificate);
       try (Connection connection =
           Connection.open(committee, network, spec.commandLine().getErr())) {
         WalletSession session = connection.session(opened, next);
@@ -88,6 +98,23 @@ final class WalletReceive extends WalletSubcommand {
       }
     }
     return ExitCode.DONE;
+  }
+
+  private void checkAmount(Committee committee, Certificate certificate) throws CommandFailure {
+    if (amountText == null) {
+      if (tokenOption.symbol != null) {
+        throw CommandFailure.usage("--token needs --amount");
+      }
+      return;
+    }
+    Token token = tokenOption.of(committee);
+    long expected = TokenOption.amount(token, amountText);
+    Order order = certificate.order();
+    if (order.token() != token.id() || order.amount() != expected) {
+      Results.putCertificate(failureDetails, committee, certificate);
+      throw CommandFailure.refused(
+          "WRONG_AMOUNT", Wording.wrongAmount(committee, order, token.id(), expected));
+    }
   }
 
   private void receive(

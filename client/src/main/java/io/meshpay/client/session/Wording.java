@@ -88,6 +88,13 @@ public final class Wording {
     };
   }
 
+  /** Why a receipt does not pay the expected amount. */
+  public static String wrongAmount(Committee committee, Order paid, int tokenId, long units) {
+    return "the receipt is for %s, not %s, and was not accepted; ask for the right receipt, or refund this one"
+        .formatted(
+            amount(committee, paid.token(), paid.amount()), amount(committee, tokenId, units));
+  }
+
   /** Why nothing may be had for a receipt. */
   static String alreadyReceived(Committee committee, Certificate receipt, Reception reception) {
     Order order = receipt.order();
