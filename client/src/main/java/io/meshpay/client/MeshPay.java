@@ -437,9 +437,11 @@ public final class MeshPay implements AutoCloseable {
 
   private @Nullable Payment accept(PaymentRequest request, @Nullable Certificate paid)
       throws NotPaidException, IOException, WalletException {
-    return paid == null
-        ? null
-        : results.payment(session.receive(paid, "request " + request.orderId()));
+    if (paid == null) {
+      return null;
+    }
+    wallet.noteReference(request);
+    return results.payment(session.receive(paid, "request " + request.orderId()));
   }
 
   private static NotPaidException unknownWhetherPaid() {

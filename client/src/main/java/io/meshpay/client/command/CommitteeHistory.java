@@ -4,6 +4,7 @@ import io.meshpay.client.flow.HistoryOutcome;
 import io.meshpay.client.flow.HistoryQuestion;
 import io.meshpay.client.wallet.DiskWalletStorage;
 import io.meshpay.client.wallet.History;
+import io.meshpay.client.wallet.PaymentReferences;
 import io.meshpay.client.wallet.Wallet;
 import io.meshpay.client.wallet.WalletException;
 import io.meshpay.protocol.certificate.Certificate;
@@ -115,7 +116,8 @@ final class CommitteeHistory {
             question,
             range.day.zoneShown(),
             RefundedPayments.of(
-                answered.payments().stream().map(each -> each.certificate().order()).toList()));
+                answered.payments().stream().map(each -> each.certificate().order()).toList()),
+            wallet.shared().read(view -> PaymentReferences.read(view.history())));
     for (ExecutedPayment payment : answered.payments().reversed()) {
       listing.add(ListedPayment.executed(payment));
     }

@@ -2,12 +2,14 @@ package io.meshpay.client.command;
 
 import io.meshpay.client.flow.HistoryQuestion;
 import io.meshpay.client.request.RefundId;
+import io.meshpay.client.wallet.PaymentReferences;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.certificate.Receipt;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.sbe.HistoryRoles;
+import io.meshpay.protocol.text.SavedText;
 import java.time.ZoneId;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
@@ -26,6 +28,7 @@ final class HistoryListing {
   private final HistoryQuestion question;
   private final ZoneId zone;
   private final RefundedPayments refunded;
+  private final PaymentReferences references;
   private final ObjectNode json = Output.object();
   private final @Nullable JsonGenerator line;
   private boolean isEmpty = true;
@@ -42,7 +45,9 @@ final class HistoryListing {
       Committee committee,
       HistoryQuestion question,
       ZoneId zone,
-      RefundedPayments refunded) {
+      RefundedPayments refunded,
+      PaymentReferences references) {
+    this.references = references;
     this.output = output;
     this.committee = committee;
     this.question = question;
@@ -77,14 +82,16 @@ final class HistoryListing {
       return;
     }
     Order order = payment.order();
+    String reference = references.reference(order);
     output.line(
-        "%s  %-9s  %20s  %-4s %s  %s"
+        "%s  %-9s  %20s  %-4s %s  %s%s"
             .formatted(
                 DayOption.text(payment.atMicros(), zone),
                 payment.status(),
                 (isSent ? "-" : "+") + Results.amount(committee, order),
                 isSent ? "to" : "from",
                 isSent ? Results.recipient(order) : Address.format(order.payer()),
+                reference == null ? "" : "for \"" + SavedText.printable(reference) + "\"  ",
                 name(order)));
   }
 
@@ -107,6 +114,10 @@ final class HistoryListing {
     Certificate certificate = payment.certificate();
     if (certificate != null) {
       listed.put("receipt", new Receipt(certificate).text());
+    }
+    String reference = references.reference(payment.order());
+    if (reference != null) {
+      listed.put("reference", reference);
     }
     Order refundOf = refunded.by(payment.order());
     if (refundOf != null) {

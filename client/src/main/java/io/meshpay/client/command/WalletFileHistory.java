@@ -4,6 +4,7 @@ import io.meshpay.client.flow.HistoryQuestion;
 import io.meshpay.client.wallet.HistoryEntry;
 import io.meshpay.client.wallet.HistoryPage;
 import io.meshpay.client.wallet.HistoryPayments;
+import io.meshpay.client.wallet.PaymentReferences;
 import io.meshpay.client.wallet.PendingOrder;
 import io.meshpay.client.wallet.WalletException;
 import io.meshpay.client.wallet.WalletView;
@@ -64,7 +65,8 @@ final class WalletFileHistory {
         committee,
         new HistoryQuestion(view.account(), range.roles(), HistoryQuestion.ANY, 0, range.limit),
         range.day.zoneShown(),
-        RefundedPayments.of(view.history()));
+        RefundedPayments.of(view.history()),
+        PaymentReferences.read(view.history()));
   }
 
   private void add(HistoryListing listing, HistoryPage.Payment payment) {

@@ -86,6 +86,7 @@ final class WalletRequest extends WalletSubcommand {
           earlier == null
               ? request(opened, tokenOption.of(committee))
               : parse(earlier, opened, committee);
+      opened.noteReference(request);
     }
     if (earlier == null) {
       show(output, request);

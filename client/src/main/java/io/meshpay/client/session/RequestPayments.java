@@ -56,6 +56,7 @@ public final class RequestPayments {
       if (incomplete != null) {
         return new Result(incomplete, null);
       }
+      wallet.noteReference(request);
       long next = wallet.nextSequenceNumber();
       PaymentResult result =
           session.pay(signer, request.payee(), request.token().id(), request.amount(), next);

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * 4 acknowledged  an order's digest
  * 5 received      when i64, a certificate
  * 6 shown         when i64, an order's digest, what the receipt was for in UTF-8
+ *                 (also the text of a request: see {@link PaymentReferences})
  * 7 ended         a gateway's receipt of a withdrawal, without its header
  * </pre>
  */

@@ -1,5 +1,6 @@
 package io.meshpay.client.wallet;
 
+import io.meshpay.client.request.PaymentRequest;
 import io.meshpay.client.wallet.WalletException.Reason;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.certificate.TransferCertificate;
@@ -416,6 +417,16 @@ public final class Wallet implements AutoCloseable {
    */
   public void acknowledged(Digest order) throws IOException {
     received.acknowledged(order);
+  }
+
+  /** Stores what a request is for, unless that is empty or already stored. */
+  public void noteReference(PaymentRequest request) throws IOException, WalletException {
+    Digest key = PaymentReferences.key(request.orderId(), request.payee());
+    if (!request.reference().isEmpty() && !PaymentReferences.read(files.history()).has(key)) {
+      files.append(
+          List.of(HistoryFormat.encode(new Showing(key, 0, request.reference()))),
+          files.document());
+    }
   }
 
   /** The certificates of its history, for authorities that lag. */

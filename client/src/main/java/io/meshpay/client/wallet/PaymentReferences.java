@@ -1,0 +1,64 @@
+package io.meshpay.client.wallet;
+
+import io.meshpay.protocol.order.Order;
+import io.meshpay.protocol.order.TransferOrder;
+import io.meshpay.protocol.value.Digest;
+import io.meshpay.protocol.value.PublicKey;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the payments in a history were for, according to the requests that they paid.
+ *
+ * <p>A reference is stored as a {@link Showing} whose digest is derived from the request's id and
+ * payee. No order has that digest, so released versions skip the entry.
+ */
+public final class PaymentReferences {
+  private static final byte[] DOMAIN = "MeshPay reference\0".getBytes(StandardCharsets.US_ASCII);
+
+  private final Map<Digest, String> references = new HashMap<>();
+
+  private PaymentReferences() {}
+
+  /** Reads the references of a history. */
+  public static PaymentReferences read(History history) throws IOException, WalletException {
+    PaymentReferences all = new PaymentReferences();
+    for (HistoryScan scan = history.scan(); scan.next(); ) {
+      Showing note =
+          HistoryFormat.showing(scan.kind(), scan.buffer(), scan.offset(), scan.length());
+      if (note != null && !note.sale().isEmpty()) {
+        all.references.putIfAbsent(note.order(), note.sale());
+      }
+    }
+    return all;
+  }
+
+  /** The reference of the request that an order pays; null if none is known. */
+  public @Nullable String reference(Order order) {
+    return order instanceof TransferOrder transfer
+        ? references.get(key(transfer.orderId(), transfer.recipient()))
+        : null;
+  }
+
+  boolean has(Digest key) {
+    return references.containsKey(key);
+  }
+
+  static Digest key(UUID orderId, PublicKey payee) {
+    try {
+      MessageDigest sha256 = MessageDigest.getInstance("SHA-256");
+      sha256.update(DOMAIN);
+      sha256.update(orderId.toString().getBytes(StandardCharsets.US_ASCII));
+      sha256.update(payee.toBytes());
+      return Digest.finish(sha256);
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every Java platform has SHA-256", e);
+    }
+  }
+}
