@@ -1,6 +1,7 @@
 package io.meshpay.client.command;
 
 import io.meshpay.client.request.RefundId;
+import io.meshpay.client.session.IncomingPayments;
 import io.meshpay.client.session.Wording;
 import io.meshpay.client.wallet.DiskWalletStorage;
 import io.meshpay.client.wallet.History;
@@ -12,15 +13,20 @@ import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.error.ExitCode;
+import io.meshpay.protocol.file.FailureText;
 import io.meshpay.protocol.order.Order;
+import io.meshpay.protocol.value.PublicKey;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -30,14 +36,18 @@ import tools.jackson.databind.node.ObjectNode;
     description = {
       "Sum up what came in on a day, today by default: how many payments, and how much of each"
           + " token, and what was given back with \"refund\".",
-      "Counted are the receipts in the wallet's file. Fetch those that nobody handed over first,"
-          + " with \"history --from-committee --received --all --save\"."
+      "It first fetches the day's payments from the committee. Without a quorum it warns, and counts"
+          + " what the wallet's file has."
     },
     mixinStandardHelpOptions = true)
 final class WalletTakings extends WalletSubcommand {
   @Mixin WalletOption wallet;
   @Mixin CommitteeOption committeeOption;
   @Mixin DayOption day;
+  @Mixin NetworkOptions network;
+
+  @Option(names = "--offline", description = "Count only what the wallet's file has.")
+  boolean isOffline;
 
   /** What came in of one token, and what was given back of it or of what had come in earlier. */
   private record Sum(long payments, BigInteger units, long refunds, BigInteger refundedUnits) {
@@ -62,6 +72,7 @@ final class WalletTakings extends WalletSubcommand {
   int run(Output output) throws CommandFailure, IOException, WalletException {
     Committee committee = committeeOption.read();
     day.date = day.dateOrToday();
+    boolean isComplete = !isOffline && fetch(output, committee);
     try (DiskWalletStorage storage = wallet.storage()) {
       WalletView view = Wallet.view(storage);
       SortedMap<Integer, Sum> sums = new TreeMap<>();
@@ -78,9 +89,35 @@ final class WalletTakings extends WalletSubcommand {
           sums.merge(certificate.order().token(), Sum.ofRefund(certificate.order()), Sum::plus);
         }
       }
-      show(output, committee, view, sums, reader.damagedBytes());
+      show(output, committee, view, sums, reader.damagedBytes(), isComplete);
     }
     return ExitCode.DONE;
+  }
+
+  /** Takes in the payments and refunds that the wallet lacks; returns whether it has all now. */
+  private boolean fetch(Output output, Committee committee)
+      throws CommandFailure, IOException, WalletException {
+    SharedWallet shared = wallet.shared();
+    PublicKey account = shared.read(WalletView::account);
+    Instant start = day.dateOrToday().atStartOfDay(day.zoneOfDay()).toInstant();
+    NextSteps next = new NextSteps(wallet.file, committeeOption.file);
+    String problem = "no quorum of authorities supplied the day's history";
+    try (Connection connection = Connection.open(committee, network, spec.commandLine().getErr())) {
+      if (new IncomingPayments(connection.calls(), account, shared)
+              .takeInFromQuorum(
+                  TimeUnit.SECONDS.toMicros(start.getEpochSecond()), Connection.epochMicros())
+          && shared.write(
+              open -> {
+                output.warn(next.notice(open));
+                return connection.session(open, next).recoverSentHistory() == null;
+              })) {
+        return true;
+      }
+    } catch (WalletException | IOException e) {
+      problem = FailureText.describe(e);
+    }
+    output.warn("the takings may be incomplete, as only the wallet's file was counted: " + problem);
+    return false;
   }
 
   private void show(
@@ -88,7 +125,8 @@ final class WalletTakings extends WalletSubcommand {
       Committee committee,
       WalletView view,
       SortedMap<Integer, Sum> sums,
-      long damagedBytes) {
+      long damagedBytes,
+      boolean isComplete) {
     String when = " on " + day.date + " (" + day.zoneOfDay() + ")";
     ObjectNode json = Output.object();
     json.put("address", Address.format(view.account()));
@@ -115,6 +153,9 @@ final class WalletTakings extends WalletSubcommand {
         });
     if (damagedBytes > 0) {
       json.put("damagedBytes", damagedBytes);
+    }
+    if (!isOffline) {
+      json.put("complete", isComplete);
     }
     output.result(
         json, lines.isEmpty() ? new String[] {"nothing" + when} : lines.toArray(String[]::new));

@@ -59,7 +59,7 @@ final class WalletTakingsTest {
   }
 
   private Result takings(Object... options) {
-    Object[] command = {"takings", "--wallet", wallet, "--committee", committeeFile};
+    Object[] command = {"takings", "--wallet", wallet, "--committee", committeeFile, "--offline"};
     return WalletCommands.with(options, command);
   }
 
