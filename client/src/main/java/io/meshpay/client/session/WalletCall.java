@@ -82,8 +82,17 @@ final class WalletCall {
           draft.isSame(order) && (onlyNumber == null || onlyNumber == order.sequenceNumber());
       return isSame ? resume() : unfinished(order);
     }
-    confirmEarlier();
     OpenWithdrawal begun = wallet.openWithdrawal();
+    if (draft instanceof Draft.Withdrawal withdrawal
+        && (begun == null || !draft.isSame(begun.certificate().order()))
+        && IbanCheck.findInvalid(withdrawal.recipient()) instanceof String iban) {
+      return refused(
+          "INVALID_IBAN",
+          iban
+              + " is not a valid IBAN: its check digits or its length are wrong. Nothing was"
+              + " signed; correct it and try again");
+    }
+    confirmEarlier();
     if (draft instanceof Draft.Withdrawal && begun != null) {
       if (draft.isSame(begun.certificate().order())) {
         return new PaymentResult.Confirmed(begun.certificate(), true); // What is left is to end it.

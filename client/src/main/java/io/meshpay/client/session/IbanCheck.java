@@ -1,0 +1,60 @@
+package io.meshpay.client.session;
+
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.iban4j.CountryCode;
+import org.iban4j.IbanUtil;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds a mistyped IBAN in the free text that names a withdrawal's recipient. An IBAN is a country
+ * code, two check digits and an account number whose length depends on the country (ISO 13616).
+ * Text that does not look like one is accepted, as gateways also pay to other recipients.
+ */
+final class IbanCheck {
+  private static final Pattern START =
+      Pattern.compile("(?<![\\p{L}\\p{N}])(?:IBAN)?([A-Z]{2})[\\h.-]*(?:[0-9][0-9A-Z]|O[0-9])");
+
+  private static final Pattern SEPARATOR = Pattern.compile("[\\h.-]");
+
+  /** Fewer digits than these, as in "DE12 cash desk", are not meant as an IBAN. */
+  private static final int DIGITS_MIN = 10;
+
+  /** No country's IBAN begins with a longer word than a bank's code of four letters. */
+  private static final Pattern WORD = Pattern.compile("[A-Z]{2}[0-9]{1,2}[A-Z]{5}.*");
+
+  private IbanCheck() {}
+
+  /** Returns the first invalid IBAN in a text, without separators; null if there is none. */
+  static @Nullable String findInvalid(String recipient) {
+    String text = recipient.toUpperCase(Locale.ROOT);
+    Matcher start = START.matcher(text);
+    for (int from = 0; start.find(from); ) {
+      from = start.end(1);
+      CountryCode country = CountryCode.getByCode(start.group(1));
+      if (country == null || !IbanUtil.isSupportedCountry(country)) {
+        continue;
+      }
+      int length = IbanUtil.getIbanLength(country);
+      StringBuilder iban = new StringBuilder();
+      int end = start.start(1);
+      // Stops only between groups, so that a surplus digit makes the IBAN too long.
+      for (; end < text.length(); end++) {
+        char each = text.charAt(end);
+        if (Character.isLetterOrDigit(each)) {
+          iban.append(each);
+        } else if (iban.length() >= length || !SEPARATOR.matcher(String.valueOf(each)).matches()) {
+          break;
+        }
+      }
+      if (IbanUtil.isValid(iban.toString())) {
+        from = end;
+      } else if (iban.chars().filter(Character::isDigit).count() >= DIGITS_MIN
+          && !WORD.matcher(iban).matches()) {
+        return iban.toString();
+      }
+    }
+    return null;
+  }
+}
