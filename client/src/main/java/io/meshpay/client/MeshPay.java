@@ -278,6 +278,13 @@ public final class MeshPay implements AutoCloseable {
    */
   public synchronized boolean cancelWithdrawal()
       throws NotPaidException, IOException, WalletException {
+    if (wallet.openWithdrawal() == null
+        && wallet.pendingOrder() == null
+        && !session.recoverWithdrawal()) {
+      throw new NotPaidException(
+          NotPaidException.NO_QUORUM,
+          "no quorum answered, so it is unknown whether a withdrawal is unfinished; try again later");
+    }
     wallet.cancelWithdrawal(key, committee);
     if (wallet.openWithdrawal() == null && wallet.view().cancellation() != null) {
       var _ = results.payment(session.resume());

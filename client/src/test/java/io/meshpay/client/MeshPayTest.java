@@ -241,6 +241,23 @@ final class MeshPayTest {
   }
 
   @Test
+  void aTillNamesAnotherAmountAndDoesNotTakeSilenceForNo() throws Exception {
+    try (MeshPay guest = open("guest");
+        MeshPay stall = open("stall")) {
+      String request = stall.request("3 USD", "table 1");
+      Payment less = guest.payRequest(request.replace("3.00", "2.00"));
+      assertEquals("ALREADY_PAID", refusal(() -> guest.payRequest(request)));
+      assertNull(stall.paid(request));
+      assertEquals(List.of(less), stall.paymentsFor(request));
+      byte[] receipt = less.receipt().getBytes(StandardCharsets.US_ASCII);
+      assertEquals("WRONG_AMOUNT", refusal(() -> stall.receive(receipt, "slip 1", "3 USD")));
+      server.setMute(0, true);
+      server.setMute(1, true);
+      assertEquals("NO_QUORUM", refusal(() -> stall.paid(request)));
+    }
+  }
+
+  @Test
   void olderAuthoritiesAreAskedNowAndThen() throws Exception {
     for (int authority = 0; authority < 4; authority++) {
       server.setTelling(authority, false);

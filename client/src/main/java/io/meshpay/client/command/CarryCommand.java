@@ -291,7 +291,8 @@ public final class CarryCommand extends WalletSubcommand {
       }
     }
     if (isUntilPaid) {
-      throw CommandFailure.noQuorum("nothing has been paid to this wallet in that time");
+      throw CommandFailure.noQuorum(
+          "no payment has reached this wallet in that time, though one may have been made; ask the payer for the receipt");
     }
     if (isPaid) {
       return ExitCode.DONE;

@@ -78,6 +78,9 @@ final class WalletWithdraw extends WalletSubcommand {
     NextSteps next = new NextSteps(wallet.file, committeeOption.file);
     try (Wallet opened = wallet.open()) {
       output.warn(next.notice(opened));
+      if (isCancelling && opened.openWithdrawal() == null && opened.pendingOrder() == null) {
+        recover(output, committee, opened, next);
+      }
       boolean isCertified =
           isCancelling
               ? isToBeCancelled(opened, committee, next)
@@ -115,6 +118,18 @@ final class WalletWithdraw extends WalletSubcommand {
       }
     }
     return ExitCode.DONE;
+  }
+
+  /** A restored wallet may not know of the withdrawal that is to be cancelled. */
+  private void recover(Output output, Committee committee, Wallet opened, NextSteps next)
+      throws CommandFailure, IOException, WalletException {
+    try (Connection connection = Connection.open(committee, network, spec.commandLine().getErr())) {
+      WalletSession session = connection.session(opened, next);
+      output.warn(
+          session.recoverWithdrawal()
+              ? session.notice()
+              : "no quorum answered, so it is unknown whether a copy of this wallet has begun a withdrawal");
+    }
   }
 
   /** Has a new withdrawal certified, or the one that was signed before and interrupted. */

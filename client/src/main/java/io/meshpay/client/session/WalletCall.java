@@ -18,6 +18,7 @@ import io.meshpay.protocol.crypto.SignatureVerifier;
 import io.meshpay.protocol.crypto.Signer;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.order.Order;
+import io.meshpay.protocol.order.WithdrawalOrder;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.Objects;
@@ -83,9 +84,12 @@ final class WalletCall {
       return isSame ? resume() : unfinished(order);
     }
     OpenWithdrawal begun = wallet.openWithdrawal();
-    if (draft instanceof Draft.Withdrawal withdrawal
-        && (begun == null || !draft.isSame(begun.certificate().order()))
-        && IbanCheck.findInvalid(withdrawal.recipient()) instanceof String iban) {
+    boolean isNew = begun == null || !draft.isSame(begun.certificate().order());
+    String iban =
+        isNew && draft instanceof Draft.Withdrawal withdrawal
+            ? IbanCheck.findInvalid(withdrawal.recipient())
+            : null;
+    if (iban != null) {
       return refused(
           "INVALID_IBAN",
           iban
@@ -296,6 +300,22 @@ final class WalletCall {
   private void takeInExecuted(QueryOutcome.Answered account) throws IOException, WalletException {
     long next = account.nextSequenceNumber();
     copies.takeIn(wallet.nextSequenceNumber(), next, next);
+  }
+
+  /** Takes in a withdrawal that only the committee knows of; false if no quorum answered. */
+  boolean recoverWithdrawal() throws IOException, WalletException {
+    wallet.checkLedger(committee);
+    if (!(calls.query(wallet.account(), PARTS_FOR_A_REASON)
+        instanceof QueryOutcome.Answered account)) {
+      return false;
+    }
+    if (wallet.pendingOrder() == null) {
+      takeInExecuted(account);
+      if (copies.unfinished(account) instanceof WithdrawalOrder order) {
+        wallet.adopt(committee, order);
+      }
+    }
+    return true;
   }
 
   /** Finishes what authorities know to be unfinished, though this wallet doesn't. */

@@ -123,6 +123,16 @@ public final class WalletSession {
     return begin().settle(signer);
   }
 
+  /**
+   * Takes in a withdrawal that a copy of the wallet began, or that was begun after the backup from
+   * which it was restored, so that it can be cancelled.
+   *
+   * @return false if no quorum answered
+   */
+  public boolean recoverWithdrawal() throws IOException, WalletException {
+    return begin().recoverWithdrawal();
+  }
+
   /** Finishes the pending payment, and brings the committee those that it hasn't confirmed. */
   public PaymentResult resume() throws IOException, WalletException {
     return begin().resume();

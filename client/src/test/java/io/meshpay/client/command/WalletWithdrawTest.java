@@ -91,7 +91,14 @@ final class WalletWithdrawTest {
 
   private Result withdraw(Object... more) {
     return WalletCommands.with(
-        more, "withdraw", "--wallet", walletFile, "--committee", committeeFile, "--json");
+        more,
+        "withdraw",
+        "--wallet",
+        walletFile,
+        "--committee",
+        committeeFile,
+        "--json",
+        "--timeout=0.2");
   }
 
   private void assertRefused(String code, String part, Object... more) throws Exception {

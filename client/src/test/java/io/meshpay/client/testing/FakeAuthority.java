@@ -20,6 +20,7 @@ import io.meshpay.protocol.message.HistoryResponse;
 import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.message.TransferRequest;
 import io.meshpay.protocol.message.TransferResponse;
+import io.meshpay.protocol.message.WithdrawalRequest;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.protocol.value.PublicKey;
@@ -60,6 +61,7 @@ public final class FakeAuthority {
   private final List<Certificate> journal = new ArrayList<>();
 
   private int forgotten;
+  private volatile boolean isPartitioned;
 
   public FakeAuthority(TestCommittee committee, int index) {
     this.committee = committee;
@@ -110,11 +112,18 @@ public final class FakeAuthority {
     account(order.sender()).favourite = order;
   }
 
+  /** From now on it refuses withdrawals as PARTITIONED. */
+  public void partition() {
+    isPartitioned = true;
+  }
+
   /** Answers a request. */
   public Message.Response answer(Message.Request request) {
     requests.add(request);
     return switch (request) {
       case TransferRequest transfer -> vote(transfer);
+      case WithdrawalRequest _ ->
+          error(request, isPartitioned ? ErrorCode.PARTITIONED : ErrorCode.UNSUPPORTED, 0);
       case ConfirmationRequest confirmation -> confirm(confirmation);
       case AccountInfoRequest query -> info(query);
       case HistoryRequest query -> history(query);
