@@ -78,9 +78,9 @@ final class ShellSessionTest {
   void helpDoesNotDemandWhatIsPreset() throws IOException {
     session.preset("--wallet", folder.resolve("my.wallet"));
 
-    assertEquals(ExitCode.DONE, script("help pay"));
+    assertEquals(ExitCode.DONE, script("help receive"));
 
     assertTrue(said.toString().contains("[--wallet=FILE]"), said::toString);
-    assertFalse(said.toString().contains("[--committee=FILE]"), said::toString);
+    assertFalse(said.toString().contains("[--receipt=FILE]"), said::toString);
   }
 }
