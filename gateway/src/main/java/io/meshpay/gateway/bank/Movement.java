@@ -1,38 +1,29 @@
 package io.meshpay.gateway.bank;
 
-import java.math.BigDecimal;
+import io.meshpay.gateway.ledger.BankLine;
 
 /**
- * A payment that came to a bank account or left it.
+ * A line of the file that is being read.
  *
- * @param place where it stands in the statement, for people
- * @param id names it for ever, in whichever statement it stands
- * @param reference what the bank calls it, or else its payer; may be empty
- * @param endToEndId what its payer has called it; may be empty
- * @param currency by ISO 4217
- * @param isReversal whether it takes back an earlier one
- * @param payer his name; may be empty
- * @param text all that was written for its recipient, line ends and gaps where banks put them
+ * @param place its position in the file, such as {@code entry 3.2}
+ * @param remark why it cannot be credited, or the reason code of a return; may be empty
  */
-record Movement(
-    String place,
-    String id,
-    String reference,
-    String endToEndId,
-    BigDecimal amount,
-    String currency,
-    boolean isCredit,
-    boolean isReversal,
-    String payer,
-    String text) {
-  /** The payment as somebody finds it at his bank. */
+record Movement(String place, BankLine line, String remark) {
+  /** The payment as the treasurer finds it at the bank. */
   String describe() {
-    return "%s: %s %s%s%s"
+    return place + ": " + describe(line);
+  }
+
+  static String describe(BankLine line) {
+    int decimals = Math.max(line.amount().scale(), 2);
+    return "%s %s%s%s%s"
         .formatted(
-            place,
-            amount.toPlainString(),
-            currency,
-            payer.isEmpty() ? "" : (isCredit ? " from " : " of ") + payer,
-            reference.isEmpty() ? "" : ", reference " + reference);
+            line.amount().setScale(decimals).toPlainString(),
+            line.currency(),
+            line.partyName().isEmpty()
+                ? ""
+                : (line.isCredit() ? " from " : " to ") + line.partyName(),
+            line.day() == null ? "" : " on " + line.day(),
+            line.reference().isEmpty() ? "" : ", reference " + line.reference());
   }
 }

@@ -10,11 +10,18 @@ import java.io.IOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.apache.commons.csv.CSVFormat;
-import org.apache.commons.csv.CSVPrinter;
+import org.apache.commons.csv.QuoteMode;
 
 /** Withdrawals as a CSV (RFC 4180) that any spreadsheet program opens as it is meant. */
 public final class WithdrawalSheet {
+  /** Spreadsheet programs of some locales split cells at these too. */
+  private static final Pattern OTHER_SEPARATOR = Pattern.compile("[;\t]");
+
+  private static final CSVFormat QUOTED =
+      CSVFormat.RFC4180.builder().setQuoteMode(QuoteMode.NON_NUMERIC).get();
+
   private WithdrawalSheet() {}
 
   /** Returns the file's text. */
@@ -22,26 +29,25 @@ public final class WithdrawalSheet {
       throws IOException {
     // Excel takes a file without this mark for one in the country's old encoding.
     StringBuilder text = new StringBuilder().append(SavedText.MARK);
-    CSVFormat format =
-        CSVFormat.RFC4180
-            .builder()
-            .setHeader("number", "amount", "token", "to", "iban", "address", "ended_at", "order")
-            .get();
-    try (CSVPrinter out = new CSVPrinter(text, format)) {
-      for (BookedWithdrawal each : withdrawals) {
-        Withdrawal withdrawal = each.withdrawal();
-        Token token = committee.tokenBySymbol(withdrawal.token());
-        BankRecipient bank = BankRecipient.find(withdrawal.recipient());
-        out.printRecord(
-            each.id(),
-            token == null ? "?" : token.format(withdrawal.amount()),
-            withdrawal.token(),
-            PlainCell.of(withdrawal.recipient()),
-            bank == null ? "" : bank.iban(),
-            withdrawal.account(),
-            Instant.ofEpochMilli(each.endedMillis()).truncatedTo(ChronoUnit.SECONDS),
-            PlainCell.of(each.reference()));
-      }
+    text.append("number,amount,token,to,iban,address,ended_at,order\r\n");
+    for (BookedWithdrawal each : withdrawals) {
+      Withdrawal withdrawal = each.withdrawal();
+      Token token = committee.tokenBySymbol(withdrawal.token());
+      BankRecipient bank = BankRecipient.find(withdrawal.recipient());
+      String recipient = PlainCell.of(withdrawal.recipient());
+      String order = PlainCell.of(each.reference());
+      boolean hasSeparator = OTHER_SEPARATOR.matcher(recipient + order).find();
+      (hasSeparator ? QUOTED : CSVFormat.RFC4180)
+          .printRecord(
+              text,
+              each.id(),
+              token == null ? "?" : token.format(withdrawal.amount()),
+              withdrawal.token(),
+              recipient,
+              bank == null ? "" : bank.iban(),
+              withdrawal.account(),
+              Instant.ofEpochMilli(each.endedMillis()).truncatedTo(ChronoUnit.SECONDS),
+              order);
     }
     return text.toString();
   }

@@ -1,6 +1,7 @@
 package io.meshpay.gateway.bank;
 
 import io.meshpay.gateway.office.SafeXml;
+import io.meshpay.protocol.text.SavedText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -41,6 +42,12 @@ record XmlElement(String name, String text, String currency, List<XmlElement> ch
     }
     return new XmlElement(
         name, text.toString().strip(), currency == null ? "" : currency, children);
+  }
+
+  /** Appends the element in a form that does not depend on layout, prefixes or encoding. */
+  void appendContents(StringBuilder out) {
+    out.append('<').append(name).append(currency).append('>').append(SavedText.withoutGaps(text));
+    children.forEach(each -> each.appendContents(out));
   }
 
   /** All elements that a path such as {@code NtryDtls/TxDtls} leads to. */

@@ -1,6 +1,7 @@
 package io.meshpay.gateway.command;
 
 import io.meshpay.client.command.Output;
+import io.meshpay.gateway.bank.Reconciliation;
 import io.meshpay.gateway.ledger.BookedWithdrawal;
 import io.meshpay.gateway.ledger.Booking;
 import io.meshpay.gateway.ledger.Credit;
@@ -23,11 +24,14 @@ final class CreditOutcome {
   private static final int NAMES_MAX = 10;
 
   private final Committee committee;
+  private final Token defaultToken;
   private final boolean isTrial;
   private final boolean isStatement;
   private final List<String> problems;
   private final List<PlannedCredit> fresh = new ArrayList<>();
   private final List<BookedWithdrawal> paid = new ArrayList<>();
+  private final List<BookedWithdrawal> returned = new ArrayList<>();
+  private final List<String> notes = new ArrayList<>();
 
   /** What is new of each token, in smallest units. */
   private final Map<Token, BigInteger> sums = new LinkedHashMap<>();
@@ -43,7 +47,16 @@ final class CreditOutcome {
     this.isTrial = isTrial;
     isStatement = incoming.isStatement();
     problems = new ArrayList<>(incoming.credits().problems());
-    incoming.tokens().forEach(each -> sums.put(each, BigInteger.ZERO));
+    defaultToken = incoming.token();
+  }
+
+  /** Takes what bank files mean besides their new credits. */
+  void take(Reconciliation reconciled) {
+    problems.addAll(reconciled.credits().problems());
+    notes.addAll(reconciled.notes());
+    paid.addAll(reconciled.paid());
+    returned.addAll(reconciled.returned());
+    before += reconciled.creditedBefore();
   }
 
   /** Takes what the books say, one for each credit. */
@@ -51,6 +64,7 @@ final class CreditOutcome {
     for (int i = 0; i < bookings.size(); i++) {
       Booking booking = bookings.get(i);
       PlannedCredit each = planned.get(i);
+      sums.putIfAbsent(tokenOf(each.credit()), BigInteger.ZERO);
       if (booking.isNew()) {
         fresh.add(each);
         sums.merge(
@@ -72,7 +86,7 @@ final class CreditOutcome {
             amount(booked),
             isSameWallet ? "" : " for " + booked.account(),
             isStatement
-                ? "the bank has used a reference twice: credit it with --to, --amount and --id"
+                ? "a list has used its key: credit it with --to, --amount and --id"
                 : "for new money give another --batch or id");
   }
 
@@ -83,11 +97,6 @@ final class CreditOutcome {
 
   private String amount(Credit credit) {
     return tokenOf(credit).format(credit.amount()) + " " + credit.token();
-  }
-
-  /** Takes a withdrawal that the bank has paid, as nobody knew before. */
-  void paid(BookedWithdrawal withdrawal) {
-    paid.add(withdrawal);
   }
 
   void problem(String text) {
@@ -108,6 +117,9 @@ final class CreditOutcome {
   }
 
   void report(Output output) {
+    if (sums.isEmpty()) {
+      sums.put(defaultToken, BigInteger.ZERO);
+    }
     List<String> lines = new ArrayList<>();
     lines.add(
         "%s %s in %s."
@@ -141,18 +153,31 @@ final class CreditOutcome {
           "Paid out as well: %s that had been booked before."
               .formatted(count(paidOut - fresh.size(), "credit")));
     }
-    if (!paid.isEmpty()) {
-      lines.add(isTrial ? "Paid by the bank, to be noted:" : "Noted, as the bank has paid them:");
-      paid.forEach(
-          each ->
-              lines.add(
-                  "  withdrawal %d to %s".formatted(each.id(), each.withdrawal().recipient())));
-    }
+    addWithdrawals(
+        lines,
+        isTrial ? "Paid by the bank, to be noted:" : "Noted, as the bank has paid them:",
+        paid);
+    addWithdrawals(
+        lines,
+        "Returned by the bank and owed again; check the account before the next order:",
+        returned);
+    lines.addAll(notes);
     if (!problems.isEmpty()) {
       lines.add("Left out: " + count(problems.size(), isStatement ? "payment" : "line"));
       problems.forEach(each -> lines.add("  " + each));
     }
     output.result(json(), lines.stream().map(SavedText::printable).toArray(String[]::new));
+  }
+
+  private static void addWithdrawals(
+      List<String> lines, String heading, List<BookedWithdrawal> withdrawals) {
+    if (!withdrawals.isEmpty()) {
+      lines.add(heading);
+      withdrawals.forEach(
+          each ->
+              lines.add(
+                  "  withdrawal %d to %s".formatted(each.id(), each.withdrawal().recipient())));
+    }
   }
 
   /** It may be somebody else who is called so. */
@@ -185,6 +210,9 @@ final class CreditOutcome {
     if (isStatement) {
       ArrayNode withdrawals = json.putArray("paidWithdrawals");
       paid.forEach(each -> withdrawals.add(Long.toString(each.id())));
+      ArrayNode owed = json.putArray("returnedWithdrawals");
+      returned.forEach(each -> owed.add(Long.toString(each.id())));
+      notes.forEach(json.putArray("notes")::add);
     }
     return json;
   }

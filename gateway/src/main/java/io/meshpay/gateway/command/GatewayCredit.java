@@ -1,25 +1,23 @@
 package io.meshpay.gateway.command;
 
-import io.meshpay.client.MeshPay;
 import io.meshpay.client.command.CommandFailure;
 import io.meshpay.client.command.Output;
 import io.meshpay.client.command.TokenOption;
 import io.meshpay.client.wallet.WalletException;
-import io.meshpay.gateway.bank.PaidTransfer;
+import io.meshpay.gateway.bank.BankStatement;
+import io.meshpay.gateway.bank.Reconciliation;
 import io.meshpay.gateway.desk.WalletCards;
-import io.meshpay.gateway.ledger.BookedWithdrawal;
 import io.meshpay.gateway.ledger.Credit;
+import io.meshpay.gateway.ledger.CreditLimits;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
-import io.meshpay.gateway.ledger.WithdrawalBooks;
 import io.meshpay.protocol.committee.Committee;
-import io.meshpay.protocol.console.Progress;
 import io.meshpay.protocol.error.ExitCode;
-import io.meshpay.protocol.file.FailureText;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -34,10 +32,10 @@ import picocli.CommandLine.Option;
       "Bring in money that somebody has paid outside of the mesh, as cash at a desk or by bank.",
       "It is booked first and then paid out on the mesh. If that is interrupted, \"gateway resume\""
           + " goes on, and nobody gets anything twice.",
-      "From a bank's statement, who has paid into the account gets his money on the mesh if he has"
-          + " written his address (mp1...) as the purpose of the payment. Statements may overlap:"
-          + " the bank's references say what is new. Withdrawals that the bank has paid by an order"
-          + " of \"gateway withdrawals --pain001\" are noted as paid."
+      "From a bank file (camt.052, camt.053 or camt.054), each booked payment is credited to the"
+          + " address (mp1...) in its remittance text, unless the bank has taken it back. Files may"
+          + " overlap and may be read in any order. Payouts of \"gateway withdrawals --pain001\" are"
+          + " recorded as paid, and are owed again if the bank returns them."
     },
     mixinStandardHelpOptions = true,
     footer = {
@@ -51,9 +49,6 @@ import picocli.CommandLine.Option;
       "    --file statement.xml"
     })
 final class GatewayCredit extends GatewaySubcommand {
-  /** Names what comes by bank, whichever file says so. */
-  private static final String STATEMENTS = "bank";
-
   @Mixin BooksOptions books;
   @Mixin MeshOptions mesh;
   @Mixin ListOptions list;
@@ -80,9 +75,8 @@ final class GatewayCredit extends GatewaySubcommand {
     CreditOutcome outcome = new CreditOutcome(committee, incoming, isTrial);
     if (isTrial) {
       try (PrimaryLedger ledger = books.open()) {
-        List<PlannedCredit> planned = plan(ledger, incoming);
+        List<PlannedCredit> planned = plan(ledger, committee, incoming, outcome);
         outcome.take(planned, ledger.preview(credits(planned)));
-        notePaid(ledger.withdrawals(), committee, incoming, outcome);
       }
     } else {
       credit(committee, incoming, outcome);
@@ -104,42 +98,41 @@ final class GatewayCredit extends GatewaySubcommand {
     }
   }
 
-  /** Notes the withdrawals that the bank has paid, or finds them for a trial. */
-  private void notePaid(
-      WithdrawalBooks withdrawals, Committee committee, Incoming incoming, CreditOutcome outcome)
-      throws LedgerException {
-    for (PaidTransfer each : incoming.transfers()) {
-      try {
-        BookedWithdrawal paid = each.find(withdrawals, committee);
-        if (paid != null && (isTrial || withdrawals.paid(paid.id(), each.reference()))) {
-          outcome.paid(paid);
-        }
-      } catch (IllegalArgumentException otherAmount) {
-        outcome.problem(FailureText.describe(otherAmount));
-      }
-    }
-  }
-
   private void credit(Committee committee, Incoming incoming, CreditOutcome outcome)
       throws CommandFailure, IOException, WalletException, LedgerException {
-    try (MeshPay meshpay = mesh.open(books.wallet, committee);
-        PrimaryLedger ledger = books.open()) {
-      List<PlannedCredit> planned = plan(ledger, incoming);
+    try (DeskSession session =
+        DeskSession.open(books, mesh, committee, spec.commandLine().getErr())) {
+      PrimaryLedger ledger = session.ledger();
+      List<PlannedCredit> planned = plan(ledger, committee, incoming, outcome);
       if (cards != null) {
         writeCards(cards, planned);
       }
       outcome.take(planned, ledger.book(credits(planned)));
-      notePaid(ledger.withdrawals(), committee, incoming, outcome);
-      Progress progress = Progress.on(spec.commandLine().getErr());
-      outcome.paidOut(new Payout(books, mesh, progress).run(ledger, meshpay, committee));
+      // A statement omits the credits that an interrupted reading has booked but not paid.
+      outcome.paidOut(incoming.isStatement() ? session.payAll() : session.pay(credits(planned)));
     }
   }
 
-  private List<PlannedCredit> plan(PrimaryLedger ledger, Incoming incoming)
+  /** The credits to book. Those that are left out are reported to the outcome. */
+  private List<PlannedCredit> plan(
+      PrimaryLedger ledger, Committee committee, Incoming incoming, CreditOutcome outcome)
       throws CommandFailure, IOException, WalletException, LedgerException {
-    return incoming.isStatement()
-        ? PlannedCredit.of(incoming.credits().lines(), STATEMENTS, null, isTrial)
-        : ListPlan.of(ledger, list, incoming.credits().lines(), isTrial);
+    BankStatement statement = incoming.statement();
+    if (statement != null) {
+      Reconciliation reconciled = statement.reconcile(ledger, isTrial);
+      outcome.take(reconciled);
+      return PlannedCredit.of(reconciled.credits().lines(), Reconciliation.BATCH, null, isTrial);
+    }
+    List<PlannedCredit> accepted = new ArrayList<>();
+    for (PlannedCredit each : ListPlan.of(ledger, list, incoming.credits().lines(), isTrial)) {
+      String violation = CreditLimits.violation(committee, each.credit());
+      if (violation == null) {
+        accepted.add(each);
+      } else {
+        outcome.problem(each.place() + ": " + violation);
+      }
+    }
+    return accepted;
   }
 
   private static void writeCards(Path file, List<PlannedCredit> planned) throws IOException {

@@ -3,8 +3,6 @@ package io.meshpay.gateway.command;
 import io.meshpay.client.command.CommandFailure;
 import io.meshpay.client.command.TokenOption;
 import io.meshpay.gateway.bank.BankStatement;
-import io.meshpay.gateway.bank.PaidTransfer;
-import io.meshpay.gateway.desk.CreditLine;
 import io.meshpay.gateway.desk.CreditList;
 import io.meshpay.gateway.office.Archive;
 import io.meshpay.gateway.office.FileKind;
@@ -24,15 +22,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a desk is given at once.
  *
- * @param tokens those that may be credited, at least one
- * @param transfers withdrawals that a bank has paid
- * @param isStatement whether it is a bank's statement, which names each payment itself
+ * @param credits those of a list; a statement's are known only once it is compared with the ledger
+ * @param token that of a list, or the one in which a statement's total of zero is shown
+ * @param statement null for a list
  */
-record Incoming(
-    CreditList credits, List<Token> tokens, List<PaidTransfer> transfers, boolean isStatement) {
+record Incoming(CreditList credits, Token token, @Nullable BankStatement statement) {
   /** Credits that people have written down. */
   static Incoming list(CreditList credits, Token token) {
-    return new Incoming(credits, List.of(token), List.of(), false);
+    return new Incoming(credits, token, null);
+  }
+
+  boolean isStatement() {
+    return statement != null;
   }
 
   /**
@@ -87,20 +88,10 @@ record Incoming(
 
   private static Incoming statement(
       Collection<byte[]> files, @Nullable Charset encoding, Committee committee) {
-    BankStatement read = BankStatement.read(files, encoding, committee);
-    List<Token> credited =
-        committee.tokens().stream()
-            .filter(
-                token ->
-                    read.credits().lines().stream()
-                        .map(CreditLine::token)
-                        .anyMatch(token.symbol()::equals))
-            .toList();
     return new Incoming(
-        read.credits(),
-        credited.isEmpty() ? List.of(committee.tokens().getFirst()) : credited,
-        read.transfers(),
-        true);
+        new CreditList(List.of(), List.of()),
+        committee.tokens().getFirst(),
+        BankStatement.read(files, encoding, committee));
   }
 
   /** A text file in this encoding, or in what it says itself. */

@@ -5,22 +5,42 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.gateway.desk.CreditLine;
+import io.meshpay.gateway.desk.CreditList;
+import io.meshpay.gateway.ledger.LedgerDatabase;
+import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.testing.Seed;
 import io.meshpay.testing.TestCommittee;
 import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 final class BankStatementTest {
   private static final Committee COMMITTEE = TestCommittee.of(1, 1, 1, 1).committee();
   private static final String ANNA = Address.format(TestCommittee.key(1).publicKey());
   private static final String BEN = Address.format(TestCommittee.key(2).publicKey());
+
+  /** It stays empty, because every reading is a dry run. */
+  private static @Nullable PrimaryLedger ledger;
+
+  @BeforeAll
+  static void open(@TempDir Path folder) throws Exception {
+    ledger = LedgerDatabase.inFile(folder.resolve("gateway.books"), () -> 0);
+  }
+
+  @AfterAll
+  static void close() {
+    Objects.requireNonNull(ledger).close();
+  }
 
   private static String document(int version, String... statements) {
     return """
@@ -45,30 +65,37 @@ final class BankStatementTest {
         .formatted(amount, reference, String.join("", more), text);
   }
 
-  private static BankStatement read(String document) throws Exception {
-    return BankStatement.read(List.of(document.getBytes(StandardCharsets.UTF_8)), null, COMMITTEE);
+  private static CreditList read(String document) throws Exception {
+    return readIn(document, "UTF-8", null);
   }
 
-  private static List<String> ids(BankStatement read) {
-    assertEquals(List.of(), read.credits().problems());
-    return read.credits().lines().stream().map(CreditLine::id).toList();
+  private static List<String> ids(CreditList read) {
+    assertEquals(List.of(), read.problems());
+    return read.lines().stream().map(CreditLine::id).toList();
   }
 
   private static String problem(String entry) throws Exception {
-    BankStatement read = read(document(2, statement(entry)));
-    assertEquals(List.of(), read.credits().lines());
-    assertEquals(1, read.credits().problems().size());
-    return read.credits().problems().getFirst();
+    CreditList read = read(document(2, statement(entry)));
+    assertEquals(List.of(), read.lines());
+    assertEquals(1, read.problems().size());
+    return read.problems().getFirst();
   }
 
   @Test
   void whoHasWrittenHisAddressIsCredited() throws Exception {
-    BankStatement read = read(document(2, statement(entry("12.50", "4711", "For me " + ANNA))));
+    CreditList read = read(document(2, statement(entry("12.50", "4711", "For me " + ANNA))));
+    // Ledgers and the mesh store the id, so it must never change.
     assertEquals(
         List.of(
             new CreditLine(
-                "entry 1", "DE89370400440532013000 4711", "Anna", "", ANNA, "USD", 1_250)),
-        read.credits().lines());
+                "entry 1",
+                "2026-12-21/cbb922b8c18e35e9a2b545a9/1",
+                "Anna",
+                "",
+                ANNA,
+                "USD",
+                1_250)),
+        read.lines());
   }
 
   @Test
@@ -77,9 +104,7 @@ final class BankStatementTest {
     String later =
         old.replace("<Sts>BOOK</Sts>", "<Sts><Cd>BOOK</Cd></Sts>")
             .replace("<Dbtr><Nm>Anna</Nm></Dbtr>", "<Dbtr><Pty><Nm>Anna</Nm></Pty></Dbtr>");
-    assertEquals(
-        read(document(2, statement(old))).credits(),
-        read(document(13, statement(later))).credits());
+    assertEquals(read(document(2, statement(old))), read(document(13, statement(later))));
   }
 
   @Test
@@ -97,13 +122,14 @@ final class BankStatementTest {
   @Test
   void whatCannotBeTakenIsNamedWithPayerAmountAndReference() throws Exception {
     assertEquals(
-        "entry 1: 20.00 USD from Anna, reference 4711: it names no address (mp1...)",
-        problem(entry("20.00", "4711", "for the party")));
+        "entry 1: 20.00 USD from Anna on 2026-12-21, reference 4711: it names no address (mp1...)."
+            + " If it is a top-up, credit it with --to, --amount and --id ID",
+        problem(entry("20.00", "4711", "for the party")).replaceFirst("\\S+$", "ID"));
     assertTrue(problem(entry("20", "1", ANNA.replace("q", "p"))).contains("its address is wrong"));
-    assertTrue(problem(entry("20", "1", ANNA + " " + BEN)).endsWith("it names several addresses"));
+    assertTrue(problem(entry("20", "1", ANNA + " " + BEN)).contains("it names several addresses"));
     assertTrue(
         problem(entry("20", "1", ANNA).replace("USD", "SEK"))
-            .endsWith("the committee has no token SEK"));
+            .contains("the committee has no token SEK"));
     assertTrue(problem(entry("20.001", "1", ANNA)).contains("has more decimals than USD"));
     assertEquals("entry 1: \"-20\" is no amount", problem(entry("-20", "1", ANNA)));
   }
@@ -117,7 +143,7 @@ final class BankStatementTest {
     }
     assertTrue(
         problem(credit.replace("<Sts>", "<RvslInd>true</RvslInd><Sts>"))
-            .endsWith("the bank has taken back a debit, so it is nobody's"));
+            .contains("it returns or reverses a debit"));
     assertTrue(
         problem(credit.replace("CRDT</CdtDbtInd>", "DBIT</CdtDbtInd><RvslInd>true</RvslInd>"))
             .endsWith("if it was credited, that is still with " + ANNA));
@@ -128,9 +154,9 @@ final class BankStatementTest {
     String first = entry("20", "NOTPROVIDED", ANNA, "<Refs><EndToEndId>rent</EndToEndId></Refs>");
     String second = first.replace("2026-12-21", "2026-12-22");
     List<String> days = ids(read(document(2, statement(first, first), statement(first, second))));
-    assertEquals(days.get(0), days.get(2), "the statements overlap");
-    assertEquals(days.get(0) + " #2", days.get(1), "he has paid the same twice on one day");
-    assertTrue(!days.get(3).startsWith(days.get(0)), "he has paid it on the next day again");
+    assertEquals(3, days.size(), "the statements overlap");
+    assertEquals(days.get(0).replaceFirst("1$", "2"), days.get(1), "two equal payments on one day");
+    assertTrue(days.get(2).startsWith("2026-12-22/"), "the same payment on the next day");
     String renumbered = first.replace("<NtryRef>1<", "<NtryRef>8<");
     assertEquals(
         days.subList(0, 1),
@@ -153,35 +179,25 @@ final class BankStatementTest {
   @Test
   void paymentsThatWereBookedTogetherAreCreditedEach() throws Exception {
     String second = "<AmtDtls><TxAmt><Amt Ccy=\"USD\">2.50</Amt></TxAmt></AmtDtls>";
-    BankStatement read = read(document(2, statement(batch("7.50", second))));
-    assertEquals(List.of("DE89370400440532013000 a", "DE89370400440532013000 all"), ids(read));
-    assertEquals(
-        List.of(500L, 250L), read.credits().lines().stream().map(CreditLine::amount).toList());
-    assertEquals(
-        "entry 1: its payments come to 7.50, but 7.00 was booked", problem(batch("7.00", second)));
-    assertEquals("entry 1: not all of its payments say how much", problem(batch("7.50", "")));
+    CreditList read = read(document(2, statement(batch("7.50", second))));
+    assertEquals(List.of(ANNA, BEN), read.lines().stream().map(CreditLine::address).toList());
+    assertEquals(List.of(500L, 250L), read.lines().stream().map(CreditLine::amount).toList());
+    assertTrue(
+        problem(batch("7.00", second)).contains("its payments come to 7.50, but 7.00 was booked"));
+    assertTrue(problem(batch("7.50", "")).contains("not all of its payments say how much"));
     String alone = entry("7.50", "1", ANNA);
     String counted = "<NtryDtls><Btch><NbOfTxs>3</NbOfTxs></Btch>";
-    assertTrue(
-        problem(alone.replace("<NtryDtls>", counted))
-            .startsWith("entry 1: 3 payments were booked"));
+    assertTrue(problem(alone.replace("<NtryDtls>", counted)).contains("3 payments were booked"));
     String salaries = alone.replace("<NtryDtls>", counted).replace("CRDT", "DBIT");
     assertEquals(List.of(), ids(read(document(2, statement(salaries)))));
   }
 
   @Test
   void otherMessagesAreRefusedByName() {
-    for (String[] other :
-        new String[][] {
-          {"BkToCstmrAcctRpt", "camt.052"},
-          {"BkToCstmrDbtCdtNtfctn", "camt.054"},
-          {"CstmrCdtTrfInitn", "no statement of a bank"}
-        }) {
-      String document = document(2, statement()).replace("BkToCstmrStmt", other[0]);
-      IllegalArgumentException refused =
-          assertThrows(IllegalArgumentException.class, () -> read(document));
-      assertTrue(String.valueOf(refused.getMessage()).contains(other[1]), refused.getMessage());
-    }
+    String document = document(2, statement()).replace("BkToCstmrStmt", "CstmrCdtTrfInitn");
+    IllegalArgumentException refused =
+        assertThrows(IllegalArgumentException.class, () -> read(document));
+    assertTrue(String.valueOf(refused.getMessage()).contains("no statement of a bank"));
   }
 
   /** The JDK's parser allows a document 100,000 by default. */
@@ -209,8 +225,8 @@ final class BankStatementTest {
   @Test
   void itIsTheSameHoweverAnEditorSavesIt() throws Exception {
     String document = document(2, statement(entry("1", "1", ANNA).replace("Anna", "Zo\u00eb")));
-    BankStatement plain = read(document);
-    assertEquals("Zo\u00eb", plain.credits().lines().getFirst().name());
+    CreditList plain = read(document);
+    assertEquals("Zo\u00eb", plain.lines().getFirst().name());
     assertEquals(plain, read("\ufeff" + document));
     assertEquals(plain, read("\r\n\r\n" + document.replace("\n", "\r\n")));
     assertEquals(plain, readIn(document, "UTF-16", null));
@@ -222,10 +238,12 @@ final class BankStatementTest {
     assertTrue(String.valueOf(refused.getMessage()).contains("--encoding"), refused.getMessage());
   }
 
-  private static BankStatement readIn(String document, String encoding, @Nullable Charset named)
+  private static CreditList readIn(String document, String encoding, @Nullable Charset named)
       throws Exception {
     return BankStatement.read(
-        List.of(document.getBytes(Charset.forName(encoding))), named, COMMITTEE);
+            List.of(document.getBytes(Charset.forName(encoding))), named, COMMITTEE)
+        .reconcile(Objects.requireNonNull(ledger), true)
+        .credits();
   }
 
   @Test
@@ -241,7 +259,7 @@ final class BankStatementTest {
               + whole.substring(other, other + random.nextInt(40))
               + whole.substring(to);
       try {
-        read(changed).credits().lines().forEach(each -> assertTrue(each.amount() > 0));
+        read(changed).lines().forEach(each -> assertTrue(each.amount() > 0));
       } catch (IllegalArgumentException refused) {
         assertTrue(!String.valueOf(refused.getMessage()).isEmpty());
       }

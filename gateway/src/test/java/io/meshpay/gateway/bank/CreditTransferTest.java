@@ -130,12 +130,9 @@ final class CreditTransferTest {
   @Test
   void aPaymentIsKnownByItsNameInTheseBooksAlone() {
     BookedWithdrawal seventh = withdrawal(7, EUR, 1, "");
-    String name = TransferName.of(seventh);
-    assertEquals(7, TransferName.number(name));
-    assertTrue(TransferName.isOf(seventh, " " + name.toLowerCase(Locale.ROOT)));
-    BookedWithdrawal others =
-        new BookedWithdrawal(7, withdrawal(8, EUR, 1, "").withdrawal(), 0, null, "");
-    assertFalse(TransferName.isOf(others, name));
-    assertEquals(0, TransferName.number("NOTPROVIDED"));
+    String hash = TransferName.hashIn(" " + TransferName.of(seventh).toLowerCase(Locale.ROOT));
+    assertTrue(TransferName.hashes(seventh.withdrawal()).contains(hash));
+    assertFalse(TransferName.hashes(withdrawal(8, EUR, 1, "").withdrawal()).contains(hash));
+    assertEquals("", TransferName.hashIn("NOTPROVIDED"));
   }
 }

@@ -48,19 +48,22 @@ final class BankFilesTest {
 
   private BookedWithdrawal withdraw(long number, long amount, String to) throws Exception {
     try (PrimaryLedger books = books()) {
-      return books
-          .withdrawals()
-          .end(
-              new Withdrawal(
-                  "mp1anna",
-                  number,
-                  "USD",
-                  amount,
-                  to,
-                  false,
-                  "mp1gate",
-                  "of " + number,
-                  "receipt"));
+      BookedWithdrawal ended =
+          books
+              .withdrawals()
+              .end(
+                  new Withdrawal(
+                      "mp1anna",
+                      number,
+                      "USD",
+                      amount,
+                      to,
+                      false,
+                      "mp1gate",
+                      "of " + number,
+                      "receipt"));
+      books.withdrawals().told(ended.id());
+      return books.withdrawals().after(ended.id() - 1, 1).getFirst();
     }
   }
 
@@ -170,12 +173,16 @@ final class BankFilesTest {
     assertEquals("1", trial.path("paidWithdrawals").path(0).asString());
     assertEquals(
         List.of(
-            "entry 4: 7.00 USD, reference B7.00: it names no address (mp1...)",
-            "entry 5: 5.00 USD, reference B5.00: the payment of withdrawal 2 came back: its"
-                + " recipient is still to be paid",
+            "entry 4: 7.00 USD, reference B7.00: it names no address (mp1...). If it is a top-up,"
+                + " credit it with --to, --amount and --id ID",
             "entry 3: 4.99 USD, reference B4.99: withdrawal 2 is of 5.00 USD, so it isn't noted as"
                 + " paid"),
-        trial.path("problems").valueStream().map(JsonNode::asString).toList());
+        trial
+            .path("problems")
+            .valueStream()
+            .map(each -> each.asString().replaceFirst("undated/\\S+$", "ID"))
+            .toList());
+    assertEquals("2", trial.path("returnedWithdrawals").path(0).asString());
     try (PrimaryLedger books = books()) {
       assertEquals(List.of(), books.after(0, 10));
       assertEquals(List.of(paid, other), books.withdrawals().payable(10));
@@ -203,6 +210,7 @@ final class BankFilesTest {
   void aSheetHoldsTextAsText() throws Exception {
     withdraw(0, 2_000, "=HYPERLINK(\"http://example.org\"), \"Zo\u00eb\"");
     withdraw(1, 500, IBAN);
+    withdraw(2, 100, "cash;desk");
     Path sheet = folder.resolve("payable.csv");
     run(0, "withdrawals", "--csv", sheet);
     List<String> lines = List.of(Files.readString(sheet).split("\r\n"));
@@ -214,5 +222,6 @@ final class BankFilesTest {
                 "1,20.00,USD,\"'=HYPERLINK(\"\"http://example.org\"\"), \"\"Zo\u00eb\"\"\",,mp1anna,"),
         lines.get(1));
     assertTrue(lines.get(2).startsWith("2,5.00,USD," + IBAN + ",DE02120300000000202051,"));
+    assertTrue(lines.get(3).contains(",\"cash;desk\","), lines.get(3));
   }
 }

@@ -1,0 +1,99 @@
+package io.meshpay.gateway.bank;
+
+import io.meshpay.gateway.ledger.BankLine;
+import io.meshpay.gateway.ledger.BankLine.Kind;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** The lines of all bank files that were ever read, grouped, and which of them are read now. */
+final class BankHistory {
+  private final List<PaymentGroup> groups;
+  private final Map<String, List<Movement>> current = new HashMap<>();
+  private final Map<String, List<PaymentGroup>> series = new HashMap<>();
+  private final Map<String, List<BankLine>> entries = new HashMap<>();
+
+  /**
+   * @param lines all lines, the current ones included, in the order in which they were first read
+   */
+  BankHistory(Collection<BankLine> lines, List<Movement> movements) {
+    groups =
+        lines.stream()
+            .collect(
+                Collectors.groupingBy(PaymentGroup::idOf, LinkedHashMap::new, Collectors.toList()))
+            .values()
+            .stream()
+            .map(PaymentGroup::new)
+            .toList();
+    movements.forEach(
+        each -> current.computeIfAbsent(each.line().key(), _ -> new ArrayList<>()).add(each));
+    groups.forEach(
+        each -> series.computeIfAbsent(seriesOf(each.first()), _ -> new ArrayList<>()).add(each));
+    lines.forEach(each -> entries.computeIfAbsent(entryOf(each), _ -> new ArrayList<>()).add(each));
+  }
+
+  private static String seriesOf(BankLine line) {
+    String subject = line.kind() == Kind.REVERSAL ? "" : line.subject();
+    return "%s %s %s %s %s"
+        .formatted(line.kind(), line.isCredit(), line.currency(), line.amount(), subject);
+  }
+
+  private static String entryOf(BankLine line) {
+    return "%s %s %s %s"
+        .formatted(line.day(), line.isCredit(), line.currency(), line.entryAmount());
+  }
+
+  /** The groups of a kind, in the order in which they were first read. */
+  List<PaymentGroup> groups(Kind kind) {
+    return groups.stream().filter(each -> each.first().kind() == kind).toList();
+  }
+
+  /** The group's lines in the files that are being read. */
+  List<Movement> current(PaymentGroup group) {
+    return group.lines().stream()
+        .flatMap(each -> current.getOrDefault(each.key(), List.of()).stream())
+        .toList();
+  }
+
+  boolean isCurrent(BankLine line) {
+    return current.containsKey(line.key());
+  }
+
+  /** Where a line is, for messages. */
+  String place(BankLine line) {
+    List<Movement> movements = current.get(line.key());
+    return movements == null ? "an earlier file" : movements.getFirst().place();
+  }
+
+  String describe(BankLine line) {
+    return place(line) + ": " + Movement.describe(line);
+  }
+
+  /** The other groups that may hold the same payments: see {@link PaymentGroup#mayRepeat}. */
+  List<PaymentGroup> twins(PaymentGroup group) {
+    return series(group).stream().filter(group::mayRepeat).toList();
+  }
+
+  /** Whether a group that was read earlier may hold the same payments. */
+  boolean hasEarlierTwin(PaymentGroup group) {
+    List<PaymentGroup> all = series(group);
+    return all.subList(0, all.indexOf(group)).stream().anyMatch(group::mayRepeat);
+  }
+
+  private List<PaymentGroup> series(PaymentGroup group) {
+    return series.getOrDefault(seriesOf(group.first()), List.of());
+  }
+
+  /** The lines of other formats that may describe the same entry, with more or fewer details. */
+  List<BankLine> sameEntry(BankLine line) {
+    return entries.getOrDefault(entryOf(line), List.of()).stream()
+        .filter(each -> each.format() != line.format())
+        .filter(each -> LineComparison.mayShareAccount(each, line))
+        .filter(each -> !LineComparison.areDistinct(each, line))
+        .toList();
+  }
+}

@@ -1,0 +1,161 @@
+package io.meshpay.gateway.bank;
+
+import io.meshpay.gateway.desk.ShortHash;
+import io.meshpay.gateway.ledger.BankLine;
+import io.meshpay.gateway.ledger.BankLine.Format;
+import io.meshpay.gateway.ledger.BankLine.Kind;
+import java.time.LocalDate;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+
+/**
+ * All lines about equal payments: the same account, day, direction, amount and subject.
+ *
+ * <p>References cannot name a payment, because banks reuse them and vary them between formats. They
+ * only serve to count. The payments of a group are interchangeable and are numbered from 1, and
+ * their count is the size of a set of lines that are pairwise distinct. That count is never too
+ * high, whichever files are read in whichever order, and the day's camt.053 makes it exact. The
+ * idempotency keys thus depend only on the bank's data and survive a restore of the ledger.
+ */
+final class PaymentGroup {
+  private static final int HASH_DIGITS = 24;
+
+  /** How far weekends and holidays can move a booking day between two formats. */
+  private static final int SHIFT_DAYS_MAX = 5;
+
+  private final String id;
+  private final List<BankLine> lines;
+  private final List<BankLine> payments;
+
+  /**
+   * @param lines in the order in which they were first read
+   */
+  PaymentGroup(List<BankLine> lines) {
+    this.lines = lines;
+    id = idOf(lines.getFirst());
+    payments = distinct(lines);
+  }
+
+  /** The id of a line's group. It is a part of idempotency keys and must never change. */
+  static String idOf(BankLine line) {
+    // The text of a reversal may be missing from one format.
+    String subject = line.kind() == Kind.REVERSAL ? "" : line.subject();
+    String contents =
+        String.join(
+            "\n",
+            line.kind().name(),
+            line.isCredit() ? "CRDT" : "DBIT",
+            line.account(),
+            line.currency(),
+            line.amount().toPlainString(),
+            subject);
+    return Objects.toString(line.day(), "undated") + "/" + ShortHash.of(contents, HASH_DIGITS);
+  }
+
+  /** Extends the largest report of each format greedily, and takes the first largest result. */
+  private static List<BankLine> distinct(List<BankLine> lines) {
+    Map<Format, List<BankLine>> seeds = new LinkedHashMap<>();
+    lines.stream()
+        .collect(Collectors.groupingBy(BankLine::report, LinkedHashMap::new, Collectors.toList()))
+        .values()
+        .forEach(each -> seeds.merge(each.getFirst().format(), each, PaymentGroup::larger));
+    List<BankLine> best = List.of();
+    for (List<BankLine> seed : seeds.values()) {
+      List<BankLine> found = new ArrayList<>(seed);
+      for (BankLine line : lines) {
+        if (!line.report().equals(seed.getFirst().report())
+            && found.stream().allMatch(each -> LineComparison.areDistinct(each, line))) {
+          found.add(line);
+        }
+      }
+      best = larger(best, found);
+    }
+    return best;
+  }
+
+  private static List<BankLine> larger(List<BankLine> first, List<BankLine> second) {
+    return second.size() > first.size() ? second : first;
+  }
+
+  /** The id of the payment with this number, counted from 1. */
+  String id(int number) {
+    return id + "/" + number;
+  }
+
+  List<BankLine> lines() {
+    return lines;
+  }
+
+  /** One line for each payment that certainly exists. */
+  List<BankLine> payments() {
+    return payments;
+  }
+
+  /** A line for the values that all lines share. */
+  BankLine first() {
+    return lines.getFirst();
+  }
+
+  /** The booking day; the epoch if there is none. */
+  LocalDate day() {
+    return Objects.requireNonNullElse(first().day(), LocalDate.EPOCH);
+  }
+
+  /** The most authoritative format that has reported the group. */
+  Format format() {
+    return lines.stream().map(BankLine::format).max(Comparator.naturalOrder()).orElseThrow();
+  }
+
+  /** Whether a line may be a further payment that the count does not include. */
+  boolean isUndecided(BankLine line) {
+    if (line.format() == Format.STATEMENT || payments.contains(line)) {
+      return false;
+    }
+    return payments.stream()
+        .noneMatch(
+            each ->
+                !LineComparison.areDistinct(each, line)
+                    && (LineComparison.shareReference(each, line)
+                        || (format() == Format.STATEMENT
+                            && !LineComparison.haveOtherBankReferences(each, line))));
+  }
+
+  /**
+   * Whether another group with the same amount and subject may hold the same payments, which
+   * another format reported with another day or account number.
+   */
+  boolean mayRepeat(PaymentGroup other) {
+    boolean shareFormat =
+        lines.stream()
+            .map(BankLine::format)
+            .distinct()
+            .anyMatch(format -> other.lines.stream().anyMatch(each -> each.format() == format));
+    if (shareFormat || !LineComparison.mayShareAccount(first(), other.first())) {
+      return false;
+    }
+    // The more authoritative format is issued later, so it never has the earlier day by itself.
+    long shiftDays =
+        first().day() == null || other.first().day() == null
+            ? 0
+            : ChronoUnit.DAYS.between(day(), other.day())
+                * Integer.signum(other.format().compareTo(format()));
+    return Math.abs(shiftDays) <= SHIFT_DAYS_MAX
+        && payments.stream()
+            .anyMatch(a -> other.payments.stream().anyMatch(b -> mayBeSame(a, b, shiftDays)));
+  }
+
+  private static boolean mayBeSame(BankLine one, BankLine other, long shiftDays) {
+    if (LineComparison.areDistinct(one, other)) {
+      return false;
+    }
+    return shiftDays == 0
+        || LineComparison.shareBankReference(one, other)
+        || (shiftDays > 0 && !LineComparison.haveOtherBankReferences(one, other));
+  }
+}

@@ -1,0 +1,183 @@
+package io.meshpay.gateway.bank;
+
+import io.meshpay.gateway.ledger.BankEntry;
+import io.meshpay.gateway.ledger.BankLine;
+import io.meshpay.gateway.ledger.BankLine.Kind;
+import io.meshpay.gateway.ledger.BankResult;
+import io.meshpay.gateway.ledger.BookedWithdrawal;
+import io.meshpay.gateway.ledger.Credit;
+import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.WithdrawalBooks;
+import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.committee.Token;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Books the payouts and returns of the current files against their withdrawals. */
+final class PayoutMatcher {
+  private static final int PAGE_ROWS = 1_000;
+
+  private record Match(BookedWithdrawal withdrawal, BankEntry entry, String description) {}
+
+  private final WithdrawalBooks withdrawals;
+  private final Committee committee;
+  private final boolean isTrial;
+  private final Reconciliation result;
+  private final List<Match> payments = new ArrayList<>();
+
+  /** The payments that a dry run would have booked, since its previews do not see each other. */
+  private final Map<Long, List<Match>> previewed = new HashMap<>();
+
+  PayoutMatcher(
+      WithdrawalBooks withdrawals, Committee committee, boolean isTrial, Reconciliation result) {
+    this.withdrawals = withdrawals;
+    this.committee = committee;
+    this.isTrial = isTrial;
+    this.result = result;
+  }
+
+  void match(BankHistory history) throws LedgerException {
+    List<PaymentGroup> groups =
+        history.groups(Kind.PAYOUT).stream()
+            .filter(each -> !history.current(each).isEmpty())
+            .sorted(
+                Comparator.comparing(PaymentGroup::day)
+                    .thenComparing(each -> each.first().isCredit()))
+            .toList();
+    Map<String, List<BookedWithdrawal>> byHash = groups.isEmpty() ? Map.of() : byHash();
+    for (PaymentGroup group : groups) {
+      Movement shown = history.current(group).getFirst();
+      List<BookedWithdrawal> found = byHash.getOrDefault(group.first().subject(), List.of());
+      if (found.isEmpty()) {
+        result.note(shown.describe() + ": its withdrawal is not in this ledger.");
+      } else if (found.size() > 1) {
+        result.problem(
+            shown.describe() + ": its EndToEndId fits several withdrawals; record it with --paid");
+      } else if (history.hasEarlierTwin(group)) {
+        result.note(shown.describe() + ": another format has reported it with another date.");
+      } else if (hasAmount(found.getFirst(), shown)) {
+        book(found.getFirst(), group, history);
+      }
+    }
+    reportDuplicates();
+  }
+
+  private Map<String, List<BookedWithdrawal>> byHash() throws LedgerException {
+    Map<String, List<BookedWithdrawal>> byHash = new HashMap<>();
+    for (List<BookedWithdrawal> page = withdrawals.after(0, PAGE_ROWS);
+        !page.isEmpty();
+        page = withdrawals.after(page.getLast().id(), PAGE_ROWS)) {
+      for (BookedWithdrawal each : page) {
+        for (String hash : TransferName.hashes(each.withdrawal())) {
+          byHash.computeIfAbsent(hash, _ -> new ArrayList<>()).add(each);
+        }
+      }
+    }
+    return byHash;
+  }
+
+  /** The recipient knows the EndToEndId, and must not be paid again for sending back a cent. */
+  private boolean hasAmount(BookedWithdrawal withdrawal, Movement movement) {
+    BankLine line = movement.line();
+    Token token = committee.tokenBySymbol(withdrawal.withdrawal().token());
+    String wanted = token == null ? "?" : token.format(withdrawal.withdrawal().amount());
+    if (token != null
+        && token.symbol().equals(line.currency())
+        && new BigDecimal(wanted).compareTo(line.amount()) == 0) {
+      return true;
+    }
+    result.problem(
+        "%s: withdrawal %d is of %s %s, so %s"
+            .formatted(
+                movement.describe(),
+                withdrawal.id(),
+                wanted,
+                withdrawal.withdrawal().token(),
+                line.isCredit()
+                    ? "it is not booked as a return; if the bank deducted a fee, pay the recipient manually"
+                    : "it isn't noted as paid"));
+    return false;
+  }
+
+  private void book(BookedWithdrawal withdrawal, PaymentGroup group, BankHistory history)
+      throws LedgerException {
+    for (int number = 1; number <= group.payments().size(); number++) {
+      BankLine line = group.payments().get(number - 1);
+      String reference =
+          line.reference().substring(0, Math.min(line.reference().length(), Credit.TEXT_MAX));
+      BankEntry entry = new BankEntry(line.isCredit(), group.id(number), reference, group.day());
+      Match match = new Match(withdrawal, entry, history.describe(line));
+      BankResult booked = isTrial ? preview(match) : withdrawals.book(withdrawal.id(), entry);
+      switch (booked.kind()) {
+        case PAID -> result.markPaid(withdrawal);
+        case OWED_AGAIN -> result.markReturned(withdrawal);
+        case CONFIRMED -> checkConfirmed(match, group, booked.earlierReference());
+        case NOT_OWED ->
+            result.problem(
+                "%s: the bank has paid withdrawal %d, which is %s; check it with \"gateway withdrawals\" and recall the payment if it is not owed"
+                    .formatted(match.description(), withdrawal.id(), withdrawal.state().text()));
+        case KNOWN, RECORDED, PAID_TWICE -> {}
+      }
+      if (!entry.isReturn()) {
+        payments.add(match);
+      }
+    }
+  }
+
+  private BankResult preview(Match match) throws LedgerException {
+    BankResult preview = withdrawals.preview(match.withdrawal().id(), match.entry());
+    List<Match> open = previewed.computeIfAbsent(match.withdrawal().id(), _ -> new ArrayList<>());
+    if (preview.kind() == BankResult.Kind.PAID) {
+      open.add(match);
+    } else if (match.entry().isReturn() && !open.isEmpty()) {
+      open.removeLast();
+      return open.isEmpty() ? preview : new BankResult(BankResult.Kind.RECORDED, "");
+    }
+    return preview;
+  }
+
+  /** A withdrawal that was marked as paid under another reference may have been paid twice. */
+  private void checkConfirmed(Match match, PaymentGroup group, String earlier) {
+    boolean isSame =
+        group.lines().stream()
+            .map(BankLine::references)
+            .anyMatch(
+                each ->
+                    LineComparison.agree(earlier, each.entry())
+                        || LineComparison.agree(earlier, each.transaction())
+                        || LineComparison.agree(earlier, each.endToEndId()));
+    if (!isSame) {
+      result.problem(
+          "%s: the bank has paid withdrawal %d, which was already marked as paid %s; if that was another payment, it was paid twice, so recall one"
+              .formatted(
+                  match.description(),
+                  match.withdrawal().id(),
+                  earlier.isEmpty() ? "without a reference" : "with reference " + earlier));
+    }
+  }
+
+  /** Runs last, because a return in the same files may have undone a duplicate. */
+  private void reportDuplicates() throws LedgerException {
+    Set<Long> reported = new HashSet<>();
+    for (Match each : payments.reversed()) {
+      long id = each.withdrawal().id();
+      BankResult state = withdrawals.preview(id, each.entry());
+      List<Match> open = previewed.getOrDefault(id, List.of());
+      boolean isDuplicate = state.kind() == BankResult.Kind.PAID_TWICE;
+      if ((isDuplicate || open.size() > 1) && reported.add(id)) {
+        result.problem(
+            "%s: withdrawal %d was paid twice, the other time with reference %s; ask the bank to recall one payment"
+                .formatted(
+                    each.description(),
+                    id,
+                    isDuplicate ? state.earlierReference() : open.getFirst().entry().reference()));
+      }
+    }
+  }
+}

@@ -1,0 +1,73 @@
+package io.meshpay.gateway.bank;
+
+import io.meshpay.gateway.desk.CreditLine;
+import io.meshpay.gateway.desk.CreditList;
+import io.meshpay.gateway.ledger.BookedWithdrawal;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The result of comparing bank files with the ledger. */
+public final class Reconciliation {
+  /** The batch name in the idempotency keys of {@link #credits}. */
+  public static final String BATCH = "bank";
+
+  private final List<CreditLine> credits = new ArrayList<>();
+  private final List<String> problems = new ArrayList<>();
+  private final List<String> notes = new ArrayList<>();
+  private final Map<Long, BookedWithdrawal> paid = new LinkedHashMap<>();
+  private final Map<Long, BookedWithdrawal> returned = new LinkedHashMap<>();
+  private int creditedBefore;
+
+  /** The credits to book, and the problems that need the treasurer's attention. */
+  public CreditList credits() {
+    return new CreditList(credits, problems);
+  }
+
+  /** How many payments in the files were credited earlier. */
+  public int creditedBefore() {
+    return creditedBefore;
+  }
+
+  /** Sentences about entries that need no action. */
+  public List<String> notes() {
+    return List.copyOf(notes);
+  }
+
+  /** The withdrawals that the files show as paid for the first time. */
+  public List<BookedWithdrawal> paid() {
+    return List.copyOf(paid.values());
+  }
+
+  /** The withdrawals that are owed again because their payouts came back. */
+  public List<BookedWithdrawal> returned() {
+    return List.copyOf(returned.values());
+  }
+
+  void credit(CreditLine line) {
+    credits.add(line);
+  }
+
+  void countCreditedBefore(int payments) {
+    creditedBefore += payments;
+  }
+
+  void problem(String text) {
+    problems.add(text);
+  }
+
+  void note(String text) {
+    notes.add(text);
+  }
+
+  void markPaid(BookedWithdrawal withdrawal) {
+    returned.remove(withdrawal.id());
+    paid.put(withdrawal.id(), withdrawal);
+  }
+
+  void markReturned(BookedWithdrawal withdrawal) {
+    paid.remove(withdrawal.id());
+    returned.put(withdrawal.id(), withdrawal);
+  }
+}

@@ -1,0 +1,220 @@
+package io.meshpay.gateway.bank;
+
+import io.meshpay.gateway.desk.CreditLine;
+import io.meshpay.gateway.ledger.BankLine;
+import io.meshpay.gateway.ledger.BankLine.Kind;
+import io.meshpay.gateway.ledger.Booking;
+import io.meshpay.gateway.ledger.Credit;
+import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.PrimaryLedger;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the top-ups that are due: for each group, the payments minus the reversals minus the
+ * credits that exist. It covers all groups, because a new file can settle an earlier doubt.
+ */
+final class TopUpMatcher {
+  /** A payment for which the ledger has no credit. */
+  private record Open(PaymentGroup group, String id, BankLine line) {}
+
+  private final BankHistory history;
+  private final Reversals reversals;
+  private final CreditIndex index;
+  private final Reconciliation result;
+  private final Map<PaymentGroup, List<Open>> open = new HashMap<>();
+
+  /** How many recovered credits the files identify, by address and amount. */
+  private final Map<String, Integer> identified = new HashMap<>();
+
+  private final Map<PaymentGroup, Integer> recovered = new HashMap<>();
+
+  TopUpMatcher(BankHistory history, Reversals reversals, CreditIndex index, Reconciliation result) {
+    this.history = history;
+    this.reversals = reversals;
+    this.index = index;
+    this.result = result;
+  }
+
+  void match(PrimaryLedger ledger) throws LedgerException {
+    List<PaymentGroup> groups = history.groups(Kind.TOP_UP);
+    groups.forEach(each -> open.put(each, findOpen(each)));
+    findRecovered(groups, ledger);
+    groups.forEach(this::settle);
+    for (BankLine each : reversals.unpaired()) {
+      if (history.isCurrent(each)) {
+        result.problem(
+            "%s: the bank has taken back a payment that the files do not identify; read the file that has the original, and if it was credited, that is still with %s"
+                .formatted(
+                    history.describe(each),
+                    each.subject().isEmpty() ? "the payer" : each.subject()));
+      }
+    }
+  }
+
+  private List<Open> open(PaymentGroup group) {
+    return open.getOrDefault(group, List.of());
+  }
+
+  private int credited(PaymentGroup group) {
+    return group.payments().size() - open(group).size();
+  }
+
+  private List<Open> findOpen(PaymentGroup group) {
+    List<Open> found = new ArrayList<>();
+    for (int number = 1; number <= group.payments().size(); number++) {
+      if (!index.has(group.id(number))) {
+        found.add(new Open(group, group.id(number), group.payments().get(number - 1)));
+      }
+    }
+    // Credits under other keys take the highest numbers, so the own keys always start at 1.
+    for (BankLine line : group.lines()) {
+      if (!found.isEmpty() && index.claim(line)) {
+        found.removeLast();
+      }
+    }
+    return found;
+  }
+
+  /** After a restore, only booking a key shows whether the mesh has paid it already. */
+  private void findRecovered(List<PaymentGroup> groups, PrimaryLedger ledger)
+      throws LedgerException {
+    List<Open> all = groups.stream().flatMap(each -> open(each).stream()).toList();
+    List<Booking> bookings =
+        ledger.preview(all.stream().map(each -> index.credit(each.id(), each.line())).toList());
+    for (int i = 0; i < all.size(); i++) {
+      Open each = all.get(i);
+      if (!bookings.get(i).isNew()) {
+        open(each.group()).remove(each);
+        recovered.merge(each.group(), 1, Integer::sum);
+        identified.merge(payee(each.line()), 1, Integer::sum);
+        credit(each);
+      }
+    }
+  }
+
+  private static String payee(BankLine line) {
+    return line.subject() + " " + line.amount() + " " + line.currency();
+  }
+
+  private void settle(PaymentGroup group) {
+    List<BankLine> reversed = reversals.of(group);
+    List<Open> uncredited = open(group);
+    List<Movement> current = history.current(group);
+    int due = Math.max(0, uncredited.size() - reversed.size());
+    int fresh = 0;
+    for (int i = 0; i < due; i++) {
+      Open each = uncredited.get(i);
+      String doubt = doubt(group, each.line(), due - i);
+      if (doubt == null) {
+        credit(each);
+        fresh++;
+      } else if (!current.isEmpty()) {
+        result.problem(
+            "%s: %s. If it is new money, credit it with --to %s --amount %s --id %s"
+                .formatted(
+                    history.describe(each.line()),
+                    doubt,
+                    each.line().subject(),
+                    each.line().amount().toPlainString(),
+                    each.id()));
+      }
+    }
+    for (int i = 0; i < reversed.size(); i++) {
+      if (!current.isEmpty() || history.isCurrent(reversed.get(i))) {
+        reportReversal(group, reversed.get(i), i < uncredited.size());
+      }
+    }
+    List<Movement> undecided =
+        current.stream().filter(each -> group.isUndecided(each.line())).toList();
+    for (Movement each : undecided) {
+      result.problem(
+          "%s: it may repeat an equal payment of that day in another file. Read the camt.053 of that day, which decides it; if there is none and it is new money, credit it with --to %s --amount %s --id %s"
+              .formatted(
+                  each.describe(),
+                  each.line().subject(),
+                  each.line().amount().toPlainString(),
+                  group.id(firstUnused(group))));
+    }
+    // Recovered credits are counted when they are booked under their keys.
+    int reported = fresh + undecided.size() + recovered.getOrDefault(group, 0);
+    int withheld = uncredited.size() - fresh;
+    result.countCreditedBefore(
+        credited(group) + fresh == 0 ? 0 : Math.max(0, current.size() - reported - withheld));
+  }
+
+  private int firstUnused(PaymentGroup group) {
+    int number = group.payments().size() + 1;
+    while (index.has(group.id(number))) {
+      number++;
+    }
+    return number;
+  }
+
+  private void reportReversal(PaymentGroup group, BankLine reversal, boolean isUncredited) {
+    BankLine original = group.first();
+    String pair =
+        "%s: the bank has taken it back (%s)"
+            .formatted(history.describe(original), history.describe(reversal));
+    if (!isUncredited) {
+      result.problem(
+          "%s, but it was credited and is still with %s; ask the holder to pay it back"
+              .formatted(pair, original.subject()));
+    } else if (reversal.amount().compareTo(original.amount()) != 0) {
+      result.problem(pair + " with another amount; nothing is credited, so check the difference");
+    } else {
+      result.note(pair + ", so it is not credited.");
+    }
+  }
+
+  /**
+   * Why a payment may not be new money; null if it certainly is.
+   *
+   * @param left the number of the group's due payments from this one on
+   */
+  private @Nullable String doubt(PaymentGroup group, BankLine line, int left) {
+    List<BankLine> possible = reversals.possiblyOf(group);
+    if (left <= possible.size()) {
+      return "the bank may have taken it back (%s)"
+          .formatted(history.describe(possible.getFirst()));
+    }
+    List<PaymentGroup> twins = history.twins(group);
+    boolean isTwinCredited = twins.stream().anyMatch(each -> credited(each) > 0);
+    if (isTwinCredited || history.hasEarlierTwin(group)) {
+      return "it may be the payment that another format reports as %s; the camt.053 of both days decides it"
+          .formatted(Movement.describe(twins.getFirst().first()));
+    }
+    if (group.lines().stream()
+        .anyMatch(each -> each.format() == group.format() && index.mayBeLegacy(each))) {
+      return "an earlier version credited an equal payment; read the camt.053 that had it again";
+    }
+    if (index.recovered(line) > identified.getOrDefault(payee(line), 0)) {
+      return "a restore recovered an equal credit; read all files since the backup again";
+    }
+    BankLine manual =
+        history.sameEntry(line).stream()
+            .filter(each -> each.kind() == Kind.UNASSIGNED)
+            .filter(each -> index.has(CreditIndex.manualId(each, 1)))
+            .findFirst()
+            .orElse(null);
+    return manual == null
+        ? null
+        : "it may be the payment that was credited manually as " + Movement.describe(manual);
+  }
+
+  private void credit(Open payment) {
+    Credit credit = index.credit(payment.id(), payment.line());
+    result.credit(
+        new CreditLine(
+            history.place(payment.line()),
+            payment.id(),
+            credit.name(),
+            "",
+            credit.account(),
+            credit.token(),
+            credit.amount()));
+  }
+}

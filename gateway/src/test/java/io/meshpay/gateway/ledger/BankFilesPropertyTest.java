@@ -1,0 +1,153 @@
+package io.meshpay.gateway.ledger;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.meshpay.gateway.bank.BankDesk;
+import io.meshpay.gateway.bank.Camt;
+import io.meshpay.gateway.bank.TransferName;
+import io.meshpay.testing.Seed;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Reads a random bank's files in random order, with repeats, overlaps, kills and restores. Credits
+ * never exceed the money received, they equal it in the end, and a payout is owed only if it came
+ * back.
+ */
+final class BankFilesPropertyTest {
+  private static final int DAYS = 4;
+  private static final List<String> PEOPLE = List.of(BankDesk.address(1), BankDesk.address(2));
+
+  @FunctionalInterface
+  private interface Ledgers {
+    PrimaryLedger create() throws Exception;
+  }
+
+  private final SplittableRandom random = Seed.splittable();
+  private int ledgers;
+
+  @Test
+  void inAFile(@TempDir Path folder) throws Exception {
+    for (int round = 0; round < 10 * Seed.ROUNDS; round++) {
+      run(() -> LedgerDatabase.inFile(folder.resolve("ledger" + ledgers++), () -> 0));
+    }
+  }
+
+  @Test
+  void inPostgresql() throws Exception {
+    try (PostgresServer started = PostgresServer.start()) {
+      assumeTrue(started != null, "PostgreSQL isn't installed");
+      PostgresServer server = Objects.requireNonNull(started);
+      for (int round = 0; round < 2 * Seed.ROUNDS; round++) {
+        run(() -> server.open(server.newDatabase(), () -> 0));
+      }
+    }
+  }
+
+  /** A bank that restarts its references every day and writes them differently in each format. */
+  private final class Bank {
+    final List<String> files = new ArrayList<>();
+    final long[] received = new long[PEOPLE.size()];
+    final Withdrawal withdrawal =
+        new Withdrawal(PEOPLE.getFirst(), 0, "USD", 700, "IBAN", false, "gateway", "signed", "r");
+    private final int[] styles = random.ints(3, 0, 4).toArray();
+    boolean isPaid;
+
+    Bank() {
+      String name =
+          Camt.endToEndId(TransferName.of(new BookedWithdrawal(1, withdrawal, 0, null, "")));
+      List<String> month = new ArrayList<>();
+      for (int day = 1; day <= DAYS; day++) {
+        List<String> statement = new ArrayList<>();
+        List<String> intraday = new ArrayList<>();
+        for (int number = random.nextInt(6); number >= 0; number--) {
+          int person = random.nextInt(PEOPLE.size());
+          int amount = 10 * random.nextInt(1, 3);
+          String text = PEOPLE.get(person);
+          if (number == 0) {
+            // The payout and its return alternate.
+            for (int type = 52; type <= 54; type++) {
+              String entry = entry(type, day, 7, number, "", name);
+              add(type, isPaid ? entry : entry.replace("CRDT", "DBIT"), statement, intraday);
+            }
+            isPaid = !isPaid;
+          } else if (random.nextInt(5) == 0) {
+            statement.add(entry(53, day, 99, number, text, ""));
+            statement.add(Camt.reversed(Camt.debit(day, 99, "R" + number, Camt.transaction(text))));
+          } else {
+            received[person] += amount;
+            for (int type = 52; type <= 54; type++) {
+              add(type, entry(type, day, amount, number, text, ""), statement, intraday);
+            }
+          }
+        }
+        files.add(Camt.file(53, statement.toArray(String[]::new)));
+        month.addAll(statement);
+        files.add(Camt.file(53, month.toArray(String[]::new)));
+        if (random.nextInt(3) == 0) {
+          break;
+        }
+      }
+    }
+
+    private void add(int type, String entry, List<String> statement, List<String> intraday) {
+      switch (type) {
+        case 52 -> {
+          intraday.add(entry);
+          files.add(Camt.file(52, intraday.toArray(String[]::new)));
+        }
+        case 53 -> statement.add(entry);
+        default -> files.add(Camt.file(54, entry).replace("<MsgId>1", "<MsgId>" + files.size()));
+      }
+    }
+
+    private String entry(int type, int day, int amount, int number, String text, String more) {
+      int style = styles[type - 52];
+      String ofEntry = style == 0 ? "N" + number : style == 1 ? type + "-" + number : "";
+      String ofTransaction = style == 2 ? Camt.bankReference("N" + number) : "";
+      return Camt.credit(day, amount, ofEntry, Camt.transaction(text, ofTransaction, more));
+    }
+  }
+
+  private void run(Ledgers source) throws Exception {
+    Bank bank = new Bank();
+    try (PrimaryLedger lost = source.create();
+        PrimaryLedger restored = source.create()) {
+      read(new BankDesk(lost), bank, bank.files.size() / 2);
+      // A restore keeps the keys of the credits and loses the record of the files.
+      restored.book(lost.after(0, Integer.MAX_VALUE).stream().map(BookedCredit::credit).toList());
+      BankDesk desk = new BankDesk(restored);
+      read(desk, bank, bank.files.size());
+      assertEquals("", desk.problems(bank.files.getLast()));
+      for (int person = 0; person < PEOPLE.size(); person++) {
+        assertEquals(bank.received[person], desk.credited(PEOPLE.get(person)));
+      }
+      assertEquals(bank.isPaid, restored.withdrawals().payable(1).isEmpty());
+    }
+  }
+
+  private void read(BankDesk desk, Bank bank, int files) throws Exception {
+    WithdrawalBooks withdrawals = desk.ledger().withdrawals();
+    withdrawals.told(withdrawals.end(bank.withdrawal).id());
+    List<String> shuffled = new ArrayList<>(bank.files);
+    Collections.shuffle(shuffled, random);
+    for (String file : shuffled.subList(0, files)) {
+      if (random.nextInt(4) == 0) {
+        var _ = desk.reconcile(false, file);
+      } else {
+        var _ = desk.read(file, bank.files.get(random.nextInt(bank.files.size())));
+      }
+      for (int person = 0; person < PEOPLE.size(); person++) {
+        assertTrue(desk.credited(PEOPLE.get(person)) <= bank.received[person]);
+      }
+    }
+  }
+}
