@@ -31,6 +31,9 @@ import java.util.concurrent.TimeUnit;
  * An authority's way to the mesh: the transport, and its ports for TCP and UDP, under one number.
  */
 final class NetworkPart {
+  /** Half of the default ring, so that datagrams with forged addresses cannot fill it. */
+  private static final int DATAGRAMS_UNDER_WAY_MAX = 2_048;
+
   private NetworkPart() {}
 
   /** Event loops for the mesh and for HTTP, on the transport that is configured. */
@@ -62,6 +65,7 @@ final class NetworkPart {
   static MeshLimits limits(AuthorityConfig.Mesh config, int messageBytesMax) {
     return MeshSecurity.withEnvelopes(MeshLimits.DEFAULT.withFrameBytesMax(messageBytesMax))
         .withDatagramBytesMax(config.datagramBytesMax())
+        .withDatagramsUnderWayMax(DATAGRAMS_UNDER_WAY_MAX, MeshLimits.DEFAULT.datagramPeersMax())
         .withConnectionsMax(config.connectionsMax())
         .withIdleTimeoutMillis(TimeUnit.SECONDS.toMillis(config.idleSeconds()));
   }

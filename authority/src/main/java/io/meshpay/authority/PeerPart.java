@@ -104,6 +104,7 @@ final class PeerPart {
     context = network.loops().getFirst();
     notes = new EquivocationNotes(config.name(), new EquivocationFile(folder), context);
     SignatureVerifier verifier = SignatureVerifiers.best();
+    security.expireKeysOn(network);
     discovery = MeshDiscovery.of(security, config.mesh().networkInterface());
     links =
         new PeerLinks(

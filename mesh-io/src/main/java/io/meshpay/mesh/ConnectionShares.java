@@ -2,9 +2,9 @@ package io.meshpay.mesh;
 
 import java.net.Inet6Address;
 import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
@@ -29,9 +29,21 @@ final class ConnectionShares<T> {
 
   /** Who counts as one. On a link, as a mesh is, each machine has one address by itself. */
   static String holder(InetAddress address) {
-    return address instanceof Inet6Address && !address.isLinkLocalAddress()
-        ? HexFormat.of().formatHex(Arrays.copyOf(address.getAddress(), SITE_BYTES))
-        : address.getHostAddress();
+    return site(address).getHostAddress();
+  }
+
+  /** The /64 prefix of a routed IPv6 address; any other address as it is. */
+  static InetAddress site(InetAddress address) {
+    if (!(address instanceof Inet6Address) || address.isLinkLocalAddress()) {
+      return address;
+    }
+    byte[] bytes = address.getAddress();
+    Arrays.fill(bytes, SITE_BYTES, bytes.length, (byte) 0);
+    try {
+      return InetAddress.getByAddress(bytes);
+    } catch (UnknownHostException e) {
+      throw new IllegalStateException("16 bytes are always a valid address", e);
+    }
   }
 
   synchronized void add(String holder, T connection) {

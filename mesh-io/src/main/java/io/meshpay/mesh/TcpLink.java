@@ -68,7 +68,7 @@ public final class TcpLink implements OwnLink {
   @Override
   public Object source() {
     return remoteAddress() instanceof InetSocketAddress address
-        ? ConnectionShares.holder(address.getAddress())
+        ? ConnectionShares.site(address.getAddress())
         : this;
   }
 

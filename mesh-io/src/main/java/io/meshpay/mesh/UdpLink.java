@@ -2,6 +2,7 @@ package io.meshpay.mesh;
 
 import io.vertx.core.Future;
 import java.net.InetSocketAddress;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  * other, as they share the queue between these.
  */
 public final class UdpLink implements OwnLink {
+  /** A burst that any address may send while the socket has room. */
+  private static final int SHARE_MIN = 16;
+
   private final UdpSocket socket;
   private final InetSocketAddress remoteAddress;
 
@@ -21,9 +25,17 @@ public final class UdpLink implements OwnLink {
   /** Null where the peer was chosen, and not heard of by a datagram. */
   private final @Nullable Allowance allowance;
 
+  /** Datagrams under way of all links with this IP address. */
+  private final AtomicInteger ofAddress;
+
   private volatile boolean open = true;
 
-  UdpLink(UdpSocket socket, InetSocketAddress remoteAddress, @Nullable Allowance allowance) {
+  UdpLink(
+      UdpSocket socket,
+      InetSocketAddress remoteAddress,
+      @Nullable Allowance allowance,
+      AtomicInteger ofAddress) {
+    this.ofAddress = ofAddress;
     this.socket = socket;
     this.remoteAddress = remoteAddress;
     this.allowance = allowance;
@@ -37,6 +49,11 @@ public final class UdpLink implements OwnLink {
   @Override
   public boolean isConnection() {
     return false;
+  }
+
+  @Override
+  public Object source() {
+    return ConnectionShares.site(remoteAddress.getAddress());
   }
 
   public InetSocketAddress remoteAddress() {
@@ -55,6 +72,7 @@ public final class UdpLink implements OwnLink {
 
   @Override
   public void completed(int frames) {
+    ofAddress.addAndGet(-frames);
     if (socket.completed(frames)) {
       owed.completedHere(frames);
     } else {
@@ -62,8 +80,17 @@ public final class UdpLink implements OwnLink {
     }
   }
 
+  /**
+   * Whether this link's address may have another datagram under way. As in {@link
+   * io.meshpay.mesh.fair.FairShare}, it may hold as many slots as are still free.
+   */
+  boolean hasShare(long freeSlots) {
+    return allowance == null || ofAddress.get() < Math.max(SHARE_MIN, freeSlots);
+  }
+
   /** Event loop: a message of this length. */
   void received(int length) {
+    ofAddress.incrementAndGet();
     owed.received();
     if (allowance != null) {
       allowance.received(length);

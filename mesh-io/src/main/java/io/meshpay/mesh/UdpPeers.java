@@ -5,6 +5,7 @@ import java.net.InetSocketAddress;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +14,8 @@ import org.jspecify.annotations.Nullable;
  * them, as sender addresses cost an attacker nothing. Event loop only.
  */
 final class UdpPeers {
+  private record Machine(Allowance allowance, AtomicInteger underWay) {}
+
   private final int peersMax;
   private final Consumer<UdpLink> onForgotten;
 
@@ -21,10 +24,10 @@ final class UdpPeers {
       new LinkedHashMap<>(64, 0.75f, true);
 
   /** All ports of a machine have one, the longest unused first. */
-  private final LinkedHashMap<InetAddress, Allowance> allowances =
+  private final LinkedHashMap<InetAddress, Machine> machines =
       new LinkedHashMap<>(64, 0.75f, true) {
         @Override
-        protected boolean removeEldestEntry(Map.Entry<InetAddress, Allowance> eldest) {
+        protected boolean removeEldestEntry(Map.Entry<InetAddress, Machine> eldest) {
           return size() > peersMax;
         }
       };
@@ -46,9 +49,11 @@ final class UdpPeers {
     if (links.size() >= peersMax && !makeRoom()) {
       return null;
     }
-    Allowance allowance =
-        allowances.computeIfAbsent(address.getAddress(), _ -> new Allowance(System::nanoTime));
-    UdpLink fresh = new UdpLink(socket, address, allowance);
+    Machine machine =
+        machines.computeIfAbsent(
+            address.getAddress(),
+            _ -> new Machine(new Allowance(System::nanoTime), new AtomicInteger()));
+    UdpLink fresh = new UdpLink(socket, address, machine.allowance(), machine.underWay());
     links.put(address, fresh);
     return fresh;
   }

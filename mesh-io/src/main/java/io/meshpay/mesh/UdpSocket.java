@@ -23,6 +23,7 @@ import java.util.Queue;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.OneToOneConcurrentArrayQueue;
@@ -115,7 +116,7 @@ final class UdpSocket extends ChannelInboundHandlerAdapter {
 
   /** Makes this the socket of one peer. What other addresses send is dropped. */
   UdpLink connect(InetSocketAddress address) {
-    UdpLink link = new UdpLink(this, address, null);
+    UdpLink link = new UdpLink(this, address, null, new AtomicInteger());
     client = link;
     return link;
   }
@@ -152,7 +153,7 @@ final class UdpSocket extends ChannelInboundHandlerAdapter {
       return;
     }
     UdpLink link = window.hasRoom() ? link(sender) : null;
-    if (link == null) {
+    if (link == null || !link.hasShare(limits.datagramsUnderWayMax() - window.underWay())) {
       counters.droppedIn(1);
       return;
     }

@@ -191,6 +191,26 @@ final class UdpTest {
 
   @ParameterizedTest
   @EnumSource
+  void one_address_gets_half_of_the_window_on_any_number_of_ports(MeshTransport transport)
+      throws Exception {
+    try (TestNode node = TestNode.on(transport);
+        DatagramSocket first = socket();
+        DatagramSocket second = socket()) {
+      Holding holding = new Holding();
+      UdpServer server = bind(node, holding, LIMITS.withDatagramsUnderWayMax(40, 40));
+      for (int number = 0; number < 30; number++) {
+        send(number % 2 == 0 ? first : second, server, Frames.message(number, 30));
+      }
+      Await.until(() -> node.network.udpCounters().droppedIn() == 10, () -> "dropped");
+      assertEquals(20, holding.received.get());
+      holding.completeOne();
+      send(first, server, Frames.message(30, 30));
+      Await.until(() -> holding.received.get() == 21, () -> "received after completing");
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
   void senders_are_remembered_up_to_a_limit_and_only_the_idle_are_forgotten(MeshTransport transport)
       throws Exception {
     try (TestNode node = TestNode.on(transport);

@@ -245,7 +245,8 @@ public final class MeshDiscovery implements AutoCloseable {
       case null -> count(Verdict.FORGED, 1);
       case SurveyRequest request -> surveys.answer(request, received.from(), open, now);
       case PeerDiscovery said -> {
-        Verdict verdict = directory.take(said, open.interfaceName(), now);
+        Verdict verdict =
+            directory.take(said, received.from().getAddress(), open.interfaceName(), now);
         count(verdict, 1);
         if (verdict == Verdict.NEWS) {
           onNews.accept(said.authority());

@@ -1,5 +1,7 @@
 package io.meshpay.mesh.discovery;
 
+import io.meshpay.mesh.fair.FairShare;
+import io.meshpay.mesh.fair.Sender;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Endpoint;
 import io.meshpay.protocol.crypto.Domain;
@@ -8,6 +10,7 @@ import io.meshpay.protocol.crypto.SignatureVerifier;
 import io.meshpay.protocol.message.PeerDiscovery;
 import io.meshpay.protocol.value.PublicKey;
 import java.net.InetAddress;
+import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +28,10 @@ public final class NodeDirectory {
   static final long LIFE_MILLIS = TimeUnit.SECONDS.toMillis(45);
 
   /** What strangers can have verified in a second: many times what all members say. */
-  private static final int CHECKS_PER_SECOND = 200;
+  private static final int CHECKS_PER_SECOND = 400;
+
+  /** In addition, for each node, from the address that sent its last authentic announcement. */
+  static final int RESERVED_CHECKS_PER_SECOND = 4;
 
   /** What came of an announcement. */
   public enum Verdict {
@@ -56,8 +62,10 @@ public final class NodeDirectory {
   private final SignatureVerifier verifier;
   private final SignatureBatch one = new SignatureBatch(1);
   private final AtomicReferenceArray<@Nullable Place> places;
+  private final @Nullable InetAddress[] senders;
+  private final int[] reservedChecks;
+  private final FairShare checks = new FairShare(CHECKS_PER_SECOND);
   private long second;
-  private int checks;
 
   /**
    * @param verifier used by the thread that takes announcements
@@ -66,6 +74,8 @@ public final class NodeDirectory {
     this.committee = committee;
     this.verifier = verifier;
     places = new AtomicReferenceArray<>(committee.members().size() + committee.gateways().size());
+    senders = new InetAddress[places.length()];
+    reservedChecks = new int[places.length()];
   }
 
   /** Whose nodes these are. */
@@ -81,9 +91,11 @@ public final class NodeDirectory {
   /**
    * Takes what somebody says, who may be anybody.
    *
+   * @param sender the source address of the datagram
    * @param interfaceName by which it came
    */
-  public Verdict take(PeerDiscovery said, String interfaceName, long nowMillis) {
+  public Verdict take(
+      PeerDiscovery said, InetAddress sender, String interfaceName, long nowMillis) {
     @Nullable PublicKey key = key(said.authority());
     if (key == null || said.epoch() != committee.epoch()) {
       return Verdict.FOREIGN;
@@ -92,13 +104,14 @@ public final class NodeDirectory {
     if (known != null && said.timestampMicros() <= known.saidMicros()) {
       return Verdict.OLD;
     }
-    if (!mayCheck(nowMillis)) {
+    if (!mayCheck(said.authority(), sender, nowMillis)) {
       return Verdict.DROPPED;
     }
     @Nullable Endpoint endpoint = endpoint(said.endpoint(), interfaceName);
     if (endpoint == null || !isSigned(said, key)) {
       return Verdict.FORGED;
     }
+    senders[said.authority()] = sender;
     places.set(said.authority(), new Place(endpoint, said.timestampMicros(), nowMillis));
     return known == null || !known.endpoint().equals(endpoint) ? Verdict.NEWS : Verdict.KNOWN;
   }
@@ -111,11 +124,18 @@ public final class NodeDirectory {
     return node < size() ? committee.gateways().get(node - authorities).key() : null;
   }
 
-  private boolean mayCheck(long nowMillis) {
+  private boolean mayCheck(int node, InetAddress sender, long nowMillis) {
     long now = TimeUnit.MILLISECONDS.toSeconds(nowMillis);
-    checks = now == second ? checks + 1 : 1;
-    second = now;
-    return checks <= CHECKS_PER_SECOND;
+    if (now != second) {
+      second = now;
+      checks.clear();
+      Arrays.fill(reservedChecks, 0);
+    }
+    if (sender.equals(senders[node]) && reservedChecks[node] < RESERVED_CHECKS_PER_SECOND) {
+      reservedChecks[node]++;
+      return true;
+    }
+    return checks.tryAcquire(new Sender(sender, node));
   }
 
   private boolean isSigned(PeerDiscovery said, PublicKey key) {

@@ -13,6 +13,8 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.LongSupplier;
@@ -25,8 +27,10 @@ import org.jspecify.annotations.Nullable;
  * how it lets others speak with it. Any thread.
  */
 public final class MeshSecurity {
+  private static final long EXPIRY_PERIOD_MILLIS = 60_000;
   private static final long NEVER = Long.MIN_VALUE / 2;
 
+  private final List<SealedReceiver> receivers = new CopyOnWriteArrayList<>();
   private final Committee committee;
   private final @Nullable MeshKeys mesh;
   private final SignatureVerifier verifier;
@@ -76,7 +80,22 @@ public final class MeshSecurity {
    */
   public FrameReceiver serve(int node, Signer signer, FrameReceiver receiver) {
     NodeKeys own = new NodeKeys(committee, node, signer, random, nanoClock);
-    return new SealedReceiver(receiver, own, mesh, refusals, nanoClock);
+    SealedReceiver sealed = new SealedReceiver(receiver, own, mesh, refusals, nanoClock);
+    receivers.add(sealed);
+    return sealed;
+  }
+
+  /** Makes a server discard expired keys even while no frames arrive, until its Vert.x closes. */
+  public void expireKeysOn(MeshNetwork network) {
+    long _ = timers(network).setPeriodic(EXPIRY_PERIOD_MILLIS, _ -> expireKeys());
+  }
+
+  void expireKeys() {
+    receivers.forEach(SealedReceiver::expireKeys);
+  }
+
+  long nowNanos() {
+    return nanoClock.getAsLong();
   }
 
   /**

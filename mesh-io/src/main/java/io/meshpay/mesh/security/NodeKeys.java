@@ -49,14 +49,25 @@ final class NodeKeys {
 
   /** The envelope with the newest one. */
   synchronized byte[] signed() {
-    long now = nanoClock.getAsLong();
+    expire();
     Own current = newest;
-    if (current == null || now - current.madeNanos > LIFE_NANOS) {
-      former = current;
-      current = make(now);
+    if (current == null) {
+      current = make(nanoClock.getAsLong());
       newest = current;
     }
     return current.signed;
+  }
+
+  /** Stops offering a key after one lifetime, and discards it after two. */
+  synchronized void expire() {
+    long now = nanoClock.getAsLong();
+    if (newest != null && now - newest.madeNanos > LIFE_NANOS) {
+      former = newest;
+      newest = null;
+    }
+    if (former != null && now - former.madeNanos > 2 * LIFE_NANOS) {
+      former = null;
+    }
   }
 
   private Own make(long now) {
@@ -81,7 +92,7 @@ final class NodeKeys {
   }
 
   private synchronized @Nullable Own find(int id) {
-    var _ = signed(); // Forgets what is too old.
+    expire();
     if (newest != null && newest.key.id() == id) {
       return newest;
     }

@@ -15,10 +15,15 @@ import org.jspecify.annotations.Nullable;
  * A client's end of the sessions on one link to a node: one after the other, as the node may forget
  * one, and what was sent meanwhile is lost. It asks for the node's key first, unless another link
  * has brought it.
+ *
+ * <p>Before the node would end a session, the client starts the next one without losing a frame.
  */
 final class SealedClient implements FrameReceiver {
   private static final long ASK_MILLIS_MIN = 250;
   private static final long ASK_MILLIS_MAX = 4_000;
+
+  /** Ten minutes before {@link LinkSessions#LIFE_NANOS}. */
+  static final long RENEW_NANOS = TimeUnit.MINUTES.toNanos(50);
 
   private final MeshSecurity security;
   private final int node;
@@ -27,6 +32,11 @@ final class SealedClient implements FrameReceiver {
   private final Promise<OwnLink> opened = Promise.promise();
   private volatile @Nullable Sealed sealed;
   private boolean isClosed;
+
+  /** The session before a renewal, in which answers may still arrive. */
+  private volatile @Nullable SessionEnd previous;
+
+  private volatile long begunNanos;
 
   /** Whether the node's key has been asked for and hasn't come. */
   private boolean isAsking;
@@ -41,12 +51,20 @@ final class SealedClient implements FrameReceiver {
     this.timers = timers;
   }
 
-  private static final class Sealed extends SealedLink implements OwnLink {
+  private final class Sealed extends SealedLink implements OwnLink {
     private final OwnLink plain;
 
     Sealed(OwnLink plain) {
       super(plain);
       this.plain = plain;
+    }
+
+    @Override
+    public void send(DirectBuffer buffer, int offset, int length) {
+      if (security.nowNanos() - begunNanos >= RENEW_NANOS) {
+        renew(this);
+      }
+      super.send(buffer, offset, length);
     }
 
     @Override
@@ -70,11 +88,21 @@ final class SealedClient implements FrameReceiver {
   private synchronized void beginSession(Sealed link) {
     NodeKey key = security.keyOf(node);
     SessionEnd session = key == null ? null : security.agree(key);
+    previous = link.session();
+    begunNanos = security.nowNanos();
     link.use(session);
     if (session != null) {
       isAsking = false;
       opened.tryComplete(link);
     } else if (!isAsking) {
+      isAsking = true;
+      ask(link, ASK_MILLIS_MIN);
+    }
+  }
+
+  /** Asks for the node's current key; the present session stays in use until that arrives. */
+  private synchronized void renew(Sealed link) {
+    if (!isAsking) {
       isAsking = true;
       ask(link, ASK_MILLIS_MIN);
     }
@@ -109,8 +137,9 @@ final class SealedClient implements FrameReceiver {
       }
       onEnded(current);
     } else if (session != null && (kind == Envelope.WELCOME || kind == Envelope.SEALED)) {
-      if (session.open(kind, buffer, offset, length) == SessionEnd.Outcome.OPENED) {
-        receiver.onFrame(current, Buffers.of(session.opened()), 0, session.openedBytes());
+      SessionEnd opener = open(session, kind, buffer, offset, length);
+      if (opener != null) {
+        receiver.onFrame(current, Buffers.of(opener.opened()), 0, opener.openedBytes());
         return;
       }
     } else {
@@ -118,6 +147,18 @@ final class SealedClient implements FrameReceiver {
       security.refusals().add(Refusal.STRANGER);
     }
     link.completed(1);
+  }
+
+  /** Returns the session that has opened the frame; null if none has. */
+  private @Nullable SessionEnd open(
+      SessionEnd session, Envelope kind, DirectBuffer buffer, int offset, int length) {
+    if (session.open(kind, buffer, offset, length) == SessionEnd.Outcome.OPENED) {
+      return session;
+    }
+    SessionEnd before = previous;
+    return before != null && before.open(kind, buffer, offset, length) == SessionEnd.Outcome.OPENED
+        ? before
+        : null;
   }
 
   private synchronized void onKey(Sealed link, @Nullable NodeKey key) {

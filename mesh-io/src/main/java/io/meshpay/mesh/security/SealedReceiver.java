@@ -1,16 +1,16 @@
 package io.meshpay.mesh.security;
 
 import io.meshpay.mesh.MeshLimits;
+import io.meshpay.mesh.fair.FairShare;
+import io.meshpay.mesh.fair.Sender;
+import io.meshpay.mesh.security.LinkSessions.Session;
 import io.meshpay.protocol.buffer.Buffers;
 import io.meshpay.protocol.transport.FrameReceiver;
 import io.meshpay.protocol.transport.Link;
 import java.nio.ByteOrder;
-import java.util.Arrays;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
@@ -30,10 +30,10 @@ final class SealedReceiver implements FrameReceiver {
   private final LongSupplier nanoClock;
 
   /** One for each link on which a session has begun, until the link goes. */
-  private final Map<Link, Served> served = new ConcurrentHashMap<>();
+  private final Map<Link, LinkSessions> served = new ConcurrentHashMap<>();
 
-  private final AtomicLong second = new AtomicLong();
-  private final AtomicInteger sessions = new AtomicInteger();
+  private final FairShare handshakes = new FairShare(SESSIONS_PER_SECOND);
+  private long handshakesSecond;
 
   /**
    * @param mesh null if anybody may speak
@@ -51,12 +51,11 @@ final class SealedReceiver implements FrameReceiver {
     this.nanoClock = nanoClock;
   }
 
-  private static final class Served extends SealedLink {
-    private byte[] client = new byte[0];
-
-    Served(Link link) {
-      super(link);
-    }
+  /** Discards expired keys, including those of idle links. Any thread. */
+  void expireKeys() {
+    own.expire();
+    long now = nanoClock.getAsLong();
+    served.values().forEach(sessions -> sessions.expire(now));
   }
 
   @Override
@@ -75,13 +74,31 @@ final class SealedReceiver implements FrameReceiver {
     } else if (kind == Envelope.HELLO) {
       onHello(link, buffer, offset, length);
     } else if (kind == Envelope.SEALED) {
-      Served known = served.get(link);
-      SessionEnd session = known == null ? null : known.session();
-      if (known == null || session == null) {
-        refuse(link, Refusal.ENDED);
-      } else {
-        open(known, session, kind, buffer, offset, length);
+      onSealed(link, buffer, offset, length);
+    } else {
+      drop(link, Refusal.FORGED);
+    }
+  }
+
+  private @Nullable LinkSessions sessionsOf(Link link) {
+    LinkSessions sessions = served.get(link);
+    if (sessions != null) {
+      sessions.expire(nanoClock.getAsLong());
+    }
+    return sessions;
+  }
+
+  private void onSealed(Link link, DirectBuffer buffer, int offset, int length) {
+    LinkSessions sessions = sessionsOf(link);
+    if (sessions != null) {
+      for (Session session : sessions.all()) {
+        if (open(sessions, session, Envelope.SEALED, buffer, offset, length)) {
+          return;
+        }
       }
+    }
+    if (sessions == null || sessions.hasEndedAny()) {
+      refuse(link, Refusal.ENDED);
     } else {
       drop(link, Refusal.FORGED);
     }
@@ -93,10 +110,12 @@ final class SealedReceiver implements FrameReceiver {
     int meshId = buffer.getInt(at + Integer.BYTES, ByteOrder.LITTLE_ENDIAN);
     byte[] client = new byte[SessionEnd.X25519_BYTES];
     buffer.getBytes(at + 2 * Integer.BYTES, client);
-    Served known = served.get(link);
-    SessionEnd session = known == null ? null : known.session();
-    if (known != null && session != null && Arrays.equals(known.client, client)) {
-      open(known, session, Envelope.HELLO, buffer, offset, length);
+    LinkSessions sessions = sessionsOf(link);
+    Session known = sessions == null ? null : sessions.find(client);
+    if (sessions != null && known != null) {
+      if (!open(sessions, known, Envelope.HELLO, buffer, offset, length)) {
+        drop(link, Refusal.FORGED);
+      }
       return;
     }
     MeshKeys.@Nullable Key key = mesh == null ? null : mesh.find(meshId);
@@ -104,7 +123,7 @@ final class SealedReceiver implements FrameReceiver {
       refuse(link, Refusal.STRANGER);
       return;
     }
-    if (!mayBegin()) {
+    if (!mayBegin(link)) {
       drop(link, Refusal.DROPPED);
       return;
     }
@@ -113,55 +132,56 @@ final class SealedReceiver implements FrameReceiver {
       refuse(link, Refusal.ENDED);
       return;
     }
-    Served next = known == null ? new Served(link) : known;
-    // Only who has the keys may take the place of another: an address is easily forged.
-    open(
-        next,
-        begun,
-        () -> {
-          next.use(begun);
-          next.client = client;
-          served.put(link, next);
-        },
-        Envelope.HELLO,
-        buffer,
-        offset,
-        length);
-  }
-
-  private boolean mayBegin() {
-    long now = TimeUnit.NANOSECONDS.toSeconds(nanoClock.getAsLong());
-    if (second.getAndSet(now) != now) {
-      sessions.set(0);
+    if (begun.open(Envelope.HELLO, buffer, offset, length) != SessionEnd.Outcome.OPENED) {
+      drop(link, Refusal.FORGED);
+      return;
     }
-    return sessions.incrementAndGet() <= SESSIONS_PER_SECOND;
+    Session session = new Session(link, client, begun, nanoClock.getAsLong());
+    served.computeIfAbsent(link, _ -> new LinkSessions()).add(session);
+    deliver(session, begun);
   }
 
-  private void open(
-      Served from, SessionEnd session, Envelope kind, DirectBuffer buffer, int offset, int length) {
-    open(from, session, () -> {}, kind, buffer, offset, length);
+  private synchronized boolean mayBegin(Link link) {
+    long now = TimeUnit.NANOSECONDS.toSeconds(nanoClock.getAsLong());
+    if (now != handshakesSecond) {
+      handshakesSecond = now;
+      handshakes.clear();
+    }
+    return handshakes.tryAcquire(Sender.ofLink(link));
   }
 
-  private void open(
-      Served from,
-      SessionEnd session,
-      Runnable onOpened,
+  /** Handles a frame if it belongs to this session, and returns whether it does. */
+  private boolean open(
+      LinkSessions sessions,
+      Session session,
       Envelope kind,
       DirectBuffer buffer,
       int offset,
       int length) {
-    switch (session.open(kind, buffer, offset, length)) {
+    SessionEnd keys = session.session();
+    if (keys == null) {
+      return false;
+    }
+    return switch (keys.open(kind, buffer, offset, length)) {
       case OPENED -> {
-        onOpened.run();
-        int bytes = session.openedBytes();
-        if (bytes < MeshLimits.FRAME_BYTES_MIN) {
-          from.completed(1); // Nobody's message is so short.
-        } else {
-          receiver.onFrame(from, Buffers.of(session.opened()), 0, bytes);
-        }
+        sessions.used(session, kind);
+        deliver(session, keys);
+        yield true;
       }
-      case REPLAYED -> drop(from, Refusal.REPLAYED);
-      case FORGED, ENDED -> drop(from, Refusal.FORGED);
+      case REPLAYED -> {
+        drop(session, Refusal.REPLAYED);
+        yield true;
+      }
+      case FORGED, ENDED -> false;
+    };
+  }
+
+  private void deliver(Session session, SessionEnd keys) {
+    int bytes = keys.openedBytes();
+    if (bytes < MeshLimits.FRAME_BYTES_MIN) {
+      session.completed(1); // No message is this short.
+    } else {
+      receiver.onFrame(session, Buffers.of(keys.opened()), 0, bytes);
     }
   }
 
@@ -189,7 +209,8 @@ final class SealedReceiver implements FrameReceiver {
 
   @Override
   public void onClosed(Link link) {
-    Served gone = served.remove(link);
+    LinkSessions sessions = served.remove(link);
+    Session gone = sessions == null ? null : sessions.latest();
     if (gone != null) {
       receiver.onClosed(gone);
     }

@@ -2,6 +2,7 @@ package io.meshpay.mesh.discovery;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -10,6 +11,7 @@ import io.meshpay.protocol.committee.Endpoint;
 import io.meshpay.protocol.crypto.SignatureVerifiers;
 import io.meshpay.protocol.message.PeerDiscovery;
 import io.meshpay.testing.TestCommittee;
+import java.net.InetAddress;
 import org.junit.jupiter.api.Test;
 
 final class NodeDirectoryTest {
@@ -27,7 +29,12 @@ final class NodeDirectoryTest {
   }
 
   private Verdict take(PeerDiscovery said, long nowMillis) {
-    return directory.take(said, "mesh0", nowMillis);
+    return take(said, 1, nowMillis);
+  }
+
+  private Verdict take(PeerDiscovery said, int sender, long nowMillis) {
+    InetAddress address = InetAddress.ofLiteral("fe80::" + Integer.toHexString(sender));
+    return directory.take(said, address, "mesh0", nowMillis);
   }
 
   @Test
@@ -85,9 +92,30 @@ final class NodeDirectoryTest {
     while (take(forged, 0) == Verdict.FORGED) {
       checked++;
     }
-    assertEquals(200, checked);
+    assertEquals(134, checked, "a third of the budget");
     assertEquals(Verdict.DROPPED, take(said(1, 1, 100, "fe80::1"), 999));
     assertEquals(Verdict.NEWS, take(said(1, 1, 100, "fe80::1"), 1_000));
+  }
+
+  @Test
+  void aFloodFromOneAddressDoesNotHideANewNode() {
+    PeerDiscovery forged = said(1, 2, 100, "fe80::9");
+    for (int i = 0; i < 500; i++) {
+      assertNotEquals(Verdict.NEWS, take(forged, 9, 0));
+    }
+    assertEquals(Verdict.NEWS, take(said(1, 1, 100, "fe80::1"), 1, 0));
+  }
+
+  @Test
+  void aKnownNodeDoesNotExpireDuringAFloodFromManyAddresses() {
+    assertEquals(Verdict.NEWS, take(said(1, 1, 100, "fe80::1"), 1, 0));
+    PeerDiscovery forged = said(1, 2, 200, "fe80::9");
+    int sender = 2;
+    while (take(forged, sender, 40_000) == Verdict.FORGED) {
+      sender++;
+    }
+    assertEquals(Verdict.KNOWN, take(said(1, 1, 200, "fe80::1"), 1, 40_000));
+    assertEquals(new Endpoint("fe80::1%mesh0", 7400), directory.find(1, ANYWHERE, 80_000));
   }
 
   @Test

@@ -25,6 +25,7 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -42,6 +43,7 @@ final class MeshSecurityTest {
   private final MeshKeys keys = MeshKeys.generate();
   private final LinkedBlockingQueue<String> answers = new LinkedBlockingQueue<>();
   private final LinkedBlockingQueue<Link> served = new LinkedBlockingQueue<>();
+  private final AtomicLong skippedNanos = new AtomicLong();
   private MeshVertx vertx;
   private MeshNetwork network;
 
@@ -63,7 +65,7 @@ final class MeshSecurityTest {
         mesh,
         SignatureVerifiers.ready(),
         new SecureRandom(),
-        System::nanoTime);
+        () -> System.nanoTime() + skippedNanos.get());
   }
 
   /** Sends everything back. */
@@ -133,6 +135,20 @@ final class MeshSecurityTest {
         result(own.connectTcp(NODE, network, address, new Client(), MeshLimits.DEFAULT));
     say(other, "once more");
     assertEquals("once more", answer());
+  }
+
+  @Test
+  void anOpenConnectionRekeysWithoutLosingAFrame() throws InterruptedException {
+    MeshLimits limits = MeshLimits.DEFAULT;
+    InetSocketAddress address = result(network.listenTcp(ANY_PORT, node(NODE), limits)).address();
+    OwnLink link = result(security(keys).connectTcp(NODE, network, address, new Client(), limits));
+    for (int renewal = 0; renewal < 6; renewal++) {
+      for (int i = 0; i < 3; i++) {
+        say(link, "number " + i);
+        assertEquals("number " + i, answer());
+      }
+      skippedNanos.addAndGet(SealedClient.RENEW_NANOS);
+    }
   }
 
   /** Limits are shared by a machine's connections, and some requests aren't taken by datagram. */

@@ -229,6 +229,105 @@ final class SealedReceiverTest {
     assertEquals(1, own.refusals().of(Refusal.ENDED));
   }
 
+  /** Sends a request and checks that the client can read the answer. Returns the request. */
+  private byte[] exchange(FrameReceiver node, SessionEnd client) {
+    byte[] request = seal(client, ORDER);
+    hand(node, wire, request);
+    assertEquals(SessionEnd.Outcome.OPENED, open(client, wire.sent.removeLast()));
+    return request;
+  }
+
+  private void assertEnded(FrameReceiver node, SessionEnd client) {
+    int before = arrived.size();
+    hand(node, wire, seal(client, ORDER));
+    byte[] answer = wire.sent.removeLast();
+    assertEquals(Envelope.REFUSED, Envelope.at(Buffers.of(answer), 0, answer.length));
+    assertEquals(Refusal.ENDED.ordinal(), answer[Envelope.FIELDS]);
+    assertEquals(before, arrived.size());
+  }
+
+  @Test
+  void replayedHellosDoNotEndTheLiveSession() {
+    FrameReceiver node = node(security(null));
+    NodeKey key = keyOf(node, security(null));
+    List<byte[]> hellos = new ArrayList<>();
+    for (int i = 0; i < 3 * LinkSessions.SESSIONS_MAX; i++) {
+      SessionEnd earlier = client(key);
+      hellos.add(exchange(node, earlier));
+      exchange(node, earlier);
+    }
+    SessionEnd live = client(key);
+    exchange(node, live);
+    exchange(node, live);
+    hellos.forEach(hello -> hand(node, wire, hello));
+    exchange(node, live);
+  }
+
+  @Test
+  void aSessionReplayedInFullDoesNotEndTheLiveSession() {
+    FrameReceiver node = node(security(null));
+    SessionEnd earlier = session(node, security(null));
+    List<byte[]> recorded = List.of(exchange(node, earlier), exchange(node, earlier));
+    node.onClosed(wire);
+    SessionEnd live = session(node, security(null));
+    exchange(node, live);
+    recorded.forEach(frame -> hand(node, wire, frame));
+    exchange(node, live);
+  }
+
+  @Test
+  void aClientIsToldWhenItsSessionWasEvicted() {
+    FrameReceiver node = node(security(null));
+    NodeKey key = keyOf(node, security(null));
+    SessionEnd first = client(key);
+    exchange(node, first);
+    for (int i = 0; i < LinkSessions.SESSIONS_MAX; i++) {
+      exchange(node, client(key));
+    }
+    assertEnded(node, first);
+  }
+
+  @Test
+  void anOpenSessionEndsAfterAnHour() {
+    FrameReceiver node = node(security(null));
+    SessionEnd client = session(node, security(null));
+    exchange(node, client);
+    nowNanos = LinkSessions.LIFE_NANOS - 1;
+    exchange(node, client);
+    nowNanos++;
+    assertEnded(node, client);
+    exchange(node, session(node, security(null)));
+  }
+
+  @Test
+  void anIdleNodeDiscardsItsKeys() {
+    MeshSecurity own = security(null);
+    FrameReceiver node = node(own);
+    NodeKey key = keyOf(node, security(null));
+    SessionEnd client = client(key);
+    exchange(node, client);
+    nowNanos = 2 * NodeKeys.LIFE_NANOS + 1;
+    own.expireKeys();
+    nowNanos = 0; // Only keys that are really gone stay unusable.
+    assertEnded(node, client);
+    assertEnded(node, client(key));
+  }
+
+  @Test
+  void oneLinkCannotUseUpTheHandshakesOfASecond() {
+    MeshSecurity own = security(null);
+    FrameReceiver node = node(own);
+    SessionEnd client = session(node, security(null));
+    byte[] forged = seal(client, ORDER);
+    forged[Envelope.FIELDS] ^= 1;
+    Wire flooder = new Wire();
+    for (int i = 0; i < 2_000; i++) {
+      hand(node, flooder, forged);
+    }
+    assertTrue(own.refusals().of(Refusal.DROPPED) > 0);
+    exchange(node, client);
+  }
+
   private SessionEnd client(NodeKey key) {
     SessionEnd session = security(null).agree(key);
     assertNotNull(session);

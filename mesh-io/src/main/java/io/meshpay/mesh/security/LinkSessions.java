@@ -1,0 +1,116 @@
+package io.meshpay.mesh.security;
+
+import io.meshpay.protocol.transport.Link;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A node's sessions on one link, the most recently used first. Thread-safe.
+ *
+ * <p>A new session does not replace the others. A client's frames contain nothing that the node
+ * chose for the session, so a recorded session can be replayed in full and looks like a new one.
+ */
+final class LinkSessions {
+  static final int SESSIONS_MAX = 4;
+  static final long LIFE_NANOS = TimeUnit.HOURS.toNanos(1);
+
+  private volatile List<Session> sessions = List.of();
+  private volatile @Nullable Session latest;
+  private volatile boolean hasEndedAny;
+
+  /** Answers within one session. All sessions of a link are equal, as they have one sender. */
+  static final class Session extends SealedLink {
+    private final Link link;
+    private final byte[] clientKey;
+    private final long begunNanos;
+
+    /** Whether the client has sent more than HELLOs. */
+    private boolean isConfirmed;
+
+    Session(Link link, byte[] clientKey, SessionEnd keys, long begunNanos) {
+      super(link);
+      this.link = link;
+      this.clientKey = clientKey;
+      this.begunNanos = begunNanos;
+      use(keys);
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+      return other instanceof Session session && link.equals(session.link);
+    }
+
+    @Override
+    public int hashCode() {
+      return link.hashCode();
+    }
+  }
+
+  List<Session> all() {
+    return sessions;
+  }
+
+  /** The session that began last, even if it has ended; null before the first. */
+  @Nullable Session latest() {
+    return latest;
+  }
+
+  /** Whether a frame that no session opens may belong to one that has ended. */
+  boolean hasEndedAny() {
+    return hasEndedAny;
+  }
+
+  @Nullable Session find(byte[] clientKey) {
+    for (Session session : sessions) {
+      if (Arrays.equals(session.clientKey, clientKey)) {
+        return session;
+      }
+    }
+    return null;
+  }
+
+  /** Adds a session. If necessary it ends the least recently used, preferring unconfirmed ones. */
+  synchronized void add(Session begun) {
+    List<Session> next = new ArrayList<>(sessions);
+    if (next.size() == SESSIONS_MAX) {
+      int evicted = SESSIONS_MAX - 1;
+      for (int i = 0; i < SESSIONS_MAX; i++) {
+        evicted = next.get(i).isConfirmed ? evicted : i;
+      }
+      end(next.remove(evicted));
+    }
+    next.addFirst(begun);
+    sessions = next;
+    latest = begun;
+  }
+
+  /** Records that a session has opened a frame of this kind. */
+  @SuppressWarnings("ReferenceEquality") // The sessions of a link are equal.
+  synchronized void used(Session session, Envelope kind) {
+    session.isConfirmed |= kind == Envelope.SEALED;
+    if (session.session() != null && sessions.getFirst() != session) {
+      List<Session> next = new ArrayList<>(sessions);
+      next.removeIf(each -> each == session);
+      next.addFirst(session);
+      sessions = next;
+    }
+  }
+
+  /** Ends the sessions that have reached their lifetime, and discards their keys. */
+  synchronized void expire(long nowNanos) {
+    for (Session session : sessions) {
+      if (nowNanos - session.begunNanos >= LIFE_NANOS) {
+        end(session);
+        sessions = sessions.stream().filter(each -> each.session() != null).toList();
+      }
+    }
+  }
+
+  private void end(Session session) {
+    session.use(null);
+    hasEndedAny = true;
+  }
+}
