@@ -13,6 +13,7 @@ import io.meshpay.gateway.ledger.BookedWithdrawal.State;
 import io.meshpay.gateway.ledger.Credit;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
+import io.meshpay.gateway.ledger.RollbackMarker;
 import io.meshpay.gateway.ledger.Withdrawal;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Token;
@@ -101,6 +102,8 @@ final class GatewayWithdrawals extends GatewaySubcommand {
         written = order.write(payments(payable, members), ledger.withdrawals());
         payable = ledger.withdrawals().payable(LISTED_MAX);
       }
+      // A backup taken since the ledger was opened lacks these changes, and must count as older.
+      RollbackMarker.beside(books.wallet).advance(ledger);
       if (sheet != null) {
         DurableFiles.replace(sheet, WithdrawalSheet.write(payable, members));
       }
@@ -134,18 +137,24 @@ final class GatewayWithdrawals extends GatewaySubcommand {
       Withdrawal withdrawal = each.withdrawal();
       Token token = members.tokenBySymbol(withdrawal.token());
       String amount = amount(withdrawal, members);
-      boolean isForBank = Payment.of(each, token) != null;
-      add(all, each, members).put("byBank", isForBank).put("order", each.reference());
+      String obstacle = Payment.obstacle(each, token);
+      boolean isForBank = obstacle == null;
+      ObjectNode entry =
+          add(all, each, members).put("byBank", isForBank).put("order", each.reference());
+      if (obstacle != null) {
+        entry.put("manualReason", obstacle);
+      }
       if (order.file == null || !isForBank) {
         first = first == null ? each : first;
         lines.add(
-            "%d  %s %s to %s%s"
+            "%d  %s %s to %s%s%s"
                 .formatted(
                     each.id(),
                     amount,
                     withdrawal.token(),
                     withdrawal.recipient(),
-                    each.reference().isEmpty() ? "" : " (in order " + each.reference() + ")"));
+                    each.reference().isEmpty() ? "" : " (in order " + each.reference() + ")",
+                    order.file == null ? "" : " (" + obstacle + ")"));
       }
     }
     if (order.file != null) {

@@ -86,7 +86,9 @@ final class HoldOptions {
   private boolean resolve(Committee committee, WithdrawalBooks books, long id)
       throws CommandFailure, IOException, LedgerException {
     List<BookedWithdrawal> found = id < 1 ? List.of() : books.after(id - 1, 1);
-    if (found.isEmpty() || found.getFirst().id() != id) {
+    if (found.isEmpty()
+        || found.getFirst().id() != id
+        || found.getFirst().state() != BookedWithdrawal.State.CONTRADICTED) {
       return false;
     }
     ClientOptions options = network.clientOptions();

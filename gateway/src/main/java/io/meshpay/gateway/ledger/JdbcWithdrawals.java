@@ -239,15 +239,16 @@ final class JdbcWithdrawals implements WithdrawalBooks {
 
   private static PayoutChange effect(
       Connection connection, long id, BankEntry entry, long nowMillis) throws SQLException {
-    try (PreparedStatement select =
-        connection.prepareStatement("SELECT held_millis FROM withdrawal WHERE id = ?")) {
-      select.setLong(1, id);
-      try (ResultSet held = select.executeQuery()) {
-        long heldMillis = held.next() ? held.getLong(1) : 0;
-        return PayoutChange.of(
-            row(connection, id), heldMillis, JdbcBankEntries.of(connection, id), entry, nowMillis);
-      }
-    }
+    BookedWithdrawal booked = row(connection, id);
+    long heldMillis =
+        Sql.query(
+                connection,
+                "SELECT held_millis FROM withdrawal WHERE id = ?",
+                row -> row.getLong(1),
+                id)
+            .getFirst();
+    return PayoutChange.of(
+        booked, heldMillis, JdbcBankEntries.of(connection, id), entry, nowMillis);
   }
 
   private void apply(Connection connection, PayoutChange change, long nowMillis)
@@ -354,13 +355,7 @@ final class JdbcWithdrawals implements WithdrawalBooks {
   private static int update(
       Connection connection, String assignments, String condition, @Nullable Object... values)
       throws SQLException {
-    try (PreparedStatement update =
-        connection.prepareStatement(
-            "UPDATE withdrawal SET %s WHERE %s".formatted(assignments, condition))) {
-      for (int i = 0; i < values.length; i++) {
-        update.setObject(i + 1, values[i]);
-      }
-      return update.executeUpdate();
-    }
+    return Sql.update(
+        connection, "UPDATE withdrawal SET %s WHERE %s".formatted(assignments, condition), values);
   }
 }

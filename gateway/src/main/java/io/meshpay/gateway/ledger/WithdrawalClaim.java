@@ -4,8 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 
 /**
@@ -26,14 +24,12 @@ final class WithdrawalClaim {
   private WithdrawalClaim() {}
 
   static int write(Connection connection) throws SQLException {
-    try (PreparedStatement upsert =
-        connection.prepareStatement(
-            """
-            INSERT INTO withdrawal_claim (id, storage) VALUES (1, ?)
-            ON CONFLICT (id) DO UPDATE SET storage = excluded.storage""")) {
-      upsert.setString(1, storage(connection));
-      return upsert.executeUpdate();
-    }
+    return Sql.update(
+        connection,
+        """
+        INSERT INTO withdrawal_claim (id, storage) VALUES (1, ?)
+        ON CONFLICT (id) DO UPDATE SET storage = excluded.storage""",
+        storage(connection));
   }
 
   static boolean isValid(Connection connection) throws SQLException {
@@ -54,9 +50,6 @@ final class WithdrawalClaim {
 
   /** Empty if the query has no row. */
   private static String text(Connection connection, String query) throws SQLException {
-    try (PreparedStatement select = connection.prepareStatement(query);
-        ResultSet row = select.executeQuery()) {
-      return row.next() ? row.getString(1) : "";
-    }
+    return Sql.query(connection, query, row -> row.getString(1)).stream().findFirst().orElse("");
   }
 }

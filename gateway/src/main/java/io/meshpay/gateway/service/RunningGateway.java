@@ -43,6 +43,7 @@ import io.meshpay.protocol.crypto.SigningKey;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -165,7 +166,8 @@ public final class RunningGateway implements AutoCloseable {
               }
             });
     closing.add("watch", _ -> watch.close());
-    metrics.add(means.self().name(), watch::view);
+    Supplier<ServiceWatch.View> view = () -> view(watch, payouts);
+    metrics.add(means.self().name(), view);
 
     Endpoint place = places.withdrawals();
     if (place != null) {
@@ -183,7 +185,7 @@ public final class RunningGateway implements AutoCloseable {
               registry,
               new GatewayTelemetry.Facts(
                   means.self().name(), committee, means.wallet().address(), withdrawals),
-              watch::view,
+              view,
               payouts::problem);
       Door door =
           new Door(
@@ -192,6 +194,13 @@ public final class RunningGateway implements AutoCloseable {
       httpPort = door.open(http.host(), http.port());
     }
     LOG.info("{} serves: MeshPay {}", means.self().name(), BuildVersion.number());
+  }
+
+  private static ServiceWatch.View view(ServiceWatch watch, Payouts payouts) {
+    ServiceWatch.View seen = watch.view();
+    return seen.state() == GatewayState.SERVING && payouts.isLedgerBehind()
+        ? new ServiceWatch.View(GatewayState.LEDGER_BEHIND, payouts.problem(), seen.backlog())
+        : seen;
   }
 
   /** Says on a mesh where it is. */

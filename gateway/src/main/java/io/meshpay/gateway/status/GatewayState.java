@@ -9,5 +9,7 @@ public enum GatewayState {
   BOOKS_AWAY,
   /** Too few authorities answer. */
   NO_QUORUM,
+  /** Its ledger has lost entries and must be restored. */
+  LEDGER_BEHIND,
   STOPPING
 }

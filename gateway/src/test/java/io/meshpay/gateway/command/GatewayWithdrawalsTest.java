@@ -1,0 +1,106 @@
+package io.meshpay.gateway.command;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.meshpay.gateway.ledger.LedgerDatabase;
+import io.meshpay.gateway.ledger.PrimaryLedger;
+import io.meshpay.gateway.ledger.Withdrawal;
+import io.meshpay.gateway.ledger.WithdrawalBooks;
+import io.meshpay.protocol.committee.CommitteeJson;
+import io.meshpay.testing.TestCommittee;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The ledger has a pending (1), a held (2) and a contradicted (3) withdrawal. */
+final class GatewayWithdrawalsTest {
+  private static final String IBAN = "DE02120300000000202051";
+
+  @TempDir private Path folder;
+
+  @BeforeEach
+  void book() throws Exception {
+    Files.writeString(
+        folder.resolve("committee.json"),
+        CommitteeJson.write(TestCommittee.of(1, 1, 1, 1).committee()));
+    try (PrimaryLedger ledger = LedgerDatabase.inFile(folder.resolve("gateway.books"), () -> 1)) {
+      WithdrawalBooks books = ledger.withdrawals();
+      var _ = books.end(withdrawal(0));
+      var _ = books.adopt(withdrawal(1));
+      long id = books.end(withdrawal(2)).id();
+      books.told(id);
+      assertTrue(books.contradicted(id));
+    }
+  }
+
+  private static Withdrawal withdrawal(long number) {
+    return new Withdrawal(
+        "mp1anna", number, "USD", 500, IBAN + " Anna", false, "mp1gate", "c" + number, "r");
+  }
+
+  private JsonNode run(int exitCode, String... more) {
+    List<String> words = new ArrayList<>(List.of("withdrawals", "--json"));
+    words.add("--wallet=" + folder.resolve("gateway.wallet"));
+    words.add("--committee=" + folder.resolve("committee.json"));
+    words.addAll(List.of(more));
+    StringWriter out = new StringWriter();
+    CommandLine command = new CommandLine(new GatewayCommand());
+    command.setOut(new PrintWriter(out, true)).setErr(new PrintWriter(new StringWriter()));
+    assertEquals(exitCode, command.execute(words.toArray(String[]::new)), out.toString());
+    return JsonMapper.shared().readTree(out.toString());
+  }
+
+  private JsonNode order(int exitCode, String file) {
+    return run(
+        exitCode,
+        "--pain001=" + folder.resolve(file),
+        "--debtor-name=Market",
+        "--debtor-iban=DE89370400440532013000");
+  }
+
+  @Test
+  void noneOfThemReachesAnOrderOrASheet() throws Exception {
+    JsonNode listed = order(0, "order.xml");
+    assertTrue(listed.path("payable").isEmpty());
+    assertEquals(
+        List.of("pending", "held", "contradicted"),
+        listed.path("notPayable").findValuesAsString("status"));
+    assertFalse(Files.exists(folder.resolve("order.xml")));
+    var _ = run(0, "--csv=" + folder.resolve("sheet.csv"));
+    assertEquals(1, Files.readAllLines(folder.resolve("sheet.csv")).size());
+  }
+
+  @Test
+  void refusedDecisionsChangeNothing() {
+    JsonNode before = run(0);
+    for (String number : List.of("1", "3", "9")) {
+      assertEquals("NOT_PAYABLE", run(1, "--paid", number).path("code").asString());
+      assertEquals("NOT_HELD", run(1, "--release", number).path("code").asString());
+    }
+    assertEquals("NOT_CONTRADICTED", run(1, "--resolve", "2").path("code").asString());
+    assertEquals(before, run(0));
+  }
+
+  @Test
+  void aReleasedWithdrawalIsNotOrderedAgainFromABackup() throws Exception {
+    assertEquals(
+        List.of("2"), run(0, "--release", "2").path("payable").findValuesAsString("number"));
+    Path backup = Files.copy(folder.resolve("gateway.books"), folder.resolve("backup"));
+    assertFalse(order(0, "first.xml").path("order").asString().isEmpty());
+    Files.copy(backup, folder.resolve("gateway.books"), StandardCopyOption.REPLACE_EXISTING);
+    assertEquals("LEDGER_BEHIND", order(1, "second.xml").path("code").asString());
+    assertFalse(Files.exists(folder.resolve("second.xml")));
+  }
+}

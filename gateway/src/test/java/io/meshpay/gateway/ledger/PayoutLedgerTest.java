@@ -1,0 +1,144 @@
+package io.meshpay.gateway.ledger;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.math.BigInteger;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.flywaydb.core.Flyway;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The postings, the migration and the claim of payouts, in real databases. */
+final class PayoutLedgerTest {
+  private static final LocalDate DAY = LocalDate.of(2026, 3, 2);
+
+  @TempDir private Path folder;
+
+  @Test
+  void inSqlite() throws Exception {
+    Path file = folder.resolve("first.books");
+    createVersion3("jdbc:sqlite:" + file, "", "INTEGER PRIMARY KEY");
+    try (PrimaryLedger ledger = LedgerDatabase.inFile(file, () -> 5)) {
+      assertPostings(ledger);
+      ledger.withdrawals().claim();
+    }
+    Path link = Files.createSymbolicLink(folder.resolve("link.books"), file);
+    Path copy = Files.copy(file, folder.resolve("copy.books"));
+    try (PrimaryLedger shared = LedgerDatabase.inFile(link, () -> 5);
+        PrimaryLedger copied = LedgerDatabase.inFile(copy, () -> 5)) {
+      assertTrue(shared.withdrawals().isClaimed());
+      assertFalse(copied.withdrawals().isClaimed());
+    }
+  }
+
+  @Test
+  void inPostgresqlAsAnOrdinaryUser() throws Exception {
+    try (PostgresServer started = PostgresServer.start()) {
+      assumeTrue(started != null, "PostgreSQL is not installed");
+      String admin = Objects.requireNonNull(started).newDatabase();
+      String server = admin.substring(0, admin.lastIndexOf('/') + 1);
+      execute(admin, "postgres", "CREATE USER desk", "CREATE DATABASE first OWNER desk");
+      createVersion3(server + "first", "desk", "BIGINT GENERATED ALWAYS AS IDENTITY PRIMARY KEY");
+      try (PrimaryLedger ledger = open(server + "first")) {
+        assertPostings(ledger);
+        ledger.withdrawals().claim();
+      }
+      execute(admin, "postgres", "CREATE DATABASE second TEMPLATE first OWNER desk");
+      try (PrimaryLedger shared = open(server + "first");
+          PrimaryLedger copied = open(server + "second")) {
+        assertTrue(shared.withdrawals().isClaimed());
+        assertFalse(copied.withdrawals().isClaimed());
+      }
+    }
+  }
+
+  private static PrimaryLedger open(String url) throws LedgerException {
+    return LedgerDatabase.onServer(url, "desk", null, () -> 5);
+  }
+
+  private static void execute(String url, String user, String... statements) throws Exception {
+    try (Connection connection = DriverManager.getConnection(url, user, "")) {
+      for (String each : statements) {
+        Sql.update(connection, each);
+      }
+    }
+  }
+
+  /** A ledger in format 3 with one paid withdrawal of 700. */
+  private static void createVersion3(String url, String user, String identity) throws Exception {
+    Flyway.configure()
+        .dataSource(url, user, "")
+        .locations("classpath:io/meshpay/gateway/ledger/migration")
+        .placeholders(Map.of("identity", identity))
+        .target("3")
+        .load()
+        .migrate();
+    execute(
+        url,
+        user,
+        """
+        INSERT INTO withdrawal (account, number, token, amount, recipient, outcome, gateway,
+          certificate, receipt, ended_millis, told_millis, paid_millis, reference)
+        VALUES ('mp1anna', 0, 'USD', 700, 'bank', 'settled', 'mp1one', 'c', 'r', 1, 2, 3, 'P1')""",
+        """
+        INSERT INTO withdrawal_posting (withdrawal_id, debit, credit, token, amount, posted_millis)
+        VALUES (1, 'issued', 'payable', 'USD', 700, 1), (1, 'payable', 'received', 'USD', 700, 3)""");
+  }
+
+  private static void assertPostings(PrimaryLedger ledger) throws Exception {
+    WithdrawalBooks books = ledger.withdrawals();
+    assertBalances(ledger, 0, 700, 0);
+    for (int reading = 0; reading < 2; reading++) {
+      var _ = books.book(1, new BankEntry(true, "R1", "R1", DAY.plusDays(1)));
+      var _ = books.book(1, new BankEntry(false, "P1", "P1", DAY));
+      assertBalances(ledger, 700, 0, 0);
+      assertEquals(1, ledger.backlog().payable().count());
+    }
+    assertEquals(1, books.holdUnpaid());
+    assertEquals(1, ledger.backlog().held().count());
+    var _ = books.book(1, new BankEntry(false, "P2", "P2", DAY.plusDays(2)));
+    assertBalances(ledger, 0, 700, 0);
+
+    assertTrue(books.contradicted(1));
+    assertEquals(1, ledger.backlog().contradicted().count());
+    assertTrue(
+        books.resolve(
+            1, new Withdrawal("mp1anna", 0, "USD", 700, "bank", true, "mp1two", "c", "v")));
+    assertBalances(ledger, 0, 700, -700);
+    assertEquals(Backlog.NONE, ledger.backlog());
+    for (Closing each : ledger.closings(0, 10)) {
+      assertEquals(BigInteger.ZERO, each.closing());
+    }
+    var _ = books.book(1, new BankEntry(true, "R2", "R2", DAY.plusDays(3)));
+    assertBalances(ledger, 0, 0, 0);
+  }
+
+  /** Each is the account's credits less its debits. */
+  private static void assertBalances(PrimaryLedger ledger, long payable, long received, long loss)
+      throws LedgerException {
+    assertEquals(
+        List.of(payable, received, loss),
+        List.of(balance(ledger, "payable"), balance(ledger, "received"), balance(ledger, "loss")));
+  }
+
+  private static long balance(PrimaryLedger ledger, String account) throws LedgerException {
+    String query =
+        """
+        SELECT SUM(CASE WHEN credit = ? THEN amount WHEN debit = ? THEN -amount ELSE 0 END)
+        FROM withdrawal_posting""";
+    return ledger
+        .transactions()
+        .keep(connection -> Sql.query(connection, query, row -> row.getLong(1), account, account))
+        .getFirst();
+  }
+}
