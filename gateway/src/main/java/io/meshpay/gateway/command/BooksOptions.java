@@ -56,8 +56,8 @@ final class BooksOptions extends BooksPlaceOptions {
   }
 
   /**
-   * Opens the ledger to change it, and creates it on a gateway's first use. A rolled-back
-   * ledger is refused.
+   * Opens the ledger to change it, and creates it on a gateway's first use. A rolled-back ledger is
+   * refused.
    */
   PrimaryLedger open() throws IOException, CommandFailure, LedgerException {
     return open(wallet, settings(), null);

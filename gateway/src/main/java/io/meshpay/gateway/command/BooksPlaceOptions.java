@@ -55,8 +55,8 @@ class BooksPlaceOptions {
   }
 
   /**
-   * Opens the ledger of the gateway with this wallet, and refuses one that was rolled back. A missing
-   * file is created, so {@link #requireFileOrFirstUse} must have passed.
+   * Opens the ledger of the gateway with this wallet, and refuses one that was rolled back. A
+   * missing file is created, so {@link #requireFileOrFirstUse} must have passed.
    *
    * @param registry gets metrics of them; null for none
    */

@@ -1,6 +1,5 @@
 package io.meshpay.gateway.command;
 
-import java.nio.file.Path;
 import io.meshpay.client.NotPaidException;
 import io.meshpay.client.command.CommandFailure;
 import io.meshpay.client.command.Output;
@@ -9,6 +8,7 @@ import io.meshpay.gateway.ledger.CreditRefusedException;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.protocol.file.FailureText;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;

@@ -1,17 +1,13 @@
 package io.meshpay.gateway.command;
 
-import io.meshpay.client.MeshPay;
 import io.meshpay.client.NotPaidException;
 import io.meshpay.client.Payment;
 import io.meshpay.client.command.CommandFailure;
 import io.meshpay.client.command.Launcher;
 import io.meshpay.client.wallet.WalletException;
 import io.meshpay.gateway.deposit.Depositor;
-import io.meshpay.gateway.deposit.Issuance;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.OwedCredit;
-import io.meshpay.gateway.ledger.PrimaryLedger;
-import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.console.Progress;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -20,12 +16,6 @@ import java.util.function.Predicate;
 
 /** Pays out what the books owe, for somebody who waits, and says how to go on if it can't. */
 record Payout(BooksOptions books, MeshOptions mesh, Progress progress) {
-  /** Returns how many credits were paid out. */
-  int run(PrimaryLedger ledger, MeshPay meshpay, Committee committee)
-      throws CommandFailure, IOException, LedgerException, WalletException {
-    return run(new Depositor(ledger, Issuance.of(meshpay), committee), _ -> true);
-  }
-
   /**
    * Returns how many credits were paid out.
    *
