@@ -174,6 +174,8 @@ final class AuthorityParts {
             security,
             right::withdraw);
     closing.add("links to authorities", millis -> VertxFutures.await(peers.close(), millis));
+    history.reserveFor(peers.inbox()::memberOf);
+    QueueMetrics.register(registry, peers.inbox(), history);
     FrameReceiver requests =
         pipeline.receiver(
             Map.of(
