@@ -83,6 +83,7 @@ public final class WithdrawalPart implements AutoCloseable {
   public int listen(Committee committee, Endpoint place, MeshSecurity security, int node)
       throws OperatorException, InterruptedException, LedgerException {
     service.start();
+    security.expireKeysOn(network);
     InetSocketAddress address = new InetSocketAddress(place.host(), place.port());
     return VertxFutures.bound(
         server.listen(
