@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.pipeline.measure.PipelineTimings.Stage;
+import io.meshpay.pipeline.request.SlotQueue;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.message.AccountInfoRequest;
 import io.meshpay.protocol.message.AccountInfoResponse;
@@ -36,11 +37,14 @@ final class OverloadTest {
         for (int i = 0; i < sent; i++) {
           running.send(new AccountInfoRequest(i, RunningPipeline.payer(0).publicKey()));
         }
-        assertEquals(SLOTS, running.pipeline.depth());
+        int unreserved = SLOTS - SLOTS / SlotQueue.SLOTS_PER_RESERVED;
+        assertEquals(unreserved, running.pipeline.depth());
+        // The read that a heartbeat needs still finds room.
+        assertFalse(running.pipeline.read(_ -> true).isCompletedExceptionally());
         while (running.pipeline.depth(Stage.VERIFY) > 0) {
           Thread.onSpinWait(); // Until the next stage has seen all of them.
         }
-        assertEquals(SLOTS, running.pipeline.depth(Stage.APPLY));
+        assertEquals(unreserved + 1, running.pipeline.depth(Stage.APPLY));
         assertEquals(0, running.pipeline.depth(Stage.COMMIT));
         while (running.link.waiting() > 0) {
           assertEquals(ErrorCode.OVERLOADED, ((ErrorMessage) running.link.take()).code());

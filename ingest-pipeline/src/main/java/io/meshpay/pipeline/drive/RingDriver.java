@@ -98,6 +98,11 @@ public final class RingDriver implements Driver {
   }
 
   @Override
+  public boolean hasUnreservedSlot() {
+    return ring.hasAvailableCapacity(ring.getBufferSize() / SLOTS_PER_RESERVED + 1);
+  }
+
+  @Override
   public Slot slot(long place) {
     return ring.get(place);
   }

@@ -100,6 +100,11 @@ public final class TurnDriver implements Driver {
   }
 
   @Override
+  public boolean hasUnreservedSlot() {
+    return slots.length - depth() > slots.length / SLOTS_PER_RESERVED;
+  }
+
+  @Override
   public Slot slot(long place) {
     return slots[(int) (place & (slots.length - 1))];
   }

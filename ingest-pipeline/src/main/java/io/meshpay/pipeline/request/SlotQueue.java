@@ -11,6 +11,12 @@ public interface SlotQueue {
   /** The next free place, which is then the caller's until he publishes it; or {@link #FULL}. */
   long claim();
 
+  /** One slot in this many is kept for tasks, such as the read that a heartbeat needs. */
+  int SLOTS_PER_RESERVED = 16;
+
+  /** Whether a slot is free beyond those kept for tasks. */
+  boolean hasUnreservedSlot();
+
   /** The slot of a place that was claimed. */
   Slot slot(long place);
 
