@@ -123,6 +123,7 @@ public final class MeshPayCommand implements ShellCommand.Commands {
     if (!last.getSubcommands().isEmpty() && !isExecutable(last)) {
       throw new CommandLine.ParameterException(last, "Which command? One is needed here.");
     }
+    OutputGuard.check(last);
     return new CommandLine.RunLast().execute(parsed);
   }
 

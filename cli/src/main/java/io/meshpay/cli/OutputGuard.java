@@ -1,0 +1,144 @@
+package io.meshpay.cli;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParameterException;
+
+/**
+ * Refuses, before a command runs, an output option that would overwrite a key, wallet, ledger,
+ * configuration or one of the command's other files. Earlier reports may be overwritten.
+ */
+final class OutputGuard {
+  /** The options of all commands that name a file to write. {@code --receipt} never overwrites. */
+  static final Set<String> OUTPUTS =
+      Set.of(
+          "--cards",
+          "--csv",
+          "--hgrm",
+          "--hlog",
+          "--html",
+          "--json",
+          "--out",
+          "--output",
+          "--pain001",
+          "--png",
+          "--svg");
+
+  private static final int SNIFF_BYTES = 4096;
+
+  /** Refused even if absent: a program would take the output for its own file. */
+  private static final Pattern RESERVED_NAME =
+      Pattern.compile(
+          ".*\\.(wallet|books|key)([.-](history|wal|shm|journal|lock|used|marker))?|.*\\.(toml|journal|snapshot)|(committee|genesis)\\.json");
+
+  /** Secrets in plain text have no format by which to recognise them. */
+  private static final Pattern SECRET_NAME =
+      Pattern.compile(
+          "token|.*\\.(pem|token)|[^.]*(passphrase|password)[^.]*(\\.txt)?|.*\\.(wallet|books|key)[.-].*");
+
+  /** The starts of ledgers, dumps, histories and receipts, and fields of keys and settings. */
+  private static final Pattern VALUABLE_CONTENTS =
+      Pattern.compile(
+          "\\A(SQLite format 3|PGDMP|MPHIST|meshpay-receipt:|-----BEGIN |--\\s+-- PostgreSQL)"
+              + "|\\A\\W*\\{[\\s\\S]*?\"(meshpay-wallet|keyset|sealed|genesisDigest)\""
+              + "|\\A\\W*\\{\\s*\"version\"[^}]*\"publicKey\""
+              + "|\\A\\W*\\{\\s*\"balances\"\\s*:\\s*\\[\\s*\\{\\s*\"account\""
+              + "|(?m:^(wallet|committee|key) *= *\")");
+
+  /** Files that mark an authority's data folder or archive. */
+  private static final List<String> DATA_MARKERS = List.of("identity.toml", "archive.toml");
+
+  private OutputGuard() {}
+
+  /**
+   * Checks the parsed options of a command.
+   *
+   * @throws ParameterException naming the option and the file
+   */
+  static void check(CommandLine command) {
+    for (OptionSpec option : command.getParseResult().matchedOptions()) {
+      if (!OUTPUTS.contains(option.longestName()) || option.arity().max() == 0) {
+        continue;
+      }
+      for (String value : option.stringValues()) {
+        String reason = value.equals("-") ? null : objection(Path.of(value), option, command);
+        if (reason != null) {
+          throw new ParameterException(
+              command,
+              "%s %s: %s; nothing was written. Choose another file name"
+                  .formatted(option.longestName(), value, reason));
+        }
+      }
+    }
+  }
+
+  private static @Nullable String objection(Path file, OptionSpec option, CommandLine command) {
+    try {
+      boolean exists = Files.isRegularFile(file);
+      if (!exists && Files.exists(file)) {
+        return null; // A device or a folder: there is nothing to lose.
+      }
+      Path real = exists ? file.toRealPath() : file.toAbsolutePath().normalize();
+      String name = String.valueOf(real.getFileName()).toLowerCase(Locale.ROOT);
+      if (RESERVED_NAME.matcher(name).matches()) {
+        return "this is the name of a key, wallet, ledger or configuration file";
+      }
+      if (!exists) {
+        return null;
+      }
+      if (isOtherArgument(real, option, command)) {
+        return "this command also uses the file for something else";
+      }
+      return SECRET_NAME.matcher(name).matches()
+              || isAuthorityData(real)
+              || hasValuableContents(real)
+          ? "the file holds a key, wallet, receipt, ledger or configuration"
+          : null;
+    } catch (IOException e) {
+      return "the file exists, but cannot be read to see what it holds";
+    }
+  }
+
+  private static boolean isOtherArgument(Path file, OptionSpec option, CommandLine command)
+      throws IOException {
+    for (ArgSpec other : command.getCommandSpec().args()) {
+      Object value = other.equals(option) ? null : other.getValue();
+      for (Object each :
+          value instanceof List<?> all ? all : value == null ? List.of() : List.of(value)) {
+        if (each instanceof Path path && Files.exists(path) && Files.isSameFile(file, path)) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  private static boolean isAuthorityData(Path file) {
+    Path folder = file.getParent();
+    for (int depth = 0; depth < 2 && folder != null; depth++, folder = folder.getParent()) {
+      if (DATA_MARKERS.stream().map(folder::resolve).anyMatch(Files::exists)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static boolean hasValuableContents(Path file) throws IOException {
+    try (InputStream in = Files.newInputStream(file)) {
+      return VALUABLE_CONTENTS
+          .matcher(new String(in.readNBytes(SNIFF_BYTES), StandardCharsets.ISO_8859_1))
+          .find();
+    }
+  }
+}
