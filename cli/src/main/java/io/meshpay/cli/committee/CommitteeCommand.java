@@ -5,7 +5,7 @@ import picocli.CommandLine.Command;
 /** {@code meshpay committee}: everything that concerns a committee as a whole. */
 @Command(
     name = "committee",
-    description = "Create a committee.",
+    description = "Create a committee, or show its health.",
     mixinStandardHelpOptions = true,
-    subcommands = CommitteeCreateCommand.class)
+    subcommands = {CommitteeCreateCommand.class, CommitteeStatusCommand.class})
 public final class CommitteeCommand {}

@@ -35,8 +35,9 @@ import picocli.CommandLine.Spec;
     footer = {
       "",
       "Authority i listens on base port + 10 (i - 1), TCP and UDP; its HTTP port is one above."
-          + " Gateways take withdrawals on the ports behind: of four authorities 7440, 7441, ...;"
-          + " their HTTP ports are 7500, 7501, ...",
+          + " Gateways take withdrawals on the ports after these: base port + 40, + 41, ... with four"
+          + " authorities. Their HTTP ports start at base port + 100, or after the other ports if"
+          + " those reach further; with --hosts or --mesh they start at 7500.",
       "DIR/committee.json    public: all that a client needs",
       "DIR/genesis.json      public: the opening balances",
       "DIR/authority-1/ ...  for that authority alone: configuration, key and data",

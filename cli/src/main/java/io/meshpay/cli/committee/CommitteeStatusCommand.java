@@ -1,0 +1,184 @@
+package io.meshpay.cli.committee;
+
+import io.meshpay.authority.config.AuthorityConfig;
+import io.meshpay.client.command.CommandFailure;
+import io.meshpay.client.command.CommitteeOption;
+import io.meshpay.client.command.NetworkOptions;
+import io.meshpay.client.command.Output;
+import io.meshpay.node.run.OperatorException;
+import io.meshpay.protocol.committee.AuthorityMember;
+import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.committee.Endpoint;
+import io.meshpay.protocol.error.ExitCode;
+import io.meshpay.protocol.text.SavedText;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.MissingNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** {@code meshpay committee status}. */
+@Command(
+    name = "status",
+    description = {
+      "Show which authorities answer, and whether the committee has a quorum.",
+      "Each authority is queried as a wallet would query it. Details come from its HTTP status page"
+          + " where that is reachable: at the port of its authority.toml beside the committee file,"
+          + " or else one above its endpoint's."
+    },
+    mixinStandardHelpOptions = true,
+    footer = {
+      "",
+      "Exit codes: 0 healthy, 1 degraded but with a quorum, 2 wrong usage, 3 no quorum."
+    })
+final class CommitteeStatusCommand implements Callable<Integer> {
+  private static final Duration HTTP_TIMEOUT = Duration.ofSeconds(3);
+  private static final int STATUS_BYTES_MAX = 1 << 20;
+
+  @Spec CommandSpec spec;
+  @Mixin CommitteeOption committeeOption;
+  @Mixin NetworkOptions network;
+
+  @Option(names = "--json", description = "Print the result as one line of JSON.")
+  boolean isJson;
+
+  @Override
+  public Integer call() {
+    Output output = new Output(spec.commandLine().getOut(), spec.commandLine().getErr(), isJson);
+    try {
+      Committee committee = committeeOption.read();
+      return report(committee, survey(committee), output);
+    } catch (CommandFailure failure) {
+      output.failure(failure, Output.object());
+      return failure.exitCode();
+    } catch (IOException e) {
+      CommandFailure failure = CommandFailure.of(e);
+      output.failure(failure, Output.object());
+      return failure.exitCode();
+    }
+  }
+
+  private List<MemberHealth> survey(Committee committee) throws CommandFailure, IOException {
+    HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    try {
+      List<CompletableFuture<JsonNode>> pages =
+          committee.members().stream().map(member -> statusPage(http, committee, member)).toList();
+      Set<Integer> answering =
+          RollCall.take(committee, network.clientOptions(), network.flowSettings());
+      List<MemberHealth> members = new ArrayList<>();
+      for (int i = 0; i < pages.size(); i++) {
+        members.add(
+            new MemberHealth(
+                committee.members().get(i), answering.contains(i), pages.get(i).join()));
+      }
+      return members;
+    } finally {
+      http.shutdownNow();
+    }
+  }
+
+  /** Completes with a missing node unless that very authority answers. */
+  private CompletableFuture<JsonNode> statusPage(
+      HttpClient http, Committee committee, AuthorityMember member) {
+    JsonNode missing = MissingNode.getInstance();
+    if (member.endpoint().isAnywhere()) {
+      return CompletableFuture.completedFuture(missing);
+    }
+    return CompletableFuture.completedFuture(member)
+        .thenApply(
+            each ->
+                HttpRequest.newBuilder(URI.create("http://" + httpEndpoint(each) + "/status"))
+                    .build())
+        .thenCompose(
+            request ->
+                http.sendAsync(
+                    request, BodyHandlers.limiting(BodyHandlers.ofString(), STATUS_BYTES_MAX)))
+        .thenApply(response -> JsonMapper.shared().readTree(response.body()))
+        .thenApply(
+            page ->
+                page.path("committeeId").asString("").equals(committee.id().toHex())
+                        && page.path("name").asString("").equals(member.name())
+                    ? page
+                    : missing)
+        .orTimeout(HTTP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+        .exceptionally(unreachable -> missing);
+  }
+
+  private Endpoint httpEndpoint(AuthorityMember member) {
+    Path config = committeeOption.file().resolveSibling(member.name()).resolve("authority.toml");
+    int port = member.endpoint().port() + 1;
+    try {
+      return new Endpoint(
+          member.endpoint().host(),
+          Files.exists(config) ? AuthorityConfig.read(config).http().port() : port);
+    } catch (OperatorException unreadable) {
+      return new Endpoint(member.endpoint().host(), port);
+    }
+  }
+
+  private static int report(Committee committee, List<MemberHealth> members, Output output) {
+    ObjectNode json = Output.object();
+    List<String> lines = new ArrayList<>();
+    long power =
+        members.stream()
+            .filter(MemberHealth::canVote)
+            .mapToLong(each -> each.member().votingPower())
+            .sum();
+    boolean hasQuorum = power >= committee.quorum();
+    boolean isHealthy = members.stream().allMatch(each -> each.problems().isEmpty());
+    json.put("status", !hasQuorum ? "no_quorum" : isHealthy ? "healthy" : "degraded");
+    json.put("votingPower", Long.toString(power));
+    json.put("totalPower", Long.toString(committee.totalPower()));
+    json.put("quorum", Long.toString(committee.quorum()));
+    ArrayNode authorities = json.putArray("authorities");
+    for (MemberHealth each : members) {
+      ObjectNode entry = authorities.addObject();
+      entry.put("name", each.member().name()).put("endpoint", each.member().endpoint().toString());
+      entry.put("answers", each.isAnswering());
+      List.of("state", "contact", "version").stream()
+          .filter(name -> !each.field(name).isEmpty())
+          .forEach(name -> entry.put(name, each.field(name)));
+      each.problems().forEach(entry.putArray("problems")::add);
+      String fine =
+          each.status().isMissingNode()
+              ? "answers (its status page is not reachable from here)"
+              : "voting, in sync";
+      lines.add(
+          "%-14s %-21s %s"
+              .formatted(
+                  each.member().name(),
+                  each.member().endpoint(),
+                  each.problems().isEmpty() ? fine : String.join("; ", each.problems())));
+    }
+    lines.add(
+        "%s: voting power %d of %d is available, and a quorum is %d."
+            .formatted(
+                !hasQuorum
+                    ? "No quorum, payments cannot complete"
+                    : isHealthy ? "Healthy" : "Degraded",
+                power,
+                committee.totalPower(),
+                committee.quorum()));
+    output.result(json, lines.stream().map(SavedText::printable).toArray(String[]::new));
+    return !hasQuorum ? ExitCode.NO_QUORUM : isHealthy ? ExitCode.DONE : ExitCode.REFUSED;
+  }
+}

@@ -1,0 +1,85 @@
+package io.meshpay.cli.committee;
+
+import io.meshpay.client.flow.AnswerCheck;
+import io.meshpay.client.flow.FlowSettings;
+import io.meshpay.client.flow.QueryOutcome;
+import io.meshpay.client.net.ClientOptions;
+import io.meshpay.client.net.CommitteeClient;
+import io.meshpay.client.net.NoTransportException;
+import io.meshpay.client.net.QueryListener;
+import io.meshpay.protocol.certificate.Certificate;
+import io.meshpay.protocol.certificate.SignedLeaf;
+import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.order.Order;
+import io.meshpay.protocol.value.Digest;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Finds out which authorities give a signed answer to a client, by whatever route a wallet would
+ * take. It records the answers to an account query but accepts none, so that the query does not end
+ * at a quorum.
+ */
+final class RollCall implements AnswerCheck, QueryListener {
+  private final AnswerCheck check;
+  private final int members;
+  private final Set<Integer> present = ConcurrentHashMap.newKeySet();
+  private final CompletableFuture<Boolean> done = new CompletableFuture<>();
+
+  private RollCall(Committee committee) {
+    check = AnswerCheck.of(committee);
+    members = committee.members().size();
+  }
+
+  /** The indexes of the authorities that answer before the deadline. */
+  static Set<Integer> take(Committee committee, ClientOptions options, FlowSettings settings)
+      throws NoTransportException {
+    RollCall call = new RollCall(committee);
+    try (CommitteeClient client = CommitteeClient.open(committee, options, call)) {
+      client.query(committee.members().getFirst().key(), settings, call);
+      call.done.join();
+    }
+    return Set.copyOf(call.present);
+  }
+
+  @Override
+  public boolean isAccountInfo(byte[] document, SignedLeaf seal) {
+    if (check.isAccountInfo(document, seal)
+        && present.add(seal.authority())
+        && present.size() == members) {
+      done.complete(true);
+    }
+    return false;
+  }
+
+  @Override
+  public void onOutcome(QueryOutcome outcome) {
+    done.complete(true);
+  }
+
+  @Override
+  public void onFailed(Exception cause) {
+    done.completeExceptionally(cause);
+  }
+
+  @Override
+  public boolean isVote(Digest orderDigest, SignedLeaf vote) {
+    return false;
+  }
+
+  @Override
+  public boolean isAcknowledgement(Digest orderDigest, SignedLeaf acknowledgement) {
+    return false;
+  }
+
+  @Override
+  public boolean isSigned(Order order) {
+    return false;
+  }
+
+  @Override
+  public boolean isCertificate(Certificate certificate) {
+    return false;
+  }
+}

@@ -1,0 +1,66 @@
+package io.meshpay.cli.committee;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.meshpay.cli.CommandRun;
+import io.meshpay.cli.cluster.EmbeddedAuthorities;
+import io.meshpay.cli.cluster.FoundedCommittee;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+final class CommitteeStatusCommandTest {
+  @TempDir private Path folder;
+
+  @Test
+  @Timeout(value = 2, unit = TimeUnit.MINUTES)
+  void theExitCodeAndTheMembersFollowTheCommitteesHealth() throws Exception {
+    FoundedCommittee founded = FoundedCommittee.found(folder.resolve("net"), 1);
+    try (var _ = EmbeddedAuthorities.start(founded.members().subList(0, 2))) {
+      CommandRun none = status(founded, "1");
+      assertEquals(3, none.exitCode(), none.out());
+      assertEquals("no_quorum", json(none).path("status").asString());
+      try (var _ = EmbeddedAuthorities.start(founded.members().subList(2, 3))) {
+        JsonNode absent = await(founded, 1).path("authorities").path(3);
+        assertEquals("[\"does not answer\"]", absent.path("problems").toString());
+        try (var _ = EmbeddedAuthorities.start(founded.members().subList(3, 4))) {
+          assertEquals(
+              List.of("VOTING", "VOTING", "VOTING", "VOTING"),
+              await(founded, 0).findValuesAsString("state"));
+        }
+      }
+    }
+  }
+
+  /** Authorities find each other in their own time. */
+  private static JsonNode await(FoundedCommittee founded, int exitCode)
+      throws InterruptedException {
+    while (!Thread.interrupted()) {
+      CommandRun run = status(founded, "2");
+      if (run.exitCode() == exitCode) {
+        return json(run);
+      }
+    }
+    throw new InterruptedException("never exit code " + exitCode);
+  }
+
+  private static CommandRun status(FoundedCommittee founded, String timeoutSeconds) {
+    return CommandRun.of(
+        "committee",
+        "status",
+        "--json",
+        "--timeout",
+        timeoutSeconds,
+        "--committee",
+        founded.files().committee().toString());
+  }
+
+  private static JsonNode json(CommandRun run) {
+    return JsonMapper.shared().readTree(run.out());
+  }
+}
