@@ -125,6 +125,69 @@ groups:
           summary: "{{ $labels.authority }} of {{ $labels.committee }} hears no quorum of the committee"
           description: "It votes on, and can't get from the others what it misses meanwhile."
           runbook: docs/operations.md#meshpayauthoritypartitioned
+      - alert: MeshPayAuthorityDegraded
+        expr: >-
+          meshpay_contact{contact="degraded"} == 1
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.authority }} of {{ $labels.committee }} is not in sync with every member"
+          description: "It serves all requests, but the committee may not tolerate another fault."
+          runbook: docs/operations.md#meshpayauthoritydegraded
+      - alert: MeshPayAuthorityCatchingUp
+        expr: >-
+          meshpay_contact{contact="recovering"} == 1
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.authority }} of {{ $labels.committee }} is still catching up"
+          description: "It refuses withdrawals until it is in sync."
+          runbook: docs/operations.md#meshpayauthoritycatchingup
+      - alert: MeshPayPeerUnreachable
+        expr: >-
+          meshpay_peers_unreachable > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.authority }} of {{ $labels.committee }} cannot connect to a member that it hears"
+          description: "Contact works in one direction only."
+          runbook: docs/operations.md#meshpaypeerunreachable
+      - alert: MeshPayPeerLostData
+        expr: >-
+          meshpay_peers_rolled_back > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.authority }} of {{ $labels.committee }} reports that a member has lost data"
+          description: "That member's journal is shorter than it once reported."
+          runbook: docs/operations.md#meshpaypeerlostdata
+      - alert: MeshPayHistoryGap
+        expr: >-
+          meshpay_history_gap == 1
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.authority }} of {{ $labels.committee }} lacks payments that its peers no longer serve"
+          description: "Some of its balances are wrong."
+          runbook: docs/operations.md#meshpayhistorygap
+      - alert: MeshPayDeletionHeldBack
+        expr: >-
+          meshpay_deletion_held_by > 0
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.authority }} of {{ $labels.committee }} keeps old segments for an absent member"
+          description: "Its journal grows until that member has caught up."
+          runbook: docs/operations.md#meshpaydeletionheldback
+      - alert: MeshPayContradictingReceipts
+        expr: >-
+          delta(meshpay_receipt_conflicts[1h]) > 0
+        for: 0m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.authority }} of {{ $labels.committee }} has contradicting receipts for a withdrawal"
+          description: "The withdrawal may have been both paid out and cancelled."
+          runbook: docs/operations.md#meshpaycontradictingreceipts
       - alert: MeshPayPipelineStuck
         expr: >-
           min_over_time(meshpay_ring_depth[1m]) > 0 and increase(meshpay_batches_total[1m]) == 0
@@ -220,6 +283,15 @@ groups:
           summary: "The disk of {{ $labels.authority }} of {{ $labels.committee }} is nearly full"
           description: "{{ $value | humanizePercentage }} is left."
           runbook: docs/operations.md#meshpaydisknearlyfull
+      - alert: MeshPayAccountRoomLow
+        expr: >-
+          meshpay_account_map_usage_ratio > 0.8
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.authority }} of {{ $labels.committee }} is running out of room for new accounts"
+          description: "Transfers to new accounts will be refused first."
+          runbook: docs/operations.md#meshpayaccountroomlow
       - alert: MeshPayAccountsFilling
         expr: >-
           authority:meshpay_entries:ratio > 0.9

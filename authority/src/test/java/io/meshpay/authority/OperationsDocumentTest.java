@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -93,7 +94,7 @@ final class OperationsDocumentTest {
   void everySettingStandsThere() {
     JournalConfig every =
         new JournalConfig("none", true, 1 << 26, 3_600, 1L << 31)
-            .with(new SegmentPolicy("archive", Path.of("/mnt/archive"), 0));
+            .with(new SegmentPolicy("archive", Path.of("/mnt/archive"), 0, List.of("authority-4")));
     assertEquals(JournalSync.values().length, JournalConfig.SYNCS.size());
     assertEquals(entries(config(every).toToml(FOLDER)).keySet(), settings().keySet());
   }

@@ -22,7 +22,11 @@ public final class Main {
     if (System.getProperty(LOG_LEVEL_PROPERTY) == null) {
       boolean isAuthority = arguments.length > 0 && arguments[0].equals("authority");
       boolean isCheck = isAuthority && arguments.length > 1 && arguments[1].equals("check");
-      System.setProperty(LOG_LEVEL_PROPERTY, isCheck ? "ERROR" : isAuthority ? "INFO" : "WARN");
+      // Simulated nodes would log every injected fault.
+      boolean isSimulation = arguments.length > 0 && arguments[0].equals("simulate");
+      System.setProperty(
+          LOG_LEVEL_PROPERTY,
+          isSimulation ? "OFF" : isCheck ? "ERROR" : isAuthority ? "INFO" : "WARN");
     }
   }
 

@@ -1,0 +1,176 @@
+# Run by `promtool test rules`. Each alert about an authority's peers has a case that fires and one that does not.
+rule_files:
+  - ../rules/recording.yml
+  - ../rules/alerts.yml
+
+evaluation_interval: 1m
+
+tests:
+  - name: "MeshPayAuthorityDegraded: the condition lasts"
+    interval: 1m
+    input_series:
+      - {series: 'meshpay_contact{committee="c", authority="a1", contact="degraded"}', values: '0 1x80'}
+    alert_rule_test:
+      - alertname: MeshPayAuthorityDegraded
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {severity: "warning", committee: "c", authority: "a1", contact: "degraded"}
+            exp_annotations:
+              summary: "a1 of c is not in sync with every member"
+              description: "It serves all requests, but the committee may not tolerate another fault."
+              runbook: "docs/operations.md#meshpayauthoritydegraded"
+  - name: "MeshPayAuthorityDegraded: it is over within a few minutes"
+    interval: 1m
+    input_series:
+      - {series: 'meshpay_contact{committee="c", authority="a1", contact="degraded"}', values: '0 1x3 0x80'}
+    alert_rule_test:
+      - alertname: MeshPayAuthorityDegraded
+        eval_time: 20m
+        exp_alerts: []
+  - name: "MeshPayAuthorityCatchingUp: the condition lasts"
+    interval: 1m
+    input_series:
+      - {series: 'meshpay_contact{committee="c", authority="a1", contact="recovering"}', values: '0 1x80'}
+    alert_rule_test:
+      - alertname: MeshPayAuthorityCatchingUp
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {severity: "warning", committee: "c", authority: "a1", contact: "recovering"}
+            exp_annotations:
+              summary: "a1 of c is still catching up"
+              description: "It refuses withdrawals until it is in sync."
+              runbook: "docs/operations.md#meshpayauthoritycatchingup"
+  - name: "MeshPayAuthorityCatchingUp: it is over within a few minutes"
+    interval: 1m
+    input_series:
+      - {series: 'meshpay_contact{committee="c", authority="a1", contact="recovering"}', values: '0 1x3 0x80'}
+    alert_rule_test:
+      - alertname: MeshPayAuthorityCatchingUp
+        eval_time: 20m
+        exp_alerts: []
+  - name: "MeshPayPeerUnreachable: the condition lasts"
+    interval: 1m
+    input_series:
+      - {series: 'meshpay_peers_unreachable{committee="c", authority="a1"}', values: '0 1x80'}
+    alert_rule_test:
+      - alertname: MeshPayPeerUnreachable
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {severity: "warning", committee: "c", authority: "a1"}
+            exp_annotations:
+              summary: "a1 of c cannot connect to a member that it hears"
+              description: "Contact works in one direction only."
+              runbook: "docs/operations.md#meshpaypeerunreachable"
+  - name: "MeshPayPeerUnreachable: it is over within a few minutes"
+    interval: 1m
+    input_series:
+      - {series: 'meshpay_peers_unreachable{committee="c", authority="a1"}', values: '0 1x3 0x80'}
+    alert_rule_test:
+      - alertname: MeshPayPeerUnreachable
+        eval_time: 20m
+        exp_alerts: []
+  - name: "MeshPayPeerLostData: the condition lasts"
+    interval: 1m
+    input_series:
+      - {series: 'meshpay_peers_rolled_back{committee="c", authority="a1"}', values: '0 1x80'}
+    alert_rule_test:
+      - alertname: MeshPayPeerLostData
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {severity: "critical", committee: "c", authority: "a1"}
+            exp_annotations:
+              summary: "a1 of c reports that a member has lost data"
+              description: "That member's journal is shorter than it once reported."
+              runbook: "docs/operations.md#meshpaypeerlostdata"
+  - name: "MeshPayPeerLostData: no member has"
+    interval: 1m
+    input_series:
+      - {series: 'meshpay_peers_rolled_back{committee="c", authority="a1"}', values: '0x80'}
+    alert_rule_test:
+      - alertname: MeshPayPeerLostData
+        eval_time: 20m
+        exp_alerts: []
+  - name: "MeshPayHistoryGap: the condition lasts"
+    interval: 1m
+    input_series:
+      - {series: 'meshpay_history_gap{committee="c", authority="a1"}', values: '0 1x80'}
+    alert_rule_test:
+      - alertname: MeshPayHistoryGap
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {severity: "critical", committee: "c", authority: "a1"}
+            exp_annotations:
+              summary: "a1 of c lacks payments that its peers no longer serve"
+              description: "Some of its balances are wrong."
+              runbook: "docs/operations.md#meshpayhistorygap"
+  - name: "MeshPayHistoryGap: it is over within a few minutes"
+    interval: 1m
+    input_series:
+      - {series: 'meshpay_history_gap{committee="c", authority="a1"}', values: '0 1x3 0x80'}
+    alert_rule_test:
+      - alertname: MeshPayHistoryGap
+        eval_time: 20m
+        exp_alerts: []
+  - name: "MeshPayDeletionHeldBack: the condition lasts"
+    interval: 1m
+    input_series:
+      - {series: 'meshpay_deletion_held_by{committee="c", authority="a1"}', values: '0 1x80'}
+    alert_rule_test:
+      - alertname: MeshPayDeletionHeldBack
+        eval_time: 70m
+        exp_alerts:
+          - exp_labels: {severity: "warning", committee: "c", authority: "a1"}
+            exp_annotations:
+              summary: "a1 of c keeps old segments for an absent member"
+              description: "Its journal grows until that member has caught up."
+              runbook: "docs/operations.md#meshpaydeletionheldback"
+  - name: "MeshPayDeletionHeldBack: it is over within a few minutes"
+    interval: 1m
+    input_series:
+      - {series: 'meshpay_deletion_held_by{committee="c", authority="a1"}', values: '0 1x3 0x80'}
+    alert_rule_test:
+      - alertname: MeshPayDeletionHeldBack
+        eval_time: 70m
+        exp_alerts: []
+  - name: "MeshPayContradictingReceipts: a new conflict"
+    interval: 1m
+    input_series:
+      - {series: 'meshpay_receipt_conflicts{committee="c", authority="a1"}', values: '0x5 1x80'}
+    alert_rule_test:
+      - alertname: MeshPayContradictingReceipts
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {severity: "critical", committee: "c", authority: "a1"}
+            exp_annotations:
+              summary: "a1 of c has contradicting receipts for a withdrawal"
+              description: "The withdrawal may have been both paid out and cancelled."
+              runbook: "docs/operations.md#meshpaycontradictingreceipts"
+  - name: "MeshPayContradictingReceipts: an old conflict is still counted"
+    interval: 1m
+    input_series:
+      - {series: 'meshpay_receipt_conflicts{committee="c", authority="a1"}', values: '1x80'}
+    alert_rule_test:
+      - alertname: MeshPayContradictingReceipts
+        eval_time: 20m
+        exp_alerts: []
+  - name: "MeshPayAccountRoomLow: 85 % of the room is taken"
+    interval: 1m
+    input_series:
+      - {series: 'meshpay_account_map_usage_ratio{committee="c", authority="a1"}', values: '0.85x80'}
+    alert_rule_test:
+      - alertname: MeshPayAccountRoomLow
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {severity: "warning", committee: "c", authority: "a1"}
+            exp_annotations:
+              summary: "a1 of c is running out of room for new accounts"
+              description: "Transfers to new accounts will be refused first."
+              runbook: "docs/operations.md#meshpayaccountroomlow"
+  - name: "MeshPayAccountRoomLow: half of the room is taken"
+    interval: 1m
+    input_series:
+      - {series: 'meshpay_account_map_usage_ratio{committee="c", authority="a1"}', values: '0.5x80'}
+    alert_rule_test:
+      - alertname: MeshPayAccountRoomLow
+        eval_time: 20m
+        exp_alerts: []
