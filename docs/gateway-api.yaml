@@ -116,7 +116,7 @@ paths:
       security: []
       responses:
         "200": {description: "It reaches its books and a quorum of authorities"}
-        "503": {description: "It waits for one of them: state and reason say for which"}
+        "503": {description: "It waits for one of them, or its ledger must be restored: see state and reason"}
   /health:
     get:
       summary: Answers while the process lives
