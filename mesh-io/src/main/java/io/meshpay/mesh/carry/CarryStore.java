@@ -1,5 +1,7 @@
 package io.meshpay.mesh.carry;
 
+import io.meshpay.protocol.value.PublicKey;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.function.ToLongFunction;
 import org.agrona.collections.Long2ObjectHashMap;
@@ -14,6 +16,10 @@ final class CarryStore {
   /** Longer than those who still have one go on offering it. */
   private static final int GONE_MAX = 16_384;
 
+  /** In a full store, a payer with more than this fraction displaces only their own payments. */
+  private static final int PAYER_SHARES = 16;
+
+  private final Map<PublicKey, Integer> byPayer = new HashMap<>();
   private final int paymentsMax;
   private final ToLongFunction<CarriedPayment> endMicros;
   private final Long2ObjectHashMap<CarriedPayment> payments = new Long2ObjectHashMap<>();
@@ -66,6 +72,8 @@ final class CarryStore {
   void changed(CarriedPayment payment) {
     if (payments.put(payment.name(), payment) != null) {
       unlink(payment);
+    } else {
+      byPayer.merge(payment.order().sender(), 1, Integer::sum);
     }
     payment.change = ++changes;
     payment.older = newest;
@@ -77,7 +85,7 @@ final class CarryStore {
     newest = payment;
     nextEndMicros = Math.min(nextEndMicros, endMicros.applyAsLong(payment));
     if (payments.size() > paymentsMax) {
-      makeRoom();
+      makeRoom(payment);
     }
   }
 
@@ -97,9 +105,12 @@ final class CarryStore {
   }
 
   /** Of which nothing was heard for longest is likeliest to have arrived, or never will. */
-  private void makeRoom() {
+  private void makeRoom(CarriedPayment added) {
+    PublicKey payer = added.order().sender();
+    boolean isOverShare =
+        !added.isOwn && byPayer.getOrDefault(payer, 0) > Math.max(1, paymentsMax / PAYER_SHARES);
     for (CarriedPayment each = oldest; each != null; each = each.newer) {
-      if (!each.isOwn) {
+      if (!each.isOwn && (!isOverShare || each.order().sender().equals(payer))) {
         remove(each);
         return;
       }
@@ -127,6 +138,7 @@ final class CarryStore {
 
   private void remove(CarriedPayment payment) {
     payments.remove(payment.name());
+    byPayer.computeIfPresent(payment.order().sender(), (_, held) -> held == 1 ? null : held - 1);
     unlink(payment);
     gone.put(payment.name(), true);
   }
