@@ -44,7 +44,7 @@ public final class Ingress {
     if (!open) {
       return ErrorCode.NOT_VOTING;
     }
-    long place = queue.claim();
+    long place = queue.hasUnreservedSlot() ? queue.claim() : SlotQueue.FULL;
     if (place == SlotQueue.FULL) {
       return ErrorCode.OVERLOADED;
     }

@@ -80,8 +80,12 @@ final class CarrierTest {
   }
 
   private TransferOrder order(long number) {
+    return order(payer, number);
+  }
+
+  private TransferOrder order(SigningKey signer, long number) {
     return TransferOrder.sign(
-        payer,
+        signer,
         committee.committee().signingContext(),
         new UUID(1, number),
         payee.publicKey(),
@@ -250,6 +254,19 @@ final class CarrierTest {
     other.part();
     assertEquals(0, somebody.carrier.size());
     assertEquals(5, other.carrier.size());
+  }
+
+  @Test
+  void onePayerCannotDisplaceThePaymentsOfOthers() {
+    settings = new CarrySettings(Forwarding.EPIDEMIC, 3, MINUTE_MICROS, MINUTE_MICROS, 1, 1_300);
+    Somebody somebody = new Somebody();
+    TransferOrder ofOther = order(SigningKey.generate(), 0);
+    var _ = somebody.carrier.add(ofOther, nowMicros);
+    for (int number = 0; number < 10; number++) {
+      var _ = somebody.carrier.add(order(number), nowMicros);
+    }
+    assertEquals(3, somebody.carrier.size());
+    assertNotNull(somebody.carrier.find(ofOther.digest()));
   }
 
   @Test
