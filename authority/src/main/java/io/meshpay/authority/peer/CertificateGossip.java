@@ -1,5 +1,7 @@
 package io.meshpay.authority.peer;
 
+import io.meshpay.mesh.fair.FairShare;
+import io.meshpay.mesh.fair.Sender;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.error.ErrorCode;
@@ -29,7 +31,7 @@ public final class CertificateGossip {
   /** So many fill their frames, and wait for no heartbeat. */
   static final int WAITING_MAX = 64;
 
-  /** Anybody can send them, and clients need the same pipeline. */
+  /** The most that one sender gets, a third of the total: clients need the same pipeline. */
   static final int EXECUTING_MAX = 256;
 
   private static final int ITEM_BYTES =
@@ -45,7 +47,7 @@ public final class CertificateGossip {
   /** By whom they are for, the oldest first. */
   private final Map<Integer, List<Certificate>> waiting = new HashMap<>();
 
-  private int executing;
+  private final FairShare executing = new FairShare(3 * EXECUTING_MAX);
 
   CertificateGossip(
       Committee committee,
@@ -103,14 +105,23 @@ public final class CertificateGossip {
    * @return how many certificates were dropped, as too many came at once
    */
   public int onGossip(Gossip gossip) {
+    return onGossip(Sender.of(gossip.authority()), gossip);
+  }
+
+  /** The same, charged to the actual sender, because gossip can name any authority. */
+  public int onGossip(Sender sender, Gossip gossip) {
     int dropped = 0;
     for (GossipItem item : gossip.items()) {
       if (gossip.epoch() == epoch && item instanceof GossipItem.CertificateItem given) {
-        if (executing == EXECUTING_MAX) {
+        if (!executing.tryAcquire(sender)) {
           dropped++;
         } else {
-          executing++;
-          own.execute(given.certificate(), answer -> onAnswer(gossip.authority(), answer));
+          own.execute(
+              given.certificate(),
+              answer -> {
+                executing.release(sender);
+                onAnswer(gossip.authority(), answer);
+              });
         }
       }
     }
@@ -118,7 +129,6 @@ public final class CertificateGossip {
   }
 
   private void onAnswer(int sender, Message.Response answer) {
-    executing--;
     // Only a certificate that verifies gets either answer.
     if (answer instanceof ConfirmationResponse) {
       others.expectGossip();

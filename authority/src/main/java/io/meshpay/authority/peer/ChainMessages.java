@@ -1,5 +1,7 @@
 package io.meshpay.authority.peer;
 
+import io.meshpay.mesh.fair.FairShare;
+import io.meshpay.mesh.fair.Sender;
 import io.meshpay.pipeline.admission.MessageHandler;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.layout.MalformedMessageException;
@@ -7,7 +9,6 @@ import io.meshpay.protocol.message.ChainRequest;
 import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.message.MessageCodec;
 import io.meshpay.protocol.transport.Link;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
@@ -17,12 +18,15 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Takes requests for {@link Chains} from the transport, so many at a time, and sends the answers.
  */
 public final class ChainMessages implements MessageHandler {
-  /** More than the air has room for. Who is refused asks each authority himself. */
+  /**
+   * The most that one sender gets, a third of the table; more than the air has room for. A client
+   * that is refused asks each authority directly.
+   */
   static final int UNDER_WAY_MAX = 128;
 
   private final BiConsumer<ChainRequest, Consumer<Message.Response>> chains;
   private final Consumer<Runnable> answeringThread;
-  private final AtomicInteger underWay = new AtomicInteger();
+  private final FairShare underWay = new FairShare(3 * UNDER_WAY_MAX);
 
   /**
    * @param chains is called on the transport's threads
@@ -47,17 +51,25 @@ public final class ChainMessages implements MessageHandler {
   }
 
   private void take(Link link, ChainRequest request) {
-    if (underWay.incrementAndGet() > UNDER_WAY_MAX) {
-      underWay.decrementAndGet();
+    Sender sender = Sender.ofLink(link);
+    if (!acquire(sender)) {
       send(link, request, Chains.refusal(request, ErrorCode.OVERLOADED, 0));
       return;
     }
     chains.accept(
         request,
         answer -> {
-          underWay.decrementAndGet();
+          release(sender);
           answeringThread.accept(() -> send(link, request, answer));
         });
+  }
+
+  private synchronized boolean acquire(Sender sender) {
+    return underWay.tryAcquire(sender);
+  }
+
+  private synchronized void release(Sender sender) {
+    underWay.release(sender);
   }
 
   private static void send(Link link, ChainRequest request, Message.Response answer) {

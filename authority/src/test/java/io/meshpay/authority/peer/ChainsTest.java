@@ -241,15 +241,18 @@ final class ChainsTest {
     List<Consumer<Message.Response>> open = new ArrayList<>();
     ChainMessages door = new ChainMessages((_, answer) -> open.add(answer), Runnable::run);
     byte[] request = MessageCodec.encode(new ChainRequest(7, 1, order, List.of()));
+    Link link = new NarrowLink();
     for (int i = 0; i <= ChainMessages.UNDER_WAY_MAX; i++) {
-      door.onMessage(new NarrowLink(), new UnsafeBuffer(request), 0, request.length);
+      door.onMessage(link, new UnsafeBuffer(request), 0, request.length);
     }
     assertRefused(ErrorCode.OVERLOADED);
     open.getFirst()
         .accept(new ChainResponse(7, committee.certificate(order, 0, 1, 2).votes(), List.of()));
     assertRefused(ErrorCode.MESSAGE_TOO_LARGE);
-    door.onMessage(new NarrowLink(), new UnsafeBuffer(request), 0, request.length);
+    door.onMessage(link, new UnsafeBuffer(request), 0, request.length);
     assertEquals(ChainMessages.UNDER_WAY_MAX + 1, open.size());
+    door.onMessage(new NarrowLink(), new UnsafeBuffer(request), 0, request.length);
+    assertEquals(ChainMessages.UNDER_WAY_MAX + 2, open.size(), "another sender has its own share");
   }
 
   private final class NarrowLink implements Link {
