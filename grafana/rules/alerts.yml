@@ -206,6 +206,15 @@ groups:
           summary: "{{ $labels.authority }} of {{ $labels.committee }} is overloaded"
           description: "It refuses {{ $value | humanize }} messages a second since its queue is full."
           runbook: docs/operations.md#meshpayoverloaded
+      - alert: MeshPayQueueFlooded
+        expr: >-
+          rate(meshpay_queue_refused_total[5m]) > 10
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "A sender exceeds its share of a queue at {{ $labels.authority }} of {{ $labels.committee }}"
+          description: "Its messages are dropped; other senders keep their shares."
+          runbook: docs/operations.md#meshpayqueueflooded
       - alert: MeshPayEventLoopLagging
         expr: >-
           authority:meshpay_event_loop_lag_seconds:p99_rate5m > 0.1
@@ -358,6 +367,42 @@ groups:
           description: "No money comes in or goes out by it. It goes on by itself when they are back."
           runbook: docs/operations.md#meshpaygatewaybooksaway
       # Gateways that share their books pay out what they come to first: one that does so is enough.
+      - alert: MeshPayGatewayLedgerBehind
+        expr: >-
+          meshpay_gateway_state{state="ledger_behind"} == 1
+        for: 0m
+        labels: {severity: critical}
+        annotations:
+          summary: "The ledger of {{ $labels.gateway }} of {{ $labels.committee }} has lost entries"
+          description: "The gateway pays no credits until its ledger is restored."
+          runbook: docs/operations.md#meshpaygatewayledgerbehind
+      - alert: MeshPayGatewayNoQuorum
+        expr: >-
+          meshpay_gateway_state{state="no_quorum"} == 1
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.gateway }} of {{ $labels.committee }} reaches no quorum of authorities"
+          description: "It pays no credits and ends no withdrawals."
+          runbook: docs/operations.md#meshpaygatewaynoquorum
+      - alert: MeshPayWithdrawalContradicted
+        expr: >-
+          meshpay_gateway_withdrawals_contradicted > 0
+        for: 0m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.gateway }} of {{ $labels.committee }} has a withdrawal with contradicting receipts"
+          description: "It is not payable until an operator resolves it."
+          runbook: docs/operations.md#meshpaywithdrawalcontradicted
+      - alert: MeshPayWithdrawalsHeld
+        expr: >-
+          meshpay_gateway_withdrawals_held > 0
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.gateway }} of {{ $labels.committee }} has withdrawals on hold"
+          description: "Their recipients may be waiting for their money."
+          runbook: docs/operations.md#meshpaywithdrawalsheld
       - alert: MeshPayGatewayNotPayingOut
         expr: >-
           max by (committee) (meshpay_gateway_credits_owed_age_seconds) > 600

@@ -98,3 +98,87 @@ tests:
       - alertname: MeshPayWithdrawalsUntold
         eval_time: 25m
         exp_alerts: []
+  - name: "MeshPayGatewayLedgerBehind: the condition lasts"
+    interval: 1m
+    input_series:
+      - {series: 'meshpay_gateway_state{committee="c", gateway="g1", state="ledger_behind"}', values: '0 1x80'}
+    alert_rule_test:
+      - alertname: MeshPayGatewayLedgerBehind
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {severity: "critical", committee: "c", gateway: "g1", state: "ledger_behind"}
+            exp_annotations:
+              summary: "The ledger of g1 of c has lost entries"
+              description: "The gateway pays no credits until its ledger is restored."
+              runbook: "docs/operations.md#meshpaygatewayledgerbehind"
+  - name: "MeshPayGatewayLedgerBehind: there is none"
+    interval: 1m
+    input_series:
+      - {series: 'meshpay_gateway_state{committee="c", gateway="g1", state="ledger_behind"}', values: '0x80'}
+    alert_rule_test:
+      - alertname: MeshPayGatewayLedgerBehind
+        eval_time: 20m
+        exp_alerts: []
+  - name: "MeshPayGatewayNoQuorum: the condition lasts"
+    interval: 1m
+    input_series:
+      - {series: 'meshpay_gateway_state{committee="c", gateway="g1", state="no_quorum"}', values: '0 1x80'}
+    alert_rule_test:
+      - alertname: MeshPayGatewayNoQuorum
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {severity: "critical", committee: "c", gateway: "g1", state: "no_quorum"}
+            exp_annotations:
+              summary: "g1 of c reaches no quorum of authorities"
+              description: "It pays no credits and ends no withdrawals."
+              runbook: "docs/operations.md#meshpaygatewaynoquorum"
+  - name: "MeshPayGatewayNoQuorum: it is over within a few minutes"
+    interval: 1m
+    input_series:
+      - {series: 'meshpay_gateway_state{committee="c", gateway="g1", state="no_quorum"}', values: '0 1x3 0x80'}
+    alert_rule_test:
+      - alertname: MeshPayGatewayNoQuorum
+        eval_time: 20m
+        exp_alerts: []
+  - name: "MeshPayWithdrawalContradicted: the condition lasts"
+    interval: 1m
+    input_series:
+      - {series: 'meshpay_gateway_withdrawals_contradicted{committee="c", gateway="g1"}', values: '0 1x80'}
+    alert_rule_test:
+      - alertname: MeshPayWithdrawalContradicted
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {severity: "critical", committee: "c", gateway: "g1"}
+            exp_annotations:
+              summary: "g1 of c has a withdrawal with contradicting receipts"
+              description: "It is not payable until an operator resolves it."
+              runbook: "docs/operations.md#meshpaywithdrawalcontradicted"
+  - name: "MeshPayWithdrawalContradicted: there is none"
+    interval: 1m
+    input_series:
+      - {series: 'meshpay_gateway_withdrawals_contradicted{committee="c", gateway="g1"}', values: '0x80'}
+    alert_rule_test:
+      - alertname: MeshPayWithdrawalContradicted
+        eval_time: 20m
+        exp_alerts: []
+  - name: "MeshPayWithdrawalsHeld: the condition lasts"
+    interval: 1m
+    input_series:
+      - {series: 'meshpay_gateway_withdrawals_held{committee="c", gateway="g1"}', values: '0 1x80'}
+    alert_rule_test:
+      - alertname: MeshPayWithdrawalsHeld
+        eval_time: 70m
+        exp_alerts:
+          - exp_labels: {severity: "warning", committee: "c", gateway: "g1"}
+            exp_annotations:
+              summary: "g1 of c has withdrawals on hold"
+              description: "Their recipients may be waiting for their money."
+              runbook: "docs/operations.md#meshpaywithdrawalsheld"
+  - name: "MeshPayWithdrawalsHeld: it is over within a few minutes"
+    interval: 1m
+    input_series:
+      - {series: 'meshpay_gateway_withdrawals_held{committee="c", gateway="g1"}', values: '0 1x3 0x80'}
+    alert_rule_test:
+      - alertname: MeshPayWithdrawalsHeld
+        eval_time: 70m
+        exp_alerts: []

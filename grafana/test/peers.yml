@@ -174,3 +174,24 @@ tests:
       - alertname: MeshPayAccountRoomLow
         eval_time: 20m
         exp_alerts: []
+  - name: "MeshPayQueueFlooded: 100 messages a second are refused"
+    interval: 1m
+    input_series:
+      - {series: 'meshpay_queue_refused_total{committee="c", authority="a1", queue="history"}', values: '0+6000x80'}
+    alert_rule_test:
+      - alertname: MeshPayQueueFlooded
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {severity: "warning", committee: "c", authority: "a1", queue: "history"}
+            exp_annotations:
+              summary: "A sender exceeds its share of a queue at a1 of c"
+              description: "Its messages are dropped; other senders keep their shares."
+              runbook: "docs/operations.md#meshpayqueueflooded"
+  - name: "MeshPayQueueFlooded: a few messages are refused"
+    interval: 1m
+    input_series:
+      - {series: 'meshpay_queue_refused_total{committee="c", authority="a1", queue="history"}', values: '0+60x80'}
+    alert_rule_test:
+      - alertname: MeshPayQueueFlooded
+        eval_time: 20m
+        exp_alerts: []
