@@ -111,6 +111,9 @@ final class OperationsDocumentTest {
               String said = row.group(2).replaceAll("[`,]", "").strip();
               if (needed.contains(key)) {
                 assertEquals("needed", said, key);
+              } else if (key.equals("journal.deleteWithout")) {
+                assertEquals("none", said, key); // Written only when it is set.
+                assertEquals(null, written.get(key), key);
               } else if (!Set.of("mesh.interface", "journal.unsafe", "journal.archive")
                   .contains(key)) {
                 assertEquals(written.get(key), said, key);
@@ -174,6 +177,9 @@ final class OperationsDocumentTest {
       fields.add("clockDoubt"); // There if something speaks against the clock.
       fields.add("endpointDoubt"); // There if it doesn't answer itself where it should be.
       fields.add("unheard"); // There if it doesn't hear all others.
+      // Present while something is wrong with its peers.
+      fields.addAll(
+          List.of("contactReason", "unreachable", "rolledBack", "historyGap", "deletionHeldBy"));
       fields.add("newestEquivocators"); // There if somebody has signed twice.
       fields.add("verifierTrials"); // There if the verifier was chosen by a trial.
       assertEquals(fields, firstColumn(FIELD, section("Status")));

@@ -45,7 +45,7 @@ final class ListOptions {
       description =
           "Instead, a list from a spreadsheet, as XLSX (its first sheet) or CSV. One of its first lines"
               + " names the columns: amount, address or name or both, and id if there is one. Or a"
-              + " bank's statement, camt.053: see above. At most "
+              + " bank file (camt.052, camt.053 or camt.054): see above. At most "
               + CreditList.LINES_MAX
               + " lines or payments, and "
               + (BYTES_MAX >> 20)

@@ -275,30 +275,6 @@ final class JdbcLedger implements PrimaryLedger {
   }
 
   @Override
-  public int alike(List<Credit> credits) throws LedgerException {
-    return transactions.keep(
-        connection -> {
-          int alike = 0;
-          try (PreparedStatement select =
-              connection.prepareStatement(
-                  """
-                  SELECT 1 FROM credit
-                  WHERE name = ? AND amount = ? AND token = ? AND request_id <> ? LIMIT 1""")) {
-            for (Credit credit : credits) {
-              select.setString(1, credit.name());
-              select.setLong(2, credit.amount());
-              select.setString(3, credit.token());
-              select.setString(4, credit.requestId());
-              try (ResultSet found = select.executeQuery()) {
-                alike += !credit.name().isEmpty() && found.next() ? 1 : 0;
-              }
-            }
-          }
-          return alike;
-        });
-  }
-
-  @Override
   public void returned(String gateway, List<Refund> refunds) throws LedgerException {
     long nowMillis = clockMillis.getAsLong();
     var _ =

@@ -70,9 +70,6 @@ public interface PrimaryLedger extends AutoCloseable {
    */
   List<Closing> closings(long fromMillis, long toMillis) throws LedgerException;
 
-  /** How many of these somebody of the same name has got under another id. */
-  int alike(List<Credit> credits) throws LedgerException;
-
   /**
    * Notes what has come back to a gateway, each payment once.
    *

@@ -68,11 +68,6 @@ record InterruptedLedger(PrimaryLedger books, FakeIssuance process) implements P
   }
 
   @Override
-  public int alike(List<Credit> credits) throws LedgerException {
-    return books.alike(credits);
-  }
-
-  @Override
   public void returned(String gateway, List<Refund> refunds) throws LedgerException {
     process.mayEnd();
     books.returned(gateway, refunds);

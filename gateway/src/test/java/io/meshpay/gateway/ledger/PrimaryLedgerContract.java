@@ -217,15 +217,6 @@ abstract class PrimaryLedgerContract implements WithdrawalBooksContract, Recover
   }
 
   @Test
-  void whoGotTheSameByAnotherListIsCounted() throws Exception {
-    books.book(List.of(ANNA, BEN));
-    Credit copy = new Credit("copy: a", "", "USD", ANNA.amount(), ANNA.name());
-    Credit more = new Credit("copy: b", "", "USD", BEN.amount() + 1, BEN.name());
-    assertEquals(1, books.alike(List.of(copy, more)));
-    assertEquals(0, books.alike(List.of(ANNA, BEN)), "these are themselves");
-  }
-
-  @Test
   void whatOneGatewayHasBegunNoOtherTouches() throws Exception {
     books.book(List.of(ANNA, BEN));
     long anna = books.owed(DESK, 1).getFirst().id();
