@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The lines of all bank files that were ever read, grouped, and which of them are read now. */
 final class BankHistory {
@@ -33,7 +34,9 @@ final class BankHistory {
         each -> current.computeIfAbsent(each.line().key(), _ -> new ArrayList<>()).add(each));
     groups.forEach(
         each -> series.computeIfAbsent(seriesOf(each.first()), _ -> new ArrayList<>()).add(each));
-    lines.forEach(each -> entries.computeIfAbsent(entryOf(each), _ -> new ArrayList<>()).add(each));
+    lines.forEach(
+        each ->
+            entries.computeIfAbsent(entryOf(each, each.kind()), _ -> new ArrayList<>()).add(each));
   }
 
   private static String seriesOf(BankLine line) {
@@ -42,9 +45,9 @@ final class BankHistory {
         .formatted(line.kind(), line.isCredit(), line.currency(), line.amount(), subject);
   }
 
-  private static String entryOf(BankLine line) {
-    return "%s %s %s %s"
-        .formatted(line.day(), line.isCredit(), line.currency(), line.entryAmount());
+  private static String entryOf(BankLine line, Kind kind) {
+    return "%s %s %s %s %s"
+        .formatted(kind, line.day(), line.isCredit(), line.currency(), line.entryAmount());
   }
 
   /** The groups of a kind, in the order in which they were first read. */
@@ -89,11 +92,11 @@ final class BankHistory {
   }
 
   /** The lines of other formats that may describe the same entry, with more or fewer details. */
-  List<BankLine> sameEntry(BankLine line) {
-    return entries.getOrDefault(entryOf(line), List.of()).stream()
+  Stream<BankLine> sameEntry(BankLine line, Kind... kinds) {
+    return Stream.of(kinds)
+        .flatMap(kind -> entries.getOrDefault(entryOf(line, kind), List.of()).stream())
         .filter(each -> each.format() != line.format())
         .filter(each -> LineComparison.mayShareAccount(each, line))
-        .filter(each -> !LineComparison.areDistinct(each, line))
-        .toList();
+        .filter(each -> !LineComparison.areDistinct(each, line));
   }
 }

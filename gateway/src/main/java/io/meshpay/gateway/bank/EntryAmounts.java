@@ -21,6 +21,11 @@ final class EntryAmounts {
     return new BigDecimal(text);
   }
 
+  /** The elements below NtryDtls, which version 1 has directly below the entry. */
+  static List<XmlElement> details(XmlElement entry, String path) {
+    return entry.all(entry.all("NtryDtls").isEmpty() ? path : "NtryDtls/" + path);
+  }
+
   static String currency(XmlElement entry) {
     return entry.all("Amt").getFirst().currency();
   }
@@ -38,7 +43,7 @@ final class EntryAmounts {
   static List<BigDecimal> split(XmlElement entry, List<XmlElement> payments) {
     BigDecimal booked = parse(entry.text("Amt"));
     BigDecimal count =
-        entry.all("NtryDtls/Btch/NbOfTxs").stream()
+        details(entry, "Btch/NbOfTxs").stream()
             .map(each -> parse(each.text()))
             .reduce(BigDecimal.ZERO, BigDecimal::add);
     if (count.compareTo(BigDecimal.ONE) > 0 && count.intValue() != payments.size()) {
@@ -46,7 +51,7 @@ final class EntryAmounts {
           "%s payments were booked as one, and not all are in the statement"
               .formatted(count.toPlainString()));
     }
-    boolean isOpenBatch = count.signum() == 0 && !entry.all("NtryDtls/Btch").isEmpty();
+    boolean isOpenBatch = count.signum() == 0 && !details(entry, "Btch").isEmpty();
     if (payments.isEmpty()) {
       if (isOpenBatch) {
         throw new IllegalArgumentException("it is a batch whose payments are not listed");

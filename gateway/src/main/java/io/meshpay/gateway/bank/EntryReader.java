@@ -62,7 +62,7 @@ final class EntryReader {
     if (!Set.of("CRDT", "DBIT").contains(entry.text("CdtDbtInd"))) {
       throw new IllegalArgumentException("it is marked as neither a credit nor a debit");
     }
-    List<XmlElement> payments = entry.all("NtryDtls/TxDtls");
+    List<XmlElement> payments = EntryAmounts.details(entry, "TxDtls");
     List<BigDecimal> amounts;
     try {
       amounts = EntryAmounts.split(entry, payments);
@@ -92,7 +92,8 @@ final class EntryReader {
   private static boolean isRelevantBatch(XmlElement entry, List<XmlElement> payments) {
     return EntryAmounts.isCredit(entry, entry)
         || isReversal(entry, entry)
-        || entry.text("NtryDtls/Btch/PmtInfId", "NtryDtls/Btch/MsgId").startsWith("MP-")
+        || EntryAmounts.details(entry, "Btch").stream()
+            .anyMatch(each -> each.text("PmtInfId", "MsgId").startsWith("MP-"))
         || payments.stream()
             .anyMatch(
                 each ->
@@ -111,19 +112,18 @@ final class EntryReader {
       XmlElement entry, XmlElement details, BigDecimal amount, String text) {
     boolean isCredit = EntryAmounts.isCredit(entry, details);
     boolean isReversal = isReversal(entry, details);
-    String reason = details.text("RtrInf/Rsn/Cd", "RtrInf/Rsn/Prtry");
     String withdrawal = TransferName.hashIn(details.text("Refs/EndToEndId"));
     if (withdrawal.isEmpty() && isCredit == isReversal) {
       // Some banks give the EndToEndId of a payout or its return only in the text.
       withdrawal = TransferName.hashIn(text);
     }
     if (!withdrawal.isEmpty()) {
-      return new Meaning(Kind.PAYOUT, withdrawal, reason);
+      return new Meaning(Kind.PAYOUT, withdrawal, "");
     }
     if (!isCredit) {
       Set<String> addresses = RemittanceText.addresses(text);
       String address = addresses.size() == 1 ? addresses.iterator().next() : "";
-      return isReversal ? new Meaning(Kind.REVERSAL, address, reason) : null;
+      return isReversal ? new Meaning(Kind.REVERSAL, address, "") : null;
     }
     if (isReversal) {
       return new Meaning(

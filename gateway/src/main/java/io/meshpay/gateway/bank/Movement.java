@@ -6,7 +6,7 @@ import io.meshpay.gateway.ledger.BankLine;
  * A line of the file that is being read.
  *
  * @param place its position in the file, such as {@code entry 3.2}
- * @param remark why it cannot be credited, or the reason code of a return; may be empty
+ * @param remark why it cannot be credited; may be empty
  */
 record Movement(String place, BankLine line, String remark) {
   /** The payment as the treasurer finds it at the bank. */

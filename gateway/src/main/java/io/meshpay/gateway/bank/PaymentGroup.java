@@ -7,11 +7,13 @@ import io.meshpay.gateway.ledger.BankLine.Kind;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Objects;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
@@ -32,6 +34,7 @@ final class PaymentGroup {
   private final String id;
   private final List<BankLine> lines;
   private final List<BankLine> payments;
+  private final NavigableSet<Format> formats = new TreeSet<>();
 
   /**
    * @param lines in the order in which they were first read
@@ -40,6 +43,7 @@ final class PaymentGroup {
     this.lines = lines;
     id = idOf(lines.getFirst());
     payments = distinct(lines);
+    lines.forEach(each -> formats.add(each.format()));
   }
 
   /** The id of a line's group. It is a part of idempotency keys and must never change. */
@@ -109,7 +113,7 @@ final class PaymentGroup {
 
   /** The most authoritative format that has reported the group. */
   Format format() {
-    return lines.stream().map(BankLine::format).max(Comparator.naturalOrder()).orElseThrow();
+    return formats.last();
   }
 
   /** Whether a line may be a further payment that the count does not include. */
@@ -131,11 +135,7 @@ final class PaymentGroup {
    * another format reported with another day or account number.
    */
   boolean mayRepeat(PaymentGroup other) {
-    boolean shareFormat =
-        lines.stream()
-            .map(BankLine::format)
-            .distinct()
-            .anyMatch(format -> other.lines.stream().anyMatch(each -> each.format() == format));
+    boolean shareFormat = !Collections.disjoint(formats, other.formats);
     if (shareFormat || !LineComparison.mayShareAccount(first(), other.first())) {
       return false;
     }

@@ -7,6 +7,7 @@ import io.meshpay.gateway.ledger.BankResult;
 import io.meshpay.gateway.ledger.BookedWithdrawal;
 import io.meshpay.gateway.ledger.Credit;
 import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.Withdrawal;
 import io.meshpay.gateway.ledger.WithdrawalBooks;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Token;
@@ -18,6 +19,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Books the payouts and returns of the current files against their withdrawals. */
 final class PayoutMatcher {
@@ -43,26 +45,27 @@ final class PayoutMatcher {
   }
 
   void match(BankHistory history) throws LedgerException {
-    List<PaymentGroup> groups =
+    // A withdrawal's earlier lines are included, because a new file can settle a doubt about them.
+    Set<String> hashes =
         history.groups(Kind.PAYOUT).stream()
             .filter(each -> !history.current(each).isEmpty())
+            .map(each -> each.first().subject())
+            .collect(Collectors.toSet());
+    List<PaymentGroup> groups =
+        history.groups(Kind.PAYOUT).stream()
+            .filter(each -> hashes.contains(each.first().subject()))
             .sorted(
                 Comparator.comparing(PaymentGroup::day)
                     .thenComparing(each -> each.first().isCredit()))
             .toList();
     Map<String, List<BookedWithdrawal>> byHash = groups.isEmpty() ? Map.of() : byHash();
     for (PaymentGroup group : groups) {
-      Movement shown = history.current(group).getFirst();
       List<BookedWithdrawal> found = byHash.getOrDefault(group.first().subject(), List.of());
-      if (found.isEmpty()) {
-        result.note(shown.describe() + ": its withdrawal is not in this ledger.");
-      } else if (found.size() > 1) {
-        result.problem(
-            shown.describe() + ": its EndToEndId fits several withdrawals; record it with --paid");
-      } else if (history.hasEarlierTwin(group)) {
-        result.note(shown.describe() + ": another format has reported it with another date.");
-      } else if (hasAmount(found.getFirst(), shown)) {
+      boolean isTwin = history.hasEarlierTwin(group);
+      if (found.size() == 1 && !isTwin && hasAmount(found.getFirst(), group.first())) {
         book(found.getFirst(), group, history);
+      } else if (!history.current(group).isEmpty()) {
+        reportUnbooked(history.current(group).getFirst(), found, isTwin);
       }
     }
     reportDuplicates();
@@ -83,26 +86,39 @@ final class PayoutMatcher {
   }
 
   /** The recipient knows the EndToEndId, and must not be paid again for sending back a cent. */
-  private boolean hasAmount(BookedWithdrawal withdrawal, Movement movement) {
-    BankLine line = movement.line();
+  private boolean hasAmount(BookedWithdrawal withdrawal, BankLine line) {
     Token token = committee.tokenBySymbol(withdrawal.withdrawal().token());
-    String wanted = token == null ? "?" : token.format(withdrawal.withdrawal().amount());
-    if (token != null
+    return token != null
         && token.symbol().equals(line.currency())
-        && new BigDecimal(wanted).compareTo(line.amount()) == 0) {
-      return true;
+        && BigDecimal.valueOf(withdrawal.withdrawal().amount(), token.decimals())
+                .compareTo(line.amount())
+            == 0;
+  }
+
+  private void reportUnbooked(Movement movement, List<BookedWithdrawal> found, boolean isTwin) {
+    if (found.isEmpty()) {
+      result.note(movement.describe() + ": its withdrawal is not in this ledger.");
+    } else if (found.size() > 1) {
+      result.problem(
+          movement.describe() + ": its EndToEndId fits several withdrawals; record it with --paid");
+    } else if (isTwin) {
+      result.note(
+          movement.describe()
+              + ": it is taken for the entry that another format reported with another date.");
+    } else {
+      Withdrawal withdrawal = found.getFirst().withdrawal();
+      Token token = committee.tokenBySymbol(withdrawal.token());
+      result.problem(
+          "%s: withdrawal %d is of %s %s, so %s"
+              .formatted(
+                  movement.describe(),
+                  found.getFirst().id(),
+                  token == null ? "?" : token.format(withdrawal.amount()),
+                  withdrawal.token(),
+                  movement.line().isCredit()
+                      ? "it is not booked as a return; if the bank deducted a fee, pay the recipient manually"
+                      : "it isn't noted as paid"));
     }
-    result.problem(
-        "%s: withdrawal %d is of %s %s, so %s"
-            .formatted(
-                movement.describe(),
-                withdrawal.id(),
-                wanted,
-                withdrawal.withdrawal().token(),
-                line.isCredit()
-                    ? "it is not booked as a return; if the bank deducted a fee, pay the recipient manually"
-                    : "it isn't noted as paid"));
-    return false;
   }
 
   private void book(BookedWithdrawal withdrawal, PaymentGroup group, BankHistory history)

@@ -23,6 +23,7 @@ final class StatementReader {
   private static final Map<String, Format> REPORTS =
       Map.of("Stmt", Format.STATEMENT, "Rpt", Format.INTRADAY, "Ntfctn", Format.NOTIFICATION);
 
+  /** Version 1 appends "V01" to these names. */
   private static final List<String> MESSAGES =
       List.of("BkToCstmrStmt", "BkToCstmrAcctRpt", "BkToCstmrDbtCdtNtfctn");
 
@@ -68,7 +69,7 @@ final class StatementReader {
         if (SafeXml.next(in) == XMLStreamReader.START_ELEMENT) {
           String name = in.getLocalName();
           Format format = REPORTS.get(name);
-          isCamt |= MESSAGES.contains(name);
+          isCamt |= MESSAGES.stream().anyMatch(name::startsWith);
           if (name.equals("GrpHdr")) {
             messageId = XmlElement.read(in).text("MsgId");
           } else if (isCamt && format != null) {
@@ -94,7 +95,9 @@ final class StatementReader {
             committee,
             ShortHash.of(contents.toString(), HASH_DIGITS),
             format,
-            SavedText.withoutGaps(report.text("Acct/Id/IBAN", "Acct/Id/Othr/Id")));
+            SavedText.withoutGaps(
+                report.text(
+                    "Acct/Id/IBAN", "Acct/Id/Othr/Id", "Acct/Id/BBAN", "Acct/Id/PrtryAcct/Id")));
     for (XmlElement entry : report.all("Ntry")) {
       String place = "entry " + ++entries;
       // A status is a code itself until version 6, and holds one from 7 on.

@@ -105,10 +105,11 @@ final class TopUpMatcher {
     List<Open> uncredited = open(group);
     List<Movement> current = history.current(group);
     int due = Math.max(0, uncredited.size() - reversed.size());
+    String groupDoubt = due == 0 ? null : doubt(group);
     int fresh = 0;
     for (int i = 0; i < due; i++) {
       Open each = uncredited.get(i);
-      String doubt = doubt(group, each.line(), due - i);
+      String doubt = groupDoubt == null ? doubt(group, each.line(), due - i) : groupDoubt;
       if (doubt == null) {
         credit(each);
         fresh++;
@@ -170,6 +171,24 @@ final class TopUpMatcher {
     }
   }
 
+  /** Why the payments of a group may have been credited under other keys; null if they were not. */
+  private @Nullable String doubt(PaymentGroup group) {
+    List<PaymentGroup> twins = history.twins(group);
+    boolean isTwinCredited = twins.stream().anyMatch(each -> credited(each) > 0);
+    if (isTwinCredited || history.hasEarlierTwin(group)) {
+      return "it may be the payment that another format reports as %s; the camt.053 of both days decides it"
+          .formatted(Movement.describe(twins.getFirst().first()));
+    }
+    if (group.lines().stream()
+        .anyMatch(each -> each.format() == group.format() && index.mayBeLegacy(each))) {
+      return "an earlier version credited an equal payment; read the camt.053 that had it again";
+    }
+    if (index.recovered(group.first()) > identified.getOrDefault(payee(group.first()), 0)) {
+      return "a restore recovered an equal credit; read all files since the backup again";
+    }
+    return null;
+  }
+
   /**
    * Why a payment may not be new money; null if it certainly is.
    *
@@ -181,22 +200,9 @@ final class TopUpMatcher {
       return "the bank may have taken it back (%s)"
           .formatted(history.describe(possible.getFirst()));
     }
-    List<PaymentGroup> twins = history.twins(group);
-    boolean isTwinCredited = twins.stream().anyMatch(each -> credited(each) > 0);
-    if (isTwinCredited || history.hasEarlierTwin(group)) {
-      return "it may be the payment that another format reports as %s; the camt.053 of both days decides it"
-          .formatted(Movement.describe(twins.getFirst().first()));
-    }
-    if (group.lines().stream()
-        .anyMatch(each -> each.format() == group.format() && index.mayBeLegacy(each))) {
-      return "an earlier version credited an equal payment; read the camt.053 that had it again";
-    }
-    if (index.recovered(line) > identified.getOrDefault(payee(line), 0)) {
-      return "a restore recovered an equal credit; read all files since the backup again";
-    }
     BankLine manual =
-        history.sameEntry(line).stream()
-            .filter(each -> each.kind() == Kind.UNASSIGNED)
+        history
+            .sameEntry(line, Kind.UNASSIGNED)
             .filter(each -> index.has(CreditIndex.manualId(each, 1)))
             .findFirst()
             .orElse(null);

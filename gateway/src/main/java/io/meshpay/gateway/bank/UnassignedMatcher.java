@@ -67,7 +67,7 @@ final class UnassignedMatcher {
       } else if (!isDetailed(line)) {
         boolean mayBeCredited =
             credited.stream().anyMatch(other -> !LineComparison.areDistinct(line, other))
-                || !history.sameEntry(line).isEmpty();
+                || history.sameEntry(line, Kind.TOP_UP).findAny().isPresent();
         boolean mayBeReversed = !reversed.isEmpty() || !reversals.possiblyOf(group).isEmpty();
         result.problem(
             "%s: %s. %sIf it is a top-up, credit it with --to, --amount and --id %s"
@@ -100,7 +100,8 @@ final class UnassignedMatcher {
 
   /** Whether another format lists the entry's transactions, or has the address that it lacks. */
   private boolean isDetailed(BankLine line) {
-    return history.sameEntry(line).stream()
+    return history
+        .sameEntry(line, Kind.values())
         .filter(each -> LineComparison.shareReference(each, line))
         .anyMatch(
             each ->

@@ -108,6 +108,14 @@ final class BankStatementTest {
   }
 
   @Test
+  void versionOneHasNoEntryDetailsElement() throws Exception {
+    String later = document(2, statement(entry("12.5", "4711", ANNA)));
+    String first =
+        later.replaceAll("</?NtryDtls>", "").replace("BkToCstmrStmt", "BkToCstmrStmtV01");
+    assertEquals(read(later), read(first));
+  }
+
+  @Test
   void banksBreakTheAddressAndPutItIntoCapitals() throws Exception {
     String broken = ANNA.substring(0, 20) + " \n" + ANNA.substring(20, 40) + "</Ustrd><Ustrd>";
     for (String text :

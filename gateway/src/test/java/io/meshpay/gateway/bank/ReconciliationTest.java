@@ -262,6 +262,14 @@ final class ReconciliationTest {
   }
 
   @Test
+  void theStatementOfTheNotifiedDayRevealsASecondPayout() throws Exception {
+    String payout = transaction("", endToEndId(TransferName.of(withdraw())));
+    assertClean(file(54, debit(10, 25, "", payout)));
+    assertClean(file(53, debit(11, 25, "D2", payout)));
+    assertProblem(file(53, debit(10, 25, "D1", payout)), "paid twice");
+  }
+
+  @Test
   void aPayoutAfterAManualPaymentIsReported() throws Exception {
     BookedWithdrawal withdrawal = withdraw();
     assertTrue(withdrawals.paid(withdrawal.id(), "cash 7"));
