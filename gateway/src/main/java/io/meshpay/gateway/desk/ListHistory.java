@@ -71,7 +71,7 @@ public final class ListHistory {
     if (isOwn) {
       ownById.put(entry.id(), entry);
     }
-    for (String recipient : List.of(credit.account(), credit.name())) {
+    for (String recipient : List.of(credit.account(), Column.fold(credit.name()))) {
       List<Entry> entries = equal.get(new Contents(recipient, credit.token(), credit.amount()));
       if (entries != null) {
         entries.add(entry);
@@ -206,20 +206,25 @@ public final class ListHistory {
   }
 
   private static List<Contents> contents(CreditLine line) {
-    return Stream.of(line.address(), line.name())
+    return Stream.of(line.address(), Column.fold(line.name()))
         .filter(recipient -> !recipient.isEmpty())
         .map(recipient -> new Contents(recipient, line.token(), line.amount()))
         .toList();
   }
 
-  /** Names are compared unless both the line and the credit were given an address. */
+  /**
+   * Names are compared, ignoring case, accents and spacing, unless both the line and the credit
+   * were given an address.
+   */
   private static boolean isSame(CreditLine line, Entry entry) {
     Credit credit = entry.credit();
     boolean isByName = line.address().isEmpty() || withoutOrdinal(entry.id()).equals(credit.name());
     return credit.amount() == line.amount()
         && credit.token().equals(line.token())
         && (credit.account().equals(line.address())
-            || (isByName && !line.name().isEmpty() && credit.name().equals(line.name())));
+            || (isByName
+                && !line.name().isEmpty()
+                && Column.fold(credit.name()).equals(Column.fold(line.name()))));
   }
 
   private static boolean hasOwnId(CreditLine line) {

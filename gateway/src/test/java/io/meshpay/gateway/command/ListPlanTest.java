@@ -109,6 +109,12 @@ final class ListPlanTest {
   }
 
   @Test
+  void anotherCaseOrUnicodeFormOfANameRepeatsNothing() throws Exception {
+    credit("a.csv", null, "name,amount Zo\u00eb,5 Bert,6");
+    assertEquals(List.of(), credit("a.csv", null, "name,amount Zoe\u0308,5 BERT,6"));
+  }
+
+  @Test
   void renumberedIdsAreRefused() throws Exception {
     credit("a.csv", null, "id,name,amount 1,Anna,5 2,Bert,6");
     assertRefused("a.csv", "id,name,amount 1,Zoe,4 2,Anna,5 3,Bert,6", "under the id 1");
