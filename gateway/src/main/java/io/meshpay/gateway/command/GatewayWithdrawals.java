@@ -197,7 +197,7 @@ final class GatewayWithdrawals extends GatewaySubcommand {
 
   private static String advice(BookedWithdrawal blocked) {
     if (blocked.state() == State.PENDING) {
-      return "no quorum has acknowledged its receipt yet; \"gateway run\" keeps trying";
+      return "no quorum has acknowledged its receipt yet; check the network and try again";
     }
     return blocked.state() == State.HELD
         ? "on hold, because it may have been paid before a restore or from another ledger; import"

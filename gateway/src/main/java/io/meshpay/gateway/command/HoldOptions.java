@@ -2,7 +2,6 @@ package io.meshpay.gateway.command;
 
 import io.meshpay.client.command.CommandFailure;
 import io.meshpay.client.command.NetworkOptions;
-import io.meshpay.client.net.ClientOptions;
 import io.meshpay.client.net.CommitteeClient;
 import io.meshpay.client.session.ClientCalls;
 import io.meshpay.client.wallet.DiskWalletStorage;
@@ -23,8 +22,10 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The operator's decisions that unblock withdrawals. */
+/** Unblocks withdrawals: by the operator's decisions, and by delivering pending receipts. */
 final class HoldOptions {
+  private static final int PENDING_MAX = 1_000;
+
   @Mixin NetworkOptions network;
 
   @Option(
@@ -55,6 +56,7 @@ final class HoldOptions {
       requireFirst(committee, wallet);
       books.claim();
     }
+    confirmPending(committee, books);
     if (resolve != null && !resolve(committee, books, resolve)) {
       throw CommandFailure.refused(
           "NOT_CONTRADICTED",
@@ -91,20 +93,43 @@ final class HoldOptions {
         || found.getFirst().state() != BookedWithdrawal.State.CONTRADICTED) {
       return false;
     }
-    ClientOptions options = network.clientOptions();
-    try (CommitteeClient client = CommitteeClient.open(committee, options)) {
-      ClientCalls calls =
-          new ClientCalls(
-              client,
-              network.flowSettings(),
-              options.microClock(),
-              ClientCalls.ProgressDisplay.NONE);
+    try (CommitteeClient client = CommitteeClient.open(committee, network.clientOptions())) {
       try {
-        return new WithdrawalReconciler(committee, books, MeshReceipts.of(calls))
-            .resolve(found.getFirst());
+        return reconciler(committee, books, client).resolve(found.getFirst());
       } catch (IOException e) {
         throw CommandFailure.noQuorum(FailureText.describe(e));
       }
     }
+  }
+
+  /** A gateway that was stopped may have left receipts that no quorum has acknowledged. */
+  private void confirmPending(Committee committee, WithdrawalBooks books)
+      throws CommandFailure, LedgerException {
+    List<BookedWithdrawal> pending =
+        books.untold(System.currentTimeMillis(), PENDING_MAX).stream()
+            .filter(BookedWithdrawal::isUnpaid)
+            .toList();
+    if (pending.isEmpty()) {
+      return;
+    }
+    try (CommitteeClient client = CommitteeClient.open(committee, network.clientOptions())) {
+      WithdrawalReconciler reconciler = reconciler(committee, books, client);
+      for (BookedWithdrawal each : pending) {
+        reconciler.confirm(each);
+      }
+    } catch (IOException noQuorum) {
+      // They stay pending, and the listing says so.
+    }
+  }
+
+  private WithdrawalReconciler reconciler(
+      Committee committee, WithdrawalBooks books, CommitteeClient client) throws CommandFailure {
+    ClientCalls calls =
+        new ClientCalls(
+            client,
+            network.flowSettings(),
+            network.clientOptions().microClock(),
+            ClientCalls.ProgressDisplay.NONE);
+    return new WithdrawalReconciler(committee, books, MeshReceipts.of(calls));
   }
 }

@@ -28,6 +28,9 @@ import tools.jackson.databind.json.JsonMapper;
 final class GatewayWithdrawalsTest {
   private static final String IBAN = "DE02120300000000202051";
 
+  /** The command delivers only receipts from the past, so these tests need no authorities. */
+  private static final long FUTURE_MILLIS = 9_000_000_000_000L;
+
   @TempDir private Path folder;
 
   @BeforeEach
@@ -35,7 +38,8 @@ final class GatewayWithdrawalsTest {
     Files.writeString(
         folder.resolve("committee.json"),
         CommitteeJson.write(TestCommittee.of(1, 1, 1, 1).committee()));
-    try (PrimaryLedger ledger = LedgerDatabase.inFile(folder.resolve("gateway.books"), () -> 1)) {
+    try (PrimaryLedger ledger =
+        LedgerDatabase.inFile(folder.resolve("gateway.books"), () -> FUTURE_MILLIS)) {
       WithdrawalBooks books = ledger.withdrawals();
       var _ = books.end(withdrawal(0));
       var _ = books.adopt(withdrawal(1));
