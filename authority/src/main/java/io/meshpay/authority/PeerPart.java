@@ -410,7 +410,7 @@ final class PeerPart {
     public void onGossip(Sender sender, Gossip gossip) {
       if (isStarted) {
         equivocations.onGossip(gossip);
-        gossipDropped.addAndGet(chains.gossip().onGossip(gossip));
+        gossipDropped.addAndGet(chains.gossip().onGossip(sender, gossip));
       }
     }
 

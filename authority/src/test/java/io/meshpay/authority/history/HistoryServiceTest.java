@@ -16,6 +16,7 @@ import io.meshpay.protocol.layout.MalformedMessageException;
 import io.meshpay.protocol.message.ErrorMessage;
 import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.message.MessageCodec;
+import io.meshpay.protocol.message.SettlementRequest;
 import io.meshpay.protocol.message.SyncRequest;
 import io.meshpay.protocol.message.SyncResponse;
 import io.meshpay.protocol.order.TransferOrder;
@@ -108,8 +109,11 @@ final class HistoryServiceTest {
   }
 
   private Message ask() throws InterruptedException {
-    byte[] question =
-        MessageCodec.encode(new SyncRequest(9, folder.payer.publicKey(), 0, Short.MAX_VALUE));
+    return ask(new SyncRequest(9, folder.payer.publicKey(), 0, Short.MAX_VALUE));
+  }
+
+  private Message ask(Message.Request request) throws InterruptedException {
+    byte[] question = MessageCodec.encode(request);
     desk.onMessage(new Keeping(), new UnsafeBuffer(question), 0, question.length);
     return answers.take();
   }
@@ -192,6 +196,16 @@ final class HistoryServiceTest {
     state.journal().close(); // Without the execution, as if the disk had failed before.
     ErrorMessage refusal = assertInstanceOf(ErrorMessage.class, ask());
     assertEquals(ErrorCode.NOT_VOTING, refusal.code());
+  }
+
+  @Test
+  void anIndexThatLagsDoesNotDenyAReceipt() throws Exception {
+    SettlementRequest request = new SettlementRequest(9, folder.payer.publicKey(), 0);
+    assertEquals(ErrorCode.NOT_ENDED, assertInstanceOf(ErrorMessage.class, ask(request)).code());
+    UnsafeBuffer order = new UnsafeBuffer(new byte[TransferOrder.BYTES]);
+    fixture.order(folder.payer, 1, 0).encode(order, 0);
+    state.ledger().execute(new TransferOrderDecoder().wrap(order, 0), new Verdict());
+    assertEquals(ErrorCode.OVERLOADED, assertInstanceOf(ErrorMessage.class, ask(request)).code());
   }
 
   private final class Keeping implements Link {
