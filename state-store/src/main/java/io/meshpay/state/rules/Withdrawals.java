@@ -48,6 +48,7 @@ public final class Withdrawals {
   private final WithdrawalEntry entry = new WithdrawalEntry();
   private final ReceiptEntry ended = new ReceiptEntry();
   private final Int128 units = new Int128();
+  private final ReserveShares shares = new ReserveShares();
   private long conflicts;
   private boolean hadWithdrawals;
   private boolean hadReceipts;
@@ -81,6 +82,9 @@ public final class Withdrawals {
     decideVote(order, verdict);
     recordEquivocation(order, verdict);
     if (verdict.hasChanged()) {
+      if (room.isInReserve()) {
+        shares.use(PublicKey.read(order.buffer(), senderOffset(order)));
+      }
       pend(order, changes.countVote());
     }
   }
@@ -111,7 +115,8 @@ public final class Withdrawals {
       verdict.refuse(ErrorCode.WITHDRAWAL_UNDER_WAY, entry.number());
     } else if (units.compareTo(order.amount()) < 0) {
       verdict.refuse(ErrorCode.INSUFFICIENT_BALANCE, units.clampToLong());
-    } else if (!room.hasRoomForWithdrawal(entry.isThere() ? 1 : 2)) {
+    } else if (!room.hasRoomForWithdrawal(entry.isThere() ? 1 : 2)
+        || (room.isInReserve() && !shares.isLeft(PublicKey.read(buffer, sender)))) {
       verdict.refuse(ErrorCode.ACCOUNTS_FULL, 0);
     } else {
       verdict.accept(true);

@@ -54,6 +54,11 @@ public final class EntryReservations {
     return store.entries() + reserved < (isFromGateway ? creditLimit : transferLimit);
   }
 
+  /** Whether only the room that is kept for credits and withdrawals is left. */
+  public boolean isInReserve() {
+    return !hasRoomForTransfer(false);
+  }
+
   /** Whether a withdrawal may create so many entries. */
   public boolean hasRoomForWithdrawal(int entries) {
     return store.entries() + reserved + entries <= store.entriesMax();

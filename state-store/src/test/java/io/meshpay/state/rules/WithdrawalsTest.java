@@ -342,6 +342,27 @@ final class WithdrawalsTest {
   }
 
   @Test
+  void oneAccountCannotFillTheReserveByCancellingWithdrawals() {
+    LedgerFixture ledger = authority(100);
+    for (int number = 0; ; number++) {
+      WithdrawalOrder order = withdraw(ALICE, 1, number);
+      var before = ledger.state();
+      vote(order).to(ledger);
+      if (!ledger.verdict.isAccepted()) {
+        assertEquals(ErrorCode.ACCOUNTS_FULL, ledger.verdict.error());
+        assertEquals(before, ledger.state());
+        break;
+      }
+      execute(order).to(ledger);
+      settle(receipt(order, Outcome.VOIDED, 0)).to(ledger);
+    }
+    assertEquals(80 + ReserveShares.WITHDRAWALS_MAX, ledger.ledger.entries());
+    ledger.assertVote(pay(GATEWAY, account(500), 1, 0));
+    vote(withdraw(BOB, EUR, 10, 0, "cash")).to(ledger);
+    assertTrue(ledger.verdict.isAccepted());
+  }
+
+  @Test
   void allGatewaysShareTheSupplyLimitOfAToken() {
     TestOrder most = pay(GATEWAY, ALICE, Long.MAX_VALUE - 5, 0);
     TestOrder tooMuch = pay(OTHER_GATEWAY, ALICE, 6, 0);
