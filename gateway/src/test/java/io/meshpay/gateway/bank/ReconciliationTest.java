@@ -17,7 +17,10 @@ import io.meshpay.gateway.desk.ShortHash;
 import io.meshpay.gateway.ledger.BankLineRepository;
 import io.meshpay.gateway.ledger.BookedWithdrawal;
 import io.meshpay.gateway.ledger.Credit;
+import io.meshpay.gateway.ledger.CreditOrderId;
 import io.meshpay.gateway.ledger.LedgerDatabase;
+import io.meshpay.gateway.ledger.MeshPayment;
+import io.meshpay.gateway.ledger.RecoveryRepository;
 import io.meshpay.gateway.ledger.Withdrawal;
 import io.meshpay.gateway.ledger.WithdrawalBooks;
 import java.nio.file.Path;
@@ -221,6 +224,22 @@ final class ReconciliationTest {
     assertProblem(file(53, credit(10, 20, "A", FOR_ANNA)), "another format");
     assertProblem(
         file(52, credit(8, 20, "A", FOR_ANNA)).replace(ACCOUNT, "0532013000"), "another format");
+    assertEquals(20, desk.credited(ANNA));
+  }
+
+  @Test
+  void aCreditThatARestoreRecoveredIsNotPaidUnderAnotherDay() throws Exception {
+    String notification = file(54, credit(8, 20, "A", FOR_ANNA));
+    String statement = file(53, credit(10, 20, "A", FOR_ANNA));
+    String key = "bank: " + desk.reconcile(true, notification).credits().lines().getFirst().id();
+    RecoveryRepository recovery = new RecoveryRepository(desk.ledger());
+    recovery.adopt(
+        List.of(
+            new MeshPayment(BEN, 0, CreditOrderId.of(key), ANNA, "USD", 2_000, AUGUST_20, "r")));
+    assertProblem(statement, "a restore recovered");
+    assertClean(notification);
+    assertProblem(statement, "another format");
+    assertEquals(List.of(), recovery.unmatched());
     assertEquals(20, desk.credited(ANNA));
   }
 
