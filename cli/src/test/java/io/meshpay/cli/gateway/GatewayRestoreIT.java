@@ -29,7 +29,7 @@ final class GatewayRestoreIT {
 
   @BeforeAll
   static void start() throws Exception {
-    files = FoundedCommittee.found(folder.resolve("committee"), 6, 6);
+    files = FoundedCommittee.found(folder.resolve("committee"), 6, 7);
     authorities = EmbeddedAuthorities.start(files.members());
   }
 
@@ -134,6 +134,19 @@ final class GatewayRestoreIT {
     gateway(4, 0, "restore", shared);
     assertEquals(1, credit(4, 0, 3, "second", shared).path("creditedBefore").asInt());
     assertGain(3, 20);
+  }
+
+  @Test
+  void aRenamedListIsRecognizedAfterARestore() throws Exception {
+    String list = "name,address,amount\nAnna,%s,5\n".formatted(address(wallet(4)));
+    gateway(7, 0, "credit", "--file", Files.writeString(folder.resolve("list.csv"), list));
+    Files.delete(besideWallet(7, "gateway.books"));
+    gateway(7, 0, "restore");
+    Path copy = Files.writeString(folder.resolve("copy.csv"), list);
+    assertRefused("SAME_PEOPLE", gateway(7, 1, "credit", "--file", copy));
+    JsonNode repeated = gateway(7, 0, "credit", "--file", copy, "--batch=list.csv");
+    assertEquals(1, repeated.path("creditedBefore").asInt());
+    assertGain(4, 5);
   }
 
   @Test

@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.IModelTransformer;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
@@ -16,24 +15,11 @@ import picocli.CommandLine.Model.OptionSpec;
  * Fills the options that a gateway command was not given from {@code gateway.toml}, so that all
  * commands use the same ledger. The personal default wallet is never used.
  */
-final class GatewayDefaults implements IModelTransformer {
+final class GatewayDefaults {
   static final String VARIABLE = "MESHPAY_GATEWAY_CONFIG";
   private static final String FILE_NAME = "gateway.toml";
 
-  /** Makes {@code --committee} optional, because the configuration can supply it. */
-  @Override
-  public CommandSpec transform(CommandSpec command) {
-    OptionSpec committee = command.findOption("--committee");
-    if (committee != null) {
-      command.remove(committee);
-      command.addOption(
-          OptionSpec.builder(committee)
-              .required(false)
-              .description("The committee file, committee.json (default: from gateway.toml).")
-              .build());
-    }
-    return command;
-  }
+  private GatewayDefaults() {}
 
   /**
    * Applies the configuration to a parsed command.

@@ -10,13 +10,11 @@ import io.meshpay.protocol.file.FailureText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
-import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** What all gateway commands have in common: the form of the result, and how failures end. */
-@Command(modelTransformer = GatewayDefaults.class)
 abstract class GatewaySubcommand implements Callable<Integer> {
   @Spec CommandSpec spec;
 

@@ -4,8 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.meshpay.client.NotPaidException;
 import io.meshpay.gateway.deposit.Depositor;
 import io.meshpay.gateway.deposit.FakeIssuance;
+import io.meshpay.gateway.deposit.LedgerGuard;
 import io.meshpay.gateway.ledger.LedgerDatabase;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.Withdrawal;
@@ -60,17 +62,36 @@ final class DoorTest {
   private ServiceWatch watch;
   private Door door;
   private int port;
+  private volatile boolean isLedgerBehind;
 
   @BeforeEach
   void open() throws Exception {
     books =
         LedgerDatabase.inFile(folder.resolve("bank.books"), System::currentTimeMillis, registry);
     payouts =
-        Payouts.start(new Depositor(books, issuance, committee.committee()), () -> {}, metrics);
+        Payouts.start(
+            new Depositor(books, issuance, committee.committee(), this::guard), () -> {}, metrics);
     watch = ServiceWatch.start(books, () -> "", _ -> payouts.booked());
     metrics.add("gateway-1", watch::view);
     door = door(TOKEN);
     port = door.open("127.0.0.1", 0);
+  }
+
+  private void guard(long walletNextNumber) throws NotPaidException {
+    if (isLedgerBehind) {
+      throw new NotPaidException(LedgerGuard.LEDGER_BEHIND, "restore the ledger");
+    }
+  }
+
+  @Test
+  void nothingIsBookedWhileTheLedgerIsBehind() throws Exception {
+    isLedgerBehind = true;
+    payouts.booked();
+    while (!payouts.isLedgerBehind()) {
+      send(to("/health").build());
+    }
+    assertEquals(503, credit("first", "1.00").statusCode());
+    assertEquals(List.of(), books.after(0, 1));
   }
 
   private Door door(String token) {
