@@ -12,6 +12,7 @@ import io.meshpay.pipeline.measure.PipelineCounters;
 import io.meshpay.pipeline.measure.PipelineTimings;
 import io.meshpay.pipeline.measure.PipelineTimings.Stage;
 import io.meshpay.pipeline.request.Service;
+import io.meshpay.pipeline.request.SlotQueue;
 import io.meshpay.pipeline.request.Task;
 import io.meshpay.pipeline.signature.VerifyStage;
 import io.meshpay.protocol.crypto.SignatureVerifier;
@@ -100,7 +101,14 @@ public final class Pipeline implements AutoCloseable {
    */
   public FrameReceiver receiver(Map<Service, MessageHandler> services) {
     services.values().forEach(handler -> handler.follow(stages.paid()));
-    return new FrameRouter(ingress, services, messageBytesMax, counters);
+    return new FrameRouter(
+        ingress, services, messageBytesMax, SlotQueue.SLOTS_PER_RESERVED, counters);
+  }
+
+  /** Where anti-entropy hands in what it has fetched. It has room even if clients fill the ring. */
+  public FrameReceiver catchUpReceiver() {
+    return new FrameRouter(
+        ingress, Map.of(), messageBytesMax, 2 * SlotQueue.SLOTS_PER_RESERVED, counters);
   }
 
   /**

@@ -11,6 +11,7 @@ import io.meshpay.protocol.message.AccountInfoRequest;
 import io.meshpay.protocol.message.AccountInfoResponse;
 import io.meshpay.protocol.message.ErrorMessage;
 import io.meshpay.protocol.message.Message;
+import io.meshpay.protocol.message.MessageCodec;
 import io.meshpay.protocol.message.TransferRequest;
 import io.meshpay.state.store.AccountRecord;
 import io.meshpay.state.store.AccountStore;
@@ -20,6 +21,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
 final class OverloadTest {
@@ -59,6 +61,28 @@ final class OverloadTest {
       running.state(); // When this returns, the batch before it is complete.
       assertEquals(sent, running.link.completed());
       assertEquals(refused, running.pipeline.counters().refused(ErrorCode.OVERLOADED));
+    }
+  }
+
+  @Test
+  void catchUpHasRoomInARingThatClientsHaveFilledAndLeavesSomeForHeartbeats() throws Exception {
+    byte[] request =
+        MessageCodec.encode(new AccountInfoRequest(1, RunningPipeline.payer(0).publicKey()));
+    try (RunningPipeline running = new RunningPipeline(SMALL, new HeapAccountStore(1000));
+        BlockedLedger blocked = new BlockedLedger(running.pipeline)) {
+      blocked.await();
+      for (int i = 0; i < SLOTS; i++) {
+        running.send(request);
+      }
+      assertEquals(60, running.pipeline.depth());
+      for (int i = 0; i < SLOTS; i++) {
+        running
+            .pipeline
+            .catchUpReceiver()
+            .onFrame(running.link, new UnsafeBuffer(request), 0, request.length);
+      }
+      assertEquals(62, running.pipeline.depth());
+      assertFalse(running.pipeline.read(_ -> true).isCompletedExceptionally());
     }
   }
 

@@ -245,7 +245,7 @@ final class Fetching {
     lack.executing = inSequence.size();
     long requestId = lack.requestId;
     for (Certificate certificate : inSequence) {
-      own.execute(certificate, executed(lack, requestId, certificate));
+      own.executeFetched(certificate, executed(lack, requestId, certificate));
     }
   }
 

@@ -45,6 +45,7 @@ public final class OwnPipeline implements OwnState, OwnVotes, Chains.Own {
   private final Consumer<Runnable> thread;
   private final Consumer<Order> onLostVote;
   private final FrameReceiver receiver;
+  private final FrameReceiver catchUp;
   private final Link answers = new Answers();
   private final Map<Long, Execution> awaited = new HashMap<>();
   private @Nullable Standing lastCommitted;
@@ -91,6 +92,7 @@ public final class OwnPipeline implements OwnState, OwnVotes, Chains.Own {
     this.onLostVote = onLostVote;
     view = new AccountView(tokens);
     receiver = pipeline.receiver(Map.of());
+    catchUp = pipeline.catchUpReceiver();
   }
 
   @Override
@@ -196,6 +198,16 @@ public final class OwnPipeline implements OwnState, OwnVotes, Chains.Own {
 
   @Override
   public void execute(Certificate certificate, Consumer<Message.Response> answer) {
+    execute(receiver, certificate, answer);
+  }
+
+  @Override
+  public void executeFetched(Certificate certificate, Consumer<Message.Response> answer) {
+    execute(catchUp, certificate, answer);
+  }
+
+  private void execute(
+      FrameReceiver by, Certificate certificate, Consumer<Message.Response> answer) {
     Order order = certificate.order();
     boolean hasOwnVote = certificate.votes().stream().anyMatch(vote -> vote.authority() == self);
     // Read before the certificate is executed, as both go the same way.
@@ -204,24 +216,25 @@ public final class OwnPipeline implements OwnState, OwnVotes, Chains.Own {
             ? pipeline.read(ledger -> lacksVote(ledger, order))
             : CompletableFuture.completedFuture(false);
     ask(
+        by,
         new ConfirmationRequest(++requestIds, certificate),
         new Execution(order, isVoteLost, answer));
   }
 
   @Override
   public void settle(Settlement receipt, Consumer<Message.Response> answer) {
-    ask(receipt.withRequestId(++requestIds), new Execution(answer));
+    ask(catchUp, receipt.withRequestId(++requestIds), new Execution(answer));
   }
 
   @Override
   public void vote(long epoch, TransferOrder order, Consumer<Message.Response> answer) {
-    ask(new TransferRequest(++requestIds, epoch, order), new Execution(answer));
+    ask(receiver, new TransferRequest(++requestIds, epoch, order), new Execution(answer));
   }
 
-  private void ask(Message.Request request, Execution execution) {
+  private void ask(FrameReceiver by, Message.Request request, Execution execution) {
     awaited.put(request.requestId(), execution);
     byte[] bytes = MessageCodec.encode(request);
-    receiver.onFrame(answers, new UnsafeBuffer(bytes), 0, bytes.length);
+    by.onFrame(answers, new UnsafeBuffer(bytes), 0, bytes.length);
   }
 
   /** Runs a task on the thread that answers messages, unless the pipeline is full. */

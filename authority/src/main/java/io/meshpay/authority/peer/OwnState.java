@@ -43,6 +43,13 @@ public interface OwnState {
   /** Has a certificate verified and executed, like one that a client brings. */
   void execute(Certificate certificate, Consumer<Message.Response> answer);
 
+  /**
+   * The same for a certificate that catch-up has fetched, which may use room that clients cannot.
+   */
+  default void executeFetched(Certificate certificate, Consumer<Message.Response> answer) {
+    execute(certificate, answer);
+  }
+
   /** Has a gateway's receipt verified and taken in, like one that a client brings. */
   void settle(Settlement receipt, Consumer<Message.Response> answer);
 }

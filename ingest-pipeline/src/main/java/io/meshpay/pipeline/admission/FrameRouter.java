@@ -30,21 +30,25 @@ public final class FrameRouter implements FrameReceiver {
   private final Ingress pipeline;
   private final Map<Service, MessageHandler> services = new EnumMap<>(Service.class);
   private final int messageBytesMax;
+  private final int slotsPerReserved;
   private final PipelineCounters counters;
   private final ThreadLocal<RefusalWriter> refusals =
       ThreadLocal.withInitial(RefusalWriter::new); // Each event loop has its own.
 
   /**
    * @param services that are here; messages for others are answered UNSUPPORTED
+   * @param slotsPerReserved this router leaves one slot of the queue in this many free
    */
   public FrameRouter(
       Ingress pipeline,
       Map<Service, MessageHandler> services,
       int messageBytesMax,
+      int slotsPerReserved,
       PipelineCounters counters) {
     this.pipeline = pipeline;
     this.services.putAll(services);
     this.messageBytesMax = messageBytesMax;
+    this.slotsPerReserved = slotsPerReserved;
     this.counters = counters;
   }
 
@@ -57,7 +61,7 @@ public final class FrameRouter implements FrameReceiver {
     }
     switch (FrameTable.destination(buffer, offset, length)) {
       case RequestKind kind -> {
-        ErrorCode refusal = pipeline.admit(kind, link, buffer, offset, length);
+        ErrorCode refusal = pipeline.admit(kind, link, buffer, offset, length, slotsPerReserved);
         if (refusal != null) {
           refuse(link, buffer, offset, length, refusal, 0);
         }

@@ -37,14 +37,20 @@ public final class Ingress {
   /**
    * Puts a message into the queue.
    *
+   * @param slotsPerReserved one slot in this many must stay free
    * @return why it isn't there; null if it is
    */
   @Nullable ErrorCode admit(
-      RequestKind kind, Link link, DirectBuffer buffer, int offset, int length) {
+      RequestKind kind,
+      Link link,
+      DirectBuffer buffer,
+      int offset,
+      int length,
+      int slotsPerReserved) {
     if (!open) {
       return ErrorCode.NOT_VOTING;
     }
-    long place = queue.hasUnreservedSlot() ? queue.claim() : SlotQueue.FULL;
+    long place = queue.hasUnreservedSlot(slotsPerReserved) ? queue.claim() : SlotQueue.FULL;
     if (place == SlotQueue.FULL) {
       return ErrorCode.OVERLOADED;
     }

@@ -98,8 +98,8 @@ public final class RingDriver implements Driver {
   }
 
   @Override
-  public boolean hasUnreservedSlot() {
-    return ring.hasAvailableCapacity(ring.getBufferSize() / SLOTS_PER_RESERVED + 1);
+  public boolean hasUnreservedSlot(int slotsPerReserved) {
+    return ring.hasAvailableCapacity(ring.getBufferSize() / slotsPerReserved + 1);
   }
 
   @Override

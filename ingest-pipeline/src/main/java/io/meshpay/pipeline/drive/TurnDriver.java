@@ -100,8 +100,8 @@ public final class TurnDriver implements Driver {
   }
 
   @Override
-  public boolean hasUnreservedSlot() {
-    return slots.length - depth() > slots.length / SLOTS_PER_RESERVED;
+  public boolean hasUnreservedSlot(int slotsPerReserved) {
+    return slots.length - depth() > slots.length / slotsPerReserved;
   }
 
   @Override

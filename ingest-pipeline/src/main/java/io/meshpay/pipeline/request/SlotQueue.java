@@ -11,11 +11,14 @@ public interface SlotQueue {
   /** The next free place, which is then the caller's until he publishes it; or {@link #FULL}. */
   long claim();
 
-  /** One slot in this many is kept for tasks, such as the read that a heartbeat needs. */
+  /**
+   * One slot in this many is kept from clients. Catch-up may use half of these, and tasks, such as
+   * the read that a heartbeat needs, all.
+   */
   int SLOTS_PER_RESERVED = 16;
 
-  /** Whether a slot is free beyond those kept for tasks. */
-  boolean hasUnreservedSlot();
+  /** Whether a slot is free beyond one in every {@code slotsPerReserved}. */
+  boolean hasUnreservedSlot(int slotsPerReserved);
 
   /** The slot of a place that was claimed. */
   Slot slot(long place);
