@@ -55,14 +55,17 @@ final class RequestWait {
   /**
    * Returns if the request is paid in time.
    *
+   * @param isEarlier whether the request was made before this command
    * @param failureDetails takes the JSON details of a failure
    */
-  void run(long waitMillis, ObjectNode failureDetails)
+  void run(long waitMillis, boolean isEarlier, ObjectNode failureDetails)
       throws CommandFailure, IOException, WalletException {
     try {
       boolean isKnown =
           incoming.await(waitMillis, this::look) != null
-              || awaited.conclude(Connection.epochMicros());
+              || (isEarlier
+                  ? awaited.concludeEarlier(Connection.epochMicros())
+                  : awaited.conclude(Connection.epochMicros()));
       Certificate paid = awaited.payment();
       reportOthers();
       if (paid == null) {

@@ -95,7 +95,7 @@ final class WalletRequest extends WalletSubcommand {
       try (Connection connection =
           Connection.open(committee, network, spec.commandLine().getErr())) {
         new RequestWait(output, connection, next, request)
-            .run(Objects.requireNonNullElse(waitMillis, 0L), failureDetails);
+            .run(Objects.requireNonNullElse(waitMillis, 0L), earlier != null, failureDetails);
       }
     }
     return ExitCode.DONE;

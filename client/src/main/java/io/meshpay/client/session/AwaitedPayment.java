@@ -73,7 +73,19 @@ public final class AwaitedPayment {
    * @return false if it remains unknown whether the request was paid; else see {@link #payment}
    */
   public boolean conclude(long nowMicros) throws IOException, WalletException {
-    boolean isQuorum = incoming.takeInFromQuorum(IncomingPayments.UNTIL_KNOWN, nowMicros);
+    return conclude(IncomingPayments.UNTIL_KNOWN, nowMicros);
+  }
+
+  /**
+   * The same for a request that was made before the wait. Its payment may lie behind any number of
+   * later ones, even if the wallet has some of those.
+   */
+  public boolean concludeEarlier(long nowMicros) throws IOException, WalletException {
+    return conclude(IncomingPayments.ALL_SERVED, nowMicros);
+  }
+
+  private boolean conclude(long sinceMicros, long nowMicros) throws IOException, WalletException {
+    boolean isQuorum = incoming.takeInFromQuorum(sinceMicros, nowMicros);
     return search() != null || isQuorum;
   }
 

@@ -42,6 +42,9 @@ public final class IncomingPayments {
   /** Instead of a time to go back to: stop at the first payment that the wallet already has. */
   public static final long UNTIL_KNOWN = Long.MAX_VALUE;
 
+  /** Instead of a time to go back to: everything that the authorities still serve. */
+  public static final long ALL_SERVED = Long.MIN_VALUE;
+
   /**
    * What one authority reported.
    *
@@ -146,7 +149,8 @@ public final class IncomingPayments {
    * Takes in what a quorum of authorities reports. Any two quorums share an honest authority, so no
    * payment that a quorum has executed is missed.
    *
-   * @param sinceMicros how far to go back, by the payers' clocks; or {@link #UNTIL_KNOWN}
+   * @param sinceMicros how far to go back, by the payers' clocks; or {@link #UNTIL_KNOWN} or {@link
+   *     #ALL_SERVED}
    * @return false if no quorum answered, so that payments may be missing
    */
   public boolean takeInFromQuorum(long sinceMicros, long nowMicros)
@@ -207,7 +211,8 @@ public final class IncomingPayments {
         case HistoryOutcome.NoAnswer none -> {
           // One authority of several that has archived everything says nothing about the others.
           boolean isEnd = question.authority() != HistoryQuestion.ANY && isArchived(none);
-          return isEnd ? new Fetched(newestFirst.reversed(), sinceMicros == UNTIL_KNOWN) : null;
+          boolean isComplete = sinceMicros == UNTIL_KNOWN || sinceMicros == ALL_SERVED;
+          return isEnd ? new Fetched(newestFirst.reversed(), isComplete) : null;
         }
       }
     }

@@ -74,6 +74,21 @@ final class WalletRequestTest extends WalletCommands {
   }
 
   @Test
+  void anEarlierRequestIsFoundBehindPaymentsThatTheWalletHas() {
+    String text = request("--json").text("request");
+    assertEquals(0, payRequest(text).exitCode());
+    for (int later = 0; later < 50; later++) {
+      assertEquals(0, pay("0.01").exitCode());
+    }
+    assertEquals(0, pay("0.01", "--receipt", receipt).exitCode());
+    assertEquals(
+        0,
+        run("receive", "--wallet", bob, "--committee", committee, "--receipt", receipt).exitCode());
+    Result paid = check(text);
+    assertEquals(0, paid.exitCode(), paid.out());
+  }
+
+  @Test
   void anotherAmountIsNamedAndEachPaymentCanBeRefunded() throws Exception {
     String text = request("--json").text("request");
     String id = payRequest(text.replace("12.50", "3.00")).text("orderId");
