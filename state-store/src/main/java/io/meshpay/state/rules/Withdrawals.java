@@ -226,6 +226,10 @@ public final class Withdrawals {
     long next = payer.head().nextSequenceNumber();
     if (number >= next) {
       verdict.refuse(ErrorCode.MISSING_PREDECESSOR, next);
+    } else if (entry.isThere() && (!entry.isCertified() || number < entry.number())) {
+      // It ended under a version that kept no receipts, in a pruned segment. Its payer cannot
+      // withdraw again without an acknowledgement; no gateway pays on an acknowledgement alone.
+      verdict.accept(false);
     } else if (!entry.isCertified()
         || number != entry.number()
         || !entry.isOf(buffer, orderDigestOffset(receipt))) {

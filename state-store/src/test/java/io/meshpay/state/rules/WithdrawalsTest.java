@@ -22,6 +22,7 @@ import io.meshpay.protocol.sbe.WithdrawalOrderDecoder;
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.protocol.value.Signature;
+import io.meshpay.state.store.AccountStore;
 import io.meshpay.state.store.HeapAccountStore;
 import io.meshpay.testing.Seed;
 import java.util.ArrayList;
@@ -372,6 +373,25 @@ final class WithdrawalsTest {
     authority.assertVoteRefused(tooMuch, ErrorCode.INSUFFICIENT_BALANCE, 0);
     authority.assertVote(pay(OTHER_GATEWAY, ALICE, 5, 0));
     authority.assertVote(pay(GATEWAY, ALICE, 6, 1).in(EUR));
+  }
+
+  @Test
+  void aReceiptThatWasPrunedBeforeTheUpgradeIsStillAcknowledged() {
+    WithdrawalOrder order = withdraw(ALICE, 400, 0);
+    accepts(execute(order));
+    accepts(settle(receipt(order, Outcome.SETTLED, 0)));
+    AccountStore withoutReceipts = new HeapAccountStore(1000);
+    authority.store.forEach(
+        (account, offset, slot, record) -> {
+          if (slot != AccountStore.RECEIPT_SLOT) {
+            withoutReceipts.store(account, offset, slot, record);
+          }
+        });
+    LedgerFixture upgraded = new LedgerFixture(withoutReceipts, GATEWAYS);
+    LedgerState before = upgraded.state();
+    settle(receipt(order, Outcome.SETTLED, 0)).to(upgraded);
+    assertNull(upgraded.verdict.error());
+    assertEquals(before, upgraded.state());
   }
 
   @Test
