@@ -8,12 +8,16 @@ import io.meshpay.gateway.desk.ListHistory.Resemblance;
 import io.meshpay.gateway.desk.NewWallets;
 import io.meshpay.gateway.ledger.BookedCredit;
 import io.meshpay.gateway.ledger.Booking;
+import io.meshpay.gateway.ledger.Credit;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
+import io.meshpay.gateway.ledger.RecoveryRepository;
 import io.meshpay.protocol.file.FailureText;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Turns a list into credits, after comparing it with the lists that the ledger already has. */
@@ -47,10 +51,48 @@ final class ListPlan {
     } catch (IllegalArgumentException shifted) {
       throw CommandFailure.refused("SAME_PEOPLE", FailureText.describe(shifted));
     }
+    requireUnshifted(ledger, batch, aligned, wallets);
     if (!list.isBatchNamed()) {
       requireNoCopy(ledger, batch, aligned, wallets);
     }
     return PlannedCredit.of(aligned, batch, wallets, isDryRun);
+  }
+
+  /**
+   * A recovered credit is found only by its key. If lines have moved since it was paid, another
+   * line takes that key, and the line that was paid looks new.
+   */
+  private static void requireUnshifted(
+      PrimaryLedger ledger, String batch, List<CreditLine> lines, @Nullable NewWallets wallets)
+      throws CommandFailure, IOException, WalletException, LedgerException {
+    Set<String> recovered =
+        new RecoveryRepository(ledger)
+            .unmatched().stream().map(each -> payment(each.credit())).collect(Collectors.toSet());
+    if (recovered.isEmpty()) {
+      return;
+    }
+    List<PlannedCredit> planned = PlannedCredit.of(lines, batch, wallets, true);
+    List<Booking> bookings = ledger.preview(planned.stream().map(PlannedCredit::credit).toList());
+    boolean isKeyTaken = false;
+    String repeated = null;
+    for (int i = 0; i < planned.size(); i++) {
+      String payment = payment(planned.get(i).credit());
+      if (!bookings.get(i).isNew()) {
+        isKeyTaken |= !payment.equals(payment(bookings.get(i).credit()));
+      } else if (recovered.contains(payment)) {
+        repeated = planned.get(i).place();
+      }
+    }
+    if (isKeyTaken && repeated != null) {
+      throw CommandFailure.refused(
+          "SAME_PEOPLE",
+          "%s equals a credit that was recovered from the mesh, and lines have moved since the list was credited; nothing was credited. Run the list as it was then, and this version afterwards"
+              .formatted(repeated));
+    }
+  }
+
+  private static String payment(Credit credit) {
+    return credit.account() + " " + credit.amount() + " " + credit.token();
   }
 
   private static void requireNoCopy(
@@ -82,7 +124,9 @@ final class ListPlan {
                 isRecovered
                     ? "that were recovered from the mesh"
                     : "of the list \"" + copy.batch() + '"',
-                isRecovered ? "and its earlier name" : '"' + copy.batch() + '"',
+                isRecovered
+                    ? "and its earlier name, with the names, ids and columns that it had then"
+                    : '"' + copy.batch() + '"',
                 batch));
   }
 

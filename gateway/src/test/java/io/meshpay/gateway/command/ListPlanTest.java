@@ -8,8 +8,11 @@ import io.meshpay.client.command.CommandFailure;
 import io.meshpay.gateway.desk.CreditList;
 import io.meshpay.gateway.ledger.BookedCredit;
 import io.meshpay.gateway.ledger.Booking;
+import io.meshpay.gateway.ledger.CreditOrderId;
 import io.meshpay.gateway.ledger.LedgerDatabase;
+import io.meshpay.gateway.ledger.MeshPayment;
 import io.meshpay.gateway.ledger.PrimaryLedger;
+import io.meshpay.gateway.ledger.RecoveryRepository;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.testing.TestCommittee;
@@ -112,6 +115,19 @@ final class ListPlanTest {
   void anotherCaseOrUnicodeFormOfANameRepeatsNothing() throws Exception {
     credit("a.csv", null, "name,amount Zo\u00eb,5 Bert,6");
     assertEquals(List.of(), credit("a.csv", null, "name,amount Zoe\u0308,5 BERT,6"));
+  }
+
+  @Test
+  void aLineInsertedSinceARecoveredListRepeatsNothing() throws Exception {
+    new RecoveryRepository(ledger)
+        .adopt(
+            List.of(new MeshPayment(B, 0, CreditOrderId.of("a.csv: " + A), A, "EUR", 20, 1, "r")));
+    String grown = "address,amount @A,50 @A,20";
+    List<BookedCredit> before = ledger.after(0, 100);
+    assertThrows(CommandFailure.class, () -> credit("a.csv", "a.csv", grown));
+    assertEquals(before, ledger.after(0, 100));
+    assertEquals(List.of(), credit("a.csv", null, "address,amount @A,20"));
+    assertEquals(List.of(50L), credit("a.csv", null, grown));
   }
 
   @Test
