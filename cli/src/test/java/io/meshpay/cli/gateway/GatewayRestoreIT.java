@@ -179,6 +179,15 @@ final class GatewayRestoreIT {
         stall.withdraw("cash", "2 USD");
       }
     }
+    // The whole folder is rolled back, so only the mesh shows that the ledger is behind.
+    credit(1, 0, 6, "after the backup");
+    Files.copy(backup, besideWallet(1, "gateway.books"), StandardCopyOption.REPLACE_EXISTING);
+    Files.deleteIfExists(besideWallet(1, "gateway.books-wal"));
+    Files.delete(besideWallet(1, "gateway.ledger-marker"));
+    Path sheet = folder.resolve("payable.csv");
+    assertRefused("LEDGER_BEHIND", gateway(1, 1, "withdrawals", "--csv", sheet));
+    assertFalse(Files.exists(sheet));
+
     JsonNode restored = gateway(1, 0, "restore", "--from", backup);
     assertEquals(1, restored.path("heldWithdrawals").asInt(), restored.toString());
     assertEquals(1, restored.path("recoveredWithdrawals").asInt(), restored.toString());

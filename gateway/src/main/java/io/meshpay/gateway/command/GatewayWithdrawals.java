@@ -1,13 +1,17 @@
 package io.meshpay.gateway.command;
 
+import io.meshpay.client.NotPaidException;
 import io.meshpay.client.command.CommandFailure;
 import io.meshpay.client.command.CommitteeOption;
+import io.meshpay.client.command.Connection;
 import io.meshpay.client.command.Launcher;
 import io.meshpay.client.command.Output;
 import io.meshpay.client.wallet.WalletException;
 import io.meshpay.gateway.bank.CreditTransfer;
 import io.meshpay.gateway.bank.CreditTransfer.Payment;
 import io.meshpay.gateway.bank.WithdrawalSheet;
+import io.meshpay.gateway.deposit.LedgerGuard;
+import io.meshpay.gateway.deposit.MeshAccounts;
 import io.meshpay.gateway.ledger.BookedWithdrawal;
 import io.meshpay.gateway.ledger.BookedWithdrawal.State;
 import io.meshpay.gateway.ledger.Credit;
@@ -15,12 +19,14 @@ import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.RollbackMarker;
 import io.meshpay.gateway.ledger.Withdrawal;
+import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.protocol.file.DurableFiles;
 import io.meshpay.protocol.text.SavedText;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -80,7 +86,8 @@ final class GatewayWithdrawals extends GatewaySubcommand {
   @Nullable Path sheet;
 
   @Override
-  int run(Output output) throws CommandFailure, IOException, WalletException, LedgerException {
+  int run(Output output)
+      throws CommandFailure, IOException, WalletException, LedgerException, NotPaidException {
     if (reference.length() > Credit.TEXT_MAX || (paid == null && !reference.isEmpty())) {
       throw CommandFailure.usage(
           "--reference goes with --paid, and has up to " + Credit.TEXT_MAX + " characters");
@@ -88,6 +95,10 @@ final class GatewayWithdrawals extends GatewaySubcommand {
     order.check();
     Committee members = committee.read();
     try (PrimaryLedger ledger = books.open()) {
+      if ((paid == null || order.file != null || sheet != null)
+          && !ledger.withdrawals().unpaid(1).isEmpty()) {
+        requireComplete(members, ledger);
+      }
       holds.apply(members, ledger.withdrawals(), books.wallet);
       if (paid != null && !ledger.withdrawals().paid(paid, reference)) {
         throw CommandFailure.refused(
@@ -114,6 +125,21 @@ final class GatewayWithdrawals extends GatewaySubcommand {
       show(output, members, payable, blocked, written);
     }
     return ExitCode.DONE;
+  }
+
+  /** The marker misses a rollback of the gateway's whole folder, but the mesh may show it. */
+  private void requireComplete(Committee members, PrimaryLedger ledger)
+      throws CommandFailure, IOException, WalletException, LedgerException, NotPaidException {
+    if (!Files.exists(books.wallet)) {
+      return;
+    }
+    String self = Address.format(MeshOptions.gatewayAccount(members, books.wallet));
+    try (Connection connection =
+        Connection.open(members, holds.network, spec.commandLine().getErr())) {
+      MeshAccounts accounts = new MeshAccounts(members, connection.calls());
+      new LedgerGuard(ledger, accounts, RollbackMarker.beside(books.wallet), self)
+          .checkIfReachable();
+    }
   }
 
   private static List<Payment> payments(List<BookedWithdrawal> payable, Committee members) {
