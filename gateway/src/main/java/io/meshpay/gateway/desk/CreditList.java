@@ -7,12 +7,14 @@ import io.meshpay.protocol.committee.Token;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.Currency;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Who gets how much, from a spreadsheet: a line that names the columns, and one for each credit.
@@ -34,10 +36,18 @@ public record CreditList(List<CreditLine> lines, List<String> problems) {
   /** Words with which people and spreadsheet programs label a total, as {@link Column#fold}ed. */
   private static final String TOTAL =
       "(grand |sous |sub ?)?total(s|e|es|i)?|totaux|sum|summe|(gesamt|zwischen|end)summe|gesamt"
-          + "|gesamtbetrag|insgesamt|(gesamt|teil)?ergebnis|somme|suma|somma";
+          + "|gesamtbetrag|insgesamt|(gesamt|teil)?ergebnis|somme|suma|somma"
+          + "|(tages|spalten|total)summe|(total|end)betrag|zusammen";
 
-  private static final Pattern TOTAL_LABEL = Pattern.compile(TOTAL);
+  private static final Pattern TOTAL_LABEL = Pattern.compile(TOTAL + "|tot|[σ∑]|total(e|es|i)? .*");
   private static final Pattern TOTAL_WORD = Pattern.compile("\\b(" + TOTAL + ")\\b");
+
+  /** An ISO 4217 code or a currency sign. */
+  private static final Pattern CURRENCY =
+      Pattern.compile(
+          Currency.getAvailableCurrencies().stream()
+              .map(Currency::getCurrencyCode)
+              .collect(Collectors.joining("|", "\\p{Sc}|", "")));
 
   public CreditList {
     lines = List.copyOf(lines);
@@ -105,6 +115,7 @@ public record CreditList(List<CreditLine> lines, List<String> problems) {
                 .formatted(name));
       }
       Amounts.requireOwnUnit(row.cell(Column.CURRENCY), "the line", token);
+      requireNoUnreadCurrency(row);
       long amount = Amounts.parse(row.cell(Column.AMOUNT), token);
       String id = given.isEmpty() ? (address.isEmpty() ? name : address) : given;
       hasLastOnlyName = given.isEmpty() && address.isEmpty();
@@ -116,6 +127,18 @@ public record CreditList(List<CreditLine> lines, List<String> problems) {
       String person = given.isEmpty() ? once : name + " " + given;
       return new CreditLine(
           "line " + row.number(), once, name, person, address, token.symbol(), amount);
+    }
+
+    /** A currency beside the amount is its unit, whatever the title of its column is. */
+    private void requireNoUnreadCurrency(Row row) {
+      Map<Column, Integer> columns = row.header().columns();
+      int amount = Objects.requireNonNull(columns.get(Column.AMOUNT));
+      for (int i : List.of(amount - 1, amount + 1)) {
+        String cell = i < 0 || i >= row.cells().size() ? "" : row.cells().get(i).strip();
+        if (!columns.containsValue(i) && CURRENCY.matcher(cell).matches()) {
+          Amounts.requireOwnUnit(cell, "the line", token);
+        }
+      }
     }
 
     /** With an id, "Anna Sum" is a person; without one, it may be the subtotal of Anna's rows. */

@@ -98,6 +98,15 @@ final class CreditListTest {
   }
 
   @Test
+  void aNumberedTotalAndACurrencyUnderAnUnknownTitleAreLeftOut() throws Exception {
+    CreditList read =
+        CreditList.read(
+            "id;name;amount;Ccy\n1;Anna;5;EUR\n2;Bert;6;USD\n3;Total général;11;\n", EUR);
+    assertEquals(List.of("Anna"), read.lines().stream().map(CreditLine::name).toList());
+    assertEquals(2, read.problems().size());
+  }
+
+  @Test
   void aListWithoutNamesOfColumnsSaysHowTheyAre() {
     IllegalArgumentException none =
         assertThrows(IllegalArgumentException.class, () -> CreditList.read("Anna,5\n", EUR));
@@ -168,6 +177,9 @@ final class CreditListTest {
         "Zwischensumme:,7,|looks like a total",
         "Anna Ergebnis,7,|looks like a total",
         "Sous-total,7,|looks like a total",
+        "Tagessumme,7,|looks like a total",
+        "Tot.,7,|looks like a total",
+        "Σ,7,|looks like a total",
         "Bert,12,50,|more cells",
         "Bert,1,250.00,EUR|more cells",
         "Bert,5,USD|has the unit \"USD\""
