@@ -40,7 +40,7 @@ final class OutputGuard {
   /** Refused even if absent: a program would take the output for its own file. */
   private static final Pattern RESERVED_NAME =
       Pattern.compile(
-          ".*\\.(wallet|books|key)([.-](history|wal|shm|journal|lock|used|marker))?|.*\\.(toml|journal|snapshot)|(committee|genesis)\\.json");
+          ".*\\.(wallet|books|key)([.-](history|wal|shm|journal|lock|used|marker))?|.*\\.(toml|journal|snapshot|ledger-marker)|(committee|genesis)\\.json");
 
   /** Secrets in plain text have no format by which to recognise them. */
   private static final Pattern SECRET_NAME =

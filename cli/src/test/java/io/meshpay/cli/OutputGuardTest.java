@@ -77,6 +77,12 @@ final class OutputGuardTest {
   }
 
   @Test
+  void theLedgerMarkerIsKept() {
+    String marker = folder.resolve("gateway.ledger-marker").toString();
+    assertThrows(ParameterException.class, () -> check("crowd", "--html", marker));
+  }
+
+  @Test
   void everyOptionThatWritesAFileIsGuarded() {
     Set<String> writing = new TreeSet<>();
     collectWriting(MeshPayCommand.commandLine(), writing);
