@@ -4,7 +4,7 @@
       <pattern>%d{HH:mm:ss.SSS} %-5level %logger{0}: %msg%n</pattern>
     </encoder>
   </appender>
-  <root level="${meshpay.log.level:-ERROR}">
+  <root level="${meshpay.log.level:-OFF}">
     <appender-ref ref="console"/>
   </root>
 </configuration>

@@ -7,9 +7,9 @@ import io.meshpay.pipeline.AnsweringMember;
 import io.meshpay.pipeline.FailureListeners;
 import io.meshpay.pipeline.Pipeline;
 import io.meshpay.pipeline.PipelineLimits;
-import io.meshpay.pipeline.admission.MessageHandler;
 import io.meshpay.pipeline.drive.TurnDriver;
 import io.meshpay.pipeline.request.Service;
+import io.meshpay.pipeline.request.SlotQueue;
 import io.meshpay.protocol.crypto.Signer;
 import io.meshpay.protocol.message.MessageLimits;
 import io.meshpay.protocol.order.Order;
@@ -28,7 +28,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
-import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -52,17 +51,19 @@ final class AuthorityNode implements Node {
     final Ledger ledger;
     final FrameReceiver receiver;
     final AuthorityPeers peers;
+    final CheckedHistoryQueue history;
 
     Life(
         Pipeline pipeline,
         TurnDriver driver,
         Ledger ledger,
-        MessageHandler history,
+        CheckedHistoryQueue history,
         AuthorityPeers peers) {
       this.pipeline = pipeline;
       this.driver = driver;
       this.ledger = ledger;
       this.peers = peers;
+      this.history = history;
       receiver =
           pipeline.receiver(
               Map.of(
@@ -71,9 +72,7 @@ final class AuthorityNode implements Node {
                   Service.CHAINS,
                   peers.chainMessages(),
                   Service.PEERS,
-                  new PeerMessages(
-                      (_, beat) -> peers.onHeartbeat(beat),
-                      (_, gossip) -> peers.onGossip(gossip))));
+                  new PeerMessages(peers.inbox()::offerHeartbeat, peers.inbox()::offerGossip)));
     }
   }
 
@@ -92,6 +91,12 @@ final class AuthorityNode implements Node {
   private boolean isBroken;
 
   private boolean isRetired;
+
+  /** The contents of its {@code peers} file. */
+  private AuthorityPeers.SavedProgress saved = AuthorityPeers.SavedProgress.NONE;
+
+  /** Since when it has refused withdrawals for lack of contact; the maximum while it takes them. */
+  private long partitionedSinceMicros;
 
   /** How much slower its disk is than others. */
   private int slowness = 1;
@@ -133,6 +138,18 @@ final class AuthorityNode implements Node {
     return life != null;
   }
 
+  void setWithdrawing(boolean isWithdrawing) {
+    partitionedSinceMicros =
+        isWithdrawing
+            ? Long.MAX_VALUE
+            : Math.min(partitionedSinceMicros, world.timeline().nowMicros());
+  }
+
+  /** Whether it has refused all withdrawals as PARTITIONED since before that time. */
+  boolean isPartitionedSince(long micros) {
+    return partitionedSinceMicros < micros;
+  }
+
   /** Another one has been started, and can be told something. */
   void connected(AuthorityNode other) {
     Life living = life;
@@ -170,7 +187,7 @@ final class AuthorityNode implements Node {
       tell("starts at position " + born.ledger.journalPosition());
       world.witness().started(index, born.ledger, new AccountView(storage.tokens()));
       world.reachable(this);
-      born.peers.start();
+      born.peers.start(saved);
     } catch (IOException e) {
       tell("can't start: " + e.getMessage());
       stop(true);
@@ -178,13 +195,15 @@ final class AuthorityNode implements Node {
   }
 
   private Life open() throws IOException {
+    // Only a ring of this size or more reserves a slot for the authority's own tasks.
+    int slots = world.has(Trouble.CLIENT_FLOOD) ? SlotQueue.SLOTS_PER_RESERVED : SLOTS;
     DrivenPipeline opened =
         DrivenPipeline.open(
             storage,
             new AnsweringMember(world.founding().committee(), index, signer),
             world.scenario().signatures().verifier(),
             new PipelineLimits(
-                SLOTS, messageBytesMax, BATCH_SLOTS_MAX, LEAVES_MAX, random.nextBoolean(), 0),
+                slots, messageBytesMax, BATCH_SLOTS_MAX, LEAVES_MAX, random.nextBoolean(), 0),
             clock::epochMicros,
             new FailureListeners(broken -> onBroken(), failure -> {}));
     Pipeline pipeline = opened.pipeline();
@@ -193,12 +212,16 @@ final class AuthorityNode implements Node {
     for (int group = 0; group < driver.groups(); group++) {
       isTurnPlanned.add(false);
     }
-    return new Life(
-        pipeline,
-        driver,
-        opened.ledger(),
-        new JournalAnswers(storage::openReader, pipeline::durablePosition),
-        new AuthorityPeers(world, this, signer, pipeline, messageBytesMax));
+    AuthorityPeers peers = new AuthorityPeers(world, this, signer, pipeline, messageBytesMax);
+    CheckedHistoryQueue history =
+        new CheckedHistoryQueue(
+            world,
+            name(),
+            new JournalAnswers(storage, pipeline),
+            peers.inbox()::memberOf,
+            () -> has(peers),
+            this::planTurn);
+    return new Life(pipeline, driver, opened.ledger(), history, peers);
   }
 
   /** Whether it is the life in which it looks after the others with this. */
@@ -229,6 +252,9 @@ final class AuthorityNode implements Node {
    */
   void stop(boolean isPowerCut) {
     tell(isPowerCut ? "loses its power" : "is killed");
+    if (life != null && !isBroken && random.nextBoolean()) {
+      saved = life.peers.progress();
+    }
     life = null;
     if (isPowerCut) {
       storage.crash();
@@ -254,9 +280,23 @@ final class AuthorityNode implements Node {
             () -> {
               tell("gets an old copy of its data");
               storage.restore(backup);
+              saved = AuthorityPeers.SavedProgress.NONE;
               life = null;
               start();
             });
+  }
+
+  private Link newLink(Node to) {
+    return new AnswerLink(
+        world,
+        this,
+        to,
+        messageBytesMax,
+        () -> {
+          if (Chance.oneIn(ANSWERS_PER_POWER_CHECK, random)) {
+            checkPowerCut();
+          }
+        });
   }
 
   /** What a power cut would leave now must have all that was told. */
@@ -284,18 +324,61 @@ final class AuthorityNode implements Node {
     }
   }
 
+  /** Writes a snapshot and deletes the segments before it, as {@code segments = "delete"} does. */
+  void pruneJournal() {
+    Life living = life;
+    if (living != null) {
+      try {
+        int deleted = storage.prune(living.pipeline.durablePosition(), living.peers.pruneGuard());
+        if (deleted > 0) {
+          tell("has deleted " + deleted + " journal segments");
+        }
+      } catch (IOException e) {
+        tell("can't delete journal segments: " + e.getMessage());
+      }
+    }
+  }
+
   @Override
   public void receive(Node from, byte[] message) {
     Life living = life;
     if (living != null) {
       if (from.id() < world.authorities().size() && Messages.isAnswer(message)) {
-        living.peers.onAnswer(from.id(), Messages.answer(message));
+        living.peers.inbox().offerAnswer(from.id(), Messages.answer(message));
       } else {
-        Link link = links.computeIfAbsent(from, Answers::new);
+        Link link = links.computeIfAbsent(from, this::newLink);
         living.receiver.onFrame(link, new UnsafeBuffer(message), 0, message.length);
       }
       planTurn(living, 0);
       living.peers.planWake();
+    }
+  }
+
+  /** Another member floods its peer inbox for so many heartbeat intervals. */
+  void floodInbox(Node member, int beats) {
+    Link link = links.get(member);
+    if (life != null && link != null) {
+      tell("is flooded by " + member.name());
+      life.peers.inbox().flood(member.id(), link, beats);
+    }
+  }
+
+  /** A client floods its history service and its pipeline for so many heartbeat intervals. */
+  void floodAsClient(int beats) {
+    if (life != null) {
+      tell("is flooded by a client");
+      life.history.flood(beats);
+      world
+          .timeline()
+          .after(random.nextLong(beats * world.peerSettings().beatMicros()), this::floodPipeline);
+    }
+  }
+
+  private void floodPipeline() {
+    Life living = life;
+    if (living != null && living.driver.depth() < SlotQueue.SLOTS_PER_RESERVED) {
+      FloodLink.fillPipeline(name(), living.pipeline, living.receiver);
+      planTurn();
     }
   }
 
@@ -377,42 +460,5 @@ final class AuthorityNode implements Node {
 
   private void tell(String what) {
     world.story().tell(name(), what);
-  }
-
-  /** The way back to one node. */
-  private final class Answers implements Link {
-    private final Node to;
-    private final List<byte[]> unsent = new ArrayList<>();
-
-    Answers(Node to) {
-      this.to = to;
-    }
-
-    @Override
-    public int messageBytesMax() {
-      return messageBytesMax;
-    }
-
-    @Override
-    public void send(DirectBuffer buffer, int offset, int length) {
-      byte[] message = new byte[length];
-      buffer.getBytes(offset, message);
-      unsent.add(message);
-    }
-
-    @Override
-    public void flush() {
-      for (byte[] message : unsent) {
-        world.witness().answered(index, message);
-        world.network().send(AuthorityNode.this, to, message);
-      }
-      unsent.clear();
-      if (Chance.oneIn(ANSWERS_PER_POWER_CHECK, random)) {
-        checkPowerCut();
-      }
-    }
-
-    @Override
-    public void completed(int frames) {}
   }
 }

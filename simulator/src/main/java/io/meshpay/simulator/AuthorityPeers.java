@@ -5,7 +5,10 @@ import io.meshpay.authority.peer.Chains;
 import io.meshpay.authority.peer.Equivocation;
 import io.meshpay.authority.peer.EquivocationWatch;
 import io.meshpay.authority.peer.OwnPipeline;
+import io.meshpay.authority.peer.PeerInbox;
 import io.meshpay.authority.peer.Peers;
+import io.meshpay.authority.upkeep.PruneGuard;
+import io.meshpay.mesh.fair.Sender;
 import io.meshpay.pipeline.Pipeline;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.committee.Committee;
@@ -20,12 +23,18 @@ import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.value.PublicKey;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /** How an authority looks after the others: the product's part for that, woken by the timeline. */
-final class AuthorityPeers implements Peers.Surroundings, Chains.Surroundings {
+final class AuthorityPeers implements Peers.Surroundings, Chains.Surroundings, PeerInbox.Handler {
   /** What a story tells of an authority that has found out. */
   static final String STALE = "finds that its data is an old copy, and votes no more";
+
+  /** What an authority persists about its peers across restarts. */
+  record SavedProgress(List<Long> completePositions, List<Heartbeat> furthestHeartbeats) {
+    static final SavedProgress NONE = new SavedProgress(List.of(), List.of());
+  }
 
   private final World world;
   private final AuthorityNode node;
@@ -34,6 +43,8 @@ final class AuthorityPeers implements Peers.Surroundings, Chains.Surroundings {
   private final EquivocationWatch equivocations;
   private final Chains chains;
   private final ChainMessages chainMessages;
+  private final CheckedInbox inbox;
+  private final PruneGuard pruneGuard;
   private long wakeAtMicros = Long.MAX_VALUE;
   private boolean isDecided;
 
@@ -42,6 +53,7 @@ final class AuthorityPeers implements Peers.Surroundings, Chains.Surroundings {
     this.world = world;
     this.node = node;
     this.pipeline = pipeline;
+    inbox = new CheckedInbox(world, node.name(), this, () -> node.has(this), this::afterEvent);
     Committee committee = world.founding().committee();
     SignatureVerifier verifier = world.scenario().signatures().verifier();
     OwnPipeline own =
@@ -63,6 +75,9 @@ final class AuthorityPeers implements Peers.Surroundings, Chains.Surroundings {
             peers::isHeard,
             this);
     chains = new Chains(committee, node.id(), new Witnessed(own), peers, this);
+    pruneGuard =
+        node.storage()
+            .newPruneGuard(peers.replicas(), () -> TimeUnit.MICROSECONDS.toNanos(nowMicros()));
     chainMessages =
         new ChainMessages(
             chains::onRequest,
@@ -76,7 +91,25 @@ final class AuthorityPeers implements Peers.Surroundings, Chains.Surroundings {
     return chainMessages;
   }
 
-  void start() {
+  CheckedInbox inbox() {
+    return inbox;
+  }
+
+  PruneGuard pruneGuard() {
+    return pruneGuard;
+  }
+
+  SavedProgress progress() {
+    return new SavedProgress(
+        world.authorities().stream().map(each -> peers.completePosition(each.id())).toList(),
+        peers.furthestHeartbeats());
+  }
+
+  void start(SavedProgress saved) {
+    for (int authority = 0; authority < saved.completePositions().size(); authority++) {
+      peers.resume(authority, saved.completePositions().get(authority));
+    }
+    saved.furthestHeartbeats().forEach(peers::resume);
     peers.start();
     equivocations.start();
     for (AuthorityNode other : world.authorities()) {
@@ -84,6 +117,10 @@ final class AuthorityPeers implements Peers.Surroundings, Chains.Surroundings {
         meet(other);
       }
     }
+    afterEvent();
+  }
+
+  private void afterEvent() {
     node.planTurn();
     planWake();
   }
@@ -108,11 +145,13 @@ final class AuthorityPeers implements Peers.Surroundings, Chains.Surroundings {
     return isDecided;
   }
 
-  void onHeartbeat(Heartbeat beat) {
-    var _ = peers.onHeartbeat(beat);
+  @Override
+  public boolean onHeartbeat(Heartbeat beat) {
+    return peers.onHeartbeat(beat);
   }
 
-  void onGossip(Gossip gossip) {
+  @Override
+  public void onGossip(Sender sender, Gossip gossip) {
     equivocations.onGossip(gossip);
     equivocations.dropped(chains.gossip().onGossip(gossip));
   }
@@ -122,7 +161,8 @@ final class AuthorityPeers implements Peers.Surroundings, Chains.Surroundings {
     return equivocations.known().stream().map(Equivocation::payer).toList();
   }
 
-  void onAnswer(int authority, Message.Response answer) {
+  @Override
+  public void onAnswer(int authority, Message.Response answer) {
     peers.onAnswer(authority, answer);
     equivocations.onAnswer(authority, answer);
     chains.onAnswer(authority, answer);
@@ -135,7 +175,9 @@ final class AuthorityPeers implements Peers.Surroundings, Chains.Surroundings {
       world.story().tell(node.name(), "votes");
       pipeline.setVoting(true);
     }
-    pipeline.setWithdrawing(peers.view().contact().allowsWithdrawals());
+    boolean isWithdrawing = peers.view().contact().allowsWithdrawals();
+    pipeline.setWithdrawing(isWithdrawing);
+    node.setWithdrawing(isWithdrawing);
     long dueMicros =
         Math.min(
             chains.wakeAtMicros(), Math.min(peers.wakeAtMicros(), equivocations.wakeAtMicros()));
@@ -151,8 +193,7 @@ final class AuthorityPeers implements Peers.Surroundings, Chains.Surroundings {
       peers.onTime();
       equivocations.onTime();
       chains.onTime();
-      node.planTurn();
-      planWake();
+      afterEvent();
     }
   }
 
@@ -176,6 +217,7 @@ final class AuthorityPeers implements Peers.Surroundings, Chains.Surroundings {
 
   @Override
   public void send(int authority, Message message) {
+    inbox.sent(authority, message);
     world.network().send(node, world.host(authority), Messages.encode(message));
   }
 

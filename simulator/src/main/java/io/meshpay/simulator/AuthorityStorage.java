@@ -1,15 +1,22 @@
 package io.meshpay.simulator;
 
+import io.meshpay.authority.peer.ReplicaCheck;
+import io.meshpay.authority.upkeep.PruneGuard;
 import io.meshpay.protocol.committee.OpeningBalance;
+import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.state.disk.SimulatedDisk;
+import io.meshpay.state.journal.ChangeKind;
 import io.meshpay.state.journal.Journal;
 import io.meshpay.state.journal.JournalEnvironment;
+import io.meshpay.state.journal.JournalExpectation;
 import io.meshpay.state.journal.JournalIdentity;
 import io.meshpay.state.journal.JournalReader;
+import io.meshpay.state.journal.JournalRecord;
 import io.meshpay.state.journal.JournalSettings;
 import io.meshpay.state.journal.JournalSync;
+import io.meshpay.state.journal.OldSegment;
 import io.meshpay.state.recovery.Rebuild;
 import io.meshpay.state.rules.AccountKeyCheck;
 import io.meshpay.state.rules.Issuers;
@@ -19,7 +26,11 @@ import io.meshpay.state.snapshot.Snapshots;
 import io.meshpay.state.store.AccountStore;
 import io.meshpay.state.store.HeapAccountStore;
 import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.function.LongSupplier;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** An authority's two folders, and the state that it makes of them when it starts. */
@@ -27,12 +38,14 @@ final class AuthorityStorage {
   /** Keys are the founding's own, and to look at each again takes longer than all else. */
   private static final AccountKeyCheck ANY_KEY = (buffer, offset) -> true;
 
-  private static final int SPARE_ENTRIES = 16;
-
   private final Founding founding;
   private final int authority;
   private final JournalIdentity identity;
   private final TokenSet tokens;
+
+  /** By payer, the lowest sequence number whose certificate was not pruned; absent for 0. */
+  private final Map<PublicKey, Long> firstKept = new HashMap<>();
+
   private final SplittableRandom salts;
   private final SimulatedDisk journal;
   private final SimulatedDisk snapshots;
@@ -64,6 +77,16 @@ final class AuthorityStorage {
             founding.members().get(authority).publicKey());
     tokens =
         TokenSet.of(founding.committee().tokens().stream().mapToInt(token -> token.id()).toArray());
+  }
+
+  PruneGuard newPruneGuard(ReplicaCheck replicas, LongSupplier nanoClock) {
+    return new PruneGuard(
+        founding.committee(), authority, List.of(), replicas, journal, identity, nanoClock);
+  }
+
+  /** The account's lowest sequence number whose certificate was not pruned. */
+  long firstKeptSequenceNumber(PublicKey account) {
+    return firstKept.getOrDefault(account, 0L);
   }
 
   TokenSet tokens() {
@@ -108,7 +131,11 @@ final class AuthorityStorage {
         new JournalEnvironment(journal, () -> 0, salts::nextLong, Runnable::run),
         identity,
         new JournalSettings(bytes, bytes, JournalSync.COMMIT, certificateBytesMax),
-        0);
+        new JournalExpectation(0, newestSnapshotPosition()));
+  }
+
+  private long newestSnapshotPosition() throws IOException {
+    return new Snapshots(snapshots, identity).positions().stream().findFirst().orElse(0L);
   }
 
   /** Opens a reader of the journal, which may be written on meanwhile. */
@@ -124,7 +151,7 @@ final class AuthorityStorage {
   }
 
   private AccountStore emptyStore() {
-    return new HeapAccountStore(founding.genesis().balances().size() + SPARE_ENTRIES);
+    return new HeapAccountStore(founding.entriesMax());
   }
 
   private Ledger ledger(AccountStore store) {
@@ -150,6 +177,38 @@ final class AuthorityStorage {
     kept.discardDraft();
     kept.write(built.store(), position, digest);
     kept.prune(2);
+  }
+
+  /**
+   * Writes a snapshot at the end of a segment, and deletes the segments that it covers.
+   *
+   * @param guard bounds what may be deleted
+   * @return how many segments were deleted
+   */
+  int prune(long durablePosition, PruneGuard guard) throws IOException {
+    List<OldSegment> old = OldSegment.find(journal, identity, durablePosition, 0);
+    if (old.isEmpty()) {
+      return 0;
+    }
+    long deletable = guard.deletablePosition(old.getLast().lastPosition());
+    old = old.stream().filter(segment -> segment.lastPosition() <= deletable).toList();
+    if (!old.isEmpty()) {
+      writeSnapshot(old.getLast().lastPosition());
+    }
+    for (OldSegment segment : old) {
+      try (JournalReader reader = openReader()) {
+        reader.forEach(segment.firstPosition(), segment.lastPosition(), this::notePruned);
+      }
+      journal.delete(segment.fileName());
+    }
+    return old.size();
+  }
+
+  private void notePruned(JournalRecord record) {
+    if (record.kind() == ChangeKind.EXECUTION) {
+      Order order = Order.read(record.orderKind(), record.order(), 0);
+      firstKept.put(order.payer(), order.sequenceNumber() + 1);
+    }
   }
 
   private static final class Unheard implements Rebuild.Progress {

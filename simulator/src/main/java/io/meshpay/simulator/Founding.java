@@ -29,9 +29,15 @@ record Founding(
   /** What each other wallet has of each token. */
   static final long FUNDS = 1000;
 
-  private record Size(int authorities, int wallets) {}
+  /** The account from which the {@link AccountSpammer} pays. */
+  static final SigningKey SPAMMER = keys('s', 1).getFirst();
+
+  private static final SigningKey SECOND_GATEWAY = keys('g', 1).getFirst();
+
+  private record Size(int authorities, int wallets, boolean isCrowded) {}
 
   private static final Map<Size, Founding> FOUNDED = new ConcurrentHashMap<>();
+  private static final int CROWDED_FREE_ENTRIES = 2;
   private static final int NOBODYS_PORT = 1;
 
   Founding {
@@ -40,7 +46,22 @@ record Founding(
   }
 
   static Founding of(int authorities, int wallets) {
-    return FOUNDED.computeIfAbsent(new Size(authorities, wallets), Founding::found);
+    return FOUNDED.computeIfAbsent(new Size(authorities, wallets, false), Founding::found);
+  }
+
+  /** The same size, with so many dormant accounts that a few more fill the account map. */
+  Founding crowded() {
+    return FOUNDED.computeIfAbsent(new Size(members.size(), wallets.size(), true), Founding::found);
+  }
+
+  /** The size of each authority's account map. */
+  int entriesMax() {
+    return entriesMax(wallets.size());
+  }
+
+  /** A tenth, which the product reserves for withdrawals, holds all that the wallets can make. */
+  private static int entriesMax(int wallets) {
+    return 10 * ((1 + PlannedWithdrawal.EACH_MAX) * wallets + 1);
   }
 
   private static Founding found(Size size) {
@@ -48,9 +69,17 @@ record Founding(
     List<SigningKey> wallets = keys('w', size.wallets);
     SigningKey thief = keys('t', 1).getFirst();
     List<OpeningBalance> balances = new ArrayList<>();
-    for (SigningKey wallet : Stream.concat(wallets.stream().skip(1), Stream.of(thief)).toList()) {
+    for (SigningKey wallet :
+        Stream.concat(wallets.stream().skip(1), Stream.of(thief, SPAMMER)).toList()) {
       for (Token token : tokens) {
         balances.add(new OpeningBalance(wallet.publicKey(), token.id(), FUNDS));
+      }
+    }
+    if (size.isCrowded) {
+      // Ordinary transfers may use 80% of the map, and the two gateways have entries, too.
+      int room = entriesMax(size.wallets) / 10 * 8 - 2 * tokens.size() - balances.size();
+      for (SigningKey dormant : keys('d', room - CROWDED_FREE_ENTRIES)) {
+        balances.add(new OpeningBalance(dormant.publicKey(), 1, 1));
       }
     }
     List<SigningKey> keys = keys('a', size.authorities);
@@ -65,7 +94,9 @@ record Founding(
     }
     Genesis genesis = new Genesis(balances);
     List<GatewayMember> gateways =
-        List.of(new GatewayMember("gateway-1", wallets.getFirst().publicKey()));
+        List.of(
+            new GatewayMember("gateway-1", wallets.getFirst().publicKey()),
+            new GatewayMember("gateway-2", SECOND_GATEWAY.publicKey()));
     Committee committee = new Committee(1, genesis.digest(), members, gateways, tokens);
     return new Founding(keys, wallets, thief, committee, genesis);
   }
@@ -80,6 +111,11 @@ record Founding(
       keys.add(SigningKey.fromSeed(seed));
     }
     return keys;
+  }
+
+  /** The key of the committee's first or second gateway. Only the first also has a wallet. */
+  SigningKey gatewayKey(int index) {
+    return index == 0 ? wallets.getFirst() : SECOND_GATEWAY;
   }
 
   /** Which wallet has this account; -1 if none has. */

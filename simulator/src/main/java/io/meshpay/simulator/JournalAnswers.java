@@ -1,6 +1,7 @@
 package io.meshpay.simulator;
 
 import io.meshpay.authority.history.ExecutionLists;
+import io.meshpay.pipeline.Pipeline;
 import io.meshpay.pipeline.admission.MessageHandler;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.error.ErrorCode;
@@ -16,61 +17,79 @@ import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.transport.Link;
 import io.meshpay.state.journal.ChangeKind;
 import io.meshpay.state.journal.JournalReader;
+import io.meshpay.state.journal.SegmentsMissingException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.LongSupplier;
+import java.util.concurrent.CompletableFuture;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 
-/** Answers what other authorities ask of an authority's history, by reading all of its journal. */
+/**
+ * Answers history requests. It stands in for the history index, which needs threads of its own, by
+ * reading the whole journal.
+ */
 final class JournalAnswers implements MessageHandler {
   /** Room for two executions, so that the few payments of a run fill many pages. */
   private static final int PAGE_BYTES = 128;
 
-  private final ExecutionLists.Opening opening;
+  private final AuthorityStorage storage;
   private final ExecutionLists lists;
-  private final LongSupplier durablePosition;
+  private final Pipeline pipeline;
 
-  JournalAnswers(ExecutionLists.Opening opening, LongSupplier durablePosition) {
-    this.opening = opening;
-    this.durablePosition = durablePosition;
-    lists = new ExecutionLists(opening);
+  JournalAnswers(AuthorityStorage storage, Pipeline pipeline) {
+    this.storage = storage;
+    this.pipeline = pipeline;
+    lists = new ExecutionLists(storage::openReader);
   }
 
   @Override
   public void onMessage(Link link, DirectBuffer buffer, int offset, int length) {
-    Message.Request request = Messages.request(buffer, offset, length);
+    answer(link, Messages.request(buffer, offset, length));
+  }
+
+  void answer(Link link, Message.Request request) {
     try {
       switch (request) {
         case ExecutionsRequest asked ->
-            answer(link, lists.find(asked, durablePosition.getAsLong(), PAGE_BYTES));
-        case SyncRequest asked -> answer(link, find(asked));
-        case SettlementRequest asked -> answer(link, find(asked));
-        default -> {} // Nobody here asks for anything else.
+            send(link, lists.find(asked, pipeline.durablePosition(), PAGE_BYTES));
+        case SyncRequest asked -> answerCertificates(link, asked);
+        case SettlementRequest asked -> answerReceipt(link, asked);
+        default -> link.completed(1); // No simulated node needs any other answer.
       }
     } catch (IOException e) {
-      // The disk has failed, or the machine is about to go.
-      answer(
-          link,
-          new ErrorMessage(request.requestId(), ErrorCode.NOT_VOTING, request.templateId(), 0));
+      if (e.getCause() instanceof SegmentsMissingException pruned) {
+        refuse(link, request, ErrorCode.HISTORY_UNAVAILABLE, pruned.firstPosition());
+      } else {
+        refuse(link, request, ErrorCode.NOT_VOTING, 0); // The disk has failed.
+      }
     }
-    link.completed(1);
   }
 
-  private static void answer(Link link, Message response) {
+  static void refuse(Link link, Message.Request request, ErrorCode code, long detail) {
+    send(link, new ErrorMessage(request.requestId(), code, request.templateId(), detail));
+  }
+
+  private static void send(Link link, Message response) {
     byte[] bytes = Messages.encode(response);
     link.send(new UnsafeBuffer(bytes), 0, bytes.length);
     link.flush();
+    link.completed(1);
   }
 
-  private SyncResponse find(SyncRequest asked) throws IOException {
-    List<byte[]> found = new ArrayList<>();
-    long[] next = {0};
-    try (JournalReader reader = opening.open()) {
+  private void answerCertificates(Link link, SyncRequest asked) throws IOException {
+    long firstKept = storage.firstKeptSequenceNumber(asked.account());
+    if (asked.firstSequenceNumber() < firstKept) {
+      refuse(link, asked, ErrorCode.HISTORY_UNAVAILABLE, firstKept);
+      return;
+    }
+    List<Certificate> found = new ArrayList<>();
+    long[] next = {firstKept};
+    try (JournalReader reader = storage.openReader()) {
       reader.forEach(
-          1,
-          durablePosition.getAsLong(),
+          reader.firstPosition(),
+          pipeline.durablePosition(),
           record -> {
             if (record.kind() != ChangeKind.EXECUTION) {
               return;
@@ -81,36 +100,36 @@ final class JournalAnswers implements MessageHandler {
               if (order.sequenceNumber() >= asked.firstSequenceNumber() && found.isEmpty()) {
                 byte[] certificate = new byte[record.certificate().capacity()];
                 record.certificate().getBytes(0, certificate);
-                found.add(certificate);
+                found.add(Messages.certificate(certificate));
               }
             }
           });
     }
-    List<Certificate> certificates = new ArrayList<>();
-    for (byte[] certificate : found) {
-      certificates.add(Messages.certificate(certificate));
-    }
-    return new SyncResponse(asked.requestId(), asked.account(), next[0], certificates);
+    send(link, new SyncResponse(asked.requestId(), asked.account(), next[0], found));
   }
 
-  private Message find(SettlementRequest asked) throws IOException {
-    List<Settlement> found = new ArrayList<>();
-    try (JournalReader reader = opening.open()) {
-      reader.forEach(
-          1,
-          durablePosition.getAsLong(),
-          record -> {
-            if (record.kind() == ChangeKind.SETTLEMENT) {
-              Settlement receipt = Settlement.readBlock(record.settlement(), 0);
-              if (receipt.account().equals(asked.account())
-                  && receipt.sequenceNumber() == asked.sequenceNumber()) {
-                found.add(receipt);
+  /** A receipt, or none, and the journal position at which the ledger said so. */
+  private record Lookup(@Nullable Settlement receipt, long journalPosition) {}
+
+  private void answerReceipt(Link link, SettlementRequest asked) {
+    CompletableFuture<Lookup> read =
+        pipeline.read(
+            ledger ->
+                new Lookup(
+                    ledger.withdrawals().receipt(asked.account(), asked.sequenceNumber()),
+                    ledger.journalPosition()),
+            found -> {
+              if (found.journalPosition() > pipeline.durablePosition()) {
+                refuse(link, asked, ErrorCode.NOT_VOTING, 0);
+              } else if (found.receipt() == null) {
+                refuse(link, asked, ErrorCode.NOT_ENDED, 0);
+              } else {
+                send(
+                    link, new SettlementResponse(found.receipt().withRequestId(asked.requestId())));
               }
-            }
-          });
+            });
+    if (read.isCompletedExceptionally()) {
+      refuse(link, asked, ErrorCode.OVERLOADED, 0);
     }
-    return found.isEmpty()
-        ? new ErrorMessage(asked.requestId(), ErrorCode.NOT_ENDED, asked.templateId(), 0)
-        : new SettlementResponse(found.getFirst().withRequestId(asked.requestId()));
   }
 }

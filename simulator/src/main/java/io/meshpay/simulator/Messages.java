@@ -43,6 +43,7 @@ import java.util.stream.Collectors;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 
 /** Messages as bytes, and in a few words. */
 public final class Messages {
@@ -56,6 +57,15 @@ public final class Messages {
     byte[] bytes = new byte[MessageCodec.encode(message, buffer, 0)];
     buffer.getBytes(0, bytes);
     return bytes;
+  }
+
+  /** Reads bytes that may be anything; null if they are malformed. */
+  static @Nullable Message decodeOrNull(byte[] bytes) {
+    try {
+      return MessageCodec.decode(new UnsafeBuffer(bytes), 0, bytes.length);
+    } catch (MalformedMessageException e) {
+      return null;
+    }
   }
 
   /** Whether bytes that may be anything answer something. */
@@ -141,9 +151,13 @@ public final class Messages {
     };
   }
 
-  private static String describe(Settlement receipt) {
-    return "%s #%d is %s"
-        .formatted(brief(receipt.account()), receipt.sequenceNumber(), receipt.outcome());
+  static String describe(Settlement receipt) {
+    return "%s #%d is %s by gateway-%d"
+        .formatted(
+            brief(receipt.account()),
+            receipt.sequenceNumber(),
+            receipt.outcome(),
+            receipt.gateway() + 1);
   }
 
   /** How far a withdrawal has come. */

@@ -1,8 +1,12 @@
 package io.meshpay.simulator;
 
+import io.meshpay.protocol.error.ErrorCode;
+import io.meshpay.protocol.message.ErrorMessage;
+import io.meshpay.protocol.message.Message;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** Carries messages between nodes, late, twice or never, as its settings say. */
 final class Network {
@@ -34,6 +38,12 @@ final class Network {
   /** One message in so many is late by up to seconds; 0 for none. */
   private int lateOneIn;
 
+  /** One request in so many is answered with a transient error; 0 for none. */
+  private int refusedOneIn;
+
+  /** Authorities' requests of this type are always answered so; null for none. */
+  private @Nullable Class<? extends Message.Request> refusedType;
+
   Network(Timeline timeline, SplittableRandom random, Story story, int nodes) {
     this.timeline = timeline;
     this.random = random;
@@ -53,6 +63,14 @@ final class Network {
     lateOneIn = oneIn;
   }
 
+  void refuse(int oneIn) {
+    refusedOneIn = oneIn;
+  }
+
+  void refuseAll(Class<? extends Message.Request> type) {
+    refusedType = type;
+  }
+
   /** Nothing gets from one node to another any more, until {@link #join}. */
   void cut(int from, int to) {
     isCut[from][to] = true;
@@ -70,6 +88,8 @@ final class Network {
     lose(0);
     repeat(0);
     delay(0);
+    refuse(0);
+    refusedType = null;
     join();
   }
 
@@ -92,6 +112,21 @@ final class Network {
 
   private void deliver(Node from, Node to, byte[] message) {
     long most = Chance.oneIn(lateOneIn, random) ? TimeUnit.SECONDS.toMicros(5) : USUAL_MICROS_MAX;
-    timeline.after(Chance.spread(HOP_MICROS, most, random), () -> to.receive(from, message));
+    timeline.after(Chance.spread(HOP_MICROS, most, random), () -> arrive(from, to, message));
+  }
+
+  private void arrive(Node from, Node to, byte[] message) {
+    boolean isUnlucky = Chance.oneIn(refusedOneIn, random);
+    if ((isUnlucky || (refusedType != null && from instanceof AuthorityNode))
+        && Messages.decodeOrNull(message) instanceof Message.Request request
+        && (isUnlucky || request.getClass() == refusedType)) {
+      ErrorCode code = random.nextBoolean() ? ErrorCode.OVERLOADED : ErrorCode.NOT_VOTING;
+      send(
+          to,
+          from,
+          Messages.encode(new ErrorMessage(request.requestId(), code, request.templateId(), 0)));
+    } else {
+      to.receive(from, message);
+    }
   }
 }

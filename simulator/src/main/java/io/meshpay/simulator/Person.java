@@ -106,7 +106,8 @@ final class Person implements Waiting {
     requireThere();
   }
 
-  private void requireThere() throws GoneException {
+  /** Throws if this person has been ended. */
+  void requireThere() throws GoneException {
     if (isGone) {
       throw new GoneException();
     }

@@ -14,7 +14,7 @@ import java.util.SplittableRandom;
  * @param isRegretted whether he then wants it back
  */
 record PlannedWithdrawal(Token token, long amount, long validMicros, boolean isRegretted) {
-  private static final int EACH_MAX = 2;
+  static final int EACH_MAX = 2;
   private static final int REGRETTED_ONE_IN = 4;
 
   /** All of a wallet, one after the other. A gateway's own wallet withdraws nothing. */

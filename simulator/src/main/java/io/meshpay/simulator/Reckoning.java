@@ -5,7 +5,6 @@ import io.meshpay.client.wallet.WalletException;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.committee.OpeningBalance;
 import io.meshpay.protocol.committee.Token;
-import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.protocol.message.ConfirmationRequest;
 import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.message.Settlement;
@@ -15,7 +14,6 @@ import io.meshpay.protocol.sbe.Outcome;
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.simulator.Network.Node;
-import io.meshpay.simulator.Witness.OrderNumber;
 import io.meshpay.state.recovery.Rebuild;
 import io.meshpay.state.rules.AccountView;
 import io.meshpay.state.rules.Ledger;
@@ -25,8 +23,10 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 
 /**
@@ -89,10 +89,7 @@ final class Reckoning {
     if (order instanceof TransferOrder transfer) {
       return transfer.recipient();
     }
-    Settlement receipt = world.witness().receipts().get(OrderNumber.of(order));
-    if (receipt == null) {
-      throw Rule.ONE_END.broken(Messages.describe(order) + " isn't over, and nobody is left");
-    }
+    Settlement receipt = world.witness().withdrawals().decisive(order);
     return receipt.outcome() == Outcome.SETTLED
         ? world.founding().committee().issuers().get(receipt.gateway())
         : order.payer();
@@ -140,8 +137,10 @@ final class Reckoning {
 
   private void bringWithReceipt(AuthorityNode authority, Node auditor, Certificate certificate) {
     bring(authority, auditor, new ConfirmationRequest(0, certificate));
-    Settlement receipt = world.witness().receipts().get(OrderNumber.of(certificate.order()));
-    if (receipt != null) {
+    List<Settlement> receipts =
+        new ArrayList<>(world.witness().withdrawals().receipts(certificate.order()));
+    Collections.shuffle(receipts, random);
+    for (Settlement receipt : receipts) {
       bring(authority, auditor, receipt);
     }
   }
@@ -153,8 +152,9 @@ final class Reckoning {
 
   private void checkAccounts(AuthorityNode authority, Ledger ledger) {
     AccountView view = new AccountView(authority.storage().tokens());
-    for (SigningKey wallet : world.founding().wallets()) {
-      PublicKey account = wallet.publicKey();
+    Set<PublicKey> accounts = new LinkedHashSet<>(world.founding().committee().issuers());
+    world.founding().wallets().forEach(wallet -> accounts.add(wallet.publicKey()));
+    for (PublicKey account : accounts) {
       ledger.readAccount(AuthorityStorage.bytes(account), 0, view);
       long number = nextNumbers.getOrDefault(account, 0L);
       require(

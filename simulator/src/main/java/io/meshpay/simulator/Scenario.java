@@ -3,11 +3,13 @@ package io.meshpay.simulator;
 import io.meshpay.node.config.TomlTable;
 import io.meshpay.node.run.OperatorException;
 import java.util.Arrays;
+import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -51,6 +53,22 @@ record Scenario(
                       Trouble.FULL_DISK,
                       Trouble.POWER_CUT,
                       Trouble.WALLET_DISK)),
+              "gateways",
+              CALM.with(
+                  EnumSet.of(
+                      Trouble.SEPARATE_LEDGERS,
+                      Trouble.LEDGER_RESTORE,
+                      Trouble.EQUIVOCATING_GATEWAY,
+                      Trouble.GATEWAY_KILL,
+                      Trouble.TRANSIENT_ERRORS,
+                      Trouble.LOSS)),
+              "overload",
+              CALM.with(
+                  EnumSet.of(
+                      Trouble.MEMBER_FLOOD,
+                      Trouble.CLIENT_FLOOD,
+                      Trouble.FULL_ACCOUNT_MAP,
+                      Trouble.TRANSIENT_ERRORS)),
               "attacks",
               CALM.with(EnumSet.of(Trouble.FAULTY_AUTHORITIES, Trouble.THIEF, Trouble.LOSS))));
 
@@ -116,6 +134,18 @@ record Scenario(
         .filter(name -> !name.isEmpty() && !name.equals("none"))
         .map(Trouble::named)
         .collect(Collectors.toCollection(() -> EnumSet.noneOf(Trouble.class)));
+  }
+
+  /** The faults that occur in one run, each with its own random numbers. */
+  Map<Trouble, SplittableRandom> faults(Chance chance) {
+    Map<Trouble, SplittableRandom> faults = new EnumMap<>(Trouble.class);
+    for (Trouble trouble : troubles) {
+      SplittableRandom random = chance.of(trouble.name());
+      if (Chance.oneIn(trouble.rarity(), random) || troubles.size() == 1) {
+        faults.put(trouble, random);
+      }
+    }
+    return faults;
   }
 
   Scenario with(Set<Trouble> others) {

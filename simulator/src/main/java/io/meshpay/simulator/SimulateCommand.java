@@ -61,7 +61,8 @@ public final class SimulateCommand implements Callable<Integer> {
       paramLabel = "NAME|FILE",
       defaultValue = "all",
       description =
-          "What may go wrong: all, attacks, calm, crashes, disks or network; or a TOML file with"
+          "What may go wrong: all, attacks, calm, crashes, disks, gateways, network or overload;"
+              + " or a TOML file with"
               + " authorities, wallets, payments, troubles = \"loss, kill\" and real_signatures.")
   private String scenarioName = "all";
 

@@ -96,10 +96,7 @@ public final class StandingCommittee {
       receiver =
           opened
               .pipeline()
-              .receiver(
-                  Map.of(
-                      Service.HISTORY,
-                      new JournalAnswers(storage::openReader, opened.pipeline()::durablePosition)));
+              .receiver(Map.of(Service.HISTORY, new JournalAnswers(storage, opened.pipeline())));
     }
 
     List<Message.Response> ask(byte[] request) {

@@ -1,11 +1,14 @@
 package io.meshpay.simulator;
 
+import io.meshpay.protocol.message.SettlementRequest;
+import io.meshpay.protocol.message.SyncRequest;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** What can go wrong. A run has some of them, each as often and as badly as chance wants. */
@@ -125,10 +128,7 @@ enum Trouble {
   GATEWAY_KILL {
     @Override
     void begin(World world, SplittableRandom random) {
-      GatewayNode gateway = world.gateway();
-      if (gateway != null) {
-        world.nowAndThen(random, gateway::kill);
-      }
+      world.nowAndThen(random, () -> world.anyGateway(random, GatewayNode::kill));
     }
   },
 
@@ -165,7 +165,144 @@ enum Trouble {
     void begin(World world, SplittableRandom random) {
       world.nowAndThen(random, () -> world.anyWallet(random, WalletNode::troubleDisk));
     }
+  },
+
+  /** Any request may be answered with OVERLOADED or NOT_VOTING instead of being served. */
+  TRANSIENT_ERRORS {
+    @Override
+    void begin(World world, SplittableRandom random) {
+      world.network().refuse(3 + random.nextInt(20));
+      // Independent errors would hardly ever hit one step of catch-up at every peer.
+      switch (random.nextInt(6)) {
+        case 0 -> world.network().refuseAll(SyncRequest.class);
+        case 1, 2 -> world.network().refuseAll(SettlementRequest.class);
+        default -> {}
+      }
+    }
+  },
+
+  /** The second gateway has a ledger of its own instead of sharing the first gateway's. */
+  SEPARATE_LEDGERS {
+    @Override
+    void begin(World world, SplittableRandom random) {
+      replayWithdrawals(world, random);
+      if (world.gateways().size() > 1 && random.nextBoolean()) {
+        // The operator wrongly declares it shared, so both gateways end withdrawals.
+        world.witness().withdrawals().distrustGateways();
+        world.gateways().getLast().ledger().books().claim();
+      }
+    }
+  },
+
+  /** A gateway's ledger is restored from an older copy. */
+  LEDGER_RESTORE {
+    @Override
+    void begin(World world, SplittableRandom random) {
+      world.witness().withdrawals().distrustGateways();
+      replayWithdrawals(world, random);
+      world.nowAndThen(
+          random,
+          () ->
+              world.anyGateway(
+                  random,
+                  gateway ->
+                      gateway.ledger().restoreLater(random.nextLong(world.pauseMicrosMax()))));
+    }
+  },
+
+  /** A gateway signs both outcomes of withdrawals. */
+  EQUIVOCATING_GATEWAY(Trouble.COSTLY) {
+    @Override
+    void begin(World world, SplittableRandom random) {
+      if (!world.gateways().isEmpty()) {
+        world.witness().withdrawals().distrustGateways();
+        world.witness().onWithdrawal(new EquivocatingGateway(world, random)::onCertified);
+      }
+    }
+  },
+
+  /** Authorities delete the journal segments that their snapshots cover. */
+  PRUNED_SEGMENTS(Trouble.COSTLY) {
+    @Override
+    void begin(World world, SplittableRandom random) {
+      world.nowAndThen(random, () -> world.authorities().forEach(AuthorityNode::pruneJournal));
+    }
+  },
+
+  /** The authorities cannot reach each other, while clients can still reach all of them. */
+  ISOLATED_AUTHORITIES(Trouble.COSTLY) {
+    @Override
+    void begin(World world, SplittableRandom random) {
+      world.timeline().after(random.nextLong(world.pauseMicrosMax()), () -> isolate(world));
+    }
+
+    private void isolate(World world) {
+      world.story().tell("network", "isolates the authorities from each other");
+      for (AuthorityNode from : world.authorities()) {
+        world.authorities().forEach(to -> world.network().cut(from.id(), to.id()));
+      }
+    }
+  },
+
+  /** A member streams unrequested errors and repeated heartbeats to the others. */
+  MEMBER_FLOOD(Trouble.COSTLY) {
+    @Override
+    void begin(World world, SplittableRandom random) {
+      int member = random.nextInt(world.authorities().size());
+      floodOnce(world, random, victim -> victim.floodInbox(world.host(member), FLOOD_BEATS));
+    }
+  },
+
+  /** A client sends requests faster than the authorities can answer them. */
+  CLIENT_FLOOD(Trouble.COSTLY) {
+    @Override
+    void begin(World world, SplittableRandom random) {
+      floodOnce(world, random, victim -> victim.floodAsClient(FLOOD_BEATS));
+    }
+  },
+
+  /** A client fills the account map. */
+  FULL_ACCOUNT_MAP(Trouble.COSTLY) {
+    @Override
+    void begin(World world, SplittableRandom random) {
+      world.nowAndThen(random, new AccountSpammer(world, random.split())::requestVotes);
+    }
   };
+
+  /** The rarity of faults that make a run much longer. */
+  private static final int COSTLY = 6;
+
+  /** How many heartbeat intervals a flood lasts. */
+  private static final int FLOOD_BEATS = 3;
+
+  private final int rarity;
+
+  Trouble() {
+    this(2);
+  }
+
+  Trouble(int rarity) {
+    this.rarity = rarity;
+  }
+
+  /** The fault occurs in one of so many runs of a scenario that has several faults. */
+  int rarity() {
+    return rarity;
+  }
+
+  /** Floods all authorities at once, at some time while wallets pay. */
+  private static void floodOnce(
+      World world, SplittableRandom random, Consumer<AuthorityNode> flood) {
+    world
+        .timeline()
+        .after(
+            random.nextLong(2 * world.pauseMicrosMax()), () -> world.authorities().forEach(flood));
+  }
+
+  /** Payers try to profit from a ledger that does not know every withdrawal. */
+  private static void replayWithdrawals(World world, SplittableRandom random) {
+    world.witness().onWithdrawal(new CertificateReplayer(world, random.split())::onCertified);
+  }
 
   /** How the command and its files call it. */
   String option() {

@@ -1,10 +1,6 @@
 package io.meshpay.simulator;
 
-import io.meshpay.client.flow.AnswerCheck;
-import io.meshpay.client.flow.Flow;
-import io.meshpay.client.flow.FlowSettings;
 import io.meshpay.client.flow.SettlementOutcome;
-import io.meshpay.client.net.FlowRunner;
 import io.meshpay.client.session.ClientCalls;
 import io.meshpay.client.session.PaymentResult;
 import io.meshpay.client.session.WalletSession;
@@ -13,13 +9,10 @@ import io.meshpay.client.wallet.SimulatedWalletStorage.KilledError;
 import io.meshpay.client.wallet.Wallet;
 import io.meshpay.client.wallet.WalletException;
 import io.meshpay.protocol.certificate.Certificate;
-import io.meshpay.protocol.certificate.CertificateCheck;
-import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.crypto.SignatureVerifier;
 import io.meshpay.protocol.crypto.Signer;
 import io.meshpay.protocol.crypto.SigningKey;
-import io.meshpay.protocol.crypto.VerifiedSignatures;
 import io.meshpay.simulator.Network.Node;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -27,9 +20,6 @@ import java.util.Deque;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
-import org.agrona.DirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,20 +27,7 @@ import org.jspecify.annotations.Nullable;
  * takes in their receipts, and finishes whatever was interrupted.
  */
 final class WalletNode implements Node {
-  private static final int SIGNATURES_REMEMBERED = 64;
   private static final long THOUGHT_MICROS = TimeUnit.MILLISECONDS.toMicros(1);
-
-  /** A wallet's process from its start to its end. */
-  private static final class Life {
-    final FlowRunner runner;
-    final Person owner;
-    long wakeAtMicros = Flow.NEVER;
-
-    Life(FlowRunner runner, Person owner) {
-      this.runner = runner;
-      this.owner = owner;
-    }
-  }
 
   private final World world;
   private final int index;
@@ -68,7 +45,7 @@ final class WalletNode implements Node {
 
   private boolean isRegretting;
   private boolean hasFinished;
-  private @Nullable Life life;
+  private @Nullable ClientProcess process;
 
   WalletNode(World world, int index) throws IOException, WalletException {
     this.world = world;
@@ -111,41 +88,17 @@ final class WalletNode implements Node {
   }
 
   void start() {
-    Committee committee = world.founding().committee();
-    SignatureVerifier verifier = world.scenario().signatures().verifier();
-    CertificateCheck check =
-        new CertificateCheck(committee, verifier, new VerifiedSignatures(SIGNATURES_REMEMBERED));
-    FlowRunner runner =
-        new FlowRunner(
-            committee,
-            AnswerCheck.of(check),
-            new FlowRunner.Setup(world.timeline()::nowMicros, random.nextLong())
-                .withThrift(random.nextBoolean()),
-            this::send);
-    Person owner =
-        new Person(world.timeline(), person -> live(person, runner, verifier), new Owner());
-    Life born = new Life(runner, owner);
-    life = born;
-    owner.start();
-  }
-
-  private void send(int authority, DirectBuffer buffer, int length, boolean overStream) {
-    if (life == null) {
-      return;
-    }
-    byte[] message = new byte[length];
-    buffer.getBytes(0, message);
-    world.witness().asked(message);
-    world.network().send(this, world.host(authority), message);
+    process = new ClientProcess(world, this, random, this::live, this::onExit);
+    process.start();
   }
 
   /** Ends the process that the wallet is open in. */
   void end() {
-    Life ending = life;
+    ClientProcess ending = process;
     if (ending != null) {
-      life = null;
+      process = null;
       storage.kill();
-      ending.owner.end();
+      ending.end();
     }
   }
 
@@ -180,7 +133,7 @@ final class WalletNode implements Node {
 
   /** The process ends; the wallet is opened again after a while. */
   private void endForNow(String why) {
-    if (life != null) {
+    if (process != null) {
       tell(why);
       end();
       world
@@ -191,76 +144,34 @@ final class WalletNode implements Node {
 
   @Override
   public void receive(Node from, byte[] message) {
-    // For a client a gateway's place is behind the authorities.
-    int node = from == world.gateway() ? world.authorities().size() : from.id();
-    step(runner -> runner.onFrame(node, new UnsafeBuffer(message), 0, message.length));
+    if (process != null) {
+      process.receive(from, message);
+    }
   }
 
   /** An authority can be reached again. */
   void reaches(AuthorityNode authority) {
-    step(runner -> runner.onReachable(authority.id()));
-  }
-
-  /** Something comes to its event loop, where it may be killed while it writes. */
-  private void step(Consumer<FlowRunner> what) {
-    Life living = life;
-    if (living != null) {
-      try {
-        what.accept(living.runner);
-        planWake();
-      } catch (KilledError killed) {
-        endForNow("is killed while it writes");
-      }
+    if (process != null) {
+      process.reaches(authority);
     }
   }
 
-  private void planWake() {
-    Life living = life;
-    long dueMicros = living == null ? Flow.NEVER : living.runner.wakeAtMicros();
-    if (living != null && dueMicros < living.wakeAtMicros) {
-      living.wakeAtMicros = dueMicros;
-      world
-          .timeline()
-          .after(dueMicros - world.timeline().nowMicros(), () -> wake(living, dueMicros));
+  /** The owner repeats a command that has failed. */
+  private void onExit(@Nullable Throwable why) {
+    switch (why) {
+      case KilledError _ -> endForNow("is killed while it writes");
+      case IOException failed -> endForNow("fails: " + failed.getMessage());
+      case WalletException failed -> endForNow("refuses: " + failed.getMessage());
+      case Rule.BrokenException broken -> throw broken;
+      case null -> throw new IllegalStateException("owners never end by themselves");
+      default -> throw Rule.NO_EXCEPTION.broken(name() + ": " + why, why);
     }
   }
 
-  private void wake(Life living, long dueMicros) {
-    if (life == living && living.wakeAtMicros == dueMicros) {
-      living.wakeAtMicros = Flow.NEVER;
-      step(FlowRunner::onTime);
-    }
-  }
-
-  private final class Owner implements Person.Observer {
-    @Override
-    public void waits() {
-      planWake();
-    }
-
-    /** Whoever sees a command fail calls it again. */
-    @Override
-    public void ended(@Nullable Throwable why) {
-      switch (why) {
-        case KilledError _ -> endForNow("is killed while it writes");
-        case IOException failed -> endForNow("fails: " + failed.getMessage());
-        case WalletException failed -> endForNow("refuses: " + failed.getMessage());
-        case null -> throw new IllegalStateException("owners never end by themselves");
-        default -> throw Rule.NO_EXCEPTION.broken(name() + ": " + why, why);
-      }
-    }
-  }
-
-  private void live(Person owner, FlowRunner runner, SignatureVerifier verifier)
+  private void live(Person owner, ClientCalls calls)
       throws IOException, WalletException, InterruptedException {
+    SignatureVerifier verifier = world.scenario().signatures().verifier();
     try (Wallet wallet = open()) {
-      ClientCalls calls =
-          new ClientCalls(
-              runner,
-              FlowSettings.DEFAULT,
-              world.timeline()::nowMicros,
-              owner,
-              ClientCalls.ProgressDisplay.NONE);
       WalletSession session =
           new WalletSession(wallet, calls, verifier, clock::epochMicros, this::orderId, "resume");
       while (true) {
@@ -306,9 +217,14 @@ final class WalletNode implements Node {
   private void withdraw(WalletSession session, Wallet wallet, PlannedWithdrawal wanted)
       throws IOException, WalletException {
     Token token = wanted.token();
+    long beganMicros = world.timeline().nowMicros();
     PaymentResult result =
         session.withdraw(signer, "bank", token.id(), wanted.amount(), wanted.validMicros());
     done("withdraws " + wanted.amount() + " " + token.symbol(), result);
+    if (wallet.pendingOrder() != null && world.refusesWithdrawalsSince(beganMicros)) {
+      throw Rule.WALLET_USABLE.broken(
+          name() + " has signed a withdrawal although the authorities were partitioned");
+    }
     isRegretting = wanted.isRegretted();
     if (result instanceof PaymentResult.NoQuorum && wallet.pendingOrder() == null) {
       withdrawals.addFirst(wanted); // Nothing was signed.

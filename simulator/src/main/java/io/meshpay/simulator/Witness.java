@@ -2,11 +2,14 @@ package io.meshpay.simulator;
 
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.certificate.CertificateCheck;
+import io.meshpay.protocol.certificate.WithdrawalCertificate;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.SignatureVerifier;
+import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.layout.MalformedMessageException;
 import io.meshpay.protocol.message.ConfirmationRequest;
 import io.meshpay.protocol.message.ConfirmationResponse;
+import io.meshpay.protocol.message.ErrorMessage;
 import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.message.MessageCodec;
 import io.meshpay.protocol.message.Settlement;
@@ -16,6 +19,7 @@ import io.meshpay.protocol.message.WithdrawalRequest;
 import io.meshpay.protocol.message.WithdrawalResponse;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.sbe.OrderKind;
+import io.meshpay.protocol.sbe.WithdrawalRequestDecoder;
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.state.rules.AccountView;
@@ -23,11 +27,10 @@ import io.meshpay.state.rules.Ledger;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -49,8 +52,8 @@ final class Witness {
   private final Map<OrderNumber, Digest> executed = new HashMap<>();
   private final Map<OrderNumber, Certificate> certificates = new HashMap<>();
 
-  private final Map<OrderNumber, Settlement> receipts = new HashMap<>();
-  private final Set<Digest> receiptDigests = new HashSet<>();
+  private final WithdrawalChecker withdrawals;
+  private Consumer<WithdrawalCertificate> withdrawalListener = _ -> {};
 
   /** By authority and account; null for one that is faulty. */
   private final List<@Nullable Map<PublicKey, Told>> told = new ArrayList<>();
@@ -62,6 +65,7 @@ final class Witness {
 
   Witness(Committee committee, SignatureVerifier verifier) {
     check = new CertificateCheck(committee, verifier);
+    withdrawals = new WithdrawalChecker(committee, this::isHonest);
     for (int i = 0; i < committee.members().size(); i++) {
       told.add(new HashMap<>());
     }
@@ -92,6 +96,7 @@ final class Witness {
       case WithdrawalRequest asked -> orders.putIfAbsent(asked.order().digest(), asked.order());
       case ConfirmationRequest asked when isValid(asked.certificate()) ->
           certified(asked.certificate());
+      case Settlement receipt -> withdrawals.issued(receipt);
       default -> {}
     }
   }
@@ -105,6 +110,9 @@ final class Witness {
     Order order = certificate.order();
     orders.putIfAbsent(order.digest(), order);
     Certificate first = certificates.putIfAbsent(OrderNumber.of(order), certificate);
+    if (first == null && certificate instanceof WithdrawalCertificate withdrawal) {
+      withdrawalListener.accept(withdrawal);
+    }
     if (first != null && !first.order().equals(order)) {
       throw Rule.ONE_CERTIFICATE.broken(
           "certificates for "
@@ -114,26 +122,13 @@ final class Witness {
     }
   }
 
-  /** All receipts of withdrawals, by their numbers. */
-  Map<OrderNumber, Settlement> receipts() {
-    return receipts;
+  /** Adds a listener that is told once of each certified withdrawal. */
+  void onWithdrawal(Consumer<WithdrawalCertificate> listener) {
+    withdrawalListener = withdrawalListener.andThen(listener);
   }
 
-  /** A gateway says how a withdrawal ended. */
-  void ended(Settlement said) {
-    Settlement receipt = said.withRequestId(0);
-    OrderNumber number = new OrderNumber(receipt.account(), receipt.sequenceNumber());
-    Settlement first = receipts.putIfAbsent(number, receipt);
-    receiptDigests.add(receipt.digest());
-    if (first != null && !first.equals(receipt)) {
-      throw Rule.ONE_END.broken(
-          "the gateway has said %s of %s #%d, and says %s again"
-              .formatted(
-                  first.outcome(),
-                  Messages.brief(receipt.account()),
-                  receipt.sequenceNumber(),
-                  receipt.outcome()));
-    }
+  WithdrawalChecker withdrawals() {
+    return withdrawals;
   }
 
   /** An authority answers. */
@@ -145,8 +140,14 @@ final class Witness {
     switch (decode(response)) {
       case TransferResponse answer -> voted(authority, accounts, answer.orderDigest());
       case WithdrawalResponse answer -> voted(authority, accounts, answer.orderDigest());
-      case ConfirmationResponse answer when !receiptDigests.contains(answer.orderDigest()) ->
-          executed(accounts, answer.orderDigest());
+      case ConfirmationResponse answer when withdrawals.isReceipt(answer.orderDigest()) ->
+          withdrawals.acknowledged(authority, answer.orderDigest());
+      case ConfirmationResponse answer -> executed(accounts, answer.orderDigest());
+      case ErrorMessage refusal
+          when refusal.code() == ErrorCode.ACCOUNTS_FULL
+              && refusal.requestTemplateId() == WithdrawalRequestDecoder.TEMPLATE_ID ->
+          throw Rule.RESERVED_CAPACITY.broken(
+              "authority-" + (authority + 1) + " has no room for a withdrawal");
       default -> {}
     }
   }

@@ -1,15 +1,15 @@
 package io.meshpay.simulator;
 
-import static java.util.Objects.requireNonNull;
-
 import io.meshpay.authority.peer.PeerSettings;
 import io.meshpay.client.wallet.WalletException;
 import io.meshpay.protocol.certificate.Certificate;
+import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.simulator.Network.Node;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -52,17 +52,21 @@ final class World {
 
   private final List<WalletNode> wallets = new ArrayList<>();
 
-  private final @Nullable GatewayNode gateway;
+  private final List<GatewayNode> gateways = new ArrayList<>();
+
+  /** The faults of this run, each with its own random numbers. */
+  private final Map<Trouble, SplittableRandom> faults;
 
   private final PeerSettings peerSettings;
 
   World(Scenario scenario, Founding founding, long seed, Story story)
       throws IOException, WalletException {
     this.scenario = scenario;
-    this.founding = founding;
     this.story = story;
     chance = new Chance(seed);
     story.of(timeline);
+    faults = scenario.faults(chance);
+    this.founding = has(Trouble.FULL_ACCOUNT_MAP) ? founding.crowded() : founding;
     connections = chance.of("connections");
     troubledMicros = Chance.spread(TROUBLED_MICROS_MIN, TROUBLED_MICROS_MAX, chance.of("duration"));
     long slowestMicros = Math.min(troubledMicros / BEATS_MIN, BEAT_MICROS_MAX);
@@ -70,7 +74,7 @@ final class World {
         PeerSettings.of(
             Chance.spread(troubledMicros / BEATS_MAX, slowestMicros, chance.of("heartbeats")),
             chance.of("radio").nextBoolean());
-    witness = new Witness(founding.committee(), scenario.signatures().verifier());
+    witness = new Witness(this.founding.committee(), scenario.signatures().verifier());
     network = new Network(timeline, chance.of("network"), story, nodes());
     for (int i = 0; i < scenario.authorities(); i++) {
       authorities.add(new AuthorityNode(this, i));
@@ -79,7 +83,16 @@ final class World {
     for (int i = 0; i < scenario.wallets(); i++) {
       wallets.add(new WalletNode(this, i));
     }
-    gateway = founding.committee().gateways().isEmpty() ? null : new GatewayNode(this, nodes() - 2);
+    GatewayLedger shared = new GatewayLedger(this);
+    for (int i = 0; i < founding.committee().gateways().size(); i++) {
+      boolean isSeparate = i > 0 && has(Trouble.SEPARATE_LEDGERS);
+      gateways.add(new GatewayNode(this, i, isSeparate ? new GatewayLedger(this) : shared));
+    }
+  }
+
+  /** Whether a fault occurs in this run. */
+  boolean has(Trouble fault) {
+    return faults.containsKey(fault);
   }
 
   Chance chance() {
@@ -101,9 +114,9 @@ final class World {
         : null;
   }
 
-  /** Who pays out withdrawals; null if the committee has nobody for that. */
-  @Nullable GatewayNode gateway() {
-    return gateway;
+  /** The gateways, in the committee's order; there may be none. */
+  List<GatewayNode> gateways() {
+    return gateways;
   }
 
   Story story() {
@@ -130,9 +143,9 @@ final class World {
     return wallets;
   }
 
-  /** How many nodes there are: authorities, wallets, a gateway, and a thief. */
+  /** How many nodes there are: authorities, wallets, gateways, and one for all attackers. */
   int nodes() {
-    return scenario.authorities() + scenario.wallets() + 2;
+    return scenario.authorities() + scenario.wallets() + founding.committee().gateways().size() + 1;
   }
 
   PeerSettings peerSettings() {
@@ -141,7 +154,7 @@ final class World {
 
   /** Who answers under an authority's address, or a gateway's behind these. */
   Node host(int node) {
-    return node < hosts.size() ? hosts.get(node) : requireNonNull(gateway);
+    return node < hosts.size() ? hosts.get(node) : gateways.get(node - hosts.size());
   }
 
   /** Has somebody else answer under an authority's address. */
@@ -155,13 +168,12 @@ final class World {
   void begin() {
     authorities.forEach(AuthorityNode::start);
     wallets.forEach(WalletNode::start);
-    for (Trouble trouble : scenario.troubles()) {
-      SplittableRandom random = chance.of(trouble.name());
-      if (random.nextBoolean() || scenario.troubles().size() == 1) {
-        story.tell("troubles", trouble.name());
-        trouble.begin(this, random);
-      }
-    }
+    gateways.forEach(GatewayNode::start);
+    faults.forEach(
+        (fault, random) -> {
+          story.tell("troubles", fault.name());
+          fault.begin(this, random);
+        });
     SplittableRandom upkeep = chance.of("upkeep");
     for (AuthorityNode authority : authorities) {
       timeline.after(upkeep.nextLong(2 * troubledMicros), authority::writeSnapshot);
@@ -191,6 +203,7 @@ final class World {
     return !isTroubled()
         && wallets.stream().allMatch(WalletNode::hasFinished)
         && authorities.stream().allMatch(AuthorityNode::isReady)
+        && gateways.stream().allMatch(gateway -> gateway.ledger().isIdle())
         && areLevel();
   }
 
@@ -204,13 +217,27 @@ final class World {
         <= 1;
   }
 
+  /** Whether no quorum could have voted for a withdrawal at any moment since that time. */
+  boolean refusesWithdrawalsSince(long micros) {
+    Committee committee = founding.committee();
+    long power =
+        authorities.stream()
+            .filter(each -> !witness.isHonest(each.id()) || !each.isPartitionedSince(micros))
+            .mapToLong(each -> committee.members().get(each.id()).votingPower())
+            .sum();
+    return power < committee.quorum();
+  }
+
   /** Who wants something, or isn't there. */
   String unfinished() {
     Stream<Node> waiting =
         wallets.stream().filter(wallet -> !wallet.hasFinished()).map(Node.class::cast);
     Stream<Node> away =
         authorities.stream().filter(authority -> !authority.isReady()).map(Node.class::cast);
-    List<String> names = Stream.concat(waiting, away).map(Node::name).toList();
+    Stream<Node> busy =
+        gateways.stream().filter(gateway -> !gateway.ledger().isIdle()).map(Node.class::cast);
+    List<String> names =
+        Stream.of(waiting, away, busy).flatMap(nodes -> nodes).map(Node::name).toList();
     return (names.isEmpty() ? "the authorities differ " : names + " haven't finished ")
         + TimeUnit.MICROSECONDS.toSeconds(troubleFreeMicros())
         + " s after the last trouble";
@@ -219,6 +246,7 @@ final class World {
   /** Ends what still waits. */
   void end() {
     wallets.forEach(WalletNode::end);
+    gateways.forEach(GatewayNode::end);
   }
 
   /** The longest that one trouble lasts, or a wallet's owner waits between two payments. */
@@ -250,16 +278,18 @@ final class World {
     what.accept(wallets.get(random.nextInt(wallets.size())));
   }
 
-  void anyClock(SplittableRandom random, Consumer<Timeline.Clock> what) {
-    int node = random.nextInt(nodes());
-    if (gateway != null && node == gateway.id()) {
-      what.accept(gateway.clock());
-      return;
+  void anyGateway(SplittableRandom random, Consumer<GatewayNode> what) {
+    if (!gateways.isEmpty()) {
+      what.accept(gateways.get(random.nextInt(gateways.size())));
     }
-    what.accept(
-        node < authorities.size()
-            ? authorities.get(node).clock()
-            : wallets.get((node - authorities.size()) % wallets.size()).clock());
+  }
+
+  void anyClock(SplittableRandom random, Consumer<Timeline.Clock> what) {
+    List<Timeline.Clock> clocks = new ArrayList<>();
+    authorities.forEach(authority -> clocks.add(authority.clock()));
+    wallets.forEach(wallet -> clocks.add(wallet.clock()));
+    gateways.forEach(gateway -> clocks.add(gateway.clock()));
+    what.accept(clocks.get(random.nextInt(clocks.size())));
   }
 
   /** Wallets reach an authority again, as their connections find out sooner or later. */

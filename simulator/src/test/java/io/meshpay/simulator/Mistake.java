@@ -1,14 +1,23 @@
 package io.meshpay.simulator;
 
+import io.meshpay.authority.history.HistoryQueue;
+import io.meshpay.authority.peer.PeerInbox;
+import io.meshpay.authority.upkeep.PruneGuard;
 import io.meshpay.client.flow.AnswerCheck;
 import io.meshpay.client.wallet.WalletStorage;
 import io.meshpay.gateway.ledger.WithdrawalBooks;
+import io.meshpay.gateway.withdrawal.MeshReceipts;
+import io.meshpay.mesh.fair.FairQueue;
+import io.meshpay.pipeline.request.SlotQueue;
 import io.meshpay.pipeline.signature.SignatureChecks;
 import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.message.Settlement;
 import io.meshpay.state.journal.Journal;
 import io.meshpay.state.rules.Ledger;
 import io.meshpay.state.rules.Verdict;
+import io.meshpay.state.store.EntryReservations;
 import io.meshpay.state.store.Int128;
+import java.util.List;
 
 /**
  * Bugs that the product could have. In each, a call that some class makes does something else, see
@@ -73,25 +82,72 @@ enum Mistake {
       "io.meshpay.authority.peer.EquivocationWatch",
       "io.meshpay.authority.peer.Peers$Surroundings",
       "send",
-      "nothing");
+      "nothing"),
+  A_RESTORED_LEDGER_DOES_NOT_ASK_THE_MESH(
+      "ledger-restore",
+      new Patch("", MeshReceipts.class, "find", "noReceipt"),
+      new Patch("", MeshReceipts.class, "deliver", "deliverUnchecked")),
+  A_PAYOUT_DOES_NOT_WAIT_FOR_A_QUORUM(
+      "loss", new Patch("", MeshReceipts.class, "deliver", "acknowledged")),
+  SEPARATE_LEDGERS_ARE_TAKEN_FOR_SHARED(
+      "separate-ledgers", new Patch("", WithdrawalBooks.class, "isClaimed", "yes")),
+  A_CONTRADICTING_RECEIPT_IS_ACKNOWLEDGED(
+      "equivocating-gateway", new Patch("", Verdict.class, "refuseContradicted", "acknowledge")),
+  THE_FIRST_RECEIPT_PREVAILS(
+      "equivocating-gateway", new Patch("", Settlement.class, "supersedes", "no")),
+  PEERS_SHARE_ONE_INBOX_LIMIT(
+      "member-flood",
+      new Patch(PeerInbox.class.getName(), FairQueue.class, "offerReserved", "offerShared"),
+      new Patch(PeerInbox.class.getName(), FairQueue.class, "offer", "offerShared")),
+  THE_HISTORY_QUEUE_HAS_NO_SHARES(
+      "client-flood",
+      new Patch(HistoryQueue.class.getName(), FairQueue.class, "offerReserved", "offerShared"),
+      new Patch(HistoryQueue.class.getName(), FairQueue.class, "offer", "offerShared")),
+  CLIENTS_TAKE_EVERY_PIPELINE_SLOT(
+      "client-flood", new Patch("", SlotQueue.class, "hasUnreservedSlot", "yes")),
+  THE_ACCOUNT_MAP_HAS_NO_RESERVE(
+      "full-account-map",
+      new Patch("", EntryReservations.class, "hasRoomForTransfer", "hasAnyRoom")),
+  CATCH_UP_TAKES_AN_ERROR_FOR_AN_ANSWER(
+      "transient-errors,partition,kill",
+      new Patch("", "io.meshpay.authority.peer.Fetching", "isFinal", "yes"),
+      new Patch("", "io.meshpay.authority.peer.CatchUpProgress", "rescanIfDue", "nothing")),
+  A_WALLET_SIGNS_A_WITHDRAWAL_WITHOUT_PROBING(
+      "isolated-authorities",
+      new Patch("", "io.meshpay.client.session.WalletCall", "probe", "noObjection")),
+  SEGMENTS_ARE_PRUNED_BEFORE_ALL_HAVE_THEM(
+      "pruned-segments,partition,kill",
+      new Patch("", PruneGuard.class, "deletablePosition", "asWanted"));
 
-  /** Which class makes the call; empty for all. */
-  final String in;
+  /**
+   * Replaces the calls of one method.
+   *
+   * @param in the class that makes the calls; empty for all
+   * @param instead the method of {@link Sabotage} that is called instead
+   */
+  record Patch(String in, String owner, String method, String instead) {
+    Patch(String in, Class<?> owner, String method, String instead) {
+      this(in, owner.getName(), method, instead);
+    }
+  }
 
-  final String owner;
-  final String method;
+  /** The faults that expose it quickly; empty for all. */
+  final String troubles;
 
-  /** The method of {@link Sabotage} that is called instead. */
-  final String instead;
+  /** Several where the product has more than one defence. */
+  @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable.
+  final List<Patch> patches;
 
   Mistake(String in, Class<?> owner, String method, String instead) {
     this(in, owner.getName(), method, instead);
   }
 
   Mistake(String in, String owner, String method, String instead) {
-    this.in = in;
-    this.owner = owner;
-    this.method = method;
-    this.instead = instead;
+    this("", new Patch(in, owner, method, instead));
+  }
+
+  Mistake(String troubles, Patch... patches) {
+    this.troubles = troubles;
+    this.patches = List.of(patches);
   }
 }

@@ -5,10 +5,18 @@ public final class MistakeHunt {
   private MistakeHunt() {}
 
   /** Returns how many runs it took and which rule was broken; empty if all held. */
-  public static String hunt(long firstSeed, int runsMax) {
-    for (int run = 0; run < runsMax; run++) {
+  public static String hunt(String troubles, long firstSeed, int runsMax) {
+    Scenario scenario =
+        troubles.isEmpty() ? Scenario.ALL : Scenario.ALL.with(Scenario.troubles(troubles));
+    long seed = firstSeed;
+    for (int run = 0; run < runsMax; run++, seed++) {
+      // Named faults are to occur together.
+      while (!troubles.isEmpty()
+          && !scenario.faults(new Chance(seed)).keySet().equals(scenario.troubles())) {
+        seed++;
+      }
       try {
-        new Simulation(Scenario.ALL, firstSeed + run, Story.UNTOLD).run();
+        new Simulation(scenario, seed, Story.UNTOLD).run();
       } catch (Rule.BrokenException broken) {
         return "found by run " + (run + 1) + ": " + broken.rule() + ", " + broken.getMessage();
       }

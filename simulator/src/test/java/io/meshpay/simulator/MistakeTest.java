@@ -1,10 +1,11 @@
 package io.meshpay.simulator;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.testing.Seed;
 import java.lang.reflect.Method;
+import java.util.Set;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,11 +25,14 @@ final class MistakeTest {
     MistakenProduct product = new MistakenProduct(mistake);
     long seed = Seed.printed();
     Method hunt =
-        product.loadClass(MistakeHunt.class.getName()).getMethod("hunt", long.class, int.class);
-    String found = (String) hunt.invoke(null, seed, FIRST_RUNS);
-    assertTrue(product.calls() > 0, "no such call");
+        product
+            .loadClass(MistakeHunt.class.getName())
+            .getMethod("hunt", String.class, long.class, int.class);
+    String found = (String) hunt.invoke(null, mistake.troubles, seed, FIRST_RUNS);
+    assertEquals(Set.copyOf(mistake.patches), product.applied(), "no such call");
     if (found.isEmpty()) {
-      found = (String) hunt.invoke(null, seed + FIRST_RUNS, RUNS_MAX - FIRST_RUNS);
+      found =
+          (String) hunt.invoke(null, mistake.troubles, seed + FIRST_RUNS, RUNS_MAX - FIRST_RUNS);
     }
     System.out.println(mistake + " " + found);
     assertFalse(found.isEmpty(), "not found in " + RUNS_MAX + " runs");

@@ -13,7 +13,11 @@ import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.MethodTypeDesc;
 import java.lang.reflect.Method;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,16 +29,16 @@ final class MistakenProduct extends ClassLoader {
   private static final String SABOTAGE = Sabotage.class.getName();
 
   private final Mistake mistake;
-  private int calls;
+  private final Set<Mistake.Patch> applied = new HashSet<>();
 
   MistakenProduct(Mistake mistake) {
     super(MistakenProduct.class.getClassLoader());
     this.mistake = mistake;
   }
 
-  /** How many calls in the classes loaded so far are mistaken. */
-  int calls() {
-    return calls;
+  /** The patches that match a call in the classes loaded so far. */
+  Set<Mistake.Patch> applied() {
+    return applied;
   }
 
   @Override
@@ -54,43 +58,54 @@ final class MistakenProduct extends ClassLoader {
         throw new ClassNotFoundException(name);
       }
       byte[] bytes = file.readAllBytes();
-      boolean isMistaken =
-          !name.equals(SABOTAGE) && (mistake.in.isEmpty() || name.equals(mistake.in));
-      byte[] defined = isMistaken ? change(bytes) : bytes;
+      List<Mistake.Patch> patches =
+          mistake.patches.stream()
+              .filter(patch -> patch.in().isEmpty() || name.equals(patch.in()))
+              .filter(patch -> mentions(bytes, patch.owner()))
+              .toList();
+      byte[] defined = name.equals(SABOTAGE) || patches.isEmpty() ? bytes : change(bytes, patches);
       return defineClass(name, defined, 0, defined.length);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  private byte[] change(byte[] bytes) {
+  /** Spares most classes the transformation. */
+  private static boolean mentions(byte[] classFile, String className) {
+    return new String(classFile, StandardCharsets.ISO_8859_1).contains(className.replace('.', '/'));
+  }
+
+  private byte[] change(byte[] bytes, List<Mistake.Patch> patches) {
     ClassFile classes =
         ClassFile.of(
             ClassFile.ClassHierarchyResolverOption.of(
                 ClassHierarchyResolver.ofResourceParsing(getParent())));
     return classes.transformClass(
-        classes.parse(bytes), ClassTransform.transformingMethodBodies(this::change));
+        classes.parse(bytes),
+        ClassTransform.transformingMethodBodies((code, element) -> change(code, element, patches)));
   }
 
-  private void change(CodeBuilder code, CodeElement element) {
-    if (element instanceof InvokeInstruction call
-        && call.opcode() != Opcode.INVOKESTATIC
-        && call.owner().asInternalName().replace('/', '.').equals(mistake.owner)
-        && call.name().equalsString(mistake.method)) {
-      MethodTypeDesc instead = instead(call.typeSymbol());
-      if (instead != null) {
-        calls++;
-        code.invokestatic(ClassDesc.of(SABOTAGE), mistake.instead, instead);
-        return;
+  private void change(CodeBuilder code, CodeElement element, List<Mistake.Patch> patches) {
+    for (Mistake.Patch patch : patches) {
+      if (element instanceof InvokeInstruction call
+          && call.opcode() != Opcode.INVOKESTATIC
+          && call.owner().asInternalName().replace('/', '.').equals(patch.owner())
+          && call.name().equalsString(patch.method())) {
+        MethodTypeDesc instead = instead(patch.instead(), call.typeSymbol());
+        if (instead != null) {
+          applied.add(patch);
+          code.invokestatic(ClassDesc.of(SABOTAGE), patch.instead(), instead);
+          return;
+        }
       }
     }
     code.with(element);
   }
 
   /** Which of the methods of that name takes the callee and these arguments; null if none does. */
-  private @Nullable MethodTypeDesc instead(MethodTypeDesc called) {
+  private static @Nullable MethodTypeDesc instead(String name, MethodTypeDesc called) {
     return Arrays.stream(Sabotage.class.getMethods())
-        .filter(method -> method.getName().equals(mistake.instead))
+        .filter(method -> method.getName().equals(name))
         .map(MistakenProduct::describe)
         .filter(instead -> isFor(instead, called))
         .findFirst()

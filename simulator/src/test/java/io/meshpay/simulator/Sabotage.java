@@ -1,16 +1,27 @@
 package io.meshpay.simulator;
 
+import io.meshpay.client.flow.ReceiptConfirmation;
+import io.meshpay.client.session.PaymentResult;
 import io.meshpay.gateway.ledger.BookedWithdrawal;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.SimulatedWithdrawalBooks;
 import io.meshpay.gateway.ledger.Withdrawal;
 import io.meshpay.gateway.ledger.WithdrawalBooks;
+import io.meshpay.gateway.withdrawal.MeshReceipts;
+import io.meshpay.mesh.fair.FairQueue;
+import io.meshpay.protocol.certificate.WithdrawalCertificate;
 import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.message.Settlement;
 import io.meshpay.protocol.sbe.TransferOrderDecoder;
 import io.meshpay.state.rules.Ledger;
+import io.meshpay.state.rules.Verdict;
+import io.meshpay.state.store.EntryReservations;
 import io.meshpay.state.store.Int128;
+import java.io.IOException;
+import java.lang.reflect.Method;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import org.jspecify.annotations.Nullable;
 
 /** What a {@link Mistake} does instead of what is right; the first argument is the callee. */
 @SuppressWarnings("unused") // Called by the classes that MistakenProduct has changed.
@@ -24,6 +35,58 @@ public final class Sabotage {
   public static void nothing(Object callee, Object argument) {}
 
   public static void nothing(Object callee, int argument, Object other) {}
+
+  public static void nothing(Object callee, boolean first, long second, long third) {}
+
+  public static boolean no(Object callee, Object argument) {
+    return false;
+  }
+
+  public static long asWanted(Object callee, long wanted) {
+    return wanted;
+  }
+
+  public static @Nullable PaymentResult noObjection(Object callee, int token) {
+    return null;
+  }
+
+  public static @Nullable Settlement noReceipt(Object callee, Object certificate) {
+    return null;
+  }
+
+  public static ReceiptConfirmation acknowledged(
+      Object callee, Object certificate, Object receipt) {
+    return new ReceiptConfirmation.Acknowledged();
+  }
+
+  /** Takes any answer of a quorum for an acknowledgement. */
+  public static ReceiptConfirmation deliverUnchecked(
+      MeshReceipts mesh, WithdrawalCertificate certificate, Settlement receipt) throws IOException {
+    ReceiptConfirmation given = mesh.deliver(certificate, receipt);
+    return given instanceof ReceiptConfirmation.Unknown
+        ? given
+        : new ReceiptConfirmation.Acknowledged();
+  }
+
+  public static void acknowledge(Verdict verdict, boolean hasChanged)
+      throws ReflectiveOperationException {
+    Method accept = Verdict.class.getDeclaredMethod("accept", boolean.class);
+    accept.setAccessible(true);
+    accept.invoke(verdict, hasChanged);
+  }
+
+  /** One first-come, first-served queue for all senders. */
+  public static boolean offerShared(FairQueue<Object> queue, int member, Object item) {
+    return queue.offerReserved(0, item);
+  }
+
+  public static boolean offerShared(FairQueue<Object> queue, Object sender, Object item) {
+    return queue.offerReserved(0, item);
+  }
+
+  public static boolean hasAnyRoom(EntryReservations room, boolean isFromGateway) {
+    return room.isLeft();
+  }
 
   public static boolean yes(Object callee) {
     return true;

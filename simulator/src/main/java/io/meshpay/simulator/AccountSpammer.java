@@ -1,0 +1,129 @@
+package io.meshpay.simulator;
+
+import io.meshpay.protocol.certificate.Certificate;
+import io.meshpay.protocol.certificate.CertificateCheck;
+import io.meshpay.protocol.certificate.SignedLeaf;
+import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.crypto.SigningKey;
+import io.meshpay.protocol.error.ErrorCode;
+import io.meshpay.protocol.message.ConfirmationRequest;
+import io.meshpay.protocol.message.ErrorMessage;
+import io.meshpay.protocol.message.Message;
+import io.meshpay.protocol.message.TransferRequest;
+import io.meshpay.protocol.message.TransferResponse;
+import io.meshpay.protocol.order.TransferOrder;
+import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.simulator.Network.Node;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.UUID;
+
+/**
+ * Fills the authorities' account maps by paying one unit to fresh keys. At the first refusal, a
+ * gateway credits a fresh key, for which the authorities must have reserved room.
+ */
+final class AccountSpammer implements Node {
+  private final World world;
+  private final SplittableRandom random;
+  private final CertificateCheck check;
+  private final Map<Integer, SignedLeaf> votes = new TreeMap<>();
+  private TransferOrder order;
+  private boolean isCrediting;
+  private boolean hasFinished;
+
+  AccountSpammer(World world, SplittableRandom random) {
+    this.world = world;
+    this.random = random;
+    check =
+        new CertificateCheck(
+            world.founding().committee(), world.scenario().signatures().verifier());
+    order = sign(Founding.SPAMMER, 0);
+  }
+
+  @Override
+  public String name() {
+    return "spammer";
+  }
+
+  @Override
+  public int id() {
+    return world.nodes() - 1;
+  }
+
+  private TransferOrder sign(SigningKey payer, long sequenceNumber) {
+    byte[] fresh = new byte[PublicKey.BYTES];
+    random.nextBytes(fresh);
+    return TransferOrder.sign(
+        world.scenario().signatures().signer(payer),
+        world.founding().committee().signingContext(),
+        new UUID(random.nextLong(), random.nextLong()),
+        PublicKey.of(fresh),
+        1,
+        1,
+        sequenceNumber,
+        0);
+  }
+
+  /** Requests the votes that the current order still lacks. */
+  void requestVotes() {
+    if (!hasFinished && world.isTroubled()) {
+      send(new TransferRequest(requestId(), world.founding().committee().epoch(), order));
+    }
+  }
+
+  private long requestId() {
+    return order.orderId().getLeastSignificantBits();
+  }
+
+  private void send(Message request) {
+    byte[] message = Messages.encode(request);
+    world.witness().asked(message);
+    for (int authority = 0; authority < world.authorities().size(); authority++) {
+      if (!votes.containsKey(authority)) {
+        world.network().send(this, world.host(authority), message);
+      }
+    }
+  }
+
+  @Override
+  public void receive(Node from, byte[] message) {
+    if (hasFinished || !world.isTroubled() || !Messages.isAnswer(message)) {
+      return;
+    }
+    switch (Messages.answer(message)) {
+      case TransferResponse vote
+          when vote.orderDigest().equals(order.digest())
+              && check.checkVote(order.digest(), vote.vote()).isValid() ->
+          count(vote.vote());
+      case ErrorMessage refusal
+          when refusal.code() == ErrorCode.ACCOUNTS_FULL && refusal.requestId() == requestId() ->
+          onFull(from);
+      default -> {}
+    }
+  }
+
+  private void count(SignedLeaf vote) {
+    Committee committee = world.founding().committee();
+    votes.put(vote.authority(), vote);
+    if (votes.size() == committee.quorum()) {
+      Certificate certificate = Certificate.of(committee, order, votes.values(), 0);
+      votes.clear();
+      send(new ConfirmationRequest(0, certificate));
+      hasFinished = isCrediting;
+      order = sign(Founding.SPAMMER, order.sequenceNumber() + 1);
+      requestVotes();
+    }
+  }
+
+  private void onFull(Node authority) {
+    if (!isCrediting) {
+      isCrediting = true;
+      votes.clear();
+      order = sign(world.founding().gatewayKey(1), 0);
+      requestVotes();
+    } else if (world.witness().isHonest(authority.id())) {
+      throw Rule.RESERVED_CAPACITY.broken(authority.name() + " has no room for a gateway's credit");
+    }
+  }
+}

@@ -1,0 +1,59 @@
+package io.meshpay.simulator;
+
+import io.meshpay.protocol.certificate.WithdrawalCertificate;
+import io.meshpay.protocol.message.ConfirmationRequest;
+import io.meshpay.protocol.message.SettlementResponse;
+import io.meshpay.simulator.Network.Node;
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A payer who tries to be paid twice: presents withdrawal certificates to any gateway, again and
+ * again, and passes some of the resulting receipts on to some authorities.
+ */
+final class CertificateReplayer implements Node {
+  private static final int REPLAYS = 3;
+  private static final long DELAY_MICROS_MIN = TimeUnit.MILLISECONDS.toMicros(10);
+
+  private final World world;
+  private final SplittableRandom random;
+
+  CertificateReplayer(World world, SplittableRandom random) {
+    this.world = world;
+    this.random = random;
+  }
+
+  @Override
+  public String name() {
+    return "replayer";
+  }
+
+  @Override
+  public int id() {
+    return world.nodes() - 1;
+  }
+
+  void onCertified(WithdrawalCertificate withdrawal) {
+    byte[] request = Messages.encode(new ConfirmationRequest(0, withdrawal));
+    for (int i = 0; i < REPLAYS; i++) {
+      long micros = Chance.spread(DELAY_MICROS_MIN, 4 * world.pauseMicrosMax(), random);
+      world.timeline().after(micros, () -> present(request));
+    }
+  }
+
+  private void present(byte[] request) {
+    if (world.isTroubled()) {
+      world.anyGateway(random, gateway -> world.network().send(this, gateway, request));
+    }
+  }
+
+  @Override
+  public void receive(Node from, byte[] message) {
+    if (from instanceof GatewayNode
+        && Messages.answer(message) instanceof SettlementResponse given
+        && world.isTroubled()) {
+      int authority = random.nextInt(world.authorities().size());
+      world.network().send(this, world.host(authority), Messages.encode(given.receipt()));
+    }
+  }
+}

@@ -1,0 +1,73 @@
+package io.meshpay.simulator;
+
+import io.meshpay.protocol.certificate.WithdrawalCertificate;
+import io.meshpay.protocol.crypto.Signer;
+import io.meshpay.protocol.crypto.SigningContext;
+import io.meshpay.protocol.message.Settlement;
+import io.meshpay.protocol.sbe.Outcome;
+import io.meshpay.simulator.Network.Node;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A compromised gateway key: it signs both outcomes of a withdrawal, and shows each authority
+ * either receipt or neither.
+ */
+final class EquivocatingGateway implements Node {
+  private static final long DELAY_MICROS_MIN = TimeUnit.MILLISECONDS.toMicros(1);
+
+  private final World world;
+  private final SplittableRandom random;
+  private final int gateway;
+  private final Signer signer;
+
+  EquivocatingGateway(World world, SplittableRandom random) {
+    this.world = world;
+    this.random = random;
+    gateway = random.nextInt(world.gateways().size());
+    signer = world.scenario().signatures().signer(world.founding().gatewayKey(gateway));
+  }
+
+  @Override
+  public String name() {
+    return "equivocator";
+  }
+
+  @Override
+  public int id() {
+    return world.nodes() - 1;
+  }
+
+  /** Attacks a withdrawal, before or long after an honest gateway has ended it. */
+  void onCertified(WithdrawalCertificate withdrawal) {
+    world
+        .timeline()
+        .after(
+            Chance.spread(DELAY_MICROS_MIN, 2 * world.pauseMicrosMax(), random),
+            () -> equivocate(withdrawal));
+  }
+
+  private void equivocate(WithdrawalCertificate withdrawal) {
+    if (!world.isTroubled()) {
+      return;
+    }
+    List<byte[]> receipts =
+        List.of(sign(Outcome.SETTLED, withdrawal), sign(Outcome.VOIDED, withdrawal));
+    for (int authority = 0; authority < world.authorities().size(); authority++) {
+      if (random.nextInt(4) != 0) {
+        byte[] receipt = receipts.get(random.nextInt(receipts.size()));
+        world.witness().asked(receipt);
+        world.network().send(this, world.host(authority), receipt);
+      }
+    }
+  }
+
+  private byte[] sign(Outcome outcome, WithdrawalCertificate withdrawal) {
+    SigningContext context = world.founding().committee().signingContext();
+    return Messages.encode(Settlement.sign(signer, context, gateway, outcome, withdrawal, 0));
+  }
+
+  @Override
+  public void receive(Node from, byte[] message) {}
+}

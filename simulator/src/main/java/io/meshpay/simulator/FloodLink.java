@@ -1,0 +1,50 @@
+package io.meshpay.simulator;
+
+import io.meshpay.pipeline.Pipeline;
+import io.meshpay.pipeline.request.SlotQueue;
+import io.meshpay.protocol.message.AccountInfoRequest;
+import io.meshpay.protocol.transport.FrameReceiver;
+import io.meshpay.protocol.transport.Link;
+import io.meshpay.state.rules.Ledger;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/** A connection of a flooding client, which discards all answers. */
+final class FloodLink implements Link {
+  private final Object machine;
+
+  FloodLink(Object machine) {
+    this.machine = machine;
+  }
+
+  /** Sends more requests than a pipeline with a free slot holds, and checks that one stays free. */
+  static void fillPipeline(String authority, Pipeline pipeline, FrameReceiver receiver) {
+    Link link = new FloodLink(new Object());
+    byte[] request = Messages.encode(new AccountInfoRequest(0, Founding.SPAMMER.publicKey()));
+    for (int i = 0; i < SlotQueue.SLOTS_PER_RESERVED; i++) {
+      receiver.onFrame(link, new UnsafeBuffer(request), 0, request.length);
+    }
+    if (pipeline.read(Ledger::journalPosition).isCompletedExceptionally()) {
+      throw Rule.NO_STARVATION.broken(authority + " has no pipeline slot left to make a heartbeat");
+    }
+  }
+
+  @Override
+  public Object source() {
+    return machine;
+  }
+
+  @Override
+  public int messageBytesMax() {
+    return Integer.MAX_VALUE;
+  }
+
+  @Override
+  public void send(DirectBuffer buffer, int offset, int length) {}
+
+  @Override
+  public void flush() {}
+
+  @Override
+  public void completed(int frames) {}
+}

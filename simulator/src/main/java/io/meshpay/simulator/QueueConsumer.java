@@ -1,0 +1,81 @@
+package io.meshpay.simulator;
+
+import java.util.List;
+import java.util.function.BooleanSupplier;
+
+/**
+ * The thread that serves one of an authority's queues. It normally keeps up at once. During a flood
+ * it serves at a finite rate, and the attacker refills the queue faster than anyone else can send.
+ */
+final class QueueConsumer {
+  /** The service rate during a flood: messages per heartbeat interval and committee member. */
+  private static final int SERVED_PER_BEAT = 8;
+
+  /** More than any queue holds; ends the refill of a queue that has no limit. */
+  private static final int REFILL_MAX = 5_000;
+
+  private final World world;
+  private final BooleanSupplier serveNext;
+  private final BooleanSupplier isAlive;
+  private final Runnable afterTurn;
+  private List<BooleanSupplier> flood = List.of();
+
+  /**
+   * @param serveNext returns false if the queue is empty
+   * @param afterTurn runs after each turn that the consumer takes on its own
+   */
+  QueueConsumer(
+      World world, BooleanSupplier serveNext, BooleanSupplier isAlive, Runnable afterTurn) {
+    this.world = world;
+    this.serveNext = serveNext;
+    this.isAlive = isAlive;
+    this.afterTurn = afterTurn;
+  }
+
+  boolean isFlooded() {
+    return !flood.isEmpty();
+  }
+
+  /** Serves everything that waits, unless there is a flood. */
+  void onOffered() {
+    while (!isFlooded() && serveNext.getAsBoolean()) {}
+  }
+
+  /**
+   * Starts a flood, unless one is under way.
+   *
+   * @param offers each offers one message, and returns false once the queue refuses it
+   */
+  void flood(int beats, List<BooleanSupplier> offers) {
+    if (!isFlooded()) {
+      flood = offers;
+      refill(beats * turnsPerBeat());
+    }
+  }
+
+  private int turnsPerBeat() {
+    return SERVED_PER_BEAT * world.authorities().size();
+  }
+
+  private void refill(int turnsLeft) {
+    for (BooleanSupplier offer : flood) {
+      for (int i = 0; i < REFILL_MAX && offer.getAsBoolean(); i++) {}
+    }
+    long micros = world.peerSettings().beatMicros() / turnsPerBeat();
+    world.timeline().after(micros, () -> turn(turnsLeft));
+  }
+
+  private void turn(int turnsLeft) {
+    if (!isAlive.getAsBoolean()) {
+      return;
+    }
+    if (turnsLeft > 0 && world.isTroubled()) {
+      var _ = serveNext.getAsBoolean();
+      refill(turnsLeft - 1);
+    } else {
+      flood = List.of();
+      onOffered();
+    }
+    afterTurn.run();
+  }
+}

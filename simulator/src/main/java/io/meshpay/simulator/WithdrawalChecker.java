@@ -1,0 +1,141 @@
+package io.meshpay.simulator;
+
+import static java.util.Objects.requireNonNull;
+
+import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.message.Settlement;
+import io.meshpay.protocol.order.Order;
+import io.meshpay.protocol.sbe.Outcome;
+import io.meshpay.protocol.value.Digest;
+import io.meshpay.simulator.Witness.OrderNumber;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.IntPredicate;
+
+/** Checks the invariants of withdrawals: their receipts, acknowledgements and payouts. */
+final class WithdrawalChecker {
+  /** All that has been observed of one withdrawal. */
+  private static final class Observed {
+    final List<Settlement> receipts = new ArrayList<>();
+
+    /** The first receipt that each honest authority acknowledged, by the authority's index. */
+    final Map<Integer, Settlement> acknowledged = new TreeMap<>();
+
+    boolean isPaidOut;
+  }
+
+  private final Committee committee;
+  private final IntPredicate isHonest;
+  private final Map<OrderNumber, Observed> withdrawals = new HashMap<>();
+  private final Map<Digest, Settlement> byDigest = new HashMap<>();
+  private boolean areGatewaysReliable = true;
+
+  WithdrawalChecker(Committee committee, IntPredicate isHonest) {
+    this.committee = committee;
+    this.isHonest = isHonest;
+  }
+
+  /** From now on a withdrawal may have several receipts, and its payout may be withheld. */
+  void distrustGateways() {
+    areGatewaysReliable = false;
+  }
+
+  private Observed observed(Settlement receipt) {
+    return withdrawals.computeIfAbsent(
+        new OrderNumber(receipt.account(), receipt.sequenceNumber()), _ -> new Observed());
+  }
+
+  /** A receipt has left a gateway. */
+  void issued(Settlement sent) {
+    Settlement receipt = sent.withRequestId(0);
+    List<Settlement> receipts = observed(receipt).receipts;
+    if (receipts.contains(receipt)) {
+      return;
+    }
+    if (areGatewaysReliable && !receipts.isEmpty()) {
+      throw Rule.ONE_END.broken(
+          "the gateways have issued two receipts: " + both(receipts.getFirst(), receipt));
+    }
+    receipts.add(receipt);
+    byDigest.put(receipt.digest(), receipt);
+  }
+
+  /** Whether another receipt has been issued for the same withdrawal. */
+  boolean hasRival(Settlement receipt) {
+    return observed(receipt).receipts.stream().anyMatch(other -> !other.equals(receipt));
+  }
+
+  boolean isReceipt(Digest digest) {
+    return byDigest.containsKey(digest);
+  }
+
+  /** An honest authority acknowledges the {@linkplain #isReceipt receipt} with this digest. */
+  void acknowledged(int authority, Digest digest) {
+    Settlement receipt = requireNonNull(byDigest.get(digest));
+    Settlement first = observed(receipt).acknowledged.putIfAbsent(authority, receipt);
+    if (first != null && rank(first) != rank(receipt)) {
+      throw Rule.ONE_ACKNOWLEDGEMENT.broken(
+          "authority-" + (authority + 1) + " has acknowledged " + both(first, receipt));
+    }
+  }
+
+  /** A treasurer pays the recipient on the strength of this receipt. */
+  void paidOut(Settlement receipt) {
+    Observed withdrawal = observed(receipt);
+    if (withdrawal.isPaidOut) {
+      throw Rule.ONE_PAYOUT.broken("paid out twice: " + Messages.describe(receipt));
+    }
+    withdrawal.isPaidOut = true;
+    long power = 0;
+    for (int authority = 0; authority < committee.members().size(); authority++) {
+      Settlement acknowledged = withdrawal.acknowledged.get(authority);
+      if (!isHonest.test(authority)
+          || (acknowledged != null && rank(acknowledged) == rank(receipt))) {
+        power += committee.members().get(authority).votingPower();
+      }
+    }
+    if (power < committee.quorum()) {
+      throw Rule.ONE_PAYOUT.broken(
+          "paid out before a quorum has acknowledged it: " + Messages.describe(receipt));
+    }
+  }
+
+  /** All receipts of a withdrawal, in the order in which they were issued. */
+  List<Settlement> receipts(Order order) {
+    Observed withdrawal = withdrawals.get(OrderNumber.of(order));
+    return withdrawal == null ? List.of() : List.copyOf(withdrawal.receipts);
+  }
+
+  /**
+   * The receipt that decides a withdrawal once every authority has seen all of them. Checks that
+   * the recipient was paid accordingly.
+   */
+  Settlement decisive(Order order) {
+    Settlement receipt =
+        receipts(order).stream()
+            .min(Comparator.comparingInt(WithdrawalChecker::rank))
+            .orElseThrow(
+                () ->
+                    Rule.ONE_END.broken(
+                        Messages.describe(order) + " isn't over, and nobody is left"));
+    boolean isSettled = receipt.outcome() == Outcome.SETTLED;
+    if (areGatewaysReliable && isSettled != observed(receipt).isPaidOut) {
+      throw Rule.ONE_PAYOUT.broken(
+          Messages.describe(receipt) + (isSettled ? ", but was never" : ", but was") + " paid out");
+    }
+    return receipt;
+  }
+
+  /** The specified precedence, independent of the product's: VOIDED, then the lowest gateway. */
+  private static int rank(Settlement receipt) {
+    return receipt.outcome() == Outcome.VOIDED ? -1 : receipt.gateway();
+  }
+
+  private static String both(Settlement first, Settlement second) {
+    return Messages.describe(first) + ", and " + Messages.describe(second);
+  }
+}
