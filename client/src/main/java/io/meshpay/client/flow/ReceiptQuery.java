@@ -8,11 +8,12 @@ import io.meshpay.protocol.message.Settlement;
 import io.meshpay.protocol.message.SettlementRequest;
 import io.meshpay.protocol.message.SettlementResponse;
 import io.meshpay.protocol.value.PublicKey;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Asks a quorum how a withdrawal ended. Only a valid receipt and NOT_ENDED count as answers; after
- * any other error the authority is asked again.
+ * any other error the authority is asked again, unless all that remain have pruned the receipt.
  */
 public final class ReceiptQuery extends ReceiptInquiry<ReceiptLookup> {
   private final AnswerCheck check;
@@ -54,9 +55,22 @@ public final class ReceiptQuery extends ReceiptInquiry<ReceiptLookup> {
       default -> authority.invalid();
     }
     if (countedPower < committee.quorum()) {
-      return null;
+      boolean isExhausted =
+          countedPower + prunedPower(committee, authorities.answers()) == committee.totalPower();
+      return isExhausted ? timedOut() : null;
     }
     return prevailing == null ? new ReceiptLookup.NotEnded() : new ReceiptLookup.Found(prevailing);
+  }
+
+  /** The voting power whose last answer is that it has pruned that part of its journal. */
+  public static long prunedPower(Committee committee, List<AuthorityAnswer> answers) {
+    return answers.stream()
+        .filter(
+            each ->
+                each.state() == AuthorityAnswer.State.REFUSED
+                    && each.code() == ErrorCode.HISTORY_UNAVAILABLE)
+        .mapToLong(each -> committee.members().get(each.authority()).votingPower())
+        .sum();
   }
 
   private boolean isAskedFor(Settlement receipt) {

@@ -3,6 +3,7 @@ package io.meshpay.gateway.withdrawal;
 import io.meshpay.client.flow.PaymentOutcome;
 import io.meshpay.client.flow.ReceiptConfirmation;
 import io.meshpay.client.flow.ReceiptLookup;
+import io.meshpay.client.flow.ReceiptQuery;
 import io.meshpay.client.session.ClientCalls;
 import io.meshpay.protocol.certificate.WithdrawalCertificate;
 import io.meshpay.protocol.message.Settlement;
@@ -12,6 +13,17 @@ import org.jspecify.annotations.Nullable;
 
 /** The port to the authorities' receipts. A missing quorum is never taken for an answer. */
 public interface MeshReceipts {
+  /**
+   * A quorum pruned the withdrawal's receipt under a version that kept receipts only in the
+   * journal.
+   */
+  final class PrunedException extends IOException {
+    PrunedException() {
+      super(
+          "the authorities have pruned the withdrawal's receipt; ask their operators for an archive");
+    }
+  }
+
   /** The receipt that prevails on the mesh; null if a quorum has none. */
   @Nullable Settlement find(WithdrawalCertificate certificate) throws IOException;
 
@@ -33,6 +45,10 @@ public interface MeshReceipts {
               throw new IOException(
                   "the authorities' receipt is for another order with this sequence number");
           case ReceiptLookup.NotEnded _ -> null;
+          case ReceiptLookup.Unknown none
+              when ReceiptQuery.prunedPower(calls.committee(), none.answers())
+                  >= calls.committee().quorum() ->
+              throw new PrunedException();
           case ReceiptLookup.Unknown _ -> throw noQuorum("said whether the withdrawal has ended");
         };
       }

@@ -79,7 +79,12 @@ public final class WithdrawalReconciler {
   /** Compares one booked receipt with the one that prevails on the mesh. */
   void check(BookedWithdrawal booked) throws LedgerException, IOException {
     Settlement own = WithdrawalEntries.receipt(booked);
-    Settlement found = mesh.find(WithdrawalEntries.certificate(booked));
+    Settlement found;
+    try {
+      found = mesh.find(WithdrawalEntries.certificate(booked));
+    } catch (MeshReceipts.PrunedException e) {
+      return; // These authorities apply no further receipt of it, so nothing can contradict it.
+    }
     if (found == null) {
       return;
     }

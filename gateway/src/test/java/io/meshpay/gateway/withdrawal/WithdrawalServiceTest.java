@@ -50,12 +50,16 @@ final class WithdrawalServiceTest {
   private static final class Mesh implements MeshReceipts {
     final Map<Digest, Settlement> receipts = new HashMap<>();
     final Set<Digest> undeliverable = new HashSet<>();
+    final Set<Digest> pruned = new HashSet<>();
     boolean isDown;
 
     @Override
     public @Nullable Settlement find(WithdrawalCertificate certificate) throws IOException {
       if (isDown) {
         throw new IOException("no quorum");
+      }
+      if (pruned.contains(certificate.order().digest())) {
+        throw new PrunedException();
       }
       return receipts.get(certificate.order().digest());
     }
@@ -211,6 +215,19 @@ final class WithdrawalServiceTest {
     assertEquals(ErrorCode.UNKNOWN_WITHDRAWAL, refusal(settle(gateway, withdrawal)));
     assertTrue(reconciler(books).resolve(only(books)));
     assertEquals(Outcome.VOIDED, receipt(settle(gateway, withdrawal)).outcome());
+  }
+
+  @Test
+  void aPrunedReceiptDoesNotStopTheComparison() throws Exception {
+    WithdrawalService gateway = gateway(FIRST, books);
+    WithdrawalCertificate old = certificate(1_000, 1);
+    var _ = settle(gateway, old);
+    var _ = settle(gateway, withdrawal);
+    mesh.pruned.add(old.order().digest());
+    putOnMesh(Outcome.VOIDED);
+    WithdrawalReconciler.Report report = reconciler(books).compare();
+    assertEquals(0, report.unanswered());
+    assertEquals(1, report.contradicted().size());
   }
 
   @Test
