@@ -436,7 +436,7 @@ public final class MeshPay implements AutoCloseable {
 
   private synchronized @Nullable Payment conclude(AwaitedPayment awaited)
       throws NotPaidException, IOException, WalletException {
-    if (!awaited.conclude(epochMicros())) {
+    if (!awaited.concludeEarlier(epochMicros())) {
       throw unknownWhetherPaid();
     }
     return accept(awaited.request(), awaited.payment());

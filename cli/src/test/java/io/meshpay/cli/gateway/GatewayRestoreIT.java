@@ -179,6 +179,22 @@ final class GatewayRestoreIT {
         stall.withdraw("cash", "2 USD");
       }
     }
+    // A refund that is not booked yet is no disagreement, but a withdrawal that the ledger lacks
+    // is.
+    try (MeshPay visitor = MeshPay.open(wallet(6), files.files().committee())) {
+      visitor.pay(address(files.files().gatewayWallet(1)), "4 USD");
+    }
+    gateway(1, 0, "status");
+    Path copy = Files.copy(backup, folder.resolve("copy.books"));
+    Path marker = besideWallet(1, "gateway.ledger-marker");
+    Path aside = Files.move(marker, folder.resolve("marker"));
+    CommandRun status =
+        CommandRun.of(
+            "gateway", "status", "--config=" + files.files().gatewayConfig(1), "--books=" + copy);
+    assertEquals(1, status.exitCode(), status.out());
+    assertTrue(status.out().contains("lacks withdrawals of 2.00"), status.out());
+    Files.move(aside, marker, StandardCopyOption.REPLACE_EXISTING);
+
     // The whole folder is rolled back, so only the mesh shows that the ledger is behind.
     credit(1, 0, 6, "after the backup");
     Files.copy(backup, besideWallet(1, "gateway.books"), StandardCopyOption.REPLACE_EXISTING);

@@ -5,6 +5,7 @@ import io.meshpay.client.command.Connection;
 import io.meshpay.client.command.Output;
 import io.meshpay.client.flow.QueryOutcome;
 import io.meshpay.client.wallet.WalletException;
+import io.meshpay.gateway.deposit.MeshAccounts;
 import io.meshpay.gateway.ledger.BookedWithdrawal;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
@@ -105,6 +106,13 @@ final class GatewayStatus extends GatewaySubcommand {
             .put("circulating", token.format(circulating))
             .put("difference", token.format(difference));
         lines.add(describe(token, noted, withdrawn, circulating, difference));
+        BigInteger lost = lostWithdrawals(committee, account, token, noted, difference);
+        if (lost.signum() > 0) {
+          isRight = false;
+          lines.add(
+              "%s: the ledger lacks withdrawals of %s that this gateway has settled. Run \"meshpay gateway restore\", with --payer if it does not find them."
+                  .formatted(token.symbol(), token.format(lost)));
+        }
         if (owed.signum() > 0) {
           lines.add(
               "%s: %s is booked and not paid out; if nobody is at it: %s"
@@ -118,6 +126,26 @@ final class GatewayStatus extends GatewaySubcommand {
     lines.add("This gateway's address, for money back: " + Address.format(account));
     output.result(json, lines.toArray(String[]::new));
     return isRight ? ExitCode.DONE : ExitCode.REFUSED;
+  }
+
+  /**
+   * The part of a surplus on the gateway's account that no refund explains. It is zero if the
+   * authorities no longer have all refunds.
+   */
+  private BigInteger lostWithdrawals(
+      Committee committee, PublicKey account, Token token, Turnover noted, BigInteger surplus)
+      throws CommandFailure, IOException {
+    if (surplus.signum() <= 0) {
+      return BigInteger.ZERO;
+    }
+    try (Connection connection =
+        Connection.open(committee, mesh.network, spec.commandLine().getErr())) {
+      BigInteger refunds =
+          new MeshAccounts(committee, connection.calls()).received(account, token.id());
+      return refunds == null
+          ? BigInteger.ZERO
+          : surplus.subtract(refunds.subtract(noted.returned()).max(BigInteger.ZERO));
+    }
   }
 
   private WithdrawalReconciler.Report compareReceipts(Committee committee, PrimaryLedger ledger)

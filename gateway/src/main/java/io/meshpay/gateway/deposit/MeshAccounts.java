@@ -9,13 +9,17 @@ import io.meshpay.client.session.ClientCalls;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.message.ExecutedPayment;
+import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.sbe.HistoryRoles;
+import io.meshpay.protocol.value.Digest;
 import io.meshpay.protocol.value.PublicKey;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** Asks the authorities what the gateways' accounts have sent. */
 public record MeshAccounts(Committee committee, ClientCalls calls) {
@@ -62,29 +66,74 @@ public record MeshAccounts(Committee committee, ClientCalls calls) {
    */
   boolean readSent(PublicKey account, int authority, Predicate<Certificate> reader)
       throws IOException {
+    return read(account, HistoryRoles.SENT, authority, reader) != Reading.SILENT;
+  }
+
+  /**
+   * What an account has received of a token by transfers, according to a quorum.
+   *
+   * @return null unless a quorum has the account's whole history
+   */
+  public @Nullable BigInteger received(PublicKey account, int token) throws IOException {
+    Map<Digest, Long> amounts = new HashMap<>();
+    long completePower = 0;
+    for (int authority = 0;
+        authority < committee.members().size() && completePower < committee.quorum();
+        authority++) {
+      Reading reading =
+          read(
+              account,
+              HistoryRoles.RECEIVED,
+              authority,
+              certificate -> {
+                if (certificate.order() instanceof TransferOrder order && order.token() == token) {
+                  amounts.put(order.digest(), order.amount());
+                }
+                return true;
+              });
+      completePower +=
+          reading == Reading.COMPLETE ? committee.members().get(authority).votingPower() : 0;
+    }
+    return completePower < committee.quorum()
+        ? null
+        : amounts.values().stream()
+            .map(BigInteger::valueOf)
+            .reduce(BigInteger.ZERO, BigInteger::add);
+  }
+
+  private enum Reading {
+    COMPLETE,
+    PARTIAL,
+    SILENT
+  }
+
+  private Reading read(
+      PublicKey account, HistoryRoles roles, int authority, Predicate<Certificate> reader)
+      throws IOException {
     long position = 0;
     while (true) {
       HistoryQuestion question =
-          new HistoryQuestion(
-              account, HistoryRoles.SENT, authority, position, HistoryQuestion.PAYMENTS_MAX);
+          new HistoryQuestion(account, roles, authority, position, HistoryQuestion.PAYMENTS_MAX);
       switch (calls.history(question)) {
         case HistoryOutcome.NoAnswer none -> {
           return none.answers().stream()
-              .noneMatch(
-                  each ->
-                      each.authority() == authority
-                          && each.state() == AuthorityAnswer.State.SILENT);
+                  .noneMatch(
+                      each ->
+                          each.authority() == authority
+                              && each.state() == AuthorityAnswer.State.SILENT)
+              ? Reading.PARTIAL
+              : Reading.SILENT;
         }
         case HistoryOutcome.Answered page -> {
           for (ExecutedPayment payment : page.payments()) {
             if (!reader.test(payment.certificate())) {
-              return true;
+              return Reading.PARTIAL;
             }
           }
           long next = page.nextBeforePosition();
           boolean isProgress = !page.payments().isEmpty() && (position == 0 || next < position);
           if (next == 0 || page.lacksOlder() || !isProgress) {
-            return true;
+            return next == 0 && !page.lacksOlder() ? Reading.COMPLETE : Reading.PARTIAL;
           }
           position = next;
         }
