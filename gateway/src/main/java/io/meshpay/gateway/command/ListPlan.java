@@ -45,9 +45,11 @@ final class ListPlan {
     if (list.file == null) {
       return PlannedCredit.of(lines, batch, wallets, isDryRun);
     }
+    ListHistory history = history(ledger, batch, lines);
+    history.addRecovered(new RecoveryRepository(ledger).unmatchedByOrderId());
     List<CreditLine> aligned;
     try {
-      aligned = history(ledger, batch, lines).aligned();
+      aligned = history.aligned();
     } catch (IllegalArgumentException shifted) {
       throw CommandFailure.refused("SAME_PEOPLE", FailureText.describe(shifted));
     }

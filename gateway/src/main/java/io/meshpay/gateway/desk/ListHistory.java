@@ -1,6 +1,7 @@
 package io.meshpay.gateway.desk;
 
 import io.meshpay.gateway.ledger.Credit;
+import io.meshpay.gateway.ledger.CreditOrderId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -9,7 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -80,6 +83,43 @@ public final class ListHistory {
   }
 
   /**
+   * Takes the credits of this batch that a restore has found on the mesh. Call it after {@link
+   * #add}. The mesh shows only a hash of each key, and lines without an id may have moved since
+   * they were numbered, so each recipient's numbers are tried in turn.
+   */
+  public void addRecovered(Map<UUID, Credit> byOrderId) {
+    if (byOrderId.isEmpty()) {
+      return;
+    }
+    lines.stream()
+        .filter(line -> !hasOwnId(line))
+        .collect(Collectors.groupingBy(ListHistory::recipient))
+        .forEach((recipient, own) -> addRecovered(byOrderId, recipient, own));
+  }
+
+  private void addRecovered(Map<UUID, Credit> byOrderId, String recipient, List<CreditLine> own) {
+    // A credit that was booked but not paid leaves a gap in the numbers.
+    for (int ordinal = 1, gaps = 0; gaps <= own.size(); ordinal++) {
+      String id = numbered(recipient, ordinal);
+      String key = batch + SEPARATOR + id;
+      Credit paid = byOrderId.get(CreditOrderId.of(key));
+      if (paid != null) {
+        add(new Credit(key, paid.account(), paid.token(), paid.amount(), own.getFirst().name()));
+      } else if (!ownById.containsKey(id)) {
+        gaps++;
+      }
+    }
+  }
+
+  private static String recipient(CreditLine line) {
+    return line.address().isEmpty() ? line.name() : line.address();
+  }
+
+  private static String numbered(String recipient, int ordinal) {
+    return ordinal == 1 ? recipient : recipient + " #" + ordinal;
+  }
+
+  /**
    * The lines, each with the id under which this batch has credited it, or with an unused one.
    *
    * @throws IllegalArgumentException if the list's own ids have moved to other lines
@@ -147,10 +187,9 @@ public final class ListHistory {
     if (hasOwnId(line)) {
       return line;
     }
-    String base = line.address().isEmpty() ? line.name() : line.address();
     String id = line.id();
     for (int ordinal = 1; !taken.add(id); ordinal++) {
-      id = ordinal == 1 ? base : base + " #" + ordinal;
+      id = numbered(recipient(line), ordinal);
     }
     return new CreditLine(
         line.place(), id, line.name(), id, line.address(), line.token(), line.amount());

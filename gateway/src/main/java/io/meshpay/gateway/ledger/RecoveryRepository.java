@@ -8,6 +8,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -230,6 +232,24 @@ public final class RecoveryRepository {
   /** The recovered credits whose requests have not been repeated, oldest first. */
   public List<Unmatched> unmatched() throws LedgerException {
     return transactions.read(connection -> unmatched(connection, "1 = 1"));
+  }
+
+  /** The recovered credits whose requests have not been repeated, by {@link CreditOrderId}. */
+  public Map<UUID, Credit> unmatchedByOrderId() throws LedgerException {
+    return transactions
+        .read(
+            connection ->
+                Sql.query(
+                    connection,
+                    """
+                    SELECT request_id, account, token, amount, name, order_id
+                    FROM recovered_credit JOIN credit ON id = credit_id
+                    WHERE order_id IS NOT NULL ORDER BY id""",
+                    row ->
+                        Map.entry(
+                            UUID.fromString(row.getString("order_id")), JdbcLedger.credit(row))))
+        .stream()
+        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (first, _) -> first));
   }
 
   /** Stops matching new credits by account and amount, and returns how many credits were open. */

@@ -8,6 +8,7 @@ import io.meshpay.client.command.CommandFailure;
 import io.meshpay.gateway.desk.CreditList;
 import io.meshpay.gateway.ledger.BookedCredit;
 import io.meshpay.gateway.ledger.Booking;
+import io.meshpay.gateway.ledger.Credit;
 import io.meshpay.gateway.ledger.CreditOrderId;
 import io.meshpay.gateway.ledger.LedgerDatabase;
 import io.meshpay.gateway.ledger.MeshPayment;
@@ -69,6 +70,35 @@ final class ListPlanTest {
     assertEquals(before, ledger.after(0, 100));
   }
 
+  /** Replaces the ledger with one that knows only the mesh's payments of these credits. */
+  private void restore(List<BookedCredit> paid) throws Exception {
+    ledger.close();
+    ledger = LedgerDatabase.inFile(folder.resolve("restored.books"), () -> 1);
+    for (BookedCredit each : paid) {
+      Credit credit = each.credit();
+      MeshPayment payment =
+          new MeshPayment(
+              B,
+              each.id(),
+              CreditOrderId.of(credit.requestId()),
+              credit.account(),
+              credit.token(),
+              credit.amount(),
+              1,
+              "receipt");
+      new RecoveryRepository(ledger).adopt(List.of(payment));
+    }
+  }
+
+  @Test
+  void linesThatMovedBeforeARestoreRepeatNothing() throws Exception {
+    credit("a.csv", null, "name,address,amount ,@A,10 ,@A,20 ,@A,30 Anna,,5 Anna,,6");
+    restore(ledger.after(0, 100).stream().filter(each -> each.credit().amount() != 20).toList());
+    String edited = "name,address,amount Anna,,7 Anna,,6 Anna,,5 ,@A,40 ,@A,30 ,@A,20 ,@A,10";
+    assertEquals(List.of(7L, 40L, 20L), credit("a.csv", "a.csv", edited));
+    assertEquals(List.of(), credit("a.csv", null, edited));
+  }
+
   @Test
   void aCopyUnderAnotherNameIsRefusedUntilItsBatchIsNamed() throws Exception {
     String list = "id,address,amount T1,@A,20 T2,@B,30";
@@ -118,16 +148,15 @@ final class ListPlanTest {
   }
 
   @Test
-  void aLineInsertedSinceARecoveredListRepeatsNothing() throws Exception {
+  void idsRenumberedSinceARecoveredListAreRefused() throws Exception {
     new RecoveryRepository(ledger)
-        .adopt(
-            List.of(new MeshPayment(B, 0, CreditOrderId.of("a.csv: " + A), A, "EUR", 20, 1, "r")));
-    String grown = "address,amount @A,50 @A,20";
+        .adopt(List.of(new MeshPayment(B, 0, CreditOrderId.of("a.csv: 1"), A, "EUR", 20, 1, "r")));
+    String grown = "id,address,amount 1,@A,50 2,@A,20";
     List<BookedCredit> before = ledger.after(0, 100);
     assertThrows(CommandFailure.class, () -> credit("a.csv", "a.csv", grown));
     assertEquals(before, ledger.after(0, 100));
-    assertEquals(List.of(), credit("a.csv", null, "address,amount @A,20"));
-    assertEquals(List.of(50L), credit("a.csv", null, grown));
+    assertEquals(List.of(), credit("a.csv", null, "id,address,amount 1,@A,20"));
+    assertEquals(List.of(50L), credit("a.csv", null, "id,address,amount 2,@A,50 1,@A,20"));
   }
 
   @Test
