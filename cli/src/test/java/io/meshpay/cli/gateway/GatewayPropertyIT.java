@@ -1,0 +1,57 @@
+package io.meshpay.cli.gateway;
+
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.meshpay.cli.cluster.EmbeddedAuthorities;
+import io.meshpay.cli.cluster.FoundedCommittee;
+import io.meshpay.client.MeshPay;
+import io.meshpay.mesh.FreePorts;
+import io.meshpay.testing.PostgresProcess;
+import io.meshpay.testing.Seed;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Random;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Drives the gateway's commands with random bank files, lists, withdrawals, crashes and restores.
+ * No account ever gets more than was received for it, each has exactly that in the end, and the
+ * bank pays each withdrawal once. The seed fixes the inputs, but not the keys or the timing.
+ */
+final class GatewayPropertyIT {
+  @TempDir private Path folder;
+
+  @Test
+  void inSqlite() throws Exception {
+    play(null);
+  }
+
+  @Test
+  void inPostgresql() throws Exception {
+    try (PostgresProcess postgres = PostgresProcess.start(FreePorts.onLoopback(1).getFirst())) {
+      assumeTrue(postgres != null, "PostgreSQL is not installed");
+      play(postgres);
+    }
+  }
+
+  private void play(@Nullable PostgresProcess postgres) throws Exception {
+    Random random = Seed.random();
+    FoundedCommittee founded = FoundedCommittee.found(folder.resolve("committee"), 2, 1);
+    Path committee = founded.files().committee();
+    ModelBank bank = new ModelBank(random);
+    try (var _ = EmbeddedAuthorities.start(founded.members());
+        MeshPay first = MeshPay.open(founded.files().wallet(1, 2), committee);
+        MeshPay second = MeshPay.open(founded.files().wallet(2, 2), committee);
+        GatewayOperator gateway = new GatewayOperator(founded.files().gatewayConfig(1), postgres)) {
+      List<ModelVisitor> visitors = List.of(new ModelVisitor(first), new ModelVisitor(second));
+      try {
+        new GatewayScenario(random, folder, gateway, bank, visitors).play(Seed.ROUNDS);
+      } catch (AssertionError | Exception failure) {
+        System.out.println(gateway.log() + "\n" + bank);
+        throw failure;
+      }
+    }
+  }
+}

@@ -1,0 +1,176 @@
+package io.meshpay.testing;
+
+import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.file.FileVisitResult;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** A PostgreSQL of this machine's packages, on loopback, for as long as tests need it. */
+public final class PostgresProcess implements AutoCloseable {
+  /** The superuser, who needs no password. */
+  public static final String USER = "postgres";
+
+  private static final Path PACKAGES = Path.of("/usr/lib/postgresql");
+
+  private final Path folder;
+  private final int port;
+  private final Process process;
+  private int databases;
+
+  private PostgresProcess(Path folder, int port, Process process) {
+    this.folder = folder;
+    this.port = port;
+    this.process = process;
+  }
+
+  /** Where its programs are; null if it isn't installed. */
+  private static @Nullable Path programs() throws IOException {
+    if (!Files.isDirectory(PACKAGES)) {
+      return null;
+    }
+    try (Stream<Path> versions = Files.list(PACKAGES)) {
+      return versions
+          .map(version -> version.resolve("bin"))
+          .filter(bin -> Files.exists(bin.resolve("initdb")))
+          .max(Path::compareTo)
+          .orElse(null);
+    }
+  }
+
+  /** Starts one with a folder of its own; null if it isn't installed. */
+  public static @Nullable PostgresProcess start(int port) throws Exception {
+    Path programs = programs();
+    if (programs == null) {
+      return null;
+    }
+    Path folder = Files.createTempDirectory("meshpay-postgres");
+    boolean isRoot = System.getProperty("user.name").equals("root");
+    if (isRoot) { // It refuses to run as root.
+      Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
+      run(List.of("chown", USER, folder.toString()), folder);
+    }
+    Path data = folder.resolve("data");
+    run(asUser(isRoot, programs.resolve("initdb"), "-U", USER, "-A", "trust", "-D", data), folder);
+    Process process =
+        start(
+            asUser(
+                isRoot,
+                programs.resolve("postgres"),
+                "-D",
+                data,
+                "-p",
+                port,
+                "-k",
+                folder,
+                "-h",
+                "127.0.0.1"),
+            folder);
+    PostgresProcess server = new PostgresProcess(folder, port, process);
+    server.await();
+    return server;
+  }
+
+  private static List<String> asUser(boolean isRoot, Object... command) {
+    List<String> words = new ArrayList<>();
+    if (isRoot) {
+      words.addAll(List.of("setpriv", "--reuid", USER, "--regid", USER, "--clear-groups"));
+    }
+    for (Object word : command) {
+      words.add(word.toString());
+    }
+    return words;
+  }
+
+  private static Process start(List<String> command, Path folder) throws IOException {
+    return new ProcessBuilder(command)
+        .directory(folder.toFile())
+        .redirectErrorStream(true)
+        .redirectOutput(Redirect.appendTo(Path.of(folder + ".log").toFile()))
+        .start();
+  }
+
+  private static void run(List<String> command, Path folder) throws Exception {
+    if (start(command, folder).waitFor() != 0) {
+      throw new IOException(command + ": " + Files.readString(Path.of(folder + ".log")));
+    }
+  }
+
+  private void await() throws Exception {
+    long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
+    while (true) {
+      try (Connection _ = connect(USER)) {
+        return;
+      } catch (SQLException e) {
+        if (!process.isAlive() || System.nanoTime() - deadlineNanos > 0) {
+          throw e;
+        }
+        process.waitFor(50, TimeUnit.MILLISECONDS);
+      }
+    }
+  }
+
+  private Connection connect(String database) throws SQLException {
+    return DriverManager.getConnection(url(database), USER, "");
+  }
+
+  private String url(String database) {
+    return "jdbc:postgresql://127.0.0.1:" + port + "/" + database;
+  }
+
+  /** Makes a database; returns its URL. */
+  public String newDatabase() throws SQLException {
+    String name = "books" + ++databases;
+    try (Connection connection = connect(USER);
+        Statement statement = connection.createStatement()) {
+      statement.execute("CREATE DATABASE " + name);
+    }
+    return url(name);
+  }
+
+  /** Loads a dump into a new database with {@code pg_restore}, and returns its URL. */
+  public String restore(Path dump) throws Exception {
+    String url = newDatabase();
+    String database = "--dbname=" + url.substring("jdbc:".length());
+    run(
+        List.of("pg_restore", "--single-transaction", "-U", USER, database, dump.toString()),
+        folder);
+    return url;
+  }
+
+  @Override
+  public void close() throws IOException {
+    process.destroy(); // SIGTERM: it waits for its clients, of which none is left.
+    process.onExit().join();
+    Files.deleteIfExists(Path.of(folder + ".log"));
+    Files.walkFileTree(
+        folder,
+        new SimpleFileVisitor<>() {
+          @Override
+          public FileVisitResult visitFile(Path file, BasicFileAttributes attributes)
+              throws IOException {
+            Files.delete(file);
+            return FileVisitResult.CONTINUE;
+          }
+
+          @Override
+          public FileVisitResult postVisitDirectory(Path visited, @Nullable IOException failure)
+              throws IOException {
+            Files.delete(visited);
+            return FileVisitResult.CONTINUE;
+          }
+        });
+  }
+}
