@@ -399,7 +399,9 @@ final class PeerPart {
   private final class Deliveries implements PeerInbox.Handler {
     @Override
     public boolean onHeartbeat(Heartbeat beat) {
-      boolean isNew = isStarted && peers.onHeartbeat(beat);
+      // A peer returns this authority's own heartbeat only once, on connecting, which can be before
+      // the start. It is the evidence of lost data, so it must not be discarded.
+      boolean isNew = (isStarted || beat.authority() == files.index()) && peers.onHeartbeat(beat);
       if (isNew) {
         links.hurry(beat.authority());
       }
