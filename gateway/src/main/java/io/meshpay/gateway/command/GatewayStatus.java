@@ -168,7 +168,7 @@ final class GatewayStatus extends GatewaySubcommand {
         switch (difference.signum()) {
           case 0 -> "";
           case 1 ->
-              "; %s more has come back, and isn't in the books yet: \"gateway run\" and \"gateway report\" take note of refunds, and \"gateway restore\" finds lost withdrawals"
+              "; %s more has come back than the ledger shows: \"gateway run\" and \"gateway report\" take note of refunds, and \"gateway restore\" finds lost withdrawals"
                   .formatted(token.format(difference));
           default ->
               "; that is %s more than it should be: the ledger was restored, or somebody has paid from this wallet by hand"
