@@ -113,14 +113,13 @@ final class GatewayScenario {
     payouts.withdraw(pick(visitors));
     for (int round = 0; round < rounds; round++) {
       List<Step> steps = new ArrayList<>();
-      steps.addAll(Collections.nCopies(10, this::readBankFiles));
+      steps.addAll(Collections.nCopies(8, this::readBankFiles));
       steps.addAll(Collections.nCopies(5, this::editAndCreditList));
       steps.addAll(Collections.nCopies(3, this::creditAtDesk));
       steps.addAll(Collections.nCopies(2, () -> payouts.withdraw(pick(visitors))));
-      steps.addAll(Collections.nCopies(4, () -> payouts.order(true)));
+      steps.addAll(Collections.nCopies(3, this::payOut));
       steps.addAll(Collections.nCopies(2, this::backUp));
       steps.addAll(Collections.nCopies(2, this::restore));
-      steps.add(this::releaseHolds);
       steps.add(this::killProcess);
       Collections.shuffle(steps, random);
       for (Step step : steps) {
@@ -364,6 +363,24 @@ final class GatewayScenario {
     assertNoExcess();
   }
 
+  /** Orders payouts before and after the bank has acted on them, with more or less knowledge. */
+  private void payOut() throws Exception {
+    if (random.nextBoolean()) {
+      releaseHolds();
+    }
+    payouts.order(true);
+    if (random.nextInt(3) > 0) {
+      bank.executeOrders();
+    }
+    if (random.nextBoolean()) {
+      bank.returnPayout();
+    }
+    if (random.nextBoolean()) {
+      readBankFiles();
+    }
+    payouts.order(true);
+  }
+
   private void releaseHolds() throws IOException {
     read(List.of(bank.fullStatement()), false);
     payouts.releaseHolds();
@@ -393,6 +410,7 @@ final class GatewayScenario {
     }
     releaseHolds();
     payouts.order(false);
+    payouts.order(false); // This one must be empty.
     bank.executeOrders();
     JsonNode last =
         gateway.attempt(List.of("credit", "--file=" + save(List.of(bank.fullStatement()))));

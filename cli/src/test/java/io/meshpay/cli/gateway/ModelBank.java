@@ -153,9 +153,15 @@ final class ModelBank {
     queued.clear();
   }
 
+  /** A payout that is returned again gets a later booking day; see "Limits" in docs/bank.md. */
   void returnPayout() {
     if (!paid.isEmpty()) {
       Transfer back = paid.remove(random.nextInt(paid.size()));
+      if (entries.stream()
+          .filter(each -> each.kind() == Kind.RETURN && each.day().equals(today))
+          .anyMatch(each -> each.text().equals(back.recipient()))) {
+        closeDay();
+      }
       book(Kind.RETURN, back.cents(), back.recipient(), back.endToEndId());
     }
   }
