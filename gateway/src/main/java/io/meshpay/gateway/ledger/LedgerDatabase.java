@@ -40,6 +40,14 @@ public final class LedgerDatabase {
         set_config('idle_in_transaction_session_timeout', '15s', false),
         set_config('lock_timeout', '20s', false)""";
 
+  /**
+   * With its default lock, Flyway commits a migration and its history row on two connections, and a
+   * crash between them leaves a ledger that cannot be opened. With a session lock it uses one
+   * transaction (useSingleConnection in Flyway's PostgreSQLDatabase).
+   */
+  private static final Map<String, String> ATOMIC_MIGRATIONS =
+      Map.of("flyway.postgresql.transactional.lock", "false");
+
   private LedgerDatabase() {}
 
   /** Whether a text names a PostgreSQL, not a file. */
@@ -142,6 +150,7 @@ public final class LedgerDatabase {
       database = new HikariDataSource(config);
       Flyway schema =
           Flyway.configure()
+              .configuration(isServer(config.getJdbcUrl()) ? ATOMIC_MIGRATIONS : Map.of())
               .dataSource(database)
               .locations(MIGRATIONS)
               .placeholders(Map.of("identity", identity))
