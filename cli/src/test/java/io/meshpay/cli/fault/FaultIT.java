@@ -107,7 +107,7 @@ final class FaultIT {
 
   /** The people reach all authorities, and these don't reach each other. */
   @Test
-  void whileAuthoritiesHearNoQuorumWithdrawalsWaitAndPaymentsGoOn() throws Exception {
+  void whileAuthoritiesHearNoQuorumWithdrawalsAreRefusedAndPaymentsGoOn() throws Exception {
     payers.start();
     for (int from = 1; from <= AUTHORITIES; from++) {
       for (int to = 1; to <= AUTHORITIES; to++) {
@@ -126,7 +126,10 @@ final class FaultIT {
     committee.awaitContact("CONNECTED");
     Process gateway = committee.startGateway();
     try {
-      String paidOut = withdraw(ExitCode.DONE, "resume", "--timeout", "60");
+      String resumed = withdraw(ExitCode.DONE, "resume");
+      assertTrue(resumed.contains("nothing_pending"), "nothing was signed: " + resumed);
+      String paidOut =
+          withdraw(ExitCode.DONE, "withdraw", "--to", "bank", "--amount", "20", "--timeout", "60");
       assertTrue(paidOut.contains("\"status\":\"paid_out\""), paidOut);
       assertFalse(withdraw(ExitCode.DONE, "balance").contains("\"lockedUnits\":\"2000\""));
     } finally {
