@@ -405,6 +405,14 @@ final class AuthorityNode implements Node {
     slow(1);
     storage.journalDisk().failAfter(Long.MAX_VALUE);
     makeRoom();
+    try {
+      var _ = storage.journalDisk().list();
+    } catch (IOException e) {
+      // It failed outside the pipeline, which would notice only at its next write.
+      if (isUp()) {
+        stop(true);
+      }
+    }
   }
 
   /** There is room on its disk again, as it finds out by itself. */
