@@ -10,6 +10,7 @@ import io.meshpay.protocol.message.AccountInfoResponse;
 import io.meshpay.protocol.message.ErrorMessage;
 import io.meshpay.protocol.message.Heartbeat;
 import io.meshpay.protocol.message.Message;
+import io.meshpay.protocol.message.SettlementResponse;
 import io.meshpay.protocol.sbe.HeartbeatDecoder;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -120,7 +121,7 @@ public final class Peers implements Chains.Others {
     isGossipExpected = settings.isOnRadio();
     this.surroundings = surroundings;
     heartbeats = new Heartbeats(committee, self, signer, verifier);
-    replicas = new ReplicaCheck(committee.members().size(), own, surroundings, () -> ++requestIds);
+    replicas = new ReplicaCheck(committee.members().size(), surroundings, () -> ++requestIds);
     for (int i = 0; i < committee.members().size(); i++) {
       others.add(new Peer(i));
     }
@@ -411,6 +412,9 @@ public final class Peers implements Chains.Others {
         && refusal.code() == ErrorCode.UNSUPPORTED
         && refusal.requestTemplateId() == HeartbeatDecoder.TEMPLATE_ID) {
       unreachable(authority); // It is of a version without heartbeats.
+    }
+    if (answer instanceof SettlementResponse given) {
+      replicas.onAnswer(authority, given.receipt());
     }
     if (answer instanceof AccountInfoResponse given) {
       replicas.onAnswer(authority, given.info());

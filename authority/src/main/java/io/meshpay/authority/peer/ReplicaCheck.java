@@ -2,23 +2,25 @@ package io.meshpay.authority.peer;
 
 import io.meshpay.protocol.message.AccountInfo;
 import io.meshpay.protocol.message.AccountInfoRequest;
+import io.meshpay.protocol.message.Settlement;
+import io.meshpay.protocol.message.SettlementRequest;
 import io.meshpay.protocol.value.PublicKey;
-import io.meshpay.state.rules.AccountView;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Establishes how much of this authority's journal each other member has applied durably, so that
  * no segment is deleted that a member still needs.
  *
  * <p>A heartbeat whose state digest equals one of this authority's confirms everything up to that
- * point. Under constant load digests never match, so members are then asked about the accounts in
- * the old segments. Heartbeats and responses are both sent only after fsync. Nothing is persisted:
- * after a restart nothing is deleted until the members have confirmed it again.
+ * point. Under constant load digests never match, so members are then asked about the accounts and
+ * receipts in the old segments. Heartbeats and responses are both sent only after fsync. Nothing is
+ * persisted: after a restart nothing is deleted until the members have confirmed it again.
  *
  * <p>The public methods are for any thread, the others for the thread of {@link Peers}.
  */
@@ -27,31 +29,41 @@ public final class ReplicaCheck {
   private static final int WINDOW = 16;
 
   /**
-   * What a member must have applied of one account.
+   * What a member must have applied: an account's orders up to a sequence number, or a receipt.
    *
-   * @param sequenceNumber the highest one that was executed
-   * @param hasReceipt whether a withdrawal has ended
+   * @param receipt if not null, the member must hold it or one that it does not supersede. That the
+   *     withdrawal has ended there is not enough, as this may be the only copy of the prevailing
+   *     receipt
    */
-  public record Requirement(PublicKey account, long sequenceNumber, boolean hasReceipt) {
-    /** Combines two requirements of one account. */
-    public Requirement and(Requirement other) {
-      return new Requirement(
-          account, Math.max(sequenceNumber, other.sequenceNumber), hasReceipt || other.hasReceipt);
+  public record Requirement(PublicKey account, long sequenceNumber, @Nullable Settlement receipt) {
+    /** Equal for requirements that one request settles. */
+    public Subject subject() {
+      return new Subject(account, receipt == null ? Subject.ORDERS : sequenceNumber);
     }
+
+    /** The stricter of two requirements with the same subject. */
+    public Requirement and(Requirement other) {
+      if (receipt != null && other.receipt != null) {
+        return other.receipt.supersedes(receipt) ? other : this;
+      }
+      return other.sequenceNumber > sequenceNumber ? other : this;
+    }
+  }
+
+  /** An account's orders, or its withdrawal with that sequence number. */
+  public record Subject(PublicKey account, long withdrawal) {
+    private static final long ORDERS = -1;
   }
 
   private record Challenge(long lastPosition, List<Requirement> required) {}
 
-  private final OwnState own;
   private final Peers.Surroundings surroundings;
   private final LongSupplier requestIds;
   private final AtomicLongArray confirmed;
   private final Round[] rounds;
   private volatile Challenge challenge = new Challenge(0, List.of());
 
-  ReplicaCheck(
-      int members, OwnState own, Peers.Surroundings surroundings, LongSupplier requestIds) {
-    this.own = own;
+  ReplicaCheck(int members, Peers.Surroundings surroundings, LongSupplier requestIds) {
     this.surroundings = surroundings;
     this.requestIds = requestIds;
     confirmed = new AtomicLongArray(members);
@@ -93,36 +105,28 @@ public final class ReplicaCheck {
     if (!rounds[authority].challenge.equals(current)) {
       rounds[authority] = new Round(current);
     }
-    List.copyOf(rounds[authority].open.keySet()).forEach(key -> send(authority, key));
+    List.copyOf(rounds[authority].open.values()).forEach(open -> send(authority, open));
     fillWindow(authority, rounds[authority]);
   }
 
   void onAnswer(int authority, AccountInfo info) {
-    Round round = rounds[authority];
-    Requirement required = round.open.get(info.account());
-    if (required == null || info.nextSequenceNumber() <= required.sequenceNumber()) {
-      return;
+    Requirement required = rounds[authority].open.get(new Subject(info.account(), Subject.ORDERS));
+    if (required != null && info.nextSequenceNumber() > required.sequenceNumber()) {
+      satisfy(authority, required);
     }
-    if (!required.hasReceipt()
-        || info.balances().stream().allMatch(balance -> balance.locked().signum() == 0)) {
-      satisfy(authority, round, required);
-      return;
-    }
-    // An account has one open withdrawal at most, so a later one proves that the earlier has ended.
-    own.progress(
-        List.of(info.account()),
-        found -> {
-          long later = found.getFirst().openWithdrawal();
-          if (later != AccountView.NONE && info.nextSequenceNumber() > later) {
-            satisfy(authority, round, required);
-          }
-        });
   }
 
-  private void satisfy(int authority, Round round, Requirement required) {
-    if (round.equals(rounds[authority]) && round.open.remove(required.account()) != null) {
-      fillWindow(authority, round);
+  void onAnswer(int authority, Settlement held) {
+    Requirement required =
+        rounds[authority].open.get(new Subject(held.account(), held.sequenceNumber()));
+    if (required != null && required.receipt() != null && !required.receipt().supersedes(held)) {
+      satisfy(authority, required);
     }
+  }
+
+  private void satisfy(int authority, Requirement required) {
+    rounds[authority].open.remove(required.subject());
+    fillWindow(authority, rounds[authority]);
   }
 
   private void fillWindow(int authority, Round round) {
@@ -132,22 +136,27 @@ public final class ReplicaCheck {
     }
     while (round.open.size() < WINDOW && round.next < required.size()) {
       Requirement next = required.get(round.next++);
-      round.open.put(next.account(), next);
-      send(authority, next.account());
+      round.open.put(next.subject(), next);
+      send(authority, next);
     }
     if (round.open.isEmpty()) {
       confirm(authority, round.challenge.lastPosition());
     }
   }
 
-  private void send(int authority, PublicKey account) {
-    surroundings.send(authority, new AccountInfoRequest(requestIds.getAsLong(), account));
+  private void send(int authority, Requirement required) {
+    long id = requestIds.getAsLong();
+    surroundings.send(
+        authority,
+        required.receipt() == null
+            ? new AccountInfoRequest(id, required.account())
+            : new SettlementRequest(id, required.account(), required.sequenceNumber()));
   }
 
   /** One member's progress through a challenge. */
   private static final class Round {
     final Challenge challenge;
-    final Map<PublicKey, Requirement> open = new LinkedHashMap<>();
+    final Map<Subject, Requirement> open = new LinkedHashMap<>();
     int next;
     boolean isVoid;
 

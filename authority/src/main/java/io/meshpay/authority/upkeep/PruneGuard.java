@@ -5,7 +5,6 @@ import io.meshpay.authority.peer.ReplicaCheck.Requirement;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.message.Settlement;
 import io.meshpay.protocol.order.Order;
-import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.state.disk.ReadableDisk;
 import io.meshpay.state.journal.JournalIdentity;
 import io.meshpay.state.journal.JournalReader;
@@ -28,7 +27,7 @@ public final class PruneGuard {
   private static final Logger LOG = LoggerFactory.getLogger(PruneGuard.class);
 
   /** Bounds the memory of one round of confirmations. */
-  private static final int ACCOUNTS_MAX = 1 << 16;
+  private static final int REQUIREMENTS_MAX = 1 << 16;
 
   private static final int POSITIONS_AT_ONCE = 4096;
 
@@ -98,11 +97,11 @@ public final class PruneGuard {
   }
 
   private void ask(long firstPosition, long lastPosition) throws IOException {
-    Map<PublicKey, Requirement> required = new LinkedHashMap<>();
+    Map<ReplicaCheck.Subject, Requirement> required = new LinkedHashMap<>();
     long read;
     try (JournalReader reader = JournalReader.open(journal, identity)) {
       read = Math.max(firstPosition, reader.firstPosition()) - 1;
-      while (read < lastPosition && required.size() < ACCOUNTS_MAX) {
+      while (read < lastPosition && required.size() < REQUIREMENTS_MAX) {
         long to = Math.min(lastPosition, read + POSITIONS_AT_ONCE);
         reader.forEach(read + 1, to, record -> collect(record, required));
         read = to;
@@ -114,21 +113,22 @@ public final class PruneGuard {
     askedAtNanos = nanoClock.getAsLong();
   }
 
-  private static void collect(JournalRecord record, Map<PublicKey, Requirement> required) {
+  private static void collect(
+      JournalRecord record, Map<ReplicaCheck.Subject, Requirement> required) {
     Requirement found =
         switch (record.kind()) {
           case VOTE -> null;
           case EXECUTION -> {
             Order order = Order.read(record.orderKind(), record.order(), 0);
-            yield new Requirement(order.payer(), order.sequenceNumber(), false);
+            yield new Requirement(order.payer(), order.sequenceNumber(), null);
           }
           case SETTLEMENT -> {
             Settlement receipt = Settlement.readBlock(record.settlement(), 0);
-            yield new Requirement(receipt.account(), receipt.sequenceNumber(), true);
+            yield new Requirement(receipt.account(), receipt.sequenceNumber(), receipt);
           }
         };
     if (found != null) {
-      required.merge(found.account(), found, Requirement::and);
+      required.merge(found.subject(), found, Requirement::and);
     }
   }
 

@@ -6,7 +6,12 @@ import io.meshpay.authority.peer.ReplicaCheck.Requirement;
 import io.meshpay.protocol.message.AccountInfo;
 import io.meshpay.protocol.message.AccountInfoRequest;
 import io.meshpay.protocol.message.Balance;
+import io.meshpay.protocol.message.Settlement;
+import io.meshpay.protocol.message.SettlementRequest;
+import io.meshpay.protocol.sbe.Outcome;
+import io.meshpay.protocol.value.Digest;
 import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.protocol.value.Signature;
 import io.meshpay.testing.TestCommittee;
 import java.math.BigInteger;
 import java.util.List;
@@ -29,7 +34,7 @@ final class ReplicaCheckTest {
   void everyAccountMustBeConfirmed() {
     List<Requirement> required =
         IntStream.rangeClosed(1, 40)
-            .mapToObj(i -> new Requirement(TestCommittee.key(i).publicKey(), 4, false))
+            .mapToObj(i -> new Requirement(TestCommittee.key(i).publicKey(), 4, null))
             .toList();
     check.ask(90, required);
     check.poll(1);
@@ -47,21 +52,32 @@ final class ReplicaCheckTest {
   }
 
   @Test
-  void aLockBlocksAReceiptUnlessItBelongsToALaterWithdrawal() {
-    check.ask(90, List.of(new Requirement(PAYER, 4, true)));
+  void aReceiptIsConfirmedOnlyByOneThatItDoesNotSupersede() {
+    Settlement settled = receipt(Outcome.SETTLED);
+    Settlement voided = receipt(Outcome.VOIDED);
+    check.ask(
+        90, List.of(new Requirement(PAYER, 4, voided).and(new Requirement(PAYER, 4, settled))));
     check.poll(1);
-    answer(PAYER, 9, 5);
-    replicas.openWithdrawal = 9;
-    answer(PAYER, 9, 5);
+    assertEquals(
+        List.of(new Neighbourhood.Sent(1, new SettlementRequest(1, PAYER, 4))),
+        replicas.around.sent);
+    answer(PAYER, 9, 0);
+    check.onAnswer(1, settled);
     assertEquals(0, check.confirmedPosition(1));
-    answer(PAYER, 10, 5);
+    check.onAnswer(1, voided);
     assertEquals(90, check.confirmedPosition(1));
+  }
+
+  private static Settlement receipt(Outcome outcome) {
+    Digest order = Digest.of(new byte[Digest.BYTES]);
+    Signature signature = Signature.of(new byte[Signature.BYTES]);
+    return new Settlement(0, 1, 0, outcome, order, PAYER, 4, 0, signature);
   }
 
   @Test
   void aMemberThatLostDataCannotConfirmTheCurrentRange() {
     check.confirm(1, 50);
-    check.ask(90, List.of(new Requirement(PAYER, 4, false)));
+    check.ask(90, List.of(new Requirement(PAYER, 4, null)));
     check.poll(1);
     check.forget(1);
     check.poll(1);
