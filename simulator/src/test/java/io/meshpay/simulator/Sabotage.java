@@ -92,6 +92,10 @@ public final class Sabotage {
     return true;
   }
 
+  public static boolean yes(Object callee, int first) {
+    return true;
+  }
+
   public static boolean yes(Object callee, Object first) {
     return true;
   }
