@@ -125,11 +125,10 @@ final class WalletWithdraw extends WalletSubcommand {
       throws CommandFailure, IOException, WalletException {
     try (Connection connection = Connection.open(committee, network, spec.commandLine().getErr())) {
       WalletSession session = connection.session(opened, next);
-      if (!session.recoverWithdrawal()) {
-        throw CommandFailure.noQuorum(
-            "no quorum answered, so it is unknown whether a withdrawal is unfinished; try again later");
-      }
-      output.warn(session.notice());
+      output.warn(
+          session.recoverWithdrawal()
+              ? session.notice()
+              : "no quorum answered, so it is unknown whether a copy of this wallet has begun a withdrawal");
     }
   }
 
