@@ -18,5 +18,11 @@ public enum AuthorityState {
   /** Responding to the accepted requests before it exits. */
   STOPPING,
   /** Exiting after a bug or a hardware failure. */
-  FAILED
+  FAILED,
+  /** Waiting for the link and the opening of the first epoch in which its key is a member. */
+  STANDBY,
+  /** Not voting, because its epoch is ending. It continues when the next epoch starts. */
+  CHANGING,
+  /** No longer a member. It serves links, openings and the history of its epochs. */
+  RETIRED
 }
