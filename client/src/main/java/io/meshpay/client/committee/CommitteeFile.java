@@ -8,7 +8,7 @@ import java.nio.file.Path;
 
 /** Reads {@code committee.json}. The file is public, so its permissions are not checked. */
 public final class CommitteeFile {
-  /** The maximum file size. A committee of 100 authorities needs a quarter of it. */
+  /** The maximum file size. It has room for the longest chain of committees. */
   public static final int BYTES_MAX = CommitteeReader.COMMITTEE_BYTES_MAX;
 
   private CommitteeFile() {}

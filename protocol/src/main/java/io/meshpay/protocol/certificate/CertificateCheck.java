@@ -62,6 +62,9 @@ public final class CertificateCheck {
   /** The batch index of each signature, by its key in {@link #signatureCache}. */
   private final Map<Digest, Integer> entries = new HashMap<>();
 
+  /** The checker of the earlier epoch that was used last; histories are sorted by epoch. */
+  private @Nullable CertificateCheck earlier;
+
   public CertificateCheck(Committee committee, SignatureVerifier verifier) {
     this(committee, verifier, null);
   }
@@ -135,6 +138,24 @@ public final class CertificateCheck {
     return signed.isValid() ? checkRules(certificate.order()) : signed;
   }
 
+  /**
+   * Verifies a certificate of this or an earlier epoch, with the committee of its own epoch. Use it
+   * for history and for your own records. A certificate of an earlier epoch does not prove a new
+   * payment, because that epoch's keys may have leaked since.
+   */
+  public Verdict checkAnyEpoch(Certificate certificate) {
+    Committee signers = committee.chain().of(certificate.epoch());
+    if (signers == null || signers.epoch() == committee.epoch()) {
+      return check(certificate);
+    }
+    CertificateCheck check = earlier;
+    if (check == null || check.committee.epoch() != signers.epoch()) {
+      check = new CertificateCheck(signers, verifier, signatureCache);
+      earlier = check;
+    }
+    return check.check(certificate);
+  }
+
   private Verdict checkRules(Order order) {
     ErrorCode refusal = OrderRules.refusalOfCertificate(committee, order);
     if (refusal == null) {
@@ -157,7 +178,7 @@ public final class CertificateCheck {
   /** Queues all signatures of a certificate, as {@link #readAhead(Order)} does for an order. */
   public void readAhead(Certificate certificate) {
     List<SignedLeaf> votes = certificate.votes();
-    if (votes.size() > committee.members().size()) {
+    if (votes.size() > committee.members().size() || certificate.epoch() != committee.epoch()) {
       return;
     }
     verifyAheadUnlessRoomFor(votes.size() + 1);

@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  * The authorities, gateways and tokens of a MeshPay network for one epoch. This is the public
  * configuration that every node and client needs, and it is sufficient to verify a receipt.
  * Instances are immutable, and the constructor rejects invalid ones.
+ *
+ * <p>A committee knows its predecessors; see {@link #chain}. The first one is the genesis
+ * committee.
  */
 public final class Committee {
   /** The maximum number of authorities. */
@@ -37,12 +40,14 @@ public final class Committee {
   private final List<Token> tokens;
   private final Map<Integer, Token> tokensById = new HashMap<>();
   private final Map<String, Token> tokensBySymbol = new HashMap<>();
+  private final Lineage lineage;
+  private final Committee genesis;
   private final long totalPower;
   private final Digest id;
   private final SigningContext signingContext;
 
   /**
-   * Creates and validates a committee.
+   * Creates and validates a genesis committee.
    *
    * @param epoch at least 1; every membership change starts a new epoch
    * @param genesisDigest the digest of the opening balances, see {@link Genesis#digest()}
@@ -55,6 +60,19 @@ public final class Committee {
       List<AuthorityMember> members,
       List<GatewayMember> gateways,
       List<Token> tokens) {
+    this(epoch, genesisDigest, members, gateways, tokens, Lineage.GENESIS);
+  }
+
+  private Committee(
+      long epoch,
+      Digest genesisDigest,
+      List<AuthorityMember> members,
+      List<GatewayMember> gateways,
+      List<Token> tokens,
+      Lineage lineage) {
+    this.lineage = lineage;
+    Committee previous = lineage.previous();
+    genesis = previous == null ? this : previous.genesis;
     this.epoch = epoch;
     this.genesisDigest = genesisDigest;
     this.members = List.copyOf(members);
@@ -70,7 +88,101 @@ public final class Committee {
     totalPower = addPowers();
     indexTokens();
     id = CommitteeId.compute(this);
-    signingContext = new SigningContext(epoch, id);
+    signingContext = new SigningContext(epoch, id, genesis.epoch, genesis.id);
+  }
+
+  /**
+   * Returns this genesis committee with unfreezing enabled. It has another id, and clients of
+   * versions without epochs refuse its file.
+   */
+  public Committee withEpochs() {
+    return requiresEpochs() ? this : with(new Lineage(null, null, Set.of(), true));
+  }
+
+  /**
+   * Returns the same committee with other endpoints.
+   *
+   * @throws InvalidCommitteeException if anything but endpoints differs
+   */
+  public Committee withEndpointsOf(List<AuthorityMember> members, List<GatewayMember> gateways) {
+    Committee moved = new Committee(epoch, genesisDigest, members, gateways, tokens, lineage);
+    check(moved.id.equals(id), "only the endpoints of a committee can change within an epoch");
+    return moved;
+  }
+
+  /**
+   * Returns a draft of the next epoch's committee. It joins the chain when a quorum of this
+   * committee has sealed it; see {@link CommitteeChain#extend}.
+   *
+   * @param openingDigest the digest of the state with which the epoch starts
+   * @param retired the indexes of all revoked gateways, including those revoked earlier
+   * @throws InvalidCommitteeException if the committee is invalid, or may not follow this one
+   */
+  public Committee successor(
+      Digest openingDigest,
+      List<AuthorityMember> members,
+      List<GatewayMember> gateways,
+      Set<Integer> retired,
+      List<Token> tokens) {
+    Lineage next = new Lineage(this, null, Set.copyOf(retired), true);
+    Committee draft = new Committee(epoch + 1, openingDigest, members, gateways, tokens, next);
+    SuccessionRules.check(this, draft);
+    return draft;
+  }
+
+  /** Returns this draft with the link that seals it, which the caller has verified. */
+  Committee sealedBy(CommitteeLink link) {
+    return with(new Lineage(lineage.previous(), link, lineage.retired(), true));
+  }
+
+  private Committee with(Lineage other) {
+    return new Committee(epoch, genesisDigest, members, gateways, tokens, other);
+  }
+
+  Lineage lineage() {
+    return lineage;
+  }
+
+  Committee genesis() {
+    return genesis;
+  }
+
+  /** Returns the chain of committees that ends with this one. */
+  public CommitteeChain chain() {
+    return new CommitteeChain(this);
+  }
+
+  /**
+   * Returns whether clients must support epochs, and may therefore unfreeze accounts. This holds
+   * after the first change, and for a genesis committee that was created {@link #withEpochs}.
+   */
+  public boolean requiresEpochs() {
+    return lineage.requiresEpochs();
+  }
+
+  /** Returns the digest that identifies the ledger in all epochs: that of the opening balances. */
+  public Digest ledgerId() {
+    return genesis.genesisDigest;
+  }
+
+  /** Returns the id of the genesis committee, for which orders are signed in all epochs. */
+  public Digest genesisId() {
+    return genesis.id;
+  }
+
+  /** Returns the epoch of the genesis committee. */
+  public long genesisEpoch() {
+    return genesis.epoch;
+  }
+
+  /** Returns whether the gateway at this index has been revoked. The index may be untrusted. */
+  public boolean isRetired(int gatewayIndex) {
+    return lineage.retired().contains(gatewayIndex);
+  }
+
+  /** Returns the indexes of the revoked gateways, which stay in {@link #gateways}. */
+  public Set<Integer> retiredGateways() {
+    return lineage.retired();
   }
 
   /** Returns whether {@code text} is a valid authority or gateway name. */
@@ -82,6 +194,10 @@ public final class Committee {
     return epoch;
   }
 
+  /**
+   * Returns the digest of the state with which this epoch starts: the opening balances in the
+   * genesis epoch, and the opening in later ones. To identify the ledger, use {@link #ledgerId}.
+   */
   public Digest genesisDigest() {
     return genesisDigest;
   }
@@ -166,11 +282,9 @@ public final class Committee {
   @Override
   public boolean equals(@Nullable Object other) {
     return other instanceof Committee that
-        && epoch == that.epoch
-        && genesisDigest.equals(that.genesisDigest)
+        && id.equals(that.id)
         && members.equals(that.members)
-        && gateways.equals(that.gateways)
-        && tokens.equals(that.tokens);
+        && gateways.equals(that.gateways);
   }
 
   @Override
@@ -241,7 +355,7 @@ public final class Committee {
     }
   }
 
-  private static void check(boolean holds, String message) {
+  static void check(boolean holds, String message) {
     if (!holds) {
       throw new InvalidCommitteeException(message);
     }

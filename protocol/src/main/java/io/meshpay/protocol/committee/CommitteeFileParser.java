@@ -14,8 +14,15 @@ final class CommitteeFileParser {
   private CommitteeFileParser() {}
 
   static void read(Reader reader, Function<StrictJson, Map<String, Runnable>> fieldsOf) {
+    read(reader, fieldsOf, _ -> Map.of());
+  }
+
+  static void read(
+      Reader reader,
+      Function<StrictJson, Map<String, Runnable>> fieldsOf,
+      Function<StrictJson, Map<String, Runnable>> optionalOf) {
     try {
-      StrictJson.read(reader, fieldsOf);
+      StrictJson.read(reader, fieldsOf, optionalOf);
     } catch (InvalidJsonException e) {
       throw new InvalidCommitteeException(String.valueOf(e.getMessage()), e);
     }

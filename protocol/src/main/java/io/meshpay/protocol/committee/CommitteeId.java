@@ -17,13 +17,17 @@ import java.nio.charset.StandardCharsets;
  *       voting power (i64);
  *   <li>the number of gateways (u16), then for each: name length (u8), name and key (32 bytes);
  *   <li>the number of tokens (u16), then for each: id (u32), symbol length (u8), symbol and
- *       decimals (u8).
+ *       decimals (u8);
+ *   <li>only if the committee {@linkplain Committee#requiresEpochs requires epochs}: the ids of the
+ *       genesis committee and of the previous one (32 bytes each; zeros in the genesis committee),
+ *       and the revoked gateways (u16, with bit i set for index i).
  * </ol>
  */
 final class CommitteeId {
   private static final byte[] TAG = "MeshPay committe".getBytes(StandardCharsets.US_ASCII);
   private static final int NAME_BYTES_MAX = 32;
-  private static final int FIXED_BYTES = TAG.length + Long.BYTES + Digest.BYTES + 3 * Short.BYTES;
+  private static final int FIXED_BYTES =
+      TAG.length + Long.BYTES + 3 * Digest.BYTES + 4 * Short.BYTES;
   private static final int MEMBER_BYTES_MAX = 1 + NAME_BYTES_MAX + Digest.BYTES + Long.BYTES;
 
   private CommitteeId() {}
@@ -46,10 +50,24 @@ final class CommitteeId {
     for (Token token : committee.tokens()) {
       putText(bytes.putInt(token.id()), token.symbol()).put((byte) token.decimals());
     }
+    if (committee.requiresEpochs()) {
+      putLineage(bytes, committee);
+    }
     return Sha256.of(bytes.flip());
   }
 
-  private static ByteBuffer putText(ByteBuffer bytes, String text) {
+  private static void putLineage(ByteBuffer bytes, Committee committee) {
+    Committee previous = committee.lineage().previous();
+    if (previous == null) {
+      bytes.put(new byte[2 * Digest.BYTES]);
+    } else {
+      bytes.put(previous.genesisId().toBytes()).put(previous.id().toBytes());
+    }
+    bytes.putShort(
+        (short) committee.retiredGateways().stream().mapToInt(index -> 1 << index).sum());
+  }
+
+  static ByteBuffer putText(ByteBuffer bytes, String text) {
     byte[] encoded = text.getBytes(StandardCharsets.UTF_8);
     return bytes.put((byte) encoded.length).put(encoded);
   }

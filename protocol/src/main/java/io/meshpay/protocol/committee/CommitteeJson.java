@@ -1,13 +1,22 @@
 package io.meshpay.protocol.committee;
 
+import io.meshpay.protocol.crypto.SignatureVerifier;
+import io.meshpay.protocol.crypto.SignatureVerifiers;
 import io.meshpay.protocol.json.StrictJson;
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.protocol.value.PublicKey;
 import java.io.Reader;
 import java.io.StringReader;
 import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,8 +32,15 @@ import org.jspecify.annotations.Nullable;
  * <p>64-bit numbers are decimal strings. All fields are required except a gateway's endpoint.
  * Unknown fields are skipped for forward compatibility (see {@link StrictJson}) and do not affect
  * the committee id.
+ *
+ * <p>The file of a later epoch also has {@code "requires":["epochs"]}, the genesis committee as
+ * {@code "genesis"}, the chain's links in base64url as {@code "links"}, and {@code "retired":true}
+ * in revoked gateways. The links are verified, and must lead to the committee that the file
+ * describes; only its endpoints may be edited.
  */
 public final class CommitteeJson {
+  private static final String EPOCHS = "epochs";
+
   private CommitteeJson() {}
 
   /**
@@ -37,30 +53,50 @@ public final class CommitteeJson {
     return read(new StringReader(text));
   }
 
-  /** Like {@link #parse}, but reads from a reader, which is left open. */
+  /** Like {@link #parse(String)}, but verifies the links with the given verifier. */
+  public static Committee parse(String text, SignatureVerifier verifier) {
+    return read(new StringReader(text), () -> verifier);
+  }
+
+  /** Like {@link #parse(String)}, but reads from a reader, which is left open. */
   public static Committee read(Reader reader) {
+    return read(reader, SignatureVerifiers::ready);
+  }
+
+  private static Committee read(Reader reader, Supplier<SignatureVerifier> verifier) {
     Draft draft = new Draft();
-    CommitteeFileParser.read(reader, draft::fields);
-    return draft.committee();
+    CommitteeFileParser.read(reader, draft::fields, draft::chainFields);
+    return draft.genesis == null
+        ? draft.genesisCommittee()
+        : draft.laterCommittee(draft.genesis, verifier.get());
   }
 
   /** Returns the JSON form that {@link #parse} reads. None of the strings needs escaping. */
   public static String write(Committee committee) {
-    return """
-    {
-      "epoch": "%d",
-      "genesisDigest": "%s",
-      "authorities": [%s],
-      "gateways": [%s],
-      "tokens": [%s]
+    List<String> fields = new ArrayList<>();
+    if (committee.requiresEpochs()) {
+      fields.add("\"requires\": [\"" + EPOCHS + "\"]");
     }
-    """
-        .formatted(
-            committee.epoch(),
-            committee.genesisDigest().toHex(),
-            lines(committee.members().stream().map(CommitteeJson::write).toList()),
-            lines(committee.gateways().stream().map(CommitteeJson::write).toList()),
-            lines(committee.tokens().stream().map(CommitteeJson::write).toList()));
+    fields.add("\"epoch\": \"" + committee.epoch() + "\"");
+    fields.add("\"genesisDigest\": \"" + committee.genesisDigest().toHex() + "\"");
+    fields.add(array("authorities", committee.members().stream().map(CommitteeJson::write)));
+    fields.add(
+        array(
+            "gateways",
+            IntStream.range(0, committee.gateways().size())
+                .mapToObj(index -> writeGateway(committee, index))));
+    fields.add(array("tokens", committee.tokens().stream().map(CommitteeJson::write)));
+    if (committee.lineage().previous() != null) {
+      Committee.check(
+          committee.lineage().link() != null, "a draft cannot be written before it is sealed");
+      fields.add("\"genesis\": " + write(committee.genesis()).strip().replace("\n", "\n  "));
+      fields.add(array("links", committee.chain().links().stream().map(CommitteeJson::write)));
+    }
+    return "{\n  " + String.join(",\n  ", fields) + "\n}\n";
+  }
+
+  private static String write(CommitteeLink link) {
+    return '"' + Base64.getUrlEncoder().withoutPadding().encodeToString(link.toBytes()) + '"';
   }
 
   private static String write(AuthorityMember member) {
@@ -68,13 +104,15 @@ public final class CommitteeJson {
         .formatted(member.name(), member.key().toHex(), member.endpoint(), member.votingPower());
   }
 
-  private static String write(GatewayMember gateway) {
+  private static String writeGateway(Committee committee, int index) {
+    GatewayMember gateway = committee.gateways().get(index);
     Endpoint endpoint = gateway.endpoint();
-    return "{\"name\": \"%s\", \"key\": \"%s\"%s}"
+    return "{\"name\": \"%s\", \"key\": \"%s\"%s%s}"
         .formatted(
             gateway.name(),
             gateway.key().toHex(),
-            endpoint == null ? "" : ", \"endpoint\": \"" + endpoint + "\"");
+            endpoint == null ? "" : ", \"endpoint\": \"" + endpoint + "\"",
+            committee.isRetired(index) ? ", \"retired\": true" : "");
   }
 
   private static String write(Token token) {
@@ -82,8 +120,9 @@ public final class CommitteeJson {
         .formatted(token.id(), token.symbol(), token.decimals());
   }
 
-  private static String lines(List<String> objects) {
-    return objects.isEmpty() ? "" : "\n    " + String.join(",\n    ", objects) + "\n  ";
+  private static String array(String name, Stream<String> elements) {
+    String lines = elements.collect(Collectors.joining(",\n    "));
+    return "\"" + name + "\": [" + (lines.isEmpty() ? "" : "\n    " + lines + "\n  ") + "]";
   }
 
   /**
@@ -98,6 +137,10 @@ public final class CommitteeJson {
     private final List<AuthorityMember> members = new ArrayList<>();
     private final List<GatewayMember> gateways = new ArrayList<>();
     private final List<Token> tokens = new ArrayList<>();
+    private final Set<Integer> retired = new HashSet<>();
+    private final List<byte[]> links = new ArrayList<>();
+    private boolean requiresEpochs;
+    private @Nullable Draft genesis;
     private long epoch;
     private Digest genesisDigest = NO_DIGEST;
     private String name = "";
@@ -118,8 +161,48 @@ public final class CommitteeJson {
           "tokens", () -> json.array(() -> readToken(json)));
     }
 
-    Committee committee() {
-      return new Committee(epoch, genesisDigest, members, gateways, tokens);
+    Map<String, Runnable> chainFields(StrictJson json) {
+      return Map.of(
+          "requires", () -> requiresEpochs = json.requires(EPOCHS),
+          "genesis", () -> genesis = readGenesis(json),
+          "links", () -> json.array(() -> links.add(json.text(Base64.getUrlDecoder()::decode))));
+    }
+
+    private static Draft readGenesis(StrictJson json) {
+      Draft first = new Draft();
+      json.object(
+          first.fields(json),
+          Map.of("requires", () -> first.requiresEpochs = json.requires(EPOCHS)));
+      return first;
+    }
+
+    Committee genesisCommittee() {
+      Committee.check(links.isEmpty(), "the file has links, but field \"genesis\" is missing");
+      Committee.check(retired.isEmpty(), "only \"meshpay committee change\" can revoke a gateway");
+      Committee committee = new Committee(epoch, genesisDigest, members, gateways, tokens);
+      return requiresEpochs ? committee.withEpochs() : committee;
+    }
+
+    Committee laterCommittee(Draft first, SignatureVerifier verifier) {
+      CommitteeChain chain = first.genesisCommittee().chain();
+      try {
+        for (byte[] link : links) {
+          chain = chain.extend(CommitteeLink.parse(link), verifier);
+        }
+      } catch (InvalidLinkException e) {
+        throw new InvalidCommitteeException(String.valueOf(e.getMessage()), e);
+      }
+      Committee sealed = chain.current();
+      Committee.check(
+          sealed.epoch() == epoch,
+          "it is the file of epoch " + epoch + ", but its links end in epoch " + sealed.epoch());
+      Committee.check(
+          requiresEpochs
+              && sealed.genesisDigest().equals(genesisDigest)
+              && sealed.tokens().equals(tokens)
+              && sealed.retiredGateways().equals(retired),
+          "it differs from the committee that its last link seals; only endpoints may be edited");
+      return sealed.withEndpointsOf(members, gateways);
     }
 
     private void readMember(StrictJson json) {
@@ -139,8 +222,18 @@ public final class CommitteeJson {
       json.object(
           Map.of(
               "name", () -> name = json.text(), "key", () -> key = json.text(PublicKey::fromHex)),
-          Map.of("endpoint", () -> gatewayEndpoint = json.text(Endpoint::parse)));
+          Map.of(
+              "endpoint",
+              () -> gatewayEndpoint = json.text(Endpoint::parse),
+              "retired",
+              () -> readRetired(json)));
       gateways.add(new GatewayMember(name, key, gatewayEndpoint));
+    }
+
+    private void readRetired(StrictJson json) {
+      if (json.bool()) {
+        retired.add(gateways.size());
+      }
     }
 
     private void readToken(StrictJson json) {

@@ -20,7 +20,14 @@ public enum Domain {
   ANNOUNCEMENT("MeshPay announce"),
   HEARTBEAT("MeshPay beat"),
   SESSION_KEY("MeshPay session"),
-  STALL_NAME("MeshPay stall");
+  STALL_NAME("MeshPay stall"),
+  THAW_ORDER("MeshPay thaw"),
+  CHANGE_APPROVAL("MeshPay approve"),
+  CHANGE_KEY("MeshPay next key"),
+  CHANGE_COMMAND("MeshPay command"),
+  CHANGE_REPORT("MeshPay report"),
+  CHANGE_ACCEPT("MeshPay accept"),
+  COMMITTEE_SEAL("MeshPay seal");
 
   /** Length of a tag in bytes. */
   public static final int TAG_BYTES = 16;
@@ -29,6 +36,37 @@ public enum Domain {
 
   Domain(String tag) {
     this.tag = tag;
+  }
+
+  /**
+   * Returns whether messages in this domain are signed for the genesis committee in every epoch.
+   * These are the messages of payers and gateways, whose keys and signatures outlive a committee.
+   */
+  public boolean outlivesEpochs() {
+    return switch (this) {
+      case TRANSFER_ORDER,
+          WITHDRAWAL_ORDER,
+          DEPOSIT_ORDER,
+          THAW_ORDER,
+          VOID_REQUEST,
+          SETTLEMENT_RECEIPT,
+          STALL_NAME ->
+          true;
+      case VOTE_ROOT,
+          ACKNOWLEDGEMENT_ROOT,
+          ACCOUNT_INFO_ROOT,
+          JOURNAL_TREE_HEAD,
+          ANNOUNCEMENT,
+          HEARTBEAT,
+          SESSION_KEY,
+          CHANGE_APPROVAL,
+          CHANGE_KEY,
+          CHANGE_COMMAND,
+          CHANGE_REPORT,
+          CHANGE_ACCEPT,
+          COMMITTEE_SEAL ->
+          false;
+    };
   }
 
   /** Returns the tag as it is signed, padded to {@link #TAG_BYTES} bytes. */

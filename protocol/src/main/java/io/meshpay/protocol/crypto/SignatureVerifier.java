@@ -1,5 +1,8 @@
 package io.meshpay.protocol.crypto;
 
+import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.protocol.value.Signature;
+
 /**
  * Verifies Ed25519 signatures in batches. All implementations apply the same acceptance rule: the
  * cofactorless check of RFC 8032, section 5.1.7, with S below the group order, canonical encodings,
@@ -14,6 +17,14 @@ public interface SignatureVerifier {
    * never an exception.
    */
   void verify(SignatureBatch batch);
+
+  /** Verifies one signature. Allocates, so use {@link #verify} for frequent messages. */
+  default boolean isValid(PublicKey key, Signature signature, byte[] message) {
+    SignatureBatch one = new SignatureBatch(1);
+    int entry = one.add(key, signature, message, new byte[0]);
+    verify(one);
+    return one.isValid(entry);
+  }
 
   /**
    * Precomputes data for a few keys during idle time, to speed up later verification. A call takes

@@ -19,8 +19,8 @@ import java.util.function.Function;
  * FailureText#unreadable} to describe I/O errors.
  */
 public final class CommitteeReader {
-  /** The maximum size of a committee file. One with 100 authorities takes a quarter of this. */
-  public static final int COMMITTEE_BYTES_MAX = 256 * 1024;
+  /** The maximum size of a committee file. It has room for the longest chain of committees. */
+  public static final int COMMITTEE_BYTES_MAX = 4 * 1024 * 1024;
 
   private CommitteeReader() {}
 

@@ -58,12 +58,20 @@ public final class StrictJson {
    * @throws InvalidJsonException with the error and its location
    */
   public static void read(Reader reader, Function<StrictJson, Map<String, Runnable>> fieldsOf) {
+    read(reader, fieldsOf, _ -> Map.of());
+  }
+
+  /** Like {@link #read(Reader, Function)}, for a document that also has optional fields. */
+  public static void read(
+      Reader reader,
+      Function<StrictJson, Map<String, Runnable>> fieldsOf,
+      Function<StrictJson, Map<String, Runnable>> optionalOf) {
     try (JsonParser parser = parser(SavedText.withoutMark(reader))) {
       StrictJson json = new StrictJson(parser);
       if (parser.nextToken() == null) {
         throw new InvalidJsonException("the document is empty");
       }
-      json.object(fieldsOf.apply(json));
+      json.object(fieldsOf.apply(json), optionalOf.apply(json));
       if (parser.nextToken() != null) {
         throw json.wrong("unexpected content after the end");
       }
@@ -179,6 +187,23 @@ public final class StrictJson {
     }
   }
 
+  /**
+   * Reads a {@code requires} array in an object that supports one feature.
+   *
+   * @return whether the array names that feature
+   */
+  public boolean requires(String supported) {
+    Set<String> features = new HashSet<>();
+    array(
+        () -> {
+          if (!text().equals(supported)) {
+            refuseRequirement();
+          }
+          features.add(supported);
+        });
+    return !features.isEmpty();
+  }
+
   private void refuseRequirement() {
     throw wrong(
         "requires the feature \""
@@ -241,6 +266,14 @@ public final class StrictJson {
   public int integer() {
     expect(JsonToken.VALUE_NUMBER_INT, "a whole number");
     return parser.getIntValue();
+  }
+
+  /** Reads {@code true} or {@code false}. */
+  public boolean bool() {
+    if (parser.currentToken() != JsonToken.VALUE_TRUE) {
+      expect(JsonToken.VALUE_FALSE, "true or false");
+    }
+    return parser.getBooleanValue();
   }
 
   /** Returns an exception with the message and the current location in the document. */

@@ -21,7 +21,7 @@ public final class SettlementCheck {
 
   /** Returns whether a gateway of the committee signed the receipt in this epoch. */
   public boolean isReceipt(Settlement receipt) {
-    return receipt.epoch() == committee.epoch()
+    return receipt.epoch() == committee.genesisEpoch()
         && receipt.gateway() < committee.gateways().size()
         && isSigned(
             committee.gateways().get(receipt.gateway()).key(),
