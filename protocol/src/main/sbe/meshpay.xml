@@ -32,6 +32,7 @@
     <type name="Signature" primitiveType="uint8" length="64" description="Ed25519, RFC 8032 section 5.1.6"/>
     <type name="Uuid" primitiveType="uint8" length="16" description="RFC 9562, most significant byte first"/>
     <type name="ExternalAddress" primitiveType="uint8" length="128" description="UTF-8, zero-padded"/>
+    <type name="ListedTransfers" primitiveType="uint8" length="688" description="1 to 4 TransferOrders, zero-padded"/>
 
     <composite name="TransferOrder" description="172 bytes; the sender signs the first 108.">
       <ref name="orderId" type="Uuid"/>
@@ -69,6 +70,14 @@
       <ref name="signature" type="Signature"/>
     </composite>
 
+    <composite name="ThawOrder" description="793 bytes; the payer signs the SHA-256 of the first 729.">
+      <ref name="payer" type="PublicKey"/>
+      <type name="sequenceNumber" primitiveType="int64"/>
+      <type name="orderCount" primitiveType="uint8"/>
+      <ref name="orders" type="ListedTransfers"/>
+      <ref name="signature" type="Signature"/>
+    </composite>
+
     <composite name="SignedLeaf" description="70 bytes; the audit path follows as variable data.">
       <type name="authority" primitiveType="uint16"/>
       <type name="leafIndex" primitiveType="uint16"/>
@@ -92,6 +101,7 @@
       <validValue name="TRANSFER">1</validValue>
       <validValue name="WITHDRAWAL">2</validValue>
       <validValue name="DEPOSIT">3</validValue>
+      <validValue name="THAW">4</validValue>
     </enum>
     <enum name="Outcome" encodingType="uint8">
       <validValue name="SETTLED">1</validValue>
@@ -359,6 +369,65 @@
     <field name="nextPosition" id="3" type="int64"/>
   </sbe:message>
 
+  <!-- Committee changes and thaws. -->
+
+  <sbe:message name="LinkRequest" id="37" description="LINK_REQUEST: requests the link from an epoch to the next one.">
+    <field name="requestId" id="1" type="int64"/>
+    <field name="epoch" id="2" type="int64"/>
+    <field name="byteOffset" id="3" type="uint32"/>
+  </sbe:message>
+
+  <sbe:message name="LinkResponse" id="38" description="LINK_RESPONSE: one chunk of a link.">
+    <field name="requestId" id="1" type="int64"/>
+    <field name="epoch" id="2" type="int64"/>
+    <field name="totalBytes" id="3" type="uint32"/>
+    <field name="byteOffset" id="4" type="uint32"/>
+    <data name="chunk" id="5" type="varDataEncoding"/>
+  </sbe:message>
+
+  <sbe:message name="ChangeRequest" id="39" description="CHANGE_REQUEST: one step of a committee change.">
+    <field name="requestId" id="1" type="int64"/>
+    <data name="payload" id="2" type="varDataEncoding"/>
+  </sbe:message>
+
+  <sbe:message name="ChangeResponse" id="40" description="CHANGE_RESPONSE: a member's answer to a step of a committee change.">
+    <field name="requestId" id="1" type="int64"/>
+    <data name="payload" id="2" type="varDataEncoding"/>
+  </sbe:message>
+
+  <sbe:message name="RecertifyRequest" id="41" description="RECERTIFY_REQUEST: requests a vote on an order that an earlier epoch certified.">
+    <field name="requestId" id="1" type="int64"/>
+    <data name="certificate" id="2" type="varDataEncoding"/>
+  </sbe:message>
+
+  <sbe:message name="ThawRequest" id="42" description="THAW_REQUEST: requests a vote on a thaw; answered by TRANSFER_RESPONSE.">
+    <field name="requestId" id="1" type="int64"/>
+    <field name="epoch" id="2" type="int64"/>
+    <field name="order" id="3" type="ThawOrder"/>
+  </sbe:message>
+
+  <sbe:message name="ConflictRequest" id="44" description="CONFLICT_REQUEST: requests the orders that block an account.">
+    <field name="requestId" id="1" type="int64"/>
+    <field name="account" id="2" type="PublicKey"/>
+  </sbe:message>
+
+  <sbe:message name="ConflictResponse" id="45" description="CONFLICT_RESPONSE: an account's pending and carried orders; not signed.">
+    <field name="requestId" id="1" type="int64"/>
+    <field name="account" id="2" type="PublicKey"/>
+    <field name="nextSequenceNumber" id="3" type="int64"/>
+    <group name="orders" id="4" dimensionType="groupSizeEncoding">
+      <field name="kind" id="1" type="OrderKind"/>
+      <data name="order" id="2" type="varDataEncoding"/>
+    </group>
+    <data name="thaw" id="5" type="varDataEncoding"/>
+  </sbe:message>
+
+  <sbe:message name="ThawReceiptRequest" id="46" description="THAW_RECEIPT_REQUEST: requests a vote on a transfer that a final thaw has paid.">
+    <field name="requestId" id="1" type="int64"/>
+    <field name="index" id="2" type="uint8"/>
+    <data name="proof" id="3" type="varDataEncoding"/>
+  </sbe:message>
+
   <!-- Errors. -->
 
   <sbe:message name="Error" id="16" description="ERROR: rejects a request; not signed, so never trust a single one.">
@@ -395,6 +464,15 @@
   <sbe:message name="DepositCertificate" id="22" description="A deposit order and the votes of a quorum.">
     <field name="epoch" id="1" type="int64"/>
     <field name="order" id="2" type="DepositOrder"/>
+    <group name="votes" id="3" dimensionType="groupSizeEncoding">
+      <field name="vote" id="1" type="SignedLeaf"/>
+      <data name="path" id="2" type="varDataEncoding"/>
+    </group>
+  </sbe:message>
+
+  <sbe:message name="ThawCertificate" id="43" description="A thaw order and the votes of a quorum.">
+    <field name="epoch" id="1" type="int64"/>
+    <field name="order" id="2" type="ThawOrder"/>
     <group name="votes" id="3" dimensionType="groupSizeEncoding">
       <field name="vote" id="1" type="SignedLeaf"/>
       <data name="path" id="2" type="varDataEncoding"/>

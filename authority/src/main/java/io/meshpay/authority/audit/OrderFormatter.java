@@ -5,6 +5,7 @@ import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.order.DepositOrder;
 import io.meshpay.protocol.order.Order;
+import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.order.WithdrawalOrder;
 import java.math.BigInteger;
@@ -28,7 +29,7 @@ public record OrderFormatter(@Nullable Committee committee, Order order) {
     return switch (order) {
       case TransferOrder transfer -> Address.format(transfer.recipient());
       case DepositOrder deposit -> Address.format(deposit.recipient());
-      case WithdrawalOrder _ -> "";
+      case WithdrawalOrder _, ThawOrder _ -> "";
     };
   }
 

@@ -2,6 +2,7 @@ package io.meshpay.client.flow;
 
 import io.meshpay.protocol.order.DepositOrder;
 import io.meshpay.protocol.order.Order;
+import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.protocol.sbe.HistoryRoles;
@@ -54,7 +55,7 @@ public record HistoryQuestion(
     return switch (order) {
       case TransferOrder transfer -> transfer.recipient().equals(account);
       case DepositOrder deposit -> deposit.recipient().equals(account);
-      case WithdrawalOrder _ -> false;
+      case WithdrawalOrder _, ThawOrder _ -> false;
     };
   }
 

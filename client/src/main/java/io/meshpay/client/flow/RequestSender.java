@@ -6,9 +6,11 @@ import io.meshpay.protocol.delivery.Courier;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.message.ConfirmationRequest;
 import io.meshpay.protocol.message.Message;
+import io.meshpay.protocol.message.ThawRequest;
 import io.meshpay.protocol.message.TransferRequest;
 import io.meshpay.protocol.message.WithdrawalRequest;
 import io.meshpay.protocol.order.DepositOrder;
+import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.order.WithdrawalOrder;
 import java.util.List;
@@ -82,6 +84,7 @@ final class RequestSender {
     return switch (context.order()) {
       case TransferOrder transfer -> new TransferRequest(id, epoch, transfer);
       case WithdrawalOrder withdrawal -> new WithdrawalRequest(id, epoch, withdrawal);
+      case ThawOrder thaw -> new ThawRequest(id, epoch, thaw);
       case DepositOrder _ ->
           throw new IllegalStateException(
               "deposit orders are not supported: gateways issue credits as transfers");

@@ -20,6 +20,7 @@ import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.message.Settlement;
 import io.meshpay.protocol.order.DepositOrder;
 import io.meshpay.protocol.order.Order;
+import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.protocol.value.PublicKey;
@@ -127,6 +128,7 @@ final class SharedDeadlineCalls {
     switch (order) {
       case TransferOrder transfer -> flows.pay(transfer, evidence, remaining(1), call);
       case WithdrawalOrder withdrawal -> flows.withdraw(withdrawal, evidence, remaining(1), call);
+      case ThawOrder _ -> throw new IllegalArgumentException("a thaw is not a payment");
       case DepositOrder _ ->
           throw new IllegalArgumentException("a wallet cannot sign deposit orders");
     }

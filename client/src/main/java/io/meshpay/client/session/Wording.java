@@ -9,6 +9,7 @@ import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.order.DepositOrder;
 import io.meshpay.protocol.order.Order;
+import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.protocol.text.SavedText;
@@ -49,6 +50,7 @@ public final class Wording {
     return switch (order) {
       case TransferOrder transfer -> Address.format(transfer.recipient());
       case DepositOrder deposit -> Address.format(deposit.recipient());
+      case ThawOrder _ -> "the payees of the conflicting payments";
       case WithdrawalOrder withdrawal -> SavedText.printable(withdrawal.externalRecipient());
     };
   }

@@ -15,7 +15,7 @@ import org.agrona.MutableDirectBuffer;
  * this type is well formed but not necessarily valid; use {@link CertificateCheck} to verify it.
  */
 public sealed interface Certificate
-    permits TransferCertificate, WithdrawalCertificate, DepositCertificate {
+    permits TransferCertificate, WithdrawalCertificate, DepositCertificate, ThawCertificate {
   /** Returns the epoch that the certificate claims to belong to. */
   long epoch();
 

@@ -4,6 +4,7 @@ import io.meshpay.protocol.committee.AuthorityMember;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.order.DepositOrder;
 import io.meshpay.protocol.order.Order;
+import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.order.WithdrawalOrder;
 import java.util.Arrays;
@@ -29,6 +30,7 @@ final class CertificateAssembler {
     return switch (order) {
       case TransferOrder transfer -> new TransferCertificate(committee.epoch(), transfer, sorted);
       case DepositOrder deposit -> new DepositCertificate(committee.epoch(), deposit, sorted);
+      case ThawOrder thaw -> new ThawCertificate(committee.epoch(), thaw, sorted);
       case WithdrawalOrder withdrawal ->
           new WithdrawalCertificate(
               withdrawal,

@@ -351,12 +351,8 @@ public final class CertificateCheck {
   }
 
   private int addOrder(Order order) {
-    return add(
-        order.payer(),
-        order.signature(),
-        Order.domain(order.kind()),
-        order.toBytes(),
-        Order.signedBytes(order.kind()));
+    byte[] body = order.signedBody();
+    return add(order.payer(), order.signature(), Order.domain(order.kind()), body, body.length);
   }
 
   /** Adds a signature to the batch and returns its index, or {@link #KNOWN} if it is cached. */

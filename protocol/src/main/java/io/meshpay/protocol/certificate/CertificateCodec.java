@@ -5,12 +5,15 @@ import static io.meshpay.protocol.layout.Layout.HEADER_BYTES;
 import io.meshpay.protocol.layout.Layout;
 import io.meshpay.protocol.layout.MalformedMessageException;
 import io.meshpay.protocol.order.DepositOrder;
+import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.protocol.sbe.DepositCertificateDecoder;
 import io.meshpay.protocol.sbe.DepositCertificateEncoder;
 import io.meshpay.protocol.sbe.MessageHeaderDecoder;
 import io.meshpay.protocol.sbe.MessageHeaderEncoder;
+import io.meshpay.protocol.sbe.ThawCertificateDecoder;
+import io.meshpay.protocol.sbe.ThawCertificateEncoder;
 import io.meshpay.protocol.sbe.TransferCertificateDecoder;
 import io.meshpay.protocol.sbe.TransferCertificateEncoder;
 import io.meshpay.protocol.sbe.WithdrawalCertificateDecoder;
@@ -28,6 +31,7 @@ final class CertificateCodec {
           case TransferCertificate _ -> TransferCertificateEncoder.BLOCK_LENGTH;
           case WithdrawalCertificate _ -> WithdrawalCertificateEncoder.BLOCK_LENGTH;
           case DepositCertificate _ -> DepositCertificateEncoder.BLOCK_LENGTH;
+          case ThawCertificate _ -> ThawCertificateEncoder.BLOCK_LENGTH;
         };
     return HEADER_BYTES + block + LeafGroup.encodedLength(certificate.votes());
   }
@@ -65,6 +69,13 @@ final class CertificateCodec {
             deposit.order().encode(buffer, encoder.order().offset());
             yield encoder.limit();
           }
+          case ThawCertificate thaw -> {
+            ThawCertificateEncoder encoder =
+                new ThawCertificateEncoder().wrapAndApplyHeader(buffer, offset, header);
+            encoder.epoch(thaw.epoch());
+            thaw.order().encode(buffer, encoder.order().offset());
+            yield encoder.limit();
+          }
         };
     return LeafGroup.encode(certificate.votes(), buffer, votes) - offset;
   }
@@ -96,6 +107,14 @@ final class CertificateCodec {
                 decoder.quorumProof().quorum()),
             decoder.createdAtMicros(),
             decoder.expiresAtMicros(),
+            LeafGroup.decode(buffer, decoder.limit()));
+      }
+      case ThawCertificateDecoder.TEMPLATE_ID -> {
+        ThawCertificateDecoder decoder =
+            new ThawCertificateDecoder().wrapAndApplyHeader(buffer, offset, header);
+        yield new ThawCertificate(
+            decoder.epoch(),
+            ThawOrder.read(buffer, decoder.order().offset()),
             LeafGroup.decode(buffer, decoder.limit()));
       }
       default -> {

@@ -9,8 +9,10 @@ import static io.meshpay.protocol.layout.Layout.VAR_DATA_LENGTH_BYTES;
 
 import io.meshpay.protocol.layout.Layout;
 import io.meshpay.protocol.merkle.MerklePath;
+import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.protocol.sbe.DepositCertificateDecoder;
+import io.meshpay.protocol.sbe.ThawCertificateDecoder;
 import io.meshpay.protocol.sbe.TransferCertificateDecoder;
 import io.meshpay.protocol.sbe.WithdrawalCertificateDecoder;
 import io.meshpay.protocol.value.Digest;
@@ -47,6 +49,11 @@ public final class CertificateShape {
             buffer, offset + HEADER_BYTES + WithdrawalCertificateDecoder.orderEncodingOffset())) {
       return BAD_TEXT;
     }
+    if (template == ThawCertificateDecoder.TEMPLATE_ID
+        && !ThawOrder.isWellFormed(
+            buffer, offset + HEADER_BYTES + ThawCertificateDecoder.orderEncodingOffset())) {
+      return Layout.INCONSISTENT;
+    }
     int last = LeafGroup.check(buffer, votes, end);
     if (last < 0) {
       return last;
@@ -72,6 +79,7 @@ public final class CertificateShape {
       case TransferCertificateDecoder.TEMPLATE_ID -> TransferCertificateDecoder.BLOCK_LENGTH;
       case WithdrawalCertificateDecoder.TEMPLATE_ID -> WithdrawalCertificateDecoder.BLOCK_LENGTH;
       case DepositCertificateDecoder.TEMPLATE_ID -> DepositCertificateDecoder.BLOCK_LENGTH;
+      case ThawCertificateDecoder.TEMPLATE_ID -> ThawCertificateDecoder.BLOCK_LENGTH;
       default -> UNKNOWN_TEMPLATE;
     };
   }

@@ -103,7 +103,18 @@ public enum ErrorCode {
   WITHDRAWAL_EXPIRED(
       29,
       "The withdrawal has expired (detail: expiry time) and will not be paid out;"
-          + " request that it be voided.");
+          + " request that it be voided."),
+  SEVERAL_CARRIED(
+      30,
+      "Several orders with this sequence number were carried over from an earlier epoch; submit"
+          + " the certificate of one of them, or unfreeze the account."),
+  THAW_PENDING(
+      31,
+      "This authority has voted for a thaw that excludes this order; complete that thaw first."),
+  THAW_INCOMPLETE(
+      32,
+      "The thaw omits an order that this authority has voted for, executed or carried over;"
+          + " query the conflicting orders again.");
 
   private static final ErrorCode[] BY_NUMBER = new ErrorCode[values().length + 1];
 

@@ -47,6 +47,9 @@ public final class Layout {
   /** Parts that must be equal or sorted are not. */
   public static final int INCONSISTENT = -11;
 
+  /** A length, count or offset exceeds its limit. */
+  public static final int OUT_OF_RANGE = -12;
+
   private static final String[] TEXTS = {
     "truncated",
     "wrong schema id",
@@ -59,6 +62,7 @@ public final class Layout {
     "invalid text field",
     "pending order does not match its kind",
     "inconsistent or unsorted fields",
+    "length, count or offset out of range",
   };
 
   private static final int TEMPLATE_ID_OFFSET = MessageHeaderDecoder.templateIdEncodingOffset();

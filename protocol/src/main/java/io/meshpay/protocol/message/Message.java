@@ -22,7 +22,13 @@ public sealed interface Message
           ArrivalRequest,
           ChainRequest,
           SurveyRequest,
-          DiscoveryRequest {
+          DiscoveryRequest,
+          LinkRequest,
+          ChangeRequest,
+          RecertifyRequest,
+          ThawRequest,
+          ThawReceiptRequest,
+          ConflictRequest {
     /**
      * Returns the id that matches responses to requests on a link. The sender may choose any value.
      */
@@ -42,6 +48,9 @@ public sealed interface Message
           ArrivalResponse,
           ChainResponse,
           SurveyResponse,
+          LinkResponse,
+          ChangeResponse,
+          ConflictResponse,
           ErrorMessage {
     /** Returns the id of the request. */
     long requestId();

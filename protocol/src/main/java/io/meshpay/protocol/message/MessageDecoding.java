@@ -6,6 +6,7 @@ import static io.meshpay.protocol.layout.Layout.VAR_DATA_LENGTH_BYTES;
 
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.certificate.SignedLeaf;
+import io.meshpay.protocol.certificate.ThawCertificate;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.layout.Layout;
 import io.meshpay.protocol.layout.MalformedMessageException;
@@ -22,8 +23,12 @@ import io.meshpay.protocol.sbe.ArrivalResponseDecoder;
 import io.meshpay.protocol.sbe.CarriedListDecoder;
 import io.meshpay.protocol.sbe.ChainRequestDecoder;
 import io.meshpay.protocol.sbe.ChainResponseDecoder;
+import io.meshpay.protocol.sbe.ChangeRequestDecoder;
+import io.meshpay.protocol.sbe.ChangeResponseDecoder;
 import io.meshpay.protocol.sbe.ConfirmationRequestDecoder;
 import io.meshpay.protocol.sbe.ConfirmationResponseDecoder;
+import io.meshpay.protocol.sbe.ConflictRequestDecoder;
+import io.meshpay.protocol.sbe.ConflictResponseDecoder;
 import io.meshpay.protocol.sbe.DepositDecoder;
 import io.meshpay.protocol.sbe.DiscoveryRequestDecoder;
 import io.meshpay.protocol.sbe.ErrorDecoder;
@@ -34,9 +39,12 @@ import io.meshpay.protocol.sbe.GossipKind;
 import io.meshpay.protocol.sbe.HeartbeatDecoder;
 import io.meshpay.protocol.sbe.HistoryRequestDecoder;
 import io.meshpay.protocol.sbe.HistoryResponseDecoder;
+import io.meshpay.protocol.sbe.LinkRequestDecoder;
+import io.meshpay.protocol.sbe.LinkResponseDecoder;
 import io.meshpay.protocol.sbe.MessageHeaderDecoder;
 import io.meshpay.protocol.sbe.OrderKind;
 import io.meshpay.protocol.sbe.PeerDiscoveryDecoder;
+import io.meshpay.protocol.sbe.RecertifyRequestDecoder;
 import io.meshpay.protocol.sbe.SettlementDecoder;
 import io.meshpay.protocol.sbe.SettlementRequestDecoder;
 import io.meshpay.protocol.sbe.SettlementResponseDecoder;
@@ -44,6 +52,8 @@ import io.meshpay.protocol.sbe.SurveyRequestDecoder;
 import io.meshpay.protocol.sbe.SurveyResponseDecoder;
 import io.meshpay.protocol.sbe.SyncRequestDecoder;
 import io.meshpay.protocol.sbe.SyncResponseDecoder;
+import io.meshpay.protocol.sbe.ThawReceiptRequestDecoder;
+import io.meshpay.protocol.sbe.ThawRequestDecoder;
 import io.meshpay.protocol.sbe.TransferRequestDecoder;
 import io.meshpay.protocol.sbe.TransferResponseDecoder;
 import io.meshpay.protocol.sbe.VoidRequestDecoder;
@@ -106,6 +116,16 @@ final class MessageDecoding {
       case VoidRequestDecoder.TEMPLATE_ID -> decoding.voidRequest();
       case ArrivalRequestDecoder.TEMPLATE_ID -> decoding.arrivalRequest();
       case ArrivalResponseDecoder.TEMPLATE_ID -> decoding.arrivalResponse();
+      case LinkRequestDecoder.TEMPLATE_ID -> EpochMessageCodec.linkRequest(buffer, offset);
+      case ChangeRequestDecoder.TEMPLATE_ID -> EpochMessageCodec.changeRequest(buffer, offset);
+      case ThawRequestDecoder.TEMPLATE_ID -> EpochMessageCodec.thawRequest(buffer, offset);
+      case ConflictRequestDecoder.TEMPLATE_ID -> EpochMessageCodec.conflictRequest(buffer, offset);
+      case LinkResponseDecoder.TEMPLATE_ID -> EpochMessageCodec.linkResponse(buffer, offset);
+      case ChangeResponseDecoder.TEMPLATE_ID -> EpochMessageCodec.changeResponse(buffer, offset);
+      case ConflictResponseDecoder.TEMPLATE_ID ->
+          EpochMessageCodec.conflictResponse(buffer, offset);
+      case RecertifyRequestDecoder.TEMPLATE_ID -> decoding.recertifyRequest();
+      case ThawReceiptRequestDecoder.TEMPLATE_ID -> decoding.thawReceiptRequest();
       case ErrorDecoder.TEMPLATE_ID -> decoding.error();
       default -> throw new IllegalStateException("unknown message template id " + template);
     };
@@ -164,6 +184,19 @@ final class MessageDecoding {
     ConfirmationRequestDecoder decoder =
         new ConfirmationRequestDecoder().wrapAndApplyHeader(buffer, offset, header);
     return new ConfirmationRequest(decoder.requestId(), certificate(decoder.limit()));
+  }
+
+  private RecertifyRequest recertifyRequest() throws MalformedMessageException {
+    RecertifyRequestDecoder decoder =
+        new RecertifyRequestDecoder().wrapAndApplyHeader(buffer, offset, header);
+    return new RecertifyRequest(decoder.requestId(), certificate(decoder.limit()));
+  }
+
+  private ThawReceiptRequest thawReceiptRequest() throws MalformedMessageException {
+    ThawReceiptRequestDecoder decoder =
+        new ThawReceiptRequestDecoder().wrapAndApplyHeader(buffer, offset, header);
+    return new ThawReceiptRequest(
+        decoder.requestId(), decoder.index(), (ThawCertificate) certificate(decoder.limit()));
   }
 
   private SyncRequest syncRequest() {

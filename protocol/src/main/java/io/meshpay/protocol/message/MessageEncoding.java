@@ -26,11 +26,13 @@ import io.meshpay.protocol.sbe.HistoryRequestEncoder;
 import io.meshpay.protocol.sbe.HistoryResponseEncoder;
 import io.meshpay.protocol.sbe.MessageHeaderEncoder;
 import io.meshpay.protocol.sbe.PeerDiscoveryEncoder;
+import io.meshpay.protocol.sbe.RecertifyRequestEncoder;
 import io.meshpay.protocol.sbe.SettlementEncoder;
 import io.meshpay.protocol.sbe.SettlementRequestEncoder;
 import io.meshpay.protocol.sbe.SettlementResponseEncoder;
 import io.meshpay.protocol.sbe.SyncRequestEncoder;
 import io.meshpay.protocol.sbe.SyncResponseEncoder;
+import io.meshpay.protocol.sbe.ThawReceiptRequestEncoder;
 import io.meshpay.protocol.sbe.TransferRequestEncoder;
 import io.meshpay.protocol.sbe.TransferResponseEncoder;
 import io.meshpay.protocol.sbe.VoidRequestEncoder;
@@ -92,6 +94,15 @@ final class MessageEncoding {
       case VoidRequest request -> put(request);
       case ArrivalRequest request -> put(request);
       case ArrivalResponse response -> put(response);
+      case LinkRequest request -> EpochMessageCodec.put(request, buffer, offset);
+      case ChangeRequest request -> EpochMessageCodec.put(request, buffer, offset);
+      case ThawRequest request -> EpochMessageCodec.put(request, buffer, offset);
+      case ConflictRequest request -> EpochMessageCodec.put(request, buffer, offset);
+      case LinkResponse response -> EpochMessageCodec.put(response, buffer, offset);
+      case ChangeResponse response -> EpochMessageCodec.put(response, buffer, offset);
+      case ConflictResponse response -> EpochMessageCodec.put(response, buffer, offset);
+      case RecertifyRequest request -> put(request);
+      case ThawReceiptRequest request -> put(request);
       case ErrorMessage error -> put(error);
     };
   }
@@ -154,6 +165,20 @@ final class MessageEncoding {
         new ConfirmationRequestEncoder().wrapAndApplyHeader(buffer, offset, header);
     encoder.requestId(request.requestId());
     return putCertificate(request.certificate(), encoder.limit());
+  }
+
+  private int put(RecertifyRequest request) {
+    RecertifyRequestEncoder encoder =
+        new RecertifyRequestEncoder().wrapAndApplyHeader(buffer, offset, header);
+    encoder.requestId(request.requestId());
+    return putCertificate(request.certificate(), encoder.limit());
+  }
+
+  private int put(ThawReceiptRequest request) {
+    ThawReceiptRequestEncoder encoder =
+        new ThawReceiptRequestEncoder().wrapAndApplyHeader(buffer, offset, header);
+    encoder.requestId(request.requestId()).index((short) request.index());
+    return putCertificate(request.acknowledged(), encoder.limit());
   }
 
   private int put(SyncRequest request) {

@@ -8,14 +8,19 @@ import io.meshpay.protocol.certificate.SignedLeaf;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.merkle.MerklePath;
 import io.meshpay.protocol.merkle.MerkleTree;
+import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.protocol.sbe.AccountInfoEncoder;
 import io.meshpay.protocol.sbe.AccountInfoEncoder.BalancesEncoder;
 import io.meshpay.protocol.sbe.AccountInfoResponseEncoder;
+import io.meshpay.protocol.sbe.ChangeRequestEncoder;
 import io.meshpay.protocol.sbe.ConfirmationRequestEncoder;
+import io.meshpay.protocol.sbe.ConflictResponseEncoder;
 import io.meshpay.protocol.sbe.GossipEncoder;
 import io.meshpay.protocol.sbe.GossipEncoder.ItemsEncoder;
 import io.meshpay.protocol.sbe.HistoryResponseEncoder;
+import io.meshpay.protocol.sbe.ThawCertificateEncoder;
+import io.meshpay.protocol.sbe.ThawReceiptRequestEncoder;
 import io.meshpay.protocol.sbe.TransferResponseEncoder;
 import io.meshpay.protocol.sbe.WithdrawalCertificateEncoder;
 import io.meshpay.protocol.value.Digest;
@@ -37,6 +42,20 @@ public record MessageLimits(
     int requestBytesMax,
     int responseBytesMax,
     int messageBytesMax) {
+  /** The longest CHANGE_REQUEST or CHANGE_RESPONSE; a LINK_RESPONSE is shorter. */
+  private static final int CHANGE_BYTES_MAX =
+      HEADER_BYTES
+          + ChangeRequestEncoder.BLOCK_LENGTH
+          + VAR_DATA_LENGTH_BYTES
+          + ChangeRequest.PAYLOAD_BYTES_MAX;
+
+  private static final int CONFLICT_BYTES_MAX =
+      HEADER_BYTES
+          + ConflictResponseEncoder.BLOCK_LENGTH
+          + GROUP_DIMENSION_BYTES
+          + ConflictResponse.ORDERS_MAX * (1 + VAR_DATA_LENGTH_BYTES + WithdrawalOrder.BYTES)
+          + VAR_DATA_LENGTH_BYTES
+          + ThawOrder.BYTES;
 
   /** Returns the limits for the longest Merkle paths that the protocol allows. */
   public static MessageLimits of(Committee committee) {
@@ -51,13 +70,24 @@ public record MessageLimits(
     // The first leaf of a tree has the longest path.
     int path = MerklePath.nodes(0, leavesMax) * Digest.BYTES;
     int leafPath = VAR_DATA_LENGTH_BYTES + path;
+    int block =
+        committee.requiresEpochs()
+            ? ThawCertificateEncoder.BLOCK_LENGTH
+            : WithdrawalCertificateEncoder.BLOCK_LENGTH;
+    // History and re-certification carry certificates of earlier, possibly larger committees.
+    int members =
+        committee.chain().committees().stream()
+            .mapToInt(each -> each.members().size())
+            .max()
+            .orElseThrow();
     int certificate =
-        HEADER_BYTES
-            + WithdrawalCertificateEncoder.BLOCK_LENGTH
-            + GROUP_DIMENSION_BYTES
-            + committee.members().size() * (SignedLeaf.BYTES + leafPath);
+        HEADER_BYTES + block + GROUP_DIMENSION_BYTES + members * (SignedLeaf.BYTES + leafPath);
     int certificateData = VAR_DATA_LENGTH_BYTES + certificate;
-    int request = HEADER_BYTES + ConfirmationRequestEncoder.BLOCK_LENGTH + certificateData;
+    int requestBlock =
+        committee.requiresEpochs()
+            ? ThawReceiptRequestEncoder.BLOCK_LENGTH
+            : ConfirmationRequestEncoder.BLOCK_LENGTH;
+    int request = max(HEADER_BYTES + requestBlock + certificateData, CHANGE_BYTES_MAX);
     int vote = HEADER_BYTES + TransferResponseEncoder.BLOCK_LENGTH + leafPath;
     // A SYNC_RESPONSE is the same, minus the certificate's position.
     int history =
@@ -66,7 +96,13 @@ public record MessageLimits(
             + GROUP_DIMENSION_BYTES
             + HistoryResponseEncoder.CertificatesEncoder.sbeBlockLength()
             + certificateData;
-    int response = max(vote, history, accountInfo(committee, leafPath));
+    int response =
+        max(
+            vote,
+            history,
+            accountInfo(committee, leafPath),
+            CHANGE_BYTES_MAX,
+            committee.requiresEpochs() ? CONFLICT_BYTES_MAX : 0);
     int equivocation = VAR_DATA_LENGTH_BYTES + 2 * (1 + WithdrawalOrder.BYTES);
     int gossip =
         HEADER_BYTES

@@ -15,6 +15,7 @@ import io.meshpay.protocol.certificate.LeafGroup;
 import io.meshpay.protocol.committee.Endpoint;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.layout.Layout;
+import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.protocol.sbe.AccountInfoDecoder;
 import io.meshpay.protocol.sbe.AccountInfoRequestDecoder;
@@ -24,8 +25,12 @@ import io.meshpay.protocol.sbe.ArrivalResponseDecoder;
 import io.meshpay.protocol.sbe.CarriedListDecoder;
 import io.meshpay.protocol.sbe.ChainRequestDecoder;
 import io.meshpay.protocol.sbe.ChainResponseDecoder;
+import io.meshpay.protocol.sbe.ChangeRequestDecoder;
+import io.meshpay.protocol.sbe.ChangeResponseDecoder;
 import io.meshpay.protocol.sbe.ConfirmationRequestDecoder;
 import io.meshpay.protocol.sbe.ConfirmationResponseDecoder;
+import io.meshpay.protocol.sbe.ConflictRequestDecoder;
+import io.meshpay.protocol.sbe.ConflictResponseDecoder;
 import io.meshpay.protocol.sbe.DepositDecoder;
 import io.meshpay.protocol.sbe.DiscoveryRequestDecoder;
 import io.meshpay.protocol.sbe.ErrorDecoder;
@@ -36,9 +41,12 @@ import io.meshpay.protocol.sbe.HeartbeatDecoder;
 import io.meshpay.protocol.sbe.HistoryRequestDecoder;
 import io.meshpay.protocol.sbe.HistoryResponseDecoder;
 import io.meshpay.protocol.sbe.HistoryRoles;
+import io.meshpay.protocol.sbe.LinkRequestDecoder;
+import io.meshpay.protocol.sbe.LinkResponseDecoder;
 import io.meshpay.protocol.sbe.OrderKind;
 import io.meshpay.protocol.sbe.Outcome;
 import io.meshpay.protocol.sbe.PeerDiscoveryDecoder;
+import io.meshpay.protocol.sbe.RecertifyRequestDecoder;
 import io.meshpay.protocol.sbe.SettlementDecoder;
 import io.meshpay.protocol.sbe.SettlementRequestDecoder;
 import io.meshpay.protocol.sbe.SettlementResponseDecoder;
@@ -46,6 +54,8 @@ import io.meshpay.protocol.sbe.SurveyRequestDecoder;
 import io.meshpay.protocol.sbe.SurveyResponseDecoder;
 import io.meshpay.protocol.sbe.SyncRequestDecoder;
 import io.meshpay.protocol.sbe.SyncResponseDecoder;
+import io.meshpay.protocol.sbe.ThawReceiptRequestDecoder;
+import io.meshpay.protocol.sbe.ThawRequestDecoder;
 import io.meshpay.protocol.sbe.TransferRequestDecoder;
 import io.meshpay.protocol.sbe.TransferResponseDecoder;
 import io.meshpay.protocol.sbe.VoidRequestDecoder;
@@ -155,6 +165,15 @@ public final class MessageShape {
       case ChainResponseDecoder.TEMPLATE_ID -> ChainResponseDecoder.BLOCK_LENGTH;
       case SurveyRequestDecoder.TEMPLATE_ID -> SurveyRequestDecoder.BLOCK_LENGTH;
       case SurveyResponseDecoder.TEMPLATE_ID -> SurveyResponseDecoder.BLOCK_LENGTH;
+      case LinkRequestDecoder.TEMPLATE_ID -> LinkRequestDecoder.BLOCK_LENGTH;
+      case ChangeRequestDecoder.TEMPLATE_ID -> ChangeRequestDecoder.BLOCK_LENGTH;
+      case RecertifyRequestDecoder.TEMPLATE_ID -> RecertifyRequestDecoder.BLOCK_LENGTH;
+      case ThawRequestDecoder.TEMPLATE_ID -> ThawRequestDecoder.BLOCK_LENGTH;
+      case ConflictRequestDecoder.TEMPLATE_ID -> ConflictRequestDecoder.BLOCK_LENGTH;
+      case LinkResponseDecoder.TEMPLATE_ID -> LinkResponseDecoder.BLOCK_LENGTH;
+      case ChangeResponseDecoder.TEMPLATE_ID -> ChangeResponseDecoder.BLOCK_LENGTH;
+      case ConflictResponseDecoder.TEMPLATE_ID -> ConflictResponseDecoder.BLOCK_LENGTH;
+      case ThawReceiptRequestDecoder.TEMPLATE_ID -> ThawReceiptRequestDecoder.BLOCK_LENGTH;
       case ErrorDecoder.TEMPLATE_ID -> ErrorDecoder.BLOCK_LENGTH;
       default -> UNKNOWN_TEMPLATE;
     };
@@ -172,7 +191,9 @@ public final class MessageShape {
           CertificateShape.path(buffer, next, end);
       case WithdrawalRequestDecoder.TEMPLATE_ID ->
           WithdrawalOrder.isWellFormed(buffer, offset + REQUEST_ORDER_OFFSET) ? next : BAD_TEXT;
-      case ConfirmationRequestDecoder.TEMPLATE_ID, VoidRequestDecoder.TEMPLATE_ID ->
+      case ConfirmationRequestDecoder.TEMPLATE_ID,
+          VoidRequestDecoder.TEMPLATE_ID,
+          RecertifyRequestDecoder.TEMPLATE_ID ->
           certificate(buffer, next, end);
       case SyncResponseDecoder.TEMPLATE_ID -> certificates(buffer, next, end, 0);
       case HistoryRequestDecoder.TEMPLATE_ID -> areRoles(buffer, offset) ? next : UNKNOWN_VALUE;
@@ -187,6 +208,18 @@ public final class MessageShape {
       case ChainRequestDecoder.TEMPLATE_ID -> LeafGroup.check(buffer, next, end);
       case ChainResponseDecoder.TEMPLATE_ID -> chainResponse(buffer, next, end);
       case SurveyResponseDecoder.TEMPLATE_ID -> group(buffer, next, end, NEIGHBOUR_BYTES);
+      case LinkRequestDecoder.TEMPLATE_ID ->
+          EpochMessageValidator.linkRequest(buffer, offset, next);
+      case LinkResponseDecoder.TEMPLATE_ID ->
+          EpochMessageValidator.linkResponse(buffer, offset, next, end);
+      case ChangeRequestDecoder.TEMPLATE_ID, ChangeResponseDecoder.TEMPLATE_ID ->
+          EpochMessageValidator.changePayload(buffer, next, end);
+      case ThawRequestDecoder.TEMPLATE_ID ->
+          ThawOrder.isWellFormed(buffer, next - ThawOrder.BYTES) ? next : INCONSISTENT;
+      case ConflictResponseDecoder.TEMPLATE_ID ->
+          EpochMessageValidator.conflicts(buffer, next, end);
+      case ThawReceiptRequestDecoder.TEMPLATE_ID ->
+          EpochMessageValidator.thawReceipt(buffer, offset, next, end);
       case ErrorDecoder.TEMPLATE_ID -> error(buffer, offset, next, end);
       default -> next;
     };

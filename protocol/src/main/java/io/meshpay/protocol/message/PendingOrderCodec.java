@@ -28,7 +28,10 @@ final class PendingOrderCodec {
 
   private PendingOrderCodec() {}
 
-  /** Returns the length of an order with this kind byte, or -1 if the kind is undefined. */
+  /**
+   * Returns the length of an order with this kind byte, or -1 if the kind is undefined or a thaw,
+   * which is never reported as a pending order.
+   */
   static int bytes(int kind) {
     return kind == TRANSFER
         ? TransferOrder.BYTES

@@ -55,7 +55,7 @@ public record Settlement(
     Settlement unsigned =
         new Settlement(
             0,
-            withdrawal.epoch(),
+            context.genesisEpoch(),
             gateway,
             outcome,
             withdrawal.order().digest(),

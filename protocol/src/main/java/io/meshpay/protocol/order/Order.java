@@ -17,7 +17,7 @@ import org.agrona.MutableDirectBuffer;
  * has a fixed encoded length. The last 64 bytes are the owner's signature over all preceding bytes.
  * Each kind is signed in its own {@link Domain}.
  */
-public sealed interface Order permits TransferOrder, WithdrawalOrder, DepositOrder {
+public sealed interface Order permits TransferOrder, WithdrawalOrder, DepositOrder, ThawOrder {
   /** Returns the kind of order; never {@code NONE}. */
   OrderKind kind();
 
@@ -73,7 +73,12 @@ public sealed interface Order permits TransferOrder, WithdrawalOrder, DepositOrd
    * body.
    */
   default byte[] signedMessage(SigningContext context) {
-    return context.message(domain(kind()), Arrays.copyOf(toBytes(), signedBytes(kind())));
+    return context.message(domain(kind()), signedBody());
+  }
+
+  /** Returns the bytes that follow the domain prefix in the signed message. */
+  default byte[] signedBody() {
+    return Arrays.copyOf(toBytes(), signedBytes(kind()));
   }
 
   /** Returns the encoded length of an order of this kind; 0 for {@code NONE}. */
@@ -82,11 +87,15 @@ public sealed interface Order permits TransferOrder, WithdrawalOrder, DepositOrd
       case TRANSFER -> TransferOrder.BYTES;
       case WITHDRAWAL -> WithdrawalOrder.BYTES;
       case DEPOSIT -> DepositOrder.BYTES;
+      case THAW -> ThawOrder.BYTES;
       case NONE, NULL_VAL -> 0;
     };
   }
 
-  /** Returns the number of leading bytes of an order that the payer signs. */
+  /**
+   * Returns the number of leading bytes of an order that the signature covers. A thaw's bytes are
+   * hashed first; see {@link #signedBody}.
+   */
   static int signedBytes(OrderKind kind) {
     return Math.max(0, bytes(kind) - Signature.BYTES);
   }
@@ -97,6 +106,7 @@ public sealed interface Order permits TransferOrder, WithdrawalOrder, DepositOrd
       case TRANSFER -> Domain.TRANSFER_ORDER;
       case WITHDRAWAL -> Domain.WITHDRAWAL_ORDER;
       case DEPOSIT -> Domain.DEPOSIT_ORDER;
+      case THAW -> Domain.THAW_ORDER;
       case NONE, NULL_VAL -> throw new IllegalArgumentException("invalid order kind: " + kind);
     };
   }
@@ -104,13 +114,15 @@ public sealed interface Order permits TransferOrder, WithdrawalOrder, DepositOrd
   /**
    * Decodes an order of this kind, {@code bytes(kind)} bytes long, at {@code offset}.
    *
-   * @throws IllegalArgumentException if a withdrawal fails {@link WithdrawalOrder#isWellFormed}
+   * @throws IllegalArgumentException if the bytes fail {@link WithdrawalOrder#isWellFormed} or
+   *     {@link ThawOrder#isWellFormed}
    */
   static Order read(OrderKind kind, DirectBuffer buffer, int offset) {
     return switch (kind) {
       case TRANSFER -> TransferOrder.read(buffer, offset);
       case WITHDRAWAL -> WithdrawalOrder.read(buffer, offset);
       case DEPOSIT -> DepositOrder.read(buffer, offset);
+      case THAW -> ThawOrder.read(buffer, offset);
       case NONE, NULL_VAL -> throw new IllegalArgumentException("invalid order kind: " + kind);
     };
   }

@@ -21,7 +21,7 @@ public final class OrderDigest {
       ThreadLocal.withInitial(OrderDigest::new);
 
   private final MerkleHasher hasher = new MerkleHasher();
-  private final MutableDirectBuffer leaf = Buffers.of(new byte[1 + WithdrawalOrder.BYTES]);
+  private final MutableDirectBuffer leaf = Buffers.of(new byte[1 + ThawOrder.BYTES]);
 
   /** Writes the 32-byte digest of the order at {@code offset} to {@code digest}. */
   public void compute(

@@ -40,7 +40,23 @@ public final class OrderRules {
 
   /** Returns the reason to reject a certified order in this committee, or null if it is valid. */
   public static @Nullable ErrorCode refusalOfCertificate(Committee committee, Order order) {
+    if (order instanceof ThawOrder thaw) {
+      return refusalOfThaw(committee, thaw);
+    }
     return refusalOfCertificate(
         committee.token(order.token()) != null, order.amount(), order.sequenceNumber());
+  }
+
+  private static @Nullable ErrorCode refusalOfThaw(Committee committee, ThawOrder thaw) {
+    if (!committee.requiresEpochs()) {
+      return ErrorCode.UNSUPPORTED;
+    }
+    for (TransferOrder listed : thaw.orders()) {
+      ErrorCode refusal = refusalOfCertificate(committee, listed);
+      if (refusal != null) {
+        return refusal;
+      }
+    }
+    return null;
   }
 }

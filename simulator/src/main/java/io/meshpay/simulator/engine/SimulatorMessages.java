@@ -28,6 +28,7 @@ import io.meshpay.protocol.message.SettlementRequest;
 import io.meshpay.protocol.message.SettlementResponse;
 import io.meshpay.protocol.message.SyncRequest;
 import io.meshpay.protocol.message.SyncResponse;
+import io.meshpay.protocol.message.ThawRequest;
 import io.meshpay.protocol.message.TransferRequest;
 import io.meshpay.protocol.message.TransferResponse;
 import io.meshpay.protocol.message.VoidRequest;
@@ -35,6 +36,7 @@ import io.meshpay.protocol.message.WithdrawalRequest;
 import io.meshpay.protocol.message.WithdrawalResponse;
 import io.meshpay.protocol.order.DepositOrder;
 import io.meshpay.protocol.order.Order;
+import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.protocol.value.Digest;
@@ -99,6 +101,7 @@ public final class SimulatorMessages {
     return switch (order) {
       case TransferOrder transfer -> new TransferRequest(0, epoch, transfer);
       case WithdrawalOrder withdrawal -> new WithdrawalRequest(0, epoch, withdrawal);
+      case ThawOrder thaw -> new ThawRequest(0, epoch, thaw);
       case DepositOrder _ -> throw new IllegalArgumentException("deposit orders are never signed");
     };
   }

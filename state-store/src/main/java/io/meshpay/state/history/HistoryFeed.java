@@ -2,6 +2,7 @@ package io.meshpay.state.history;
 
 import io.meshpay.protocol.merkle.MerkleHasher;
 import io.meshpay.protocol.message.Settlement;
+import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.sbe.DepositOrderDecoder;
 import io.meshpay.protocol.sbe.OrderKind;
 import io.meshpay.protocol.sbe.TransferOrderDecoder;
@@ -122,6 +123,13 @@ public final class HistoryFeed {
               order,
               orderOffset + TransferOrderDecoder.recipientEncodingOffset(),
               number(order, orderOffset + TransferOrderDecoder.sequenceNumberEncodingOffset()));
+      case THAW ->
+          index.addWithoutRecipient(
+              position,
+              segmentOffset,
+              order,
+              orderOffset + ThawOrder.PAYER_OFFSET,
+              number(order, orderOffset + ThawOrder.SEQUENCE_NUMBER_OFFSET));
       case DEPOSIT ->
           index.add(
               position,

@@ -18,6 +18,7 @@ import io.meshpay.protocol.message.TransferRequest;
 import io.meshpay.protocol.message.VoidRequest;
 import io.meshpay.protocol.message.WithdrawalRequest;
 import io.meshpay.protocol.order.DepositOrder;
+import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.protocol.sbe.ConfirmationResponseDecoder;
@@ -165,7 +166,7 @@ final class RelayRouter {
     return switch (confirmation.certificate().order()) {
       case TransferOrder transfer -> transfer.recipient();
       case DepositOrder deposit -> deposit.recipient();
-      case WithdrawalOrder _ -> null;
+      case WithdrawalOrder _, ThawOrder _ -> null;
     };
   }
 

@@ -1,6 +1,7 @@
 package io.meshpay.state.journal.format;
 
 import io.meshpay.protocol.order.Order;
+import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.protocol.sbe.OrderKind;
 import org.agrona.DirectBuffer;
@@ -71,6 +72,7 @@ public final class VoteLayout {
     return switch (kind) {
       case TRANSFER, DEPOSIT -> true;
       case WITHDRAWAL -> WithdrawalOrder.isWellFormed(order, offset);
+      case THAW -> ThawOrder.isWellFormed(order, offset);
       case NONE, NULL_VAL -> false;
     };
   }

@@ -1,0 +1,59 @@
+package io.meshpay.protocol.message;
+
+import io.meshpay.protocol.sbe.ChangeRequestDecoder;
+import java.util.Arrays;
+import java.util.HexFormat;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * CHANGE_REQUEST: one step of a committee change, sent over TCP. The response is a {@link
+ * ChangeResponse}. The change protocol defines and authenticates the payload.
+ *
+ * <p>Layout: header 8, requestId i64, u16-length-prefixed payload.
+ */
+@SuppressWarnings("ArrayRecordComponent") // The array is copied, and compared by content.
+public record ChangeRequest(long requestId, byte[] payload) implements Message.Request {
+  /** The maximum length of a payload. */
+  public static final int PAYLOAD_BYTES_MAX = 1280;
+
+  /** Creates the message with a defensive copy of the payload. */
+  public ChangeRequest {
+    if (payload.length > PAYLOAD_BYTES_MAX) {
+      throw new IllegalArgumentException(
+          "the payload has " + payload.length + " bytes; the limit is " + PAYLOAD_BYTES_MAX);
+    }
+    payload = payload.clone();
+  }
+
+  /** Returns a copy of the payload. */
+  @Override
+  public byte[] payload() {
+    return payload.clone();
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof ChangeRequest that
+        && requestId == that.requestId
+        && Arrays.equals(payload, that.payload);
+  }
+
+  @Override
+  public int hashCode() {
+    return 31 * Long.hashCode(requestId) + Arrays.hashCode(payload);
+  }
+
+  @Override
+  public String toString() {
+    return "ChangeRequest[requestId="
+        + requestId
+        + ", payload="
+        + HexFormat.of().formatHex(payload)
+        + "]";
+  }
+
+  @Override
+  public int templateId() {
+    return ChangeRequestDecoder.TEMPLATE_ID;
+  }
+}
