@@ -102,20 +102,28 @@ public record LocalCommittee(Committee committee, CommitteeLayout files, LocalCl
    */
   public static LocalCommittee start(Path folder, Size size, Progress progress)
       throws IOException, ClusterException, InterruptedException {
-    return start(folder, size, /* hasWebNode= */ false, progress);
+    return start(folder, size, /* hasWebNode= */ false, /* idleAccounts= */ 0, progress);
+  }
+
+  /** Like {@link #start}, with further funded accounts that have no wallets. */
+  public static LocalCommittee startWithIdleAccounts(
+      Path folder, Size size, int idleAccounts, Progress progress)
+      throws IOException, ClusterException, InterruptedException {
+    return start(folder, size, /* hasWebNode= */ false, idleAccounts, progress);
   }
 
   /** Like {@link #start(Path, Size, Progress)}, and also writes the files of one web node. */
   public static LocalCommittee startWithWebNode(Path folder, Size size, Progress progress)
       throws IOException, ClusterException, InterruptedException {
-    return start(folder, size, /* hasWebNode= */ true, progress);
+    return start(folder, size, /* hasWebNode= */ true, /* idleAccounts= */ 0, progress);
   }
 
-  private static LocalCommittee start(Path folder, Size size, boolean hasWebNode, Progress progress)
+  private static LocalCommittee start(
+      Path folder, Size size, boolean hasWebNode, int idleAccounts, Progress progress)
       throws IOException, ClusterException, InterruptedException {
     for (int attempt = 1; ; attempt++) {
       try {
-        return startOnce(folder, size, hasWebNode, progress);
+        return startOnce(folder, size, hasWebNode, idleAccounts, progress);
       } catch (ClusterException e) {
         // Another process may take a free port before the authority binds it.
         if (!e.isPortTaken() || attempt == START_ATTEMPTS) {
@@ -127,7 +135,7 @@ public record LocalCommittee(Committee committee, CommitteeLayout files, LocalCl
   }
 
   private static LocalCommittee startOnce(
-      Path folder, Size size, boolean hasWebNode, Progress progress)
+      Path folder, Size size, boolean hasWebNode, int idleAccounts, Progress progress)
       throws IOException, ClusterException, InterruptedException {
     int meshPorts = 2 * size.authorities() + size.gateways();
     List<Integer> free = FreePorts.onLoopback(meshPorts + (hasWebNode ? 3 : 0));
@@ -149,7 +157,10 @@ public record LocalCommittee(Committee committee, CommitteeLayout files, LocalCl
       WebPorts web = new WebPorts(free.get(meshPorts), free.get(meshPorts + 1));
       plan = plan.withWebNodes(List.of(web), free.get(meshPorts + 2));
     }
-    Committee committee = new CommitteeCreator(plan, progress).create(folder, null, null);
+    Committee committee =
+        new CommitteeCreator(plan, progress)
+            .withIdleAccounts(idleAccounts)
+            .create(folder, null, null);
     CommitteeLayout files = new CommitteeLayout(folder);
     List<LocalAuthority> members = new ArrayList<>();
     for (int number = 1; number <= size.authorities(); number++) {
@@ -165,7 +176,7 @@ public record LocalCommittee(Committee committee, CommitteeLayout files, LocalCl
             members,
             logs(files),
             size.jvm(),
-            READY_MILLIS + READY_MILLIS_PER_ACCOUNT * size.accounts(),
+            READY_MILLIS + READY_MILLIS_PER_ACCOUNT * (size.accounts() + idleAccounts),
             progress);
     return new LocalCommittee(committee, files, cluster);
   }

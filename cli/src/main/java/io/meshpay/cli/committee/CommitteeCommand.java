@@ -5,7 +5,7 @@ import picocli.CommandLine.Command;
 /** {@code meshpay committee}: groups the commands that act on a whole committee. */
 @Command(
     name = "committee",
-    description = "Create a committee, or show its health.",
+    description = "Create a committee, change it, or show its health.",
     mixinStandardHelpOptions = true,
     subcommands = {CommitteeCreateCommand.class, CommitteeStatusCommand.class})
 public final class CommitteeCommand {}

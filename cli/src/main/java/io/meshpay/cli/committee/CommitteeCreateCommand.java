@@ -11,7 +11,6 @@ import io.meshpay.protocol.file.FilePermissions;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -57,8 +56,8 @@ import picocli.CommandLine.Spec;
           + " machine listens on the base port. It serves HTTP on the next port, which is"
           + " reachable only from that machine.",
       "",
-      "Gateways cannot be added later. Without --gateways or --accounts the committee"
-          + " never has any money."
+      "Without --gateways or --accounts the committee has no money until a gateway is"
+          + " added with \"committee change\"."
     })
 public final class CommitteeCreateCommand implements Callable<Integer> {
   private static final String DEFAULT_TOKEN = "USD:2";
@@ -114,6 +113,14 @@ public final class CommitteeCreateCommand implements Callable<Integer> {
           "Number of web nodes, which serve the wallet, till and desk pages to phones. See"
               + " meshpay web (default: ${DEFAULT-VALUE}).")
   private int webNodes;
+
+  @Option(
+      names = "--unfreeze",
+      negatable = true,
+      description =
+          "Let payers unfreeze their accounts from the first day. Clients of versions without"
+              + " \"committee change\" cannot use such a committee (default: only with --web).")
+  private @Nullable Boolean allowsUnfreezing;
 
   @Option(
       names = "--passphrase-file",
@@ -187,6 +194,7 @@ public final class CommitteeCreateCommand implements Callable<Integer> {
     char @Nullable [] walletPassphrase = passphrase(walletPassphraseFile());
     try {
       return new CommitteeCreator(plan, Progress.onStderr())
+          .withUnfreezing(allowsUnfreezing == null ? webNodes > 0 : allowsUnfreezing)
           .create(folder, keyPassphrase, walletPassphrase);
     } finally {
       wipe(keyPassphrase);
@@ -201,12 +209,11 @@ public final class CommitteeCreateCommand implements Callable<Integer> {
     return walletPassphraseFile == null ? passphraseFile : walletPassphraseFile;
   }
 
-  private static char @Nullable [] passphrase(@Nullable Path file)
-      throws IOException, CommandFailure {
+  static char @Nullable [] passphrase(@Nullable Path file) throws IOException, CommandFailure {
     return file == null ? null : PassphraseOption.read(file);
   }
 
-  private static void wipe(char @Nullable [] passphrase) {
+  static void wipe(char @Nullable [] passphrase) {
     if (passphrase != null) {
       Arrays.fill(passphrase, '\0');
     }
@@ -241,31 +248,7 @@ public final class CommitteeCreateCommand implements Callable<Integer> {
   }
 
   private List<Token> tokens() {
-    List<Token> tokens = new ArrayList<>();
-    for (String text : tokenTexts) {
-      int colon = text.indexOf(':');
-      if (colon < 0) {
-        throw usageError(
-            "invalid --token " + text + ": expected SYMBOL:DECIMALS, such as " + DEFAULT_TOKEN);
-      }
-      String symbol = text.substring(0, colon);
-      if (tokens.stream().anyMatch(token -> token.symbol().equals(symbol))) {
-        throw usageError("--token " + symbol + " is given twice");
-      }
-      tokens.add(new Token(tokens.size() + 1, symbol, decimals(text.substring(colon + 1))));
-    }
-    if (tokens.size() > Committee.TOKENS_MAX) {
-      throw usageError("a committee has at most " + Committee.TOKENS_MAX + " tokens");
-    }
-    return tokens;
-  }
-
-  private int decimals(String text) {
-    try {
-      return Integer.parseInt(text);
-    } catch (NumberFormatException e) {
-      throw usageError("invalid --token: the decimals must be a number, not \"" + text + "\"");
-    }
+    return TokenList.append(List.of(), "--token", tokenTexts);
   }
 
   private long balanceOf(Token token) {

@@ -15,7 +15,7 @@ import io.meshpay.protocol.committee.Genesis;
 import io.meshpay.protocol.committee.GenesisJson;
 import io.meshpay.protocol.committee.OpeningBalance;
 import io.meshpay.protocol.console.Progress;
-import io.meshpay.protocol.crypto.KeyDocument;
+import io.meshpay.protocol.crypto.AccountKeys;
 import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.web.config.WebConfig;
@@ -31,8 +31,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,10 +48,25 @@ public final class CommitteeCreator {
 
   private final CommitteePlan plan;
   private final Progress progress;
+  private boolean allowsUnfreezing;
+  private int idleAccounts;
 
   public CommitteeCreator(CommitteePlan plan, Progress progress) {
     this.plan = plan;
     this.progress = progress;
+    allowsUnfreezing = !plan.webNodes().isEmpty();
+  }
+
+  /** Sets whether accounts can be unfrozen from the start. The default is yes with web nodes. */
+  public CommitteeCreator withUnfreezing(boolean isAllowed) {
+    allowsUnfreezing = isAllowed;
+    return this;
+  }
+
+  /** Adds funded accounts that have no wallet, so that a benchmark can start with a large state. */
+  public CommitteeCreator withIdleAccounts(int count) {
+    idleAccounts = count;
+    return this;
   }
 
   /**
@@ -65,7 +82,8 @@ public final class CommitteeCreator {
     try (StagedDirectory folder = StagedDirectory.at(place)) {
       CommitteeLayout files = new CommitteeLayout(folder.draft());
       PublicKey[] accounts = writeWallets(files, walletPassphrase);
-      Genesis genesis = genesis(accounts);
+      Genesis genesis =
+          genesis(Stream.concat(Arrays.stream(accounts), idleAccounts()).toArray(PublicKey[]::new));
       try (Writer out = Files.newBufferedWriter(files.genesis())) {
         GenesisJson.write(genesis, plan.tokens(), out);
       }
@@ -110,7 +128,25 @@ public final class CommitteeCreator {
     return accounts;
   }
 
-  private static PublicKey writeWallet(Path file, char @Nullable [] passphrase) {
+  /** Any point on the curve will do, because nobody needs the private key. */
+  private Stream<PublicKey> idleAccounts() {
+    return IntStream.range(0, idleAccounts)
+        .parallel()
+        .mapToObj(
+            _ ->
+                Stream.generate(CommitteeCreator::randomKey)
+                    .filter(AccountKeys::isAcceptable)
+                    .findFirst()
+                    .orElseThrow());
+  }
+
+  private static PublicKey randomKey() {
+    byte[] bytes = new byte[PublicKey.BYTES];
+    ThreadLocalRandom.current().nextBytes(bytes);
+    return PublicKey.of(bytes);
+  }
+
+  static PublicKey writeWallet(Path file, char @Nullable [] passphrase) {
     SigningKey key = SigningKey.generate();
     try (NewWalletStorage storage = new NewWalletStorage(file)) {
       Wallet.create(storage, key, passphrase);
@@ -155,28 +191,36 @@ public final class CommitteeCreator {
     return gateways;
   }
 
-  /** Writes a gateway's API token and configuration. */
   private void writeGateway(CommitteeLayout files, int number) throws IOException {
-    byte[] token = new byte[API_TOKEN_BYTES];
-    new SecureRandom().nextBytes(token);
-    OwnerOnlyFiles.writeDurably(
-        files.gatewayApiToken(number), HexFormat.of().formatHex(token) + "\n");
     Path folder = files.gateway(number);
     CommitteeLayout publicFiles = plan.isForMachines() ? new CommitteeLayout(folder) : files;
-    GatewayConfig defaults = GatewayConfig.of(files.gatewayWallet(number), publicFiles.committee());
     int firstPort = plan.gatewayHttpPort();
     // Gateways on separate machines can all use the same port.
     int port = firstPort == 0 || plan.isForMachines() ? firstPort : firstPort + number - 1;
+    writeGateway(folder, publicFiles.committee(), port, plan.meshInterface());
+  }
+
+  /** Writes the API token and configuration into a gateway's directory. */
+  static void writeGateway(
+      Path folder, Path committee, int httpPort, @Nullable String meshInterface)
+      throws IOException {
+    byte[] token = new byte[API_TOKEN_BYTES];
+    new SecureRandom().nextBytes(token);
+    Path tokenFile = folder.resolve(CommitteeLayout.GATEWAY_API_TOKEN);
+    OwnerOnlyFiles.writeDurably(tokenFile, HexFormat.of().formatHex(token) + "\n");
+    GatewayConfig defaults =
+        GatewayConfig.of(folder.resolve(CommitteeLayout.GATEWAY_WALLET), committee);
     GatewayConfig config =
         new GatewayConfig(
             defaults.wallet(),
             defaults.committee(),
             null,
-            new GatewayConfig.Books(files.gatewayLedger(number).toString(), null, null),
+            new GatewayConfig.Books(
+                folder.resolve(CommitteeLayout.GATEWAY_LEDGER).toString(), null, null),
             // Not the authorities' HTTP host: this API can issue money.
-            new GatewayConfig.Http(defaults.http().host(), port, files.gatewayApiToken(number)),
-            new GatewayConfig.Mesh(null, defaults.mesh().transport(), plan.meshInterface()));
-    Files.writeString(files.gatewayConfig(number), config.toToml(folder));
+            new GatewayConfig.Http(defaults.http().host(), httpPort, tokenFile),
+            new GatewayConfig.Mesh(null, defaults.mesh().transport(), meshInterface));
+    Files.writeString(folder.resolve(CommitteeLayout.GATEWAY_CONFIG), config.toToml(folder));
   }
 
   /**
@@ -236,15 +280,15 @@ public final class CommitteeCreator {
       SigningKey key = SigningKey.generate();
       OwnerOnlyFiles.createDirectory(files.authority(number));
       OwnerOnlyFiles.createDirectory(files.authorityData(number));
-      OwnerOnlyFiles.writeDurably(
-          files.authorityKey(number),
-          passphrase == null ? KeyDocument.write(key) : KeyDocument.write(key, passphrase));
+      OwnerOnlyFiles.writeKey(files.authorityKey(number), key, passphrase);
       AuthorityConfig config = config(files, number, place);
       Files.writeString(files.authorityConfig(number), config.toToml(files.authority(number)));
       members.add(
           new AuthorityMember(config.name(), key.publicKey(), place.endpoint(), VOTING_POWER));
     }
-    return new Committee(FIRST_EPOCH, genesis.digest(), members, gateways, plan.tokens());
+    Committee committee =
+        new Committee(FIRST_EPOCH, genesis.digest(), members, gateways, plan.tokens());
+    return allowsUnfreezing ? committee.withEpochs() : committee;
   }
 
   private AuthorityConfig config(CommitteeLayout files, int number, AuthorityAddresses place) {
@@ -258,7 +302,7 @@ public final class CommitteeCreator {
         plan.tuning().mesh(place),
         plan.tuning().http(place.httpHost(), place.httpPort()),
         plan.tuning().journal(),
-        plan.tuning().limits((long) plan.accounts() * plan.tokens().size()),
+        plan.tuning().limits(((long) plan.accounts() + idleAccounts) * plan.tokens().size()),
         plan.tuning().verifier(plan.accounts()));
   }
 

@@ -9,6 +9,14 @@ import java.nio.file.Path;
  * @param root the committee's directory
  */
 public record CommitteeLayout(Path root) {
+  static final String AUTHORITY_CONFIG = "authority.toml";
+  static final String AUTHORITY_KEY = "authority.key";
+  static final String AUTHORITY_DATA = "data";
+  static final String GATEWAY_WALLET = "gateway.wallet";
+  static final String GATEWAY_LEDGER = "gateway.books";
+  static final String GATEWAY_CONFIG = "gateway.toml";
+  static final String GATEWAY_API_TOKEN = "token";
+
   private static final int WALLET_DIGITS_MIN = 4;
 
   /** Returns the public committee file, which every participant needs. */
@@ -32,15 +40,15 @@ public record CommitteeLayout(Path root) {
   }
 
   public Path authorityConfig(int number) {
-    return authority(number).resolve("authority.toml");
+    return authority(number).resolve(AUTHORITY_CONFIG);
   }
 
   public Path authorityKey(int number) {
-    return authority(number).resolve("authority.key");
+    return authority(number).resolve(AUTHORITY_KEY);
   }
 
   public Path authorityData(int number) {
-    return authority(number).resolve("data");
+    return authority(number).resolve(AUTHORITY_DATA);
   }
 
   /** Returns the directory of a gateway, counted from 1. */
@@ -50,21 +58,21 @@ public record CommitteeLayout(Path root) {
 
   /** Returns the gateway's wallet, which issues money. */
   public Path gatewayWallet(int number) {
-    return gateway(number).resolve("gateway.wallet");
+    return gateway(number).resolve(GATEWAY_WALLET);
   }
 
   /** Returns the default path of the gateway's ledger database. */
   public Path gatewayLedger(int number) {
-    return gateway(number).resolve("gateway.books");
+    return gateway(number).resolve(GATEWAY_LEDGER);
   }
 
   public Path gatewayConfig(int number) {
-    return gateway(number).resolve("gateway.toml");
+    return gateway(number).resolve(GATEWAY_CONFIG);
   }
 
   /** Returns the file with the API token that authorises credits over HTTP. */
   public Path gatewayApiToken(int number) {
-    return gateway(number).resolve("token");
+    return gateway(number).resolve(GATEWAY_API_TOKEN);
   }
 
   /** Returns the directory of a web node, counted from 1. */

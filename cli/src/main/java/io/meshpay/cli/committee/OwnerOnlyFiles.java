@@ -1,5 +1,7 @@
 package io.meshpay.cli.committee;
 
+import io.meshpay.protocol.crypto.KeyDocument;
+import io.meshpay.protocol.crypto.SigningKey;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -11,6 +13,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Creates files and directories that only their owner can access, setting the permissions
@@ -29,6 +32,12 @@ public final class OwnerOnlyFiles {
   /** Writes a new file and fsyncs it. */
   public static void writeDurably(Path file, String text) throws IOException {
     write(file, text.getBytes(StandardCharsets.UTF_8), true);
+  }
+
+  /** Writes a new key file and fsyncs it. The key is encrypted unless the passphrase is null. */
+  static void writeKey(Path file, SigningKey key, char @Nullable [] passphrase) throws IOException {
+    writeDurably(
+        file, passphrase == null ? KeyDocument.write(key) : KeyDocument.write(key, passphrase));
   }
 
   /** Writes a new file. */
