@@ -3,6 +3,7 @@ package io.meshpay.pipeline;
 import io.meshpay.pipeline.admission.FrameRouter;
 import io.meshpay.pipeline.admission.Ingress;
 import io.meshpay.pipeline.admission.MessageHandler;
+import io.meshpay.pipeline.admission.RequestOrigin;
 import io.meshpay.pipeline.apply.ApplyStage;
 import io.meshpay.pipeline.apply.JournalStage;
 import io.meshpay.pipeline.apply.SigningTime;
@@ -12,7 +13,6 @@ import io.meshpay.pipeline.metrics.PipelineTimings;
 import io.meshpay.pipeline.metrics.PipelineTimings.Stage;
 import io.meshpay.pipeline.request.AuxiliaryService;
 import io.meshpay.pipeline.request.PipelineTask;
-import io.meshpay.pipeline.request.SlotQueue;
 import io.meshpay.pipeline.response.CommitStage;
 import io.meshpay.pipeline.signature.VerifyStage;
 import io.meshpay.protocol.crypto.SignatureVerifier;
@@ -102,8 +102,7 @@ public final class Pipeline implements AutoCloseable {
    */
   public FrameReceiver receiver(Map<AuxiliaryService, MessageHandler> services) {
     services.values().forEach(handler -> handler.follow(stages.paid()));
-    return new FrameRouter(
-        ingress, services, messageBytesMax, SlotQueue.SLOTS_PER_RESERVED, counters);
+    return new FrameRouter(ingress, services, messageBytesMax, RequestOrigin.CLIENT, counters);
   }
 
   /**
@@ -111,8 +110,35 @@ public final class Pipeline implements AutoCloseable {
    * clients that fill the ring cannot starve catch-up.
    */
   public FrameReceiver catchUpReceiver() {
-    return new FrameRouter(
-        ingress, Map.of(), messageBytesMax, 2 * SlotQueue.SLOTS_PER_RESERVED, counters);
+    return new FrameRouter(ingress, Map.of(), messageBytesMax, RequestOrigin.CATCH_UP, counters);
+  }
+
+  /**
+   * Returns the receiver for the certificates and receipts with which a coordinator levels the
+   * members. They are executed even after {@link #stopEpoch} or while voting is disabled. The
+   * acknowledgements must not leave the process: an acknowledgement promises that a change is part
+   * of every later report.
+   */
+  public FrameReceiver coordinatorReceiver() {
+    return new FrameRouter(ingress, Map.of(), messageBytesMax, RequestOrigin.COORDINATOR, counters);
+  }
+
+  /**
+   * Stops the epoch irreversibly: all further requests get NOT_VOTING, except for executions from
+   * the {@link #coordinatorReceiver}. May be called repeatedly, and before {@link #start()}.
+   *
+   * @param afterCommit runs on the commit thread after the last signed response to a client has
+   *     been sent; the ledger then holds every change that was acknowledged
+   * @return false if the queue is full; the epoch is stopped, but the callback needs another call
+   */
+  public boolean stopEpoch(Runnable afterCommit) {
+    stages.apply().stopEpoch();
+    return ingress.publish(PipelineTask.ofLedger(ledger -> {}, afterCommit));
+  }
+
+  /** Returns whether {@link #stopEpoch} has been called. Thread-safe. */
+  public boolean isStopped() {
+    return stages.apply().isStopped();
   }
 
   /**

@@ -74,7 +74,7 @@ final class PipelineStages implements AutoCloseable {
 
   private VerifyStage verify(Committee committee, SignatureVerifier verifier) {
     return new VerifyStage(
-        committee.epoch(),
+        committee,
         new SignatureBatcher(committee, verifier, counters, limits.slots()),
         new CertificatePrechecker(committee),
         timings);

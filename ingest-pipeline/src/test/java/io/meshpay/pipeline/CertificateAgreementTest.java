@@ -76,7 +76,7 @@ final class CertificateAgreementTest {
     Authority(TestCommittee committee, SignatureVerifier verifier) {
       stage =
           new VerifyStage(
-              committee.committee().epoch(),
+              committee.committee(),
               new SignatureBatcher(committee.committee(), verifier, new PipelineCounters()),
               new CertificatePrechecker(committee.committee()),
               new PipelineTimings(() -> 0, false));

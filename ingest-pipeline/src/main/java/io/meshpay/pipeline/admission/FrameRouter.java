@@ -32,7 +32,7 @@ public final class FrameRouter implements FrameReceiver {
   private final Map<AuxiliaryService, MessageHandler> services =
       new EnumMap<>(AuxiliaryService.class);
   private final int messageBytesMax;
-  private final int slotsPerReserved;
+  private final RequestOrigin origin;
   private final PipelineCounters counters;
   private final ThreadLocal<ErrorResponseWriter> refusals =
       ThreadLocal.withInitial(ErrorResponseWriter::new); // One per event loop.
@@ -42,18 +42,18 @@ public final class FrameRouter implements FrameReceiver {
    *
    * @param services the available services; messages for any other service are rejected with
    *     UNSUPPORTED
-   * @param slotsPerReserved this router leaves one in this many queue slots free
+   * @param origin who delivers the frames
    */
   public FrameRouter(
       Ingress pipeline,
       Map<AuxiliaryService, MessageHandler> services,
       int messageBytesMax,
-      int slotsPerReserved,
+      RequestOrigin origin,
       PipelineCounters counters) {
     this.pipeline = pipeline;
     this.services.putAll(services);
     this.messageBytesMax = messageBytesMax;
-    this.slotsPerReserved = slotsPerReserved;
+    this.origin = origin;
     this.counters = counters;
   }
 
@@ -66,7 +66,7 @@ public final class FrameRouter implements FrameReceiver {
     }
     switch (FrameRoutingTable.destination(buffer, offset, length)) {
       case RequestKind kind -> {
-        ErrorCode refusal = pipeline.admit(kind, link, buffer, offset, length, slotsPerReserved);
+        ErrorCode refusal = pipeline.admit(kind, link, buffer, offset, length, origin);
         if (refusal != null) {
           refuse(link, buffer, offset, length, refusal, 0);
         }

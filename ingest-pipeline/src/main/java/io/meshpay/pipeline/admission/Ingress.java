@@ -37,7 +37,6 @@ public final class Ingress {
   /**
    * Enqueues a request.
    *
-   * @param slotsPerReserved one in this many slots must stay free
    * @return the reason for rejection, or null if the request was enqueued
    */
   @Nullable ErrorCode admit(
@@ -46,17 +45,19 @@ public final class Ingress {
       DirectBuffer buffer,
       int offset,
       int length,
-      int slotsPerReserved) {
+      RequestOrigin origin) {
     if (!open) {
       return ErrorCode.NOT_VOTING;
     }
-    long place = queue.hasUnreservedSlot(slotsPerReserved) ? queue.claim() : SlotQueue.FULL;
+    long place =
+        queue.hasUnreservedSlot(origin.slotsPerReserved()) ? queue.claim() : SlotQueue.FULL;
     if (place == SlotQueue.FULL) {
       return ErrorCode.OVERLOADED;
     }
     Slot slot = queue.slot(place);
     slot.kind = kind;
     slot.link = link;
+    slot.isFromCoordinator = origin == RequestOrigin.COORDINATOR;
     slot.requestId = requestId(buffer, offset);
     slot.message.putBytes(0, buffer, offset, length);
     slot.messageBytes = length;

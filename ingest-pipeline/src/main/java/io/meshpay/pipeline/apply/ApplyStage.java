@@ -4,6 +4,7 @@ import io.meshpay.pipeline.metrics.PipelineTimings;
 import io.meshpay.pipeline.request.BatchHandler;
 import io.meshpay.pipeline.request.PipelineTask;
 import io.meshpay.pipeline.request.Slot;
+import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.state.journal.write.Journal;
 import io.meshpay.state.rules.Ledger;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +22,7 @@ public final class ApplyStage implements BatchHandler {
   private final SigningTimeSampler signingTimes = new SigningTimeSampler();
   private volatile boolean voting;
   private volatile boolean withdrawing;
+  private volatile boolean stopped;
 
   public ApplyStage(
       Ledger ledger,
@@ -48,8 +50,17 @@ public final class ApplyStage implements BatchHandler {
     this.withdrawing = withdrawing;
   }
 
+  /** Refuses all further requests, except for the coordinator's executions. */
+  public void stopEpoch() {
+    stopped = true;
+  }
+
+  public boolean isStopped() {
+    return stopped;
+  }
+
   public boolean isVoting() {
-    return voting && !journal.isBroken();
+    return voting && !stopped && !journal.isBroken();
   }
 
   /** See {@link SigningTimeSampler#take}. */
@@ -82,8 +93,23 @@ public final class ApplyStage implements BatchHandler {
       if (task != null) {
         task.ofLedger().accept(ledger);
       } else if (!batch[i].isRefused()) {
-        applier.apply(batch[i], isVoting(), withdrawing);
+        apply(batch[i]);
       }
     }
+  }
+
+  private void apply(Slot slot) {
+    if (isLevelling(slot)) {
+      applier.apply(slot, !journal.isBroken(), false);
+    } else if (stopped) {
+      slot.refuse(ErrorCode.NOT_VOTING, 0);
+    } else {
+      applier.apply(slot, isVoting(), withdrawing);
+    }
+  }
+
+  /** Returns whether a request is a certificate or receipt from the coordinator of a change. */
+  private static boolean isLevelling(Slot slot) {
+    return slot.isFromCoordinator && slot.kind().isExecution();
   }
 }

@@ -8,5 +8,9 @@ public enum AuxiliaryService implements FrameDestination {
   /** Receives heartbeats and gossip from peers. */
   PEERS,
   /** Forwards payments from one authority to the next to collect their votes. */
-  CHAINS
+  CHAINS,
+  /** Serves the links between the committees of successive epochs. */
+  LINKS,
+  /** Takes part in committee changes. */
+  CHANGE
 }

@@ -36,6 +36,11 @@ public enum RequestKind implements FrameDestination {
     this.templateId = templateId;
   }
 
+  /** Returns whether the request delivers a certificate or a receipt for execution. */
+  public boolean isExecution() {
+    return templateId == ConfirmationRequestDecoder.TEMPLATE_ID || this == SETTLEMENT;
+  }
+
   /** Returns the message's SBE template ID, which an error response echoes. */
   public int templateId() {
     return templateId;

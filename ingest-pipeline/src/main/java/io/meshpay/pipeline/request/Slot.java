@@ -40,6 +40,9 @@ public final class Slot {
   public long requestId;
   public @Nullable Link link;
 
+  /** Whether the coordinator of a committee change delivered the request; set at admission. */
+  public boolean isFromCoordinator;
+
   /** The arrival time by the clock of the pipeline's timings; set at admission. */
   public long arrivedNanos;
 
@@ -120,6 +123,7 @@ public final class Slot {
     kind = null;
     link = null;
     task = null;
+    isFromCoordinator = false;
     refusal = null;
     detail = 0;
     hasChange = false;

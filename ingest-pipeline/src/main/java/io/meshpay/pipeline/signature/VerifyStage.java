@@ -3,6 +3,7 @@ package io.meshpay.pipeline.signature;
 import io.meshpay.pipeline.metrics.PipelineTimings;
 import io.meshpay.pipeline.request.BatchHandler;
 import io.meshpay.pipeline.request.Slot;
+import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.message.SettlementDigest;
 import io.meshpay.protocol.order.OrderDigest;
@@ -25,6 +26,10 @@ import io.meshpay.protocol.sbe.WithdrawalRequestDecoder;
  */
 public final class VerifyStage implements BatchHandler {
   private final long epoch;
+
+  /** The epoch that every receipt names, so that gateways never sign an outcome twice. */
+  private final long genesisEpoch;
+
   private final SignatureBatcher checks;
   private final CertificatePrechecker certificates;
   private final OrderDigest orderDigest = new OrderDigest();
@@ -35,11 +40,12 @@ public final class VerifyStage implements BatchHandler {
   private final PipelineTimings timings;
 
   public VerifyStage(
-      long epoch,
+      Committee committee,
       SignatureBatcher checks,
       CertificatePrechecker certificates,
       PipelineTimings timings) {
-    this.epoch = epoch;
+    epoch = committee.epoch();
+    genesisEpoch = committee.genesisEpoch();
     this.checks = checks;
     this.certificates = certificates;
     this.timings = timings;
@@ -112,7 +118,7 @@ public final class VerifyStage implements BatchHandler {
         MessageHeaderDecoder.ENCODED_LENGTH,
         SettlementDecoder.BLOCK_LENGTH,
         SettlementDecoder.SCHEMA_VERSION);
-    if (receipt.epoch() != epoch) {
+    if (receipt.epoch() != genesisEpoch) {
       slot.refuse(ErrorCode.WRONG_EPOCH, epoch);
     } else if (!checks.isGateway(receipt.gateway())) {
       slot.refuse(ErrorCode.UNKNOWN_GATEWAY, receipt.gateway());

@@ -1,10 +1,12 @@
 package io.meshpay.state.rules;
 
+import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.state.store.ByteRanges;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -14,11 +16,15 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public final class Issuers {
   /** No issuers: the supply is fixed at genesis. */
-  public static final Issuers NONE = new Issuers(List.of());
+  public static final Issuers NONE = new Issuers(List.of(), new int[0]);
 
   private final DirectBuffer[] accounts;
 
-  private Issuers(Collection<PublicKey> accounts) {
+  /** The indexes of the revoked gateways. */
+  private final int[] retired;
+
+  private Issuers(Collection<PublicKey> accounts, int[] retired) {
+    this.retired = retired;
     this.accounts =
         accounts.stream()
             .map(account -> new UnsafeBuffer(account.toBytes()))
@@ -27,7 +33,28 @@ public final class Issuers {
 
   /** Returns the set of the given accounts. */
   public static Issuers of(Collection<PublicKey> accounts) {
-    return new Issuers(accounts);
+    return new Issuers(accounts, new int[0]);
+  }
+
+  /** Returns the gateways of a committee, including the retired ones. */
+  public static Issuers of(Committee committee) {
+    List<PublicKey> accounts = committee.issuers();
+    return new Issuers(
+        accounts, IntStream.range(0, accounts.size()).filter(committee::isRetired).toArray());
+  }
+
+  /** Returns the index of the retired gateway with the key at {@code offset}, or -1. */
+  int retiredIndex(DirectBuffer account, int offset) {
+    for (int index : retired) {
+      if (ByteRanges.areEqual(account, offset, accounts[index], 0, PublicKey.BYTES)) {
+        return index;
+      }
+    }
+    return -1;
+  }
+
+  boolean isRetired(int index) {
+    return retiredIndex(accounts[index], 0) >= 0;
   }
 
   /** Returns whether the key at {@code offset} belongs to an issuer. */

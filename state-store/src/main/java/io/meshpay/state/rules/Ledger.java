@@ -1,15 +1,14 @@
 package io.meshpay.state.rules;
 
 import static io.meshpay.state.store.AccountStore.HEAD_SLOT;
-import static io.meshpay.state.store.AccountStore.WITHDRAWAL_SLOT;
 
+import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.order.OrderRules;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.sbe.OrderKind;
 import io.meshpay.protocol.sbe.TransferOrderDecoder;
-import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.state.store.AccountCursor;
 import io.meshpay.state.store.AccountRecord;
 import io.meshpay.state.store.AccountStore;
@@ -19,9 +18,9 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * The state machine of all accounts: applies votes and executions according to the {@link
@@ -45,7 +44,6 @@ import org.agrona.concurrent.UnsafeBuffer;
 public final class Ledger {
   private final AccountStore store;
   private final PaymentRules rules;
-  private final PreferredOrders preferredOrders = new PreferredOrders();
 
   private final StateDigest digest = new StateDigest();
   private final EquivocationLog equivocations = new EquivocationLog();
@@ -63,7 +61,7 @@ public final class Ledger {
   }
 
   /**
-   * Opens a ledger over {@code store}, scanning it once.
+   * Opens a ledger without carried orders, retired gateways or thaws; see {@link #open}.
    *
    * @param store used exclusively by this ledger; the caller closes it
    * @param tokens the committee's tokens
@@ -72,9 +70,48 @@ public final class Ledger {
    * @throws IllegalStateException if the store's records are inconsistent
    */
   public Ledger(AccountStore store, TokenSet tokens, Issuers issuers, AccountKeyCheck keys) {
+    this(
+        store,
+        new PaymentRules(
+            tokens,
+            issuers,
+            keys,
+            new PreferredOrders(),
+            CarriedOrders.NONE,
+            OrderFingerprint.DISABLED));
+  }
+
+  /**
+   * Opens the ledger of a committee's epoch over {@code store}, scanning it once.
+   *
+   * @param carried all orders that the epoch's opening carries; empty in the genesis epoch
+   * @param salt secret random numbers; used only if the committee allows thaws and the store is new
+   * @throws IllegalStateException if the store's records are inconsistent
+   */
+  public static Ledger open(
+      AccountStore store,
+      Committee committee,
+      Collection<? extends Order> carried,
+      AccountKeyCheck keys,
+      LongSupplier salt) {
+    return new Ledger(
+        store,
+        new PaymentRules(
+            TokenSet.of(committee),
+            Issuers.of(committee),
+            keys,
+            new PreferredOrders(),
+            new CarriedOrders(carried),
+            committee.requiresEpochs()
+                ? OrderFingerprint.open(store, salt)
+                : OrderFingerprint.DISABLED));
+  }
+
+  private Ledger(AccountStore store, PaymentRules rules) {
+    Issuers issuers = rules.issuers();
     this.store = store;
     this.reservations = new EntryReservations(store, issuers.size() > 0);
-    this.rules = new PaymentRules(tokens, issuers, keys, preferredOrders);
+    this.rules = rules;
     withdrawals = new LedgerWithdrawals(store, rules, digest, equivocations, reservations, changes);
     supply = new SupplyLimit(store, issuers);
     store.forEach(this::countEntry);
@@ -96,11 +133,9 @@ public final class Ledger {
   private void countEntry(DirectBuffer account, int offset, int slot, AccountRecord record) {
     if (slot == HEAD_SLOT) {
       changes.addAccounts(1);
-      if (record.reservesEntry()) {
-        reservations.reserve();
-      }
-    } else if (slot != record.token()
-        || (slot != WITHDRAWAL_SLOT && record.nextSequenceNumber() != 0)) {
+      reservations.reserve(record.reservations());
+      var _ = rules.carried().of(account, offset, record); // Fails if the opening lacks them.
+    } else if (slot != record.token() || (slot > HEAD_SLOT && record.nextSequenceNumber() != 0)) {
       throw new IllegalStateException(
           "slot " + slot + " holds a record that belongs to another slot");
     }
@@ -161,14 +196,24 @@ public final class Ledger {
    * <p>If accepted, the order is the sender's pending order, either newly or from an earlier call.
    * Refusals, in the order checked: UNKNOWN_TOKEN, INVALID_AMOUNT, UNKNOWN_ACCOUNT,
    * SEQUENCE_ALREADY_USED, SEQUENCE_TOO_HIGH, CONFLICTING_ORDER (with the pending or the
-   * {@linkplain #prefer preferred} order), INSUFFICIENT_BALANCE, INVALID_ACCOUNT_KEY,
-   * ACCOUNTS_FULL.
+   * {@linkplain #prefer preferred} order), THAW_PENDING, SEVERAL_CARRIED, UNKNOWN_GATEWAY (the
+   * sender is a retired gateway), INSUFFICIENT_BALANCE, INVALID_ACCOUNT_KEY, ACCOUNTS_FULL.
    *
    * @param order all 172 verified bytes
    */
   public void vote(TransferOrderDecoder order, LedgerVerdict verdict) {
     changes.requireIntact();
-    rules.decideVote(store, order, verdict);
+    rules.decideVote(store, order, false, verdict);
+    commit(order, verdict);
+  }
+
+  /**
+   * Decides like {@link #vote} on an order that has a verified certificate of an earlier epoch. If
+   * the order is one of several carried orders, it can get the vote.
+   */
+  public void recertify(TransferOrderDecoder order, LedgerVerdict verdict) {
+    changes.requireIntact();
+    rules.decideVote(store, order, true, verdict);
     commit(order, verdict);
   }
 
@@ -179,7 +224,7 @@ public final class Ledger {
    * @param orders replace the previous preferences; at most one per account
    */
   public void prefer(Collection<TransferOrder> orders) {
-    preferredOrders.replace(orders);
+    rules.preferredOrders().replace(orders);
   }
 
   /**
@@ -187,29 +232,27 @@ public final class Ledger {
    * AccountStore#forEachPending}.
    */
   public int forEachPending(int part, Consumer<Order> visitor) {
-    UnsafeBuffer order = new UnsafeBuffer(new byte[PendingOrderStorage.BYTES_MAX]);
-    List<UnsafeBuffer> withdrawing = new ArrayList<>();
-    int next =
-        store.forEachPending(
-            part,
-            (account, offset, slot, head) -> {
-              if (slot == HEAD_SLOT && head.pendingKind() == OrderKind.TRANSFER) {
-                PendingOrderStorage.restore(account, offset, head, order, 0);
-                visitor.accept(TransferOrder.read(order, 0));
-              } else if (slot == HEAD_SLOT) {
-                byte[] key = new byte[PublicKey.BYTES];
-                account.getBytes(offset, key);
-                withdrawing.add(new UnsafeBuffer(key));
-              }
-            });
-    AccountRecord head = new AccountRecord();
-    for (UnsafeBuffer account : withdrawing) {
-      if (store.load(account, 0, HEAD_SLOT, head)) {
-        PendingOrderStorage.restore(store, account, 0, head, order);
-        visitor.accept(Order.read(head.pendingKind(), order, 0));
-      }
-    }
+    PendingOrderScan scan = new PendingOrderScan(visitor);
+    int next = store.forEachPending(part, scan);
+    scan.finish(store);
     return next;
+  }
+
+  /** Returns every pending transfer and withdrawal, sorted by payer. Scans the store. */
+  public List<Order> pendingOrders() {
+    changes.requireIntact();
+    List<Order> orders = new ArrayList<>();
+    PendingOrderScan scan = new PendingOrderScan(orders::add);
+    store.forEach(scan);
+    scan.finish(store);
+    orders.sort(CanonicalOrder.ORDERS);
+    return orders;
+  }
+
+  /** Passes everything that survives the epoch to {@code sink}. Scans the store. */
+  public void export(StateSink sink) {
+    changes.requireIntact();
+    new LedgerExport(store, rules.carried()).run(sink);
   }
 
   /**
@@ -234,11 +277,13 @@ public final class Ledger {
       return;
     }
     PaymentChange change = verdict.change();
-    if (change.isVote() && !change.isCovered(order) && !supply.allows(order)) {
+    // A carried order may have a certificate, so no limit can refuse it.
+    boolean isLimited = change.isVote() && !change.sender().head().carriesOrders();
+    if (isLimited && !change.isCovered(order) && !supply.allows(order)) {
       verdict.refuse(ErrorCode.INSUFFICIENT_BALANCE, change.available().clampToLong());
       return;
     }
-    if (change.isVote() && change.concernsReservation() && !hasCapacityFor(order)) {
+    if (isLimited && change.concernsReservation() && !hasCapacityFor(order)) {
       verdict.refuse(ErrorCode.ACCOUNTS_FULL, 0);
       return;
     }
@@ -275,9 +320,9 @@ public final class Ledger {
   private void count(PaymentChange change) {
     if (change.concernsReservation()) {
       if (change.isVote()) {
-        reservations.reserve();
+        reservations.reserve(1);
       } else {
-        reservations.release();
+        reservations.release(change.reservationsEnded());
       }
     }
     changes.addAccounts(change.newAccounts());
@@ -291,9 +336,7 @@ public final class Ledger {
   /** Creates a worker with which another thread can share this ledger's work. */
   public ParallelLedgerWorker newHelper() {
     // Workers leave new accounts to the ledger, so their key check is irrelevant.
-    PaymentRules keyless =
-        new PaymentRules(rules.tokens(), rules.issuers(), (key, offset) -> true, preferredOrders);
-    return new ParallelLedgerWorker(keyless, store.share());
+    return new ParallelLedgerWorker(rules.withKeys((key, offset) -> true), store.share());
   }
 
   /**

@@ -81,8 +81,17 @@ public final class LedgerWithdrawals {
    * @param order all 277 verified bytes
    */
   public void vote(WithdrawalOrderDecoder order, LedgerVerdict verdict) {
+    vote(order, false, verdict);
+  }
+
+  /** Decides on a vote, like {@link Ledger#recertify}. */
+  public void recertify(WithdrawalOrderDecoder order, LedgerVerdict verdict) {
+    vote(order, true, verdict);
+  }
+
+  private void vote(WithdrawalOrderDecoder order, boolean hasCertificate, LedgerVerdict verdict) {
     changes.requireIntact();
-    decideVote(order, verdict);
+    decideVote(order, hasCertificate, verdict);
     recordEquivocation(order, verdict);
     if (verdict.hasChanged()) {
       if (reservations.isInReserve()) {
@@ -92,7 +101,8 @@ public final class LedgerWithdrawals {
     }
   }
 
-  private void decideVote(WithdrawalOrderDecoder order, LedgerVerdict verdict) {
+  private void decideVote(
+      WithdrawalOrderDecoder order, boolean hasCertificate, LedgerVerdict verdict) {
     DirectBuffer buffer = order.buffer();
     int sender = senderOffset(order);
     if (!rules.isPayable(order.token(), order.amount(), verdict)) {
@@ -105,6 +115,16 @@ public final class LedgerWithdrawals {
     if (payer.head().hasPending()) {
       PaymentRules.decideWithPendingOrder(
           store, OrderKind.WITHDRAWAL, buffer, order.offset(), payer.head(), verdict);
+      return;
+    }
+    if (payer.head().carriesOrders()) {
+      if (rules.allowsCarried(
+          OrderKind.WITHDRAWAL, buffer, order.offset(), hasCertificate, verdict)) {
+        verdict.accept(true);
+      }
+      return;
+    }
+    if (rules.refusesRetired(buffer, sender, verdict)) {
       return;
     }
     TransferOrderDecoder preferred =
@@ -184,13 +204,11 @@ public final class LedgerWithdrawals {
     DirectBuffer buffer = order.buffer();
     int sender = senderOffset(order);
     changes.begin();
-    if (payer.head().reservesEntry()) {
-      reservations.release();
-    }
+    reservations.release(payer.head().reservationsOfNextNumber());
     changes.addAccounts(payer.isKnown() ? 0 : 1);
-    PaymentChange.advanceSequence(buffer, sender, payer.head(), digest);
+    PaymentChange.advanceSequence(buffer, sender, payer.head(), OrderFingerprint.UNKNOWN, digest);
     move(buffer, sender, -order.amount(), order.amount());
-    entry.certify(order, orderDigest);
+    entry.certify(order.sequenceNumber(), (int) order.token(), order.amount(), orderDigest);
     entry.store(store, buffer, sender, journalPosition);
     payer.storeAll(store, buffer, sender, journalPosition);
     changes.end();
@@ -211,7 +229,8 @@ public final class LedgerWithdrawals {
    * Settles or voids a withdrawal according to a gateway's receipt. Refusals: MISSING_PREDECESSOR
    * if its certificate was not executed; UNKNOWN_WITHDRAWAL if the certificate was for another
    * order or, with the detail {@link Settlement#CONTRADICTED}, if a contradicting receipt came
-   * first. The last refusal may still change the state, and the caller must journal that change.
+   * first. The last refusal may still change the state, and the caller must journal that change. A
+   * retired gateway's receipt gets UNKNOWN_GATEWAY if it would change the state.
    *
    * @param receipt signed by a gateway of the committee
    */
@@ -240,7 +259,7 @@ public final class LedgerWithdrawals {
         || number != entry.sequenceNumber()
         || !entry.isOf(buffer, orderDigestOffset(receipt))) {
       verdict.refuse(ErrorCode.UNKNOWN_WITHDRAWAL, 0);
-    } else {
+    } else if (!refusesRetired(given, verdict)) {
       verdict.accept(true);
       release(given, buffer, account, changes.next());
     }
@@ -271,11 +290,23 @@ public final class LedgerWithdrawals {
       // One conflicting pair is sufficient proof, which also bounds what a gateway can add to the
       // journal.
       boolean isNewInformation = receipt.supersedes(prevailing) || !ended.hasConflict();
+      if (isNewInformation && refusesRetired(receipt, verdict)) {
+        return;
+      }
       verdict.refuseContradicted(isNewInformation);
       if (isNewInformation) {
         recordConflict(receipt, prevailing, changes.next());
       }
     }
+  }
+
+  /** Refuses a receipt of a retired gateway, whose key may be stolen; returns whether it did. */
+  private boolean refusesRetired(Settlement receipt, LedgerVerdict verdict) {
+    boolean isRetired = rules.issuers().isRetired(receipt.gateway());
+    if (isRetired) {
+      verdict.refuse(ErrorCode.UNKNOWN_GATEWAY, receipt.gateway());
+    }
+    return isRetired;
   }
 
   private void recordConflict(Settlement receipt, Settlement prevailing, long journalPosition) {
@@ -349,7 +380,7 @@ public final class LedgerWithdrawals {
    */
   public void restoreVote(WithdrawalOrderDecoder order) {
     changes.requireIntact();
-    decideVote(order, replayVerdict);
+    decideVote(order, true, replayVerdict);
     // Capacity was checked when the vote was cast, so the current capacity is irrelevant.
     boolean isGiven =
         replayVerdict.hasChanged() || replayVerdict.error() == ErrorCode.ACCOUNTS_FULL;

@@ -35,7 +35,7 @@ public final class ParallelLedgerWorker {
    * @return false if the ledger must handle the order
    */
   public boolean decideVote(TransferOrderDecoder order, LedgerVerdict verdict) {
-    rules.decideVote(accounts, order, verdict);
+    rules.decideVote(accounts, order, false, verdict);
     // Issuing money depends on the accounts of all gateways, so it is left to the ledger.
     return isFastPath(verdict) && verdict.change().isCovered(order);
   }

@@ -24,6 +24,8 @@ final class PaymentChange {
   private boolean isVote;
   private boolean isToSelf;
   private boolean concernsReservation;
+  private int reservationsEnded;
+  private long fingerprint;
   private long journalPosition;
 
   static int senderOffset(TransferOrderDecoder order) {
@@ -79,13 +81,15 @@ final class PaymentChange {
    * Marks this change as an execution and computes the new balances. The order's accounts must be
    * loaded.
    */
-  void prepareExecution(TransferOrderDecoder order) {
+  void prepareExecution(TransferOrderDecoder order, long orderFingerprint) {
+    fingerprint = orderFingerprint;
     DirectBuffer buffer = order.buffer();
     isVote = false;
     isToSelf =
         ByteRanges.areEqual(
             buffer, senderOffset(order), buffer, recipientOffset(order), PublicKey.BYTES);
-    concernsReservation = sender.head().reservesEntry();
+    reservationsEnded = sender.head().reservationsOfNextNumber();
+    concernsReservation = reservationsEnded > 0;
     if (!isToSelf) {
       sender.balance().readBalance(debited);
       debited.subtract(order.amount());
@@ -101,6 +105,11 @@ final class PaymentChange {
   /** Returns whether a vote reserves an entry, or an execution releases such a reservation. */
   boolean concernsReservation() {
     return concernsReservation;
+  }
+
+  /** Returns the number of reservations that this execution ends. */
+  int reservationsEnded() {
+    return reservationsEnded;
   }
 
   /** Returns the number of accounts that this change creates. */
@@ -123,7 +132,7 @@ final class PaymentChange {
       return;
     }
     DirectBuffer buffer = order.buffer();
-    advanceSequence(buffer, senderOffset(order), sender.head(), digest);
+    advanceSequence(buffer, senderOffset(order), sender.head(), fingerprint, digest);
     if (!isToSelf) {
       replaceBalance(buffer, senderOffset(order), sender.balance(), debited, digest);
       replaceBalance(buffer, recipientOffset(order), recipient.balance(), credited, digest);
@@ -132,12 +141,13 @@ final class PaymentChange {
 
   /** Increments the sender's sequence number and clears any pending order. */
   static void advanceSequence(
-      DirectBuffer buffer, int senderOffset, AccountRecord head, StateDigest digest) {
-    if (head.hasPending()) {
-      head.clearPending();
-    }
+      DirectBuffer buffer,
+      int senderOffset,
+      AccountRecord head,
+      long fingerprint,
+      StateDigest digest) {
     long next = head.nextSequenceNumber();
-    head.nextSequenceNumber(Math.incrementExact(next));
+    head.advance(fingerprint);
     digest.removeSequence(buffer, senderOffset, next);
     digest.addSequence(buffer, senderOffset, next + 1);
   }

@@ -27,11 +27,31 @@ import org.jspecify.annotations.Nullable;
  * @param issuers the accounts that may have a negative balance
  * @param keys validates the key of each new account
  * @param preferredOrders the order to vote for when an account has signed conflicting orders
+ * @param carried the orders that the epoch's opening carries
+ * @param fingerprints identifies executed transfers, if the committee allows thaws
  */
 record PaymentRules(
-    TokenSet tokens, Issuers issuers, AccountKeyCheck keys, PreferredOrders preferredOrders) {
-  /** See {@link Ledger#vote}; the ledger itself checks for ACCOUNTS_FULL. */
-  void decideVote(AccountEntries accounts, TransferOrderDecoder order, LedgerVerdict verdict) {
+    TokenSet tokens,
+    Issuers issuers,
+    AccountKeyCheck keys,
+    PreferredOrders preferredOrders,
+    CarriedOrders carried,
+    OrderFingerprint fingerprints) {
+  /** Returns these rules with another key check. */
+  PaymentRules withKeys(AccountKeyCheck other) {
+    return new PaymentRules(tokens, issuers, other, preferredOrders, carried, fingerprints);
+  }
+
+  /**
+   * See {@link Ledger#vote}; the ledger itself checks for ACCOUNTS_FULL.
+   *
+   * @param hasCertificate whether the order came with a valid certificate of an earlier epoch
+   */
+  void decideVote(
+      AccountEntries accounts,
+      TransferOrderDecoder order,
+      boolean hasCertificate,
+      LedgerVerdict verdict) {
     if (!isPayable(order.token(), order.amount(), verdict)) {
       return;
     }
@@ -44,6 +64,18 @@ record PaymentRules(
     if (sender.head().hasPending()) {
       decideWithPendingOrder(
           accounts, OrderKind.TRANSFER, order.buffer(), order.offset(), sender.head(), verdict);
+      return;
+    }
+    if (sender.head().carriesOrders()) {
+      if (allowsCarried(
+          OrderKind.TRANSFER, order.buffer(), order.offset(), hasCertificate, verdict)) {
+        change.loadRecipient(accounts, order);
+        change.prepareVote();
+        verdict.accept(true);
+      }
+      return;
+    }
+    if (refusesRetired(order.buffer(), PaymentChange.senderOffset(order), verdict)) {
       return;
     }
     TransferOrderDecoder preferred = preferredOrders.otherThan(order);
@@ -80,6 +112,33 @@ record PaymentRules(
     return true;
   }
 
+  /**
+   * Decides on an order of an account with several carried orders. Any of them may have a hidden
+   * certificate, so only the one whose certificate is shown gets the vote. No other check applies,
+   * because that certificate is final.
+   */
+  boolean allowsCarried(
+      OrderKind kind,
+      DirectBuffer order,
+      int offset,
+      boolean hasCertificate,
+      LedgerVerdict verdict) {
+    boolean isAllowed = hasCertificate && carried.contains(kind, order, offset);
+    if (!isAllowed) {
+      verdict.refuse(ErrorCode.SEVERAL_CARRIED, 0);
+    }
+    return isAllowed;
+  }
+
+  /** Refuses an order of a retired gateway; returns whether it did. */
+  boolean refusesRetired(DirectBuffer payer, int offset, LedgerVerdict verdict) {
+    int gateway = issuers.retiredIndex(payer, offset);
+    if (gateway >= 0) {
+      verdict.refuse(ErrorCode.UNKNOWN_GATEWAY, gateway);
+    }
+    return gateway >= 0;
+  }
+
   private boolean isCovered(TransferOrderDecoder order, PaymentChange change) {
     return change.isCovered(order)
         || (change.isIssuable(order)
@@ -89,7 +148,7 @@ record PaymentRules(
   /** A preferred order blocks other orders only if it could get a vote itself. */
   boolean isVotable(AccountEntries accounts, TransferOrderDecoder preferred) {
     LedgerVerdict trial = new LedgerVerdict();
-    decideVote(accounts, preferred, trial);
+    decideVote(accounts, preferred, false, trial);
     return trial.isAccepted();
   }
 
@@ -125,7 +184,9 @@ record PaymentRules(
         || !sender.isKnown()
         || sender.head().hasPending()
         || sender.head().nextSequenceNumber() != order.sequenceNumber()
-        || !isCovered(order, change)) {
+        || !(sender.head().carriesOrders()
+            ? carried.contains(OrderKind.TRANSFER, order.buffer(), order.offset())
+            : isCovered(order, change))) {
       return false;
     }
     change.loadRecipient(accounts, order);
@@ -145,7 +206,7 @@ record PaymentRules(
       return;
     }
     change.loadRecipient(accounts, order);
-    change.prepareExecution(order);
+    change.prepareExecution(order, fingerprints.of(order.buffer(), order.offset()));
     verdict.accept(true);
     if (head.hasPending()
         && verdict.isOtherPending(

@@ -22,7 +22,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * stores an empty record to reserve the capacity.
  *
  * <table>
- *  <caption>Layout of the {@link AccountRecord}, all little-endian</caption> <tr><th>offset</th><th>bytes</th><th>field</th></tr> <tr><td>8</td><td>8</td><td>journal position of the last change</td></tr> <tr><td>16</td><td>4</td><td>equal to the slot</td></tr> <tr><td>20</td><td>1</td><td>2, or 0 if the rest is zero</td></tr> <tr><td>56</td><td>8</td><td>amount</td></tr> <tr><td>64</td><td>115</td><td>the prevailing receipt: epoch, timestamp, order digest, signature, gateway, outcome</td></tr> <tr><td>179</td><td>1</td><td>1 if the journal holds contradicting receipts</td></tr> <tr><td>180</td><td>4</td><td>rank of the first receipt, the only rank that is acknowledged</td></tr> <tr><td>184</td><td>4</td><td>token</td></tr>
+ *  <caption>Layout of the {@link AccountRecord}, all little-endian</caption> <tr><th>offset</th><th>bytes</th><th>field</th></tr> <tr><td>8</td><td>8</td><td>journal position of the last change</td></tr> <tr><td>16</td><td>4</td><td>equal to the slot</td></tr> <tr><td>20</td><td>1</td><td>2, or 0 if the rest is zero</td></tr> <tr><td>56</td><td>8</td><td>amount</td></tr> <tr><td>64</td><td>115</td><td>the prevailing receipt: epoch, timestamp, order digest, signature, gateway, outcome</td></tr> <tr><td>179</td><td>1</td><td>1 if the journal holds contradicting receipts</td></tr> <tr><td>180</td><td>4</td><td>rank of the first receipt, the only rank that is acknowledged; -1 if contested in an earlier epoch</td></tr> <tr><td>184</td><td>4</td><td>token</td></tr>
  * </table>
  */
 final class ReceiptEntry {
@@ -36,6 +36,9 @@ final class ReceiptEntry {
   private static final int CONFLICT_OFFSET = OUTCOME_OFFSET + 1;
   private static final int FIRST_RANK_OFFSET = CONFLICT_OFFSET + 1;
   private static final int TOKEN_OFFSET = AccountRecord.PENDING_TOKEN_OFFSET;
+
+  /** No receipt has this rank. */
+  private static final int NO_RANK = -1;
 
   private final MerkleHasher hasher = new MerkleHasher();
   private final UnsafeBuffer name = new UnsafeBuffer(new byte[PublicKey.BYTES + Long.BYTES]);
@@ -116,6 +119,15 @@ final class ReceiptEntry {
     receipt.signature().copyTo(bytes, SIGNATURE_OFFSET);
     bytes.putShort(GATEWAY_OFFSET, (short) receipt.gateway(), LITTLE_ENDIAN);
     bytes.putByte(OUTCOME_OFFSET, (byte) receipt.outcome().value());
+  }
+
+  /**
+   * Marks a withdrawal that had different receipts in an earlier epoch. Members may have
+   * acknowledged any of them, so acknowledging one now could give a second receipt a quorum.
+   */
+  void markContested() {
+    markConflict();
+    bytes.putInt(FIRST_RANK_OFFSET, NO_RANK, LITTLE_ENDIAN);
   }
 
   void markConflict() {

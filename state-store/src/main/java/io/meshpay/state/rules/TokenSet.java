@@ -1,5 +1,7 @@
 package io.meshpay.state.rules;
 
+import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.committee.Token;
 import java.util.Arrays;
 
 /** The token ids of a committee: fixed, distinct, each from 1 to 2^31-1. */
@@ -24,6 +26,11 @@ public final class TokenSet {
       }
     }
     return new TokenSet(ascending);
+  }
+
+  /** Returns the tokens of a committee. */
+  public static TokenSet of(Committee committee) {
+    return of(committee.tokens().stream().mapToInt(Token::id).toArray());
   }
 
   /** Returns whether the set contains {@code id}, an unsigned 32-bit value from the wire. */

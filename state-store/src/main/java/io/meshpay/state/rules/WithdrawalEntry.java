@@ -12,6 +12,7 @@ import io.meshpay.state.store.ByteRanges;
 import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An account's current withdrawal, stored in {@link
@@ -70,6 +71,14 @@ final class WithdrawalEntry {
     return record.buffer().getInt(TOKEN_OFFSET, ByteOrder.LITTLE_ENDIAN);
   }
 
+  /** Returns the certified withdrawal, or null if there is none. */
+  AccountState.@Nullable OpenWithdrawal open() {
+    return isCertified()
+        ? new AccountState.OpenWithdrawal(
+            sequenceNumber(), token(), amount(), Digest.read(record.buffer(), DIGEST_OFFSET))
+        : null;
+  }
+
   /** Returns whether the certified order has this digest. */
   boolean isOf(DirectBuffer orderDigest, int offset) {
     return ByteRanges.areEqual(orderDigest, offset, record.buffer(), DIGEST_OFFSET, Digest.BYTES);
@@ -92,13 +101,13 @@ final class WithdrawalEntry {
   }
 
   /** Records that an order is certified. */
-  void certify(WithdrawalOrderDecoder order, DirectBuffer orderDigest) {
+  void certify(long sequenceNumber, int token, long amount, DirectBuffer orderDigest) {
     record.reset(WITHDRAWAL_SLOT);
     record.pendingKind(OrderKind.WITHDRAWAL);
-    record.nextSequenceNumber(Math.incrementExact(order.sequenceNumber()));
-    record.buffer().putLong(AMOUNT_OFFSET, order.amount(), ByteOrder.LITTLE_ENDIAN);
+    record.nextSequenceNumber(Math.incrementExact(sequenceNumber));
+    record.buffer().putLong(AMOUNT_OFFSET, amount, ByteOrder.LITTLE_ENDIAN);
     record.buffer().putBytes(DIGEST_OFFSET, orderDigest, 0, Digest.BYTES);
-    record.buffer().putInt(TOKEN_OFFSET, (int) order.token(), ByteOrder.LITTLE_ENDIAN);
+    record.buffer().putInt(TOKEN_OFFSET, token, ByteOrder.LITTLE_ENDIAN);
   }
 
   /** Clears the certified withdrawal after it has ended. */

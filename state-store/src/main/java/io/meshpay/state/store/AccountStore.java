@@ -27,6 +27,18 @@ public interface AccountStore extends AccountEntries, AutoCloseable {
   /** The slot for the outcome of one withdrawal. Its key is a hash, not an account. */
   int RECEIPT_SLOT = -3;
 
+  /** The slot for the secret key of order fingerprints. Its account is all zeros. */
+  int SALT_SLOT = -4;
+
+  /** The slot for an account's last executed thaw. */
+  int EXECUTED_THAW_SLOT = -5;
+
+  /**
+   * The slot for the last thaw that an account had a vote for. The slots below it hold the orders
+   * that this thaw lists.
+   */
+  int THAW_VOTE_SLOT = -6;
+
   /**
    * Returns a view with which another thread can access the entries that support concurrent use, if
    * any.

@@ -24,7 +24,8 @@ package io.meshpay.state.store;
  * </ol>
  *
  * <p>A vote for a withdrawal creates that withdrawal's entries immediately, so the same bound
- * holds.
+ * holds. A vote for a thaw creates its own entries immediately and reserves one for each new
+ * recipient. Carried orders reserve without a limit, because they may already have a certificate.
  *
  * <p>Anyone with one cent can create accounts. In a committee with gateways, ordinary transfers
  * therefore stop creating entries at 80% of entriesMax and gateway credits at 90%, which leaves
@@ -52,7 +53,12 @@ public final class EntryReservations {
 
   /** Returns whether a transfer may reserve an entry for its recipient. */
   public boolean hasRoomForTransfer(boolean isFromGateway) {
-    return store.entries() + reserved < (isFromGateway ? creditLimit : transferLimit);
+    return hasRoomFor(1, isFromGateway);
+  }
+
+  /** Returns whether a transfer or a thaw may create or reserve this many entries. */
+  public boolean hasRoomFor(int entries, boolean isFromGateway) {
+    return store.entries() + reserved + entries <= (isFromGateway ? creditLimit : transferLimit);
   }
 
   /** Returns whether only the capacity set aside for credits and withdrawals remains. */
@@ -78,15 +84,15 @@ public final class EntryReservations {
     return store.entries() + reserved < store.entriesMax();
   }
 
-  public void reserve() {
-    reserved++;
+  public void reserve(int entries) {
+    reserved += entries;
   }
 
-  public void release() {
-    if (reserved == 0) {
-      throw new IllegalStateException("no entry is reserved");
+  public void release(int entries) {
+    if (reserved < entries) {
+      throw new IllegalStateException("fewer than " + entries + " entries are reserved");
     }
-    reserved--;
+    reserved -= entries;
   }
 
   public long reserved() {
