@@ -8,9 +8,11 @@ import io.meshpay.protocol.certificate.TransferCertificate;
 import io.meshpay.protocol.certificate.WithdrawalCertificate;
 import io.meshpay.protocol.committee.AuthorityMember;
 import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.committee.CommitteeLink;
 import io.meshpay.protocol.committee.Endpoint;
 import io.meshpay.protocol.committee.GatewayMember;
 import io.meshpay.protocol.committee.Genesis;
+import io.meshpay.protocol.committee.InvalidLinkException;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.crypto.Domain;
 import io.meshpay.protocol.crypto.SignatureVerifiers;
@@ -25,8 +27,10 @@ import io.meshpay.protocol.value.PublicKey;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /**
@@ -106,7 +110,50 @@ public final class TestCommittee {
             committee.tokens()));
   }
 
-  /** Returns the same committee in another epoch. */
+  /** Returns the same genesis committee with unfreezing enabled. */
+  public TestCommittee withEpochs() {
+    return new TestCommittee(keys, committee.withEpochs());
+  }
+
+  /** Returns the next committee of the chain: the same members with fresh keys. */
+  public TestCommittee next() {
+    return next(committee.gateways(), committee.retiredGateways(), committee.tokens());
+  }
+
+  /** Returns the next committee of the chain, with fresh keys and these gateways and tokens. */
+  public TestCommittee next(
+      List<GatewayMember> gateways, Set<Integer> retired, List<Token> tokens) {
+    List<SigningKey> nextKeys = new ArrayList<>();
+    List<AuthorityMember> members = new ArrayList<>();
+    for (AuthorityMember member : committee.members()) {
+      SigningKey key = key(100 + Math.toIntExact(committee.epoch() * size()) + members.size());
+      nextKeys.add(key);
+      members.add(
+          new AuthorityMember(
+              member.name(), key.publicKey(), member.endpoint(), member.votingPower()));
+    }
+    Committee draft = committee.successor(committee.id(), members, gateways, retired, tokens);
+    try {
+      CommitteeLink link = link(draft, IntStream.range(0, size()).toArray());
+      return new TestCommittee(
+          nextKeys, committee.chain().extend(link, SignatureVerifiers.ready()).current());
+    } catch (InvalidLinkException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /** Returns a link to a draft of the next committee, with the seals of these authorities. */
+  public CommitteeLink link(Committee draft, int... authorities) {
+    byte[] message = CommitteeLink.sealMessage(draft, committee.id());
+    return CommitteeLink.of(
+        draft,
+        committee.id(),
+        IntStream.of(authorities)
+            .mapToObj(each -> new CommitteeLink.Seal(each, memberKey(each).sign(message)))
+            .toList());
+  }
+
+  /** Returns an unrelated genesis committee with the same members in another epoch. */
   public TestCommittee inEpoch(long epoch) {
     return with(epoch, committee.genesisDigest(), committee.members());
   }

@@ -155,7 +155,7 @@ record CommitteeCreationReport(
             + " are in the gateway's directory: keep them at the cash desk.");
     lines.add(
         ("Do not delete %s until you have copied each gateway's directory elsewhere:"
-                + " gateways cannot be added later.")
+                + " it has the only copy of the gateway's key.")
             .formatted(folder));
   }
 
@@ -209,7 +209,7 @@ record CommitteeCreationReport(
 
   /** Returns the warning for a committee with neither accounts nor gateways. */
   String noFundsWarning() {
-    return ("There is no money in this committee and none can be added, so nobody will be able"
+    return ("There is no money in this committee and no gateway to add any, so nobody will be able"
             + " to pay. Delete %s and create it again with --gateways 1 to top up accounts later,"
             + " or with --accounts 1 --balance AMOUNT for one wallet that holds all the money")
         .formatted(folder);

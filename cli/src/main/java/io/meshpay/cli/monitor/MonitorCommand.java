@@ -14,6 +14,7 @@ import io.meshpay.load.metrics.MetricsServer;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.console.Progress;
 import io.meshpay.protocol.error.ExitCode;
+import io.meshpay.protocol.file.FailureText;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.InetAddress;
@@ -58,6 +59,8 @@ public final class MonitorCommand implements Callable<Integer> {
   private static final double ROUND_SECONDS = 10;
   private static final int ANY_PORT = 0;
   private static final long POLL_MILLIS = 500;
+  private static final int POLLS_PER_REFRESH = 10;
+  private static final String PROMETHEUS_FOLDER = "prometheus";
 
   @Spec private CommandSpec spec;
 
@@ -100,22 +103,7 @@ public final class MonitorCommand implements Callable<Integer> {
       if (committeeFolder == null) {
         watchDemo(program, grafana, folder.path());
       } else {
-        List<LocalAuthority> authorities = ScrapeTargets.authoritiesIn(committeeFolder);
-        try (PrometheusProcess prometheus =
-            start(
-                program,
-                grafana,
-                folder.path(),
-                name(committeeFolder),
-                authorities,
-                ScrapeTargets.gateways(committeeFolder),
-                ScrapeTargets.webNodes(committeeFolder),
-                null)) {
-          long deadline = deadline();
-          while (isBefore(deadline)) {
-            prometheus.check(POLL_MILLIS);
-          }
-        }
+        watch(committeeFolder, program, grafana, folder.path());
       }
       return ExitCode.DONE;
     } catch (OperatorException e) {
@@ -124,6 +112,44 @@ public final class MonitorCommand implements Callable<Integer> {
       return fail(e.getMessage(), ExitCode.REFUSED);
     } catch (NoQuorumException e) {
       return fail(e.getMessage(), ExitCode.NO_QUORUM);
+    }
+  }
+
+  /** Monitors the committee in a directory, and follows its changes. */
+  private void watch(Path committee, Path program, Path grafana, Path folder)
+      throws IOException, OperatorException, ClusterException, InterruptedException {
+    List<LocalAuthority> authorities = ScrapeTargets.authoritiesIn(committee);
+    List<ScrapeTarget> gateways = ScrapeTargets.gateways(committee);
+    try (PrometheusProcess prometheus =
+        start(
+            program,
+            grafana,
+            folder,
+            name(committee),
+            authorities,
+            gateways,
+            ScrapeTargets.webNodes(committee),
+            null)) {
+      PrometheusDirectory files = new PrometheusDirectory(folder.resolve(PROMETHEUS_FOLDER));
+      for (long deadline = deadline(), polls = 1; isBefore(deadline); polls++) {
+        prometheus.check(POLL_MILLIS);
+        if (polls % POLLS_PER_REFRESH == 0) {
+          refresh(files, committee);
+        }
+      }
+    }
+  }
+
+  private void refresh(PrometheusDirectory files, Path committee) {
+    try {
+      files.writeMembers(
+          name(committee),
+          ScrapeTargets.authoritiesIn(committee),
+          ScrapeTargets.gateways(committee));
+    } catch (IOException | OperatorException e) {
+      spec.commandLine()
+          .getErr()
+          .println("meshpay: keeping the previous targets: " + FailureText.describe(e));
     }
   }
 
@@ -178,7 +204,7 @@ public final class MonitorCommand implements Callable<Integer> {
     PrometheusDirectory files =
         PrometheusDirectory.write(
             grafana,
-            folder.resolve("prometheus"),
+            folder.resolve(PROMETHEUS_FOLDER),
             name,
             authorities,
             gateways,

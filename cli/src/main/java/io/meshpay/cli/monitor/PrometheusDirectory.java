@@ -1,6 +1,7 @@
 package io.meshpay.cli.monitor;
 
 import io.meshpay.cli.cluster.LocalAuthority;
+import io.meshpay.protocol.file.DurableFiles;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -38,21 +39,14 @@ public record PrometheusDirectory(Path root) {
       @Nullable InetSocketAddress generator)
       throws IOException {
     Path rules = Files.createDirectories(folder.resolve(RULES));
-    Path targets = Files.createDirectories(folder.resolve("targets"));
     Files.writeString(folder.resolve(CONFIG), Files.readString(grafana.resolve(CONFIG)));
     try (Stream<Path> files = Files.list(grafana.resolve(RULES))) {
       for (Path file : files.toList()) {
         Files.writeString(rules.resolve(file.getFileName()), Files.readString(file));
       }
     }
-    Files.writeString(
-        targets.resolve("committee.yml"),
-        authorities.stream()
-            .map(
-                each ->
-                    target(committee, "authority", each.name(), each.httpHost(), each.httpPort()))
-            .collect(Collectors.joining()));
-    writeTargets(folder, committee, "gateway", gateways);
+    PrometheusDirectory directory = new PrometheusDirectory(folder);
+    directory.writeMembers(committee, authorities, gateways);
     writeTargets(folder, committee, "web", webNodes);
     if (generator != null) {
       Path generators = Files.createDirectories(folder.resolve("load-targets"));
@@ -62,12 +56,28 @@ public record PrometheusDirectory(Path root) {
           "- {targets: [\"%s\"], labels: {committee: \"%s\"}}%n"
               .formatted(hostAndPort(host, generator.getPort()), committee));
     }
-    return new PrometheusDirectory(folder);
+    return directory;
+  }
+
+  /**
+   * Replaces the targets that a committee change affects. A running Prometheus picks them up; see
+   * {@code file_sd_config} in its manual.
+   */
+  void writeMembers(String committee, List<LocalAuthority> authorities, List<ScrapeTarget> gateways)
+      throws IOException {
+    DurableFiles.replace(
+        Files.createDirectories(root.resolve("targets")).resolve("committee.yml"),
+        authorities.stream()
+            .map(
+                each ->
+                    target(committee, "authority", each.name(), each.httpHost(), each.httpPort()))
+            .collect(Collectors.joining()));
+    writeTargets(root, committee, "gateway", gateways);
   }
 
   private static void writeTargets(
       Path folder, String committee, String role, List<ScrapeTarget> nodes) throws IOException {
-    Files.writeString(
+    DurableFiles.replace(
         Files.createDirectories(folder.resolve(role + "-targets")).resolve(role + ".yml"),
         nodes.stream()
             .map(each -> target(committee, role, each.name(), each.httpHost(), each.httpPort()))

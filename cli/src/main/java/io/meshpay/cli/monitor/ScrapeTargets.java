@@ -1,54 +1,117 @@
 package io.meshpay.cli.monitor;
 
 import io.meshpay.authority.config.AuthorityConfig;
+import io.meshpay.authority.data.EpochDirectories;
 import io.meshpay.cli.cluster.LocalAuthority;
 import io.meshpay.cli.committee.CommitteeLayout;
 import io.meshpay.gateway.config.GatewayConfig;
+import io.meshpay.node.config.CommitteeFiles;
 import io.meshpay.node.run.OperatorException;
+import io.meshpay.protocol.committee.Committee;
 import io.meshpay.web.config.WebConfig;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 
 /**
- * Reads the Prometheus scrape targets from a directory written by {@code meshpay committee create}.
+ * Reads the Prometheus scrape targets from a directory written by {@code meshpay committee create},
+ * including the members that plans in its subdirectories have added.
  */
 final class ScrapeTargets {
+  /** Reaches {@code CHANGE/NAME/authority.toml}. */
+  private static final int DEPTH_MAX = 3;
+
   private ScrapeTargets() {}
 
   /**
-   * Returns the authorities configured in the directory, whether or not they are running.
+   * Returns the current epoch's authorities that are configured in the directory, whether or not
+   * they are running.
    *
    * @throws NoSuchFileException if there are none
    * @throws OperatorException if a configuration cannot be read
    */
   static List<LocalAuthority> authoritiesIn(Path folder) throws IOException, OperatorException {
-    CommitteeLayout files = new CommitteeLayout(folder);
-    List<LocalAuthority> authorities = new ArrayList<>();
-    for (int number = 1; Files.exists(files.authorityConfig(number)); number++) {
-      Path file = files.authorityConfig(number);
+    Committee committee = newestCommittee(folder);
+    Map<String, LocalAuthority> byName = new HashMap<>();
+    for (Path file : find(folder, "authority.toml")) {
       AuthorityConfig config = AuthorityConfig.read(file);
-      AuthorityConfig.Http http = config.http();
-      authorities.add(new LocalAuthority(config.name(), file, http.host(), http.port()));
+      boolean isCurrent =
+          new EpochDirectories(config.data(), committee.genesisEpoch()).hasData(committee.epoch());
+      // A replaced authority and its replacement have the same name.
+      if (isCurrent || !byName.containsKey(config.name())) {
+        byName.put(
+            config.name(),
+            new LocalAuthority(config.name(), file, config.http().host(), config.http().port()));
+      }
     }
-    if (authorities.isEmpty()) {
-      throw new NoSuchFileException(files.authorityConfig(1).toString());
-    }
-    return List.copyOf(authorities);
+    return committee.members().stream()
+        .map(member -> byName.get(member.name()))
+        .filter(Objects::nonNull)
+        .toList();
   }
 
-  /** Returns the gateways whose configuration sets a fixed HTTP port. */
-  static List<ScrapeTarget> gateways(Path folder) throws OperatorException {
-    CommitteeLayout files = new CommitteeLayout(folder);
+  private static Committee newestCommittee(Path folder) throws IOException, OperatorException {
+    Committee newest = null;
+    for (Path file : find(folder, "authority.toml")) {
+      Committee committee = CommitteeFiles.readCommittee(AuthorityConfig.read(file).committee());
+      if (newest == null
+          || (committee.genesisId().equals(newest.genesisId())
+              && committee.epoch() > newest.epoch())) {
+        newest = committee;
+      }
+    }
+    if (newest == null) {
+      throw new NoSuchFileException(new CommitteeLayout(folder).authorityConfig(1).toString());
+    }
+    return newest;
+  }
+
+  /** Returns the files with this name, the least deeply nested first. */
+  private static List<Path> find(Path folder, String name) {
+    List<Path> found = new ArrayList<>();
+    List<File> level = List.of(folder.toFile());
+    for (int depth = 1; depth < DEPTH_MAX; depth++) {
+      // Unlike Files.walk, listFiles skips the directories of other users.
+      level =
+          level.stream()
+              .filter(each -> !each.getName().equals("wallets"))
+              .map(each -> each.listFiles(child -> !child.isHidden() && child.isDirectory()))
+              .filter(Objects::nonNull)
+              .flatMap(Arrays::stream)
+              .sorted()
+              .toList();
+      level.stream()
+          .map(each -> each.toPath().resolve(name))
+          .filter(Files::exists)
+          .forEach(found::add);
+    }
+    return found;
+  }
+
+  /** Returns the gateways that are not revoked, and whose configuration sets a fixed HTTP port. */
+  static List<ScrapeTarget> gateways(Path folder) throws IOException, OperatorException {
+    Committee committee = newestCommittee(folder);
+    List<Path> files = find(folder, "gateway.toml");
     List<ScrapeTarget> gateways = new ArrayList<>();
-    for (int number = 1; Files.exists(files.gatewayConfig(number)); number++) {
-      GatewayConfig.Http http = GatewayConfig.read(files.gatewayConfig(number)).http();
-      if (http.port() != 0) {
-        gateways.add(
-            new ScrapeTarget(CommitteeLayout.gatewayName(number), http.host(), http.port()));
+    for (int index = 0; index < committee.gateways().size(); index++) {
+      String name = committee.gateways().get(index).name();
+      Path file =
+          files.stream()
+              .filter(each -> each.endsWith(Path.of(name, "gateway.toml")))
+              .findFirst()
+              .orElse(null);
+      GatewayConfig.Http http =
+          file == null || committee.isRetired(index) ? null : GatewayConfig.read(file).http();
+      if (http != null && http.port() != 0) {
+        gateways.add(new ScrapeTarget(name, http.host(), http.port()));
       }
     }
     return List.copyOf(gateways);
