@@ -160,6 +160,7 @@ final class PeerComponent {
   /** Returns the handler for heartbeats and gossip that arrive on this authority's port. */
   MessageHandler messages() {
     return new PeerMessageHandler(
+        files.committee().epoch(),
         (link, beat) -> {
           if (inbox.offerHeartbeat(link, beat)) {
             scheduleDelivery();

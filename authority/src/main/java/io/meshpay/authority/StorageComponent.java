@@ -9,6 +9,7 @@ import io.meshpay.authority.data.DataLossGuard;
 import io.meshpay.authority.data.OpenedStorage;
 import io.meshpay.authority.data.StateLoader;
 import io.meshpay.authority.data.StoragePreflight;
+import io.meshpay.authority.history.EarlierEpochs;
 import io.meshpay.authority.history.HistoryReader;
 import io.meshpay.authority.history.HistoryService;
 import io.meshpay.authority.maintenance.SegmentRetention;
@@ -172,7 +173,9 @@ final class StorageComponent {
       return new HistoryService(
           config.name(),
           () -> openHistory(state),
+          EarlierEpochs.NONE,
           pipeline::read,
+          pipeline::isStopped,
           state.tokens(),
           messageBytesMax,
           System::nanoTime);

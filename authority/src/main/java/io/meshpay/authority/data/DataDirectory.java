@@ -53,12 +53,12 @@ public final class DataDirectory implements AutoCloseable {
   static final String ACCOUNTS = "accounts.map";
   public static final String JOURNAL = "journal";
   static final String SNAPSHOTS = "snapshots";
-  static final String IDENTITY = "identity.toml";
-  private static final String HISTORY = "history";
+  public static final String IDENTITY = "identity.toml";
+  public static final String HISTORY = "history";
   public static final String CLEAN_STOP = "clean-stop.toml";
 
   public static final String BACKUP = "backup";
-  private static final String READ_ONLY = "read-only";
+  public static final String READ_ONLY = "read-only";
 
   /** Refers to the recovery procedure for lost data. */
   static final String SEE_RECOVERY_DOC =

@@ -31,6 +31,7 @@ final class ArrivalLongPolls {
   private static final int LOOKUPS_PER_PASS = 64;
 
   private final LongSupplier nanoClock;
+  private final long basePosition;
   private final LongPollLimiter places = new LongPollLimiter(WAITING_MAX, WAITING_PER_SOURCE_MAX);
   private final Queue<LongPoll> incoming = new ConcurrentLinkedQueue<>();
 
@@ -50,7 +51,10 @@ final class ArrivalLongPolls {
     /** The durable position when the poll started. Hints cover only later changes. */
     long unseenPosition;
 
-    /** No payment has arrived up to this position. */
+    /**
+     * No payment has arrived up to this journal position; negative if the poll starts in an earlier
+     * epoch.
+     */
     long checkedPosition;
 
     LongPoll(Link link, Permits places, ArrivalRequest request, long endNanos) {
@@ -60,21 +64,26 @@ final class ArrivalLongPolls {
       this.endNanos = endNanos;
     }
 
-    void begin(long fedPosition, long durablePosition) {
+    void begin(long basePosition, long fedPosition, long durablePosition) {
       if (request.firstPosition() <= 0) {
         request =
             new ArrivalRequest(
-                request.requestId(), request.account(), fedPosition + 1, request.waitMillis());
+                request.requestId(),
+                request.account(),
+                basePosition + fedPosition + 1,
+                request.waitMillis());
       }
-      checkedPosition = request.firstPosition() - 1;
+      checkedPosition = request.firstPosition() - basePosition - 1;
       unseenPosition = durablePosition;
     }
   }
 
   /**
    * @param nanoClock a monotonic clock, in nanoseconds
+   * @param basePosition see {@link EpochHistory#currentBase}
    */
-  ArrivalLongPolls(LongSupplier nanoClock) {
+  ArrivalLongPolls(LongSupplier nanoClock, long basePosition) {
+    this.basePosition = basePosition;
     this.nanoClock = nanoClock;
   }
 
@@ -127,7 +136,7 @@ final class ArrivalLongPolls {
         true); // Enable hints before reading the position, so that no payment falls in between.
     long durablePosition = history.durablePosition();
     for (LongPoll longPoll = incoming.poll(); longPoll != null; longPoll = incoming.poll()) {
-      longPoll.begin(history.fedPosition(), durablePosition);
+      longPoll.begin(basePosition, history.fedPosition(), durablePosition);
       waiting.add(longPoll);
     }
   }
@@ -145,13 +154,14 @@ final class ArrivalLongPolls {
     int lookups = 0;
     for (int left = waiting.size(); left > 0 && lookups < LOOKUPS_PER_PASS; left--) {
       LongPoll longPoll = waiting.remove();
-      boolean isExpired = nowNanos - longPoll.endNanos >= 0;
+      // The response to a poll from an earlier epoch moves the client on to the current one.
+      boolean isDue = nowNanos - longPoll.endNanos >= 0 || longPoll.checkedPosition < 0;
       if (longPoll.places.isClosed()) {
         continue;
       }
-      if (isExpired || mayHaveArrived(longPoll, history)) {
+      if (isDue || mayHaveArrived(longPoll, history)) {
         lookups++;
-        if (isExpired || hasArrived(longPoll, history)) {
+        if (isDue || hasArrived(longPoll, history)) {
           end(longPoll, responder);
           continue;
         }
@@ -167,10 +177,11 @@ final class ArrivalLongPolls {
     return Math.min(changedPosition, history.fedPosition()) > longPoll.checkedPosition;
   }
 
-  private static boolean hasArrived(LongPoll longPoll, HistoryReader history) {
+  private boolean hasArrived(LongPoll longPoll, HistoryReader history) {
     long fedPosition = history.fedPosition();
     try {
-      if (history.lastReceived(longPoll.request.account()) >= longPoll.request.firstPosition()) {
+      if (history.lastReceived(longPoll.request.account())
+          >= longPoll.request.firstPosition() - basePosition) {
         return true;
       }
       longPoll.checkedPosition = fedPosition;

@@ -1,6 +1,7 @@
 package io.meshpay.authority.history;
 
 import io.meshpay.protocol.certificate.Certificate;
+import io.meshpay.protocol.certificate.ThawCertificate;
 import io.meshpay.protocol.file.FailureText;
 import io.meshpay.protocol.layout.Layout;
 import io.meshpay.protocol.layout.MalformedMessageException;
@@ -11,6 +12,7 @@ import io.meshpay.protocol.message.Settlement;
 import io.meshpay.protocol.sbe.TransferCertificateDecoder;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.state.disk.Disk;
+import io.meshpay.state.disk.ReadableDisk;
 import io.meshpay.state.history.HistoryEntry;
 import io.meshpay.state.history.HistoryFeed;
 import io.meshpay.state.history.HistoryIndex;
@@ -49,7 +51,13 @@ public final class HistoryReader implements Closeable {
   /** 8 MB of memory. */
   private static final int MEMORY_ENTRIES = 64 * 1024;
 
-  private final Journal journal;
+  /** An ended epoch's index gets no new entries, apart from those that were not flushed. */
+  private static final int ENDED_MEMORY_ENTRIES = 16 * 1024;
+
+  /** Null if the epoch has ended. */
+  private final @Nullable Journal journal;
+
+  private final long openedPosition;
   private final HistoryIndex index;
   private final HistorySource source;
   private final ExecutorService background;
@@ -57,7 +65,12 @@ public final class HistoryReader implements Closeable {
   private final ExecutionPager executions;
 
   private HistoryReader(
-      Journal journal, HistoryIndex index, HistorySource source, ExecutorService background) {
+      @Nullable Journal journal,
+      long openedPosition,
+      HistoryIndex index,
+      HistorySource source,
+      ExecutorService background) {
+    this.openedPosition = openedPosition;
     this.background = background;
     this.journal = journal;
     this.index = index;
@@ -81,13 +94,42 @@ public final class HistoryReader implements Closeable {
       Journal journal,
       ExecutorService background)
       throws IOException {
-    HistorySource source = HistorySource.open(journalDisk, archive, identity);
+    return open(
+        disk, HistorySource.open(journalDisk, archive, identity), identity, journal, background);
+  }
+
+  /** Opens the history of an ended epoch, whose journal has no writer; see {@link #open}. */
+  public static HistoryReader openEnded(
+      Disk disk,
+      ReadableDisk journalDisk,
+      @Nullable Path archive,
+      JournalIdentity identity,
+      ExecutorService background)
+      throws IOException {
+    return open(
+        disk, HistorySource.open(journalDisk, archive, identity), identity, null, background);
+  }
+
+  private static HistoryReader open(
+      Disk disk,
+      HistorySource source,
+      JournalIdentity identity,
+      @Nullable Journal journal,
+      ExecutorService background)
+      throws IOException {
     try {
-      HistoryIndex index = openIndex(disk, 1, identity, journal, background);
+      long end =
+          journal == null
+              ? source.indexingReader().findEnd(0).position()
+              : journal.durablePosition();
+      int entries = journal == null ? ENDED_MEMORY_ENTRIES : MEMORY_ENTRIES;
+      IndexFactory factory =
+          first -> logged(HistoryIndex.open(disk, identity, first, end, background, entries));
+      HistoryIndex index = factory.open(1);
       if (index.addedPosition() + 1 < source.indexingReader().firstPosition()) {
-        index = openWithMissingSegments(index, source, disk, identity, journal, background);
+        index = openWithMissingSegments(index, source, factory);
       }
-      return new HistoryReader(journal, index, source, background);
+      return new HistoryReader(journal, end, index, source, background);
     } catch (IOException | RuntimeException failure) {
       try (background;
           source) {
@@ -96,16 +138,12 @@ public final class HistoryReader implements Closeable {
     }
   }
 
-  private static HistoryIndex openIndex(
-      Disk disk,
-      long journalFirst,
-      JournalIdentity identity,
-      Journal journal,
-      ExecutorService background)
-      throws IOException {
-    HistoryIndex index =
-        HistoryIndex.open(
-            disk, identity, journalFirst, journal.durablePosition(), background, MEMORY_ENTRIES);
+  @FunctionalInterface
+  private interface IndexFactory {
+    HistoryIndex open(long journalFirst) throws IOException;
+  }
+
+  private static HistoryIndex logged(HistoryIndex index) {
     String discarded = index.discarded();
     if (discarded != null) {
       LOG.warn("rebuilding the history index: {}", discarded);
@@ -118,13 +156,7 @@ public final class HistoryReader implements Closeable {
    * index corruption.
    */
   private static HistoryIndex openWithMissingSegments(
-      HistoryIndex index,
-      HistorySource source,
-      Disk disk,
-      JournalIdentity identity,
-      Journal journal,
-      ExecutorService background)
-      throws IOException {
+      HistoryIndex index, HistorySource source, IndexFactory factory) throws IOException {
     source.includeArchive();
     long first = source.indexingReader().firstPosition();
     if (index.addedPosition() + 1 >= first) {
@@ -136,7 +168,7 @@ public final class HistoryReader implements Closeable {
             + " unavailable. To index them, mount the archive, delete history/ in the data"
             + " directory, and restart",
         first);
-    return openIndex(disk, first, identity, journal, background);
+    return factory.open(first);
   }
 
   /** Returns the journal position up to which responses are complete. Thread-safe. */
@@ -151,7 +183,12 @@ public final class HistoryReader implements Closeable {
 
   /** Returns the last fsynced journal position, up to which the journal will be indexed. */
   long durablePosition() {
-    return journal.durablePosition();
+    return journal == null ? openedPosition : journal.durablePosition();
+  }
+
+  /** Returns whether durable records remain to be indexed. */
+  boolean isBehind() {
+    return fedPosition() < durablePosition();
   }
 
   /**
@@ -159,7 +196,7 @@ public final class HistoryReader implements Closeable {
    * Thread-safe.
    */
   boolean mayBeLost(long journalPosition) {
-    return journal.isBroken() && journalPosition > journal.durablePosition();
+    return journal != null && journal.isBroken() && journalPosition > journal.durablePosition();
   }
 
   /**
@@ -173,7 +210,7 @@ public final class HistoryReader implements Closeable {
     if (failure != null) {
       throw new IOException("the index has failed: " + FailureText.describe(failure), failure);
     }
-    long durable = journal.durablePosition();
+    long durable = durablePosition();
     long to = Math.min(durable, feed.fedPosition() + POSITIONS_PER_PASS);
     feed.feed(source.indexingReader(), to);
     return to < durable;
@@ -181,7 +218,7 @@ public final class HistoryReader implements Closeable {
 
   /** Returns whether the disk is known to be full. */
   boolean isDiskFull() {
-    return journal.allocationFailure() != null;
+    return journal != null && journal.allocationFailure() != null;
   }
 
   /**
@@ -195,7 +232,8 @@ public final class HistoryReader implements Closeable {
   }
 
   /**
-   * Returns an account's executed outgoing certificates in sequence-number order.
+   * Returns an account's executed outgoing certificates in sequence-number order, at most one per
+   * number. A thawed number has none unless one was executed before the thaw.
    *
    * @param certificatesMax the maximum count, at least 1
    * @param bytesMax the maximum total size, including a 2-byte length each; the first certificate
@@ -210,12 +248,11 @@ public final class HistoryReader implements Closeable {
     int bytesLeft = bytesMax;
     int entriesMax = entriesMax(certificatesMax, bytesMax);
     List<HistoryEntry> entries = index.sent(account, firstSequenceNumber, entriesMax);
-    if (!entries.isEmpty()
-        && index.firstPosition() > 1
-        && entries.getFirst().sequenceNumber() > Math.max(0, firstSequenceNumber)) {
-      throw new HistoryUnavailableException(entries.getFirst().sequenceNumber(), null);
-    }
+    long expected = Math.max(0, firstSequenceNumber);
     for (HistoryEntry entry : entries) {
+      if (entry.sequenceNumber() < expected) {
+        continue; // A transfer that was executed after its thaw.
+      }
       DirectBuffer certificate;
       try {
         certificate = certificate(entry);
@@ -230,9 +267,23 @@ public final class HistoryReader implements Closeable {
       if (bytesLeft < 0 && !certificates.isEmpty()) {
         break;
       }
-      certificates.add(decode(certificate));
+      Certificate decoded = decode(certificate);
+      if (!isNext(decoded, expected)) {
+        if (certificates.isEmpty()) {
+          throw new HistoryUnavailableException(entry.sequenceNumber(), null);
+        }
+        break;
+      }
+      certificates.add(decoded);
+      expected = entry.sequenceNumber() + 1;
     }
     return certificates;
+  }
+
+  private static boolean isNext(Certificate certificate, long expected) {
+    return certificate.order().sequenceNumber() == expected
+        || (certificate instanceof ThawCertificate thaw
+            && thaw.order().thawedSequenceNumber() == expected);
   }
 
   /**
@@ -299,7 +350,7 @@ public final class HistoryReader implements Closeable {
 
   /** Lists the executed orders from a position onwards; see {@link ExecutionPager#find}. */
   ExecutionsResponse executed(ExecutionsRequest request, int bytesMax) throws IOException {
-    return executions.find(request, journal.durablePosition(), bytesMax);
+    return executions.find(request, durablePosition(), bytesMax);
   }
 
   /**

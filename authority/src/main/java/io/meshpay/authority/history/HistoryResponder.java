@@ -39,6 +39,7 @@ final class HistoryResponder {
       Layout.HEADER_BYTES + HistoryResponseDecoder.BLOCK_LENGTH + Layout.GROUP_DIMENSION_BYTES;
 
   private final HistoryReader history;
+  private final EpochHistory epochs;
   private final AccountView view;
 
   /**
@@ -53,7 +54,8 @@ final class HistoryResponder {
     }
   }
 
-  HistoryResponder(HistoryReader history, TokenSet tokens) {
+  HistoryResponder(HistoryReader history, EpochHistory epochs, TokenSet tokens) {
+    this.epochs = epochs;
     this.history = history;
     view = new AccountView(tokens);
   }
@@ -94,7 +96,8 @@ final class HistoryResponder {
     List<Certificate> certificates =
         request.certificatesMax() == 0
             ? List.of()
-            : history.sent(
+            : epochs.sent(
+                history,
                 request.account(),
                 request.firstSequenceNumber(),
                 request.certificatesMax(),
@@ -161,16 +164,18 @@ final class HistoryResponder {
 
   /** Reports the newest payment received at or after the request's first position. */
   private ArrivalResponse arrived(ArrivalRequest request) throws IOException {
-    long nextPosition = Math.max(request.firstPosition(), history.fedPosition() + 1);
-    long position = history.lastReceived(request.account());
-    return position >= request.firstPosition()
+    long nextPosition =
+        Math.max(request.firstPosition(), epochs.currentBase() + history.fedPosition() + 1);
+    long position = epochs.lastReceived(history, request.account(), request.firstPosition());
+    return position > 0
         ? new ArrivalResponse(request.requestId(), position, position + 1)
         : new ArrivalResponse(request.requestId(), 0, nextPosition);
   }
 
   private HistoryResponse newest(HistoryRequest request, int bytesMax) throws IOException {
     HistoryPage page =
-        history.newest(
+        epochs.newest(
+            history,
             request.account(),
             filter(request),
             request.beforePosition() == 0 ? Long.MAX_VALUE : request.beforePosition(),

@@ -12,6 +12,7 @@ import io.meshpay.protocol.message.ArrivalRequest;
 import io.meshpay.protocol.message.ErrorMessage;
 import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.message.MessageCodec;
+import io.meshpay.protocol.message.SettlementRequest;
 import io.meshpay.protocol.transport.Link;
 import io.meshpay.state.rules.Ledger;
 import io.meshpay.state.rules.TokenSet;
@@ -22,6 +23,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -61,7 +63,9 @@ public final class HistoryService implements MessageHandler {
   private final Semaphore pipelineSlots = new Semaphore(RESPONSES_IN_PIPELINE_MAX);
   private final ArrivalLongPolls arrivals;
   private final ReaderFactory readerFactory;
+  private final EpochHistory epochs;
   private final LedgerThread ledgerThread;
+  private final BooleanSupplier isStopped;
   private final TokenSet tokens;
   private final int messageBytesMax;
   private final RetrySchedule retry;
@@ -94,25 +98,30 @@ public final class HistoryService implements MessageHandler {
   /**
    * Opens the history, which is closed with this service.
    *
+   * @param isStopped whether the epoch has been stopped for a committee change
    * @param messageBytesMax the committee's maximum message size
    * @param nanoClock a monotonic clock, in nanoseconds
    */
   public HistoryService(
       String authority,
       ReaderFactory readerFactory,
+      EarlierEpochs earlier,
       LedgerThread ledgerThread,
+      BooleanSupplier isStopped,
       TokenSet tokens,
       int messageBytesMax,
       LongSupplier nanoClock)
       throws IOException {
     this.readerFactory = readerFactory;
     this.ledgerThread = ledgerThread;
+    this.isStopped = isStopped;
+    epochs = new EpochHistory(earlier);
     this.tokens = tokens;
     this.messageBytesMax = messageBytesMax;
     retry = new RetrySchedule(nanoClock);
-    arrivals = new ArrivalLongPolls(nanoClock);
+    arrivals = new ArrivalLongPolls(nanoClock, epochs.currentBase());
     history = readerFactory.open();
-    responder = new HistoryResponder(history, tokens);
+    responder = new HistoryResponder(history, epochs, tokens);
     thread = Thread.ofPlatform().name(authority + "-history").unstarted(this::run);
   }
 
@@ -190,6 +199,7 @@ public final class HistoryService implements MessageHandler {
         answer(pending);
       }
       hasMore = feed();
+      hasMore |= epochs.feed();
       arrivals.completeReady(history, (link, request) -> answer(new PendingRequest(link, request)));
       flushIfRequested();
     }
@@ -282,7 +292,7 @@ public final class HistoryService implements MessageHandler {
       LOG.debug("cannot close the failed history index", e);
     }
     history = readerFactory.open();
-    responder = new HistoryResponder(history, tokens);
+    responder = new HistoryResponder(history, epochs, tokens);
     isBroken = false;
     isRecovering = true;
   }
@@ -294,6 +304,8 @@ public final class HistoryService implements MessageHandler {
       handOver(pending, responder.find(request, bytesMax));
     } catch (HistoryUnavailableException e) {
       refuse(pending, ErrorCode.HISTORY_UNAVAILABLE, e.firstAvailable());
+    } catch (HistoryBehindException e) {
+      refuse(pending, ErrorCode.OVERLOADED, 0);
     } catch (IOException | RuntimeException | Error e) {
       LOG.error("cannot read the history for {}: {}", request, FailureText.describe(e));
       LOG.debug("cannot read the history", e);
@@ -330,9 +342,11 @@ public final class HistoryService implements MessageHandler {
   }
 
   private void answer(PendingRequest pending, Reply answer) {
+    // Gateways pay out on these responses, and the change may still replace the receipt.
+    boolean isWithheld = pending.request() instanceof SettlementRequest && isStopped.getAsBoolean();
     answer(
         pending,
-        history.mayBeLost(answer.journalPosition())
+        isWithheld || history.mayBeLost(answer.journalPosition())
             ? refusal(pending.request(), ErrorCode.NOT_VOTING, 0)
             : answer.message());
   }
@@ -360,6 +374,7 @@ public final class HistoryService implements MessageHandler {
     if (thread.isAlive()) {
       throw new TimeoutException("the history is still being read");
     }
+    epochs.close();
     history.close();
   }
 }

@@ -114,6 +114,11 @@ public final class LocalPipeline implements LocalState, LocalVotes, ChainRelay.L
             });
   }
 
+  @Override
+  public boolean isStopped() {
+    return pipeline.isStopped();
+  }
+
   /** Returns the last state that is known to be durable. Runs on the commit thread. */
   private @Nullable StateSummary durable(StateSummary standing) {
     if (!pipeline.isJournalBroken()) {
@@ -176,7 +181,10 @@ public final class LocalPipeline implements LocalState, LocalVotes, ChainRelay.L
 
   @Override
   public void scan(Consumer<Scan> use) {
-    var _ = pipeline.read(this::look, seen -> thread.accept(() -> use.accept(seen)));
+    // Pending orders cannot complete at a stopped authority, so querying the peers is pointless.
+    if (!isStopped()) {
+      var _ = pipeline.read(this::look, seen -> thread.accept(() -> use.accept(seen)));
+    }
   }
 
   /** Runs on the ledger thread, to which the scan position is confined. */

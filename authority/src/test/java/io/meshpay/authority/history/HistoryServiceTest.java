@@ -58,6 +58,7 @@ final class HistoryServiceTest {
   private FailingDisk journalDisk;
   private FailingDisk indexDisk;
   private HistoryService service;
+  private volatile boolean isStopped;
   private final AtomicLong nanos = new AtomicLong();
 
   @BeforeEach
@@ -70,7 +71,14 @@ final class HistoryServiceTest {
     indexDisk = new FailingDisk(directory.history());
     service =
         new HistoryService(
-            "authority-1", this::openHistory, this::read, state.tokens(), BYTES_MAX, nanos::get);
+            "authority-1",
+            this::openHistory,
+            EarlierEpochs.NONE,
+            this::read,
+            () -> isStopped,
+            state.tokens(),
+            BYTES_MAX,
+            nanos::get);
     service.start();
   }
 

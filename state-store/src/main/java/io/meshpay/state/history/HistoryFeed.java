@@ -3,6 +3,7 @@ package io.meshpay.state.history;
 import io.meshpay.protocol.merkle.MerkleHasher;
 import io.meshpay.protocol.message.Settlement;
 import io.meshpay.protocol.order.ThawOrder;
+import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.sbe.DepositOrderDecoder;
 import io.meshpay.protocol.sbe.OrderKind;
 import io.meshpay.protocol.sbe.TransferOrderDecoder;
@@ -15,8 +16,10 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads executed payments from the journal and adds those that are not yet indexed to the history
@@ -27,6 +30,9 @@ public final class HistoryFeed {
 
   private final HistoryIndex index;
   private long fedPosition;
+
+  /** Loaded on first use. */
+  private @Nullable ThawFilter thaws;
 
   public HistoryFeed(HistoryIndex index) {
     this.index = index;
@@ -51,20 +57,22 @@ public final class HistoryFeed {
    * @throws IOException if the journal is corrupt or unreadable
    */
   public void feed(JournalReader journal, long lastPosition) throws IOException {
-    journal.forEach(fedPosition + 1, lastPosition, record -> take(index, record));
+    ThawFilter filter = thaws == null ? ThawFilter.of(index) : thaws;
+    thaws = filter;
+    journal.forEach(fedPosition + 1, lastPosition, record -> take(filter, record));
     fedPosition = Math.max(fedPosition, lastPosition);
   }
 
-  private static void take(HistoryIndex index, JournalRecord record) throws IOException {
+  private void take(ThawFilter filter, JournalRecord record) throws IOException {
     switch (record.kind()) {
       case VOTE -> {} // Only executed orders are payments.
-      case EXECUTION, SETTLEMENT -> addBlocking(index, record);
+      case EXECUTION, SETTLEMENT -> addBlocking(filter, record);
     }
   }
 
-  private static void addBlocking(HistoryIndex index, JournalRecord record) throws IOException {
+  private void addBlocking(ThawFilter filter, JournalRecord record) throws IOException {
     try {
-      while (!add(index, record)) {
+      while (!add(filter, record)) {
         index.awaitCapacity();
       }
     } catch (InterruptedException e) {
@@ -73,11 +81,38 @@ public final class HistoryFeed {
     }
   }
 
-  private static boolean add(HistoryIndex index, JournalRecord record) {
+  private boolean add(ThawFilter filter, JournalRecord record) throws IOException {
     if (record.kind() == ChangeKind.SETTLEMENT) {
       return addSettlement(index, record);
     }
-    return add(index, record.position(), record.offset(), record.orderKind(), record.order(), 0);
+    DirectBuffer order = record.order();
+    if (record.orderKind() == OrderKind.THAW) {
+      long thawed = number(order, ThawOrder.SEQUENCE_NUMBER_OFFSET) - 1;
+      filter.add(ThawFilter.fingerprint(order, ThawOrder.PAYER_OFFSET, thawed));
+    } else if (record.orderKind() == OrderKind.TRANSFER) {
+      long number = number(order, TransferOrder.SEQUENCE_NUMBER_OFFSET);
+      if (filter.mayContain(ThawFilter.fingerprint(order, TransferOrder.SENDER_OFFSET, number))) {
+        return addPossiblyLate(record, number);
+      }
+    }
+    return add(index, record.position(), record.offset(), record.orderKind(), order, 0);
+  }
+
+  /** Adds a transfer that may follow its thaw, keeping the sender's entries sorted by number. */
+  private boolean addPossiblyLate(JournalRecord record, long number) throws IOException {
+    DirectBuffer order = record.order();
+    PublicKey sender = PublicKey.read(order, TransferOrder.SENDER_OFFSET);
+    List<HistoryEntry> previous = index.newest(sender, RoleFilter.SENT, Long.MAX_VALUE, 1);
+    long sortedNumber =
+        previous.isEmpty() ? number : Math.max(number, previous.getFirst().sequenceNumber());
+    return index.add(
+        record.position(),
+        record.offset(),
+        order,
+        TransferOrder.SENDER_OFFSET,
+        order,
+        TransferOrder.RECIPIENT_OFFSET,
+        sortedNumber);
   }
 
   private static boolean addSettlement(HistoryIndex index, JournalRecord record) {
@@ -124,7 +159,7 @@ public final class HistoryFeed {
               orderOffset + TransferOrderDecoder.recipientEncodingOffset(),
               number(order, orderOffset + TransferOrderDecoder.sequenceNumberEncodingOffset()));
       case THAW ->
-          index.addWithoutRecipient(
+          index.addThaw(
               position,
               segmentOffset,
               order,

@@ -193,6 +193,29 @@ public final class HistoryIndex implements AutoCloseable {
     return true;
   }
 
+  /** Like {@link #add}, for a thaw, which is also recorded for the {@link ThawFilter}. */
+  boolean addThaw(
+      long position, long segmentOffset, DirectBuffer payer, int payerOffset, long sequenceNumber) {
+    if (position <= addedPosition) {
+      return true;
+    }
+    if (!ensureCapacity(position)) {
+      return false;
+    }
+    HistoryMemtable run = parts.view().active();
+    long fingerprint = ThawFilter.fingerprint(payer, payerOffset, sequenceNumber - 1);
+    run.add(payer, payerOffset, HistoryRole.SENT, position, sequenceNumber, segmentOffset);
+    run.add(
+        HistorySearchKey.account(ThawFilter.THAWS),
+        0,
+        HistoryRole.SENT,
+        position,
+        fingerprint,
+        segmentOffset);
+    addedPosition = position;
+    return true;
+  }
+
   /** Returns whether the payment leaves no gap and fits in a memtable. */
   private boolean ensureCapacity(long position) {
     if (missingPosition != 0 && position > missingPosition) {
@@ -227,7 +250,8 @@ public final class HistoryIndex implements AutoCloseable {
   }
 
   /**
-   * Returns an account's sent payments, by ascending sequence number.
+   * Returns an account's sent payments, by ascending sequence number. Only the first entry with
+   * each number is the payment with that number; see {@link HistoryEntry}.
    *
    * @param firstSequenceNumber the lowest sequence number to return
    * @param entriesMax 1..{@link #PAGE_ENTRIES_MAX}

@@ -39,6 +39,9 @@ import org.jspecify.annotations.Nullable;
  *       ever idle. A shorter period would be wasteful, because catch-up costs both sides some work
  *       for every payment.
  * </ul>
+ *
+ * <p>Once the epoch is stopped for a committee change, this service sends nothing of its own
+ * accord. Only the coordinator may then change the ledger.
  */
 public final class AntiEntropy implements ChainRelay.PeerStatus {
   private static final long DIVERGENCE_MICROS_MAX = TimeUnit.HOURS.toMicros(1);
@@ -76,6 +79,12 @@ public final class AntiEntropy implements ChainRelay.PeerStatus {
      * @param actual the current journal length
      */
     void onDataLoss(long reported, long actual);
+
+    /**
+     * Reports that a peer claims to be in a later epoch. The claim cannot be authenticated, so it
+     * is only a reason to request the link. Called at most once per heartbeat interval.
+     */
+    default void onLaterEpoch() {}
   }
 
   private final Committee committee;
@@ -104,6 +113,7 @@ public final class AntiEntropy implements ChainRelay.PeerStatus {
 
   private long beatAtMicros = PeerState.NEVER;
   private long voteAtMicros = PeerState.NEVER;
+  private long laterEpochDueAtMicros = Long.MIN_VALUE;
   private long requestIds;
   private @Nullable CatchUpSession session;
   private int sessionPeer;
@@ -184,7 +194,7 @@ public final class AntiEntropy implements ChainRelay.PeerStatus {
     if (furthest != null) {
       environment.send(authority, furthest);
     }
-    if (lastBeat != null) {
+    if (lastBeat != null && !local.isStopped()) {
       environment.send(authority, lastBeat);
     }
   }
@@ -226,6 +236,9 @@ public final class AntiEntropy implements ChainRelay.PeerStatus {
       recentStates.removeFirst();
     }
     checkForDataLoss();
+    if (local.isStopped()) {
+      return;
+    }
     detectTimeouts();
     peers.forEach(this::compare);
     peers.stream()
@@ -264,6 +277,7 @@ public final class AntiEntropy implements ChainRelay.PeerStatus {
   /** Handles an untrusted heartbeat. Returns whether it is authentic and new. */
   public boolean onHeartbeat(Heartbeat beat) {
     if (!heartbeats.isAuthentic(beat)) {
+      onClaimedEpoch(beat.epoch());
       return false;
     }
     if (beat.authority() == self) {
@@ -287,6 +301,14 @@ public final class AntiEntropy implements ChainRelay.PeerStatus {
     compare(peer);
     scheduleCatchUp();
     return true;
+  }
+
+  private void onClaimedEpoch(long epoch) {
+    long now = environment.nowMicros();
+    if (epoch > committee.epoch() && now >= laterEpochDueAtMicros) {
+      laterEpochDueAtMicros = now + settings.heartbeatMicros();
+      environment.onLaterEpoch();
+    }
   }
 
   /**
@@ -327,6 +349,10 @@ public final class AntiEntropy implements ChainRelay.PeerStatus {
 
   /** Starts a catch-up session with the next peer that may be ahead, unless one is running. */
   private void scheduleCatchUp() {
+    if (local.isStopped()) {
+      session = null;
+      return;
+    }
     CatchUpSession current = session;
     if (current != null) {
       if (!current.isEnded()) {
@@ -427,6 +453,12 @@ public final class AntiEntropy implements ChainRelay.PeerStatus {
         && refusal.requestTemplateId() == HeartbeatDecoder.TEMPLATE_ID) {
       unreachable(authority); // The peer runs a version without heartbeats.
     }
+    if (response instanceof ErrorMessage refusal && refusal.code() == ErrorCode.WRONG_EPOCH) {
+      onClaimedEpoch(refusal.detail());
+    }
+    if (local.isStopped()) {
+      return;
+    }
     if (response instanceof SettlementResponse given) {
       replicas.onResponse(authority, given.receipt());
     }
@@ -444,7 +476,9 @@ public final class AntiEntropy implements ChainRelay.PeerStatus {
       beat();
     }
     if (session != null) {
-      session.onTime();
+      if (!local.isStopped()) {
+        session.onTime();
+      }
       scheduleCatchUp();
     }
   }

@@ -1,11 +1,13 @@
 package io.meshpay.authority.peer.sync;
 
 import io.meshpay.protocol.certificate.Certificate;
+import io.meshpay.protocol.certificate.ThawCertificate;
 import io.meshpay.protocol.certificate.WithdrawalCertificate;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.message.ConfirmationResponse;
 import io.meshpay.protocol.message.ErrorMessage;
 import io.meshpay.protocol.message.ExecutionsResponse.Execution;
+import io.meshpay.protocol.message.HistoryResponse;
 import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.message.Settlement;
 import io.meshpay.protocol.message.SettlementRequest;
@@ -96,7 +98,9 @@ final class CertificateFetcher {
   void onResponse(Message.Response response) {
     for (MissingCertificates missing : missingByAccount.values()) {
       if (missing.requestId == response.requestId()) {
-        if (missing.receiptOf == AccountView.NONE) {
+        if (missing.thawed != null && missing.isCaughtUp()) {
+          onThawedTransfers(missing, missing.thawed, response);
+        } else if (missing.receiptOf == AccountView.NONE) {
           onCertificates(missing, response);
         } else {
           onReceipt(missing, response);
@@ -107,6 +111,10 @@ final class CertificateFetcher {
   }
 
   private void requestNext(MissingCertificates missing) {
+    if (missing.thawed != null && missing.isCaughtUp()) {
+      requestThawedTransfers(missing, missing.thawed);
+      return;
+    }
     if (missing.attempts > 0 && missing.hasAllListed()) {
       skipUnlisted(missing);
       return;
@@ -126,6 +134,27 @@ final class CertificateFetcher {
     int certificatesMax = (int) Math.min(CERTIFICATES_MAX, missing.last - missing.next + 1);
     requests.send(
         new SyncRequest(missing.requestId, missing.account, missing.next, certificatesMax));
+  }
+
+  private void requestThawedTransfers(MissingCertificates missing, ThawedTransferSearch search) {
+    if (search.isEnded() || missing.attempts > 0) {
+      remove(missing);
+      return;
+    }
+    missing.requestId = requests.nextRequestId();
+    missing.sendAtMicros = requests.deadlineMicros(missing.attempts++);
+    requests.send(search.nextRequest(missing.requestId));
+  }
+
+  private void onThawedTransfers(
+      MissingCertificates missing, ThawedTransferSearch search, Message.Response response) {
+    if (response instanceof HistoryResponse page) {
+      search.accept(page).forEach(certificate -> local.executeFetched(certificate, _ -> {}));
+      missing.attempts = 0;
+    } else if (!(response instanceof ErrorMessage)) {
+      return; // A duplicate of the last SYNC_RESPONSE.
+    }
+    requestThawedTransfers(missing, search);
   }
 
   private void onReceipt(MissingCertificates missing, Message.Response response) {
@@ -241,10 +270,15 @@ final class CertificateFetcher {
       return;
     }
     List<Certificate> inSequence = new ArrayList<>();
+    long expected = missing.next;
     for (Certificate certificate : given.certificates()) {
-      if (certificate.order().payer().equals(missing.account)
-          && certificate.order().sequenceNumber() == missing.next + inSequence.size()) {
+      long number = certificate.order().sequenceNumber();
+      // A thaw also spends the number before its own.
+      boolean isNext =
+          number == expected || (certificate instanceof ThawCertificate && number - 1 == expected);
+      if (isNext && certificate.order().payer().equals(missing.account)) {
         inSequence.add(certificate);
+        expected = number + 1;
       }
     }
     if (inSequence.isEmpty() && missing.hasAllListed()) {
@@ -272,6 +306,8 @@ final class CertificateFetcher {
         fetched++;
         if (certificate instanceof WithdrawalCertificate) {
           missing.withdrawn = certificate.order().sequenceNumber();
+        } else if (certificate instanceof ThawCertificate thaw) {
+          missing.thawed = new ThawedTransferSearch(thaw.order());
         }
       } else if (response instanceof ErrorMessage refusal
           && refusal.code() == ErrorCode.WITHDRAWAL_UNDER_WAY) {

@@ -25,6 +25,11 @@ public interface LocalState {
 
   void read(Consumer<StateSummary> use);
 
+  /** Returns whether the epoch has been stopped for a committee change, which is irreversible. */
+  default boolean isStopped() {
+    return false;
+  }
+
   /**
    * The progress of one account.
    *

@@ -4,6 +4,7 @@ import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.state.rules.AccountView;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The catch-up state of one account: the certificates and withdrawal receipts that are missing
@@ -45,6 +46,9 @@ final class MissingCertificates {
   /** Whether {@link #receiptOf} is one of those. */
   boolean isComparing;
 
+  /** The search for the transfers of the last thaw that this fetch executed, or null. */
+  @Nullable ThawedTransferSearch thawed;
+
   MissingCertificates(PublicKey account, long next, long lastListed) {
     this.account = account;
     this.next = next;
@@ -78,6 +82,11 @@ final class MissingCertificates {
   }
 
   boolean isComplete() {
+    return isCaughtUp() && thawed == null;
+  }
+
+  /** Returns whether the ledger lacks nothing, although the history may. */
+  boolean isCaughtUp() {
     return next > last && receiptOf == AccountView.NONE;
   }
 
@@ -88,7 +97,7 @@ final class MissingCertificates {
 
   /** Selects the next receipt to request when nothing else is missing. */
   void selectNextReceipt() {
-    if (next > last && receiptOf == AccountView.NONE) {
+    if (isCaughtUp()) {
       receiptOf = withdrawn;
       withdrawn = AccountView.NONE;
       if (receiptOf == AccountView.NONE && !toCompare.isEmpty()) {

@@ -1,0 +1,54 @@
+package io.meshpay.authority.history;
+
+import io.meshpay.protocol.value.PublicKey;
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What an authority has kept of the epochs before its current one. Used by the history thread only.
+ */
+public interface EarlierEpochs {
+  /** For an authority in the genesis epoch. */
+  EarlierEpochs NONE =
+      new EarlierEpochs() {
+        @Override
+        public long count() {
+          return 0;
+        }
+
+        @Override
+        public long openingSequenceNumber(long index, PublicKey account) {
+          throw new IllegalArgumentException("the genesis epoch has no opening");
+        }
+
+        @Override
+        public @Nullable HistoryReader open(long index) {
+          return null;
+        }
+      };
+
+  /** The result of {@link #openingSequenceNumber} for an account that did not exist yet. */
+  long ABSENT = -1;
+
+  /**
+   * Returns the number of earlier epochs. Epochs are indexed from 0 for genesis, so this is also
+   * the index of the current one.
+   */
+  long count();
+
+  /**
+   * Returns an account's next sequence number at the start of an epoch, or {@link #ABSENT}.
+   *
+   * @param index 1..{@link #count}
+   * @throws IOException if this authority does not have that opening
+   */
+  long openingSequenceNumber(long index, PublicKey account) throws IOException;
+
+  /**
+   * Opens the history of an earlier epoch.
+   *
+   * @return null unless this authority ended the epoch with exactly the accounts of the next
+   *     opening. Any other journal may lack payments, or contain a thaw that was dropped
+   */
+  @Nullable HistoryReader open(long index) throws IOException;
+}

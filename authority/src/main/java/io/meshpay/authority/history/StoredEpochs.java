@@ -1,0 +1,96 @@
+package io.meshpay.authority.history;
+
+import io.meshpay.authority.data.DataDirectory;
+import io.meshpay.authority.data.DataIdentity;
+import io.meshpay.authority.data.EpochDirectories;
+import io.meshpay.node.run.OperatorException;
+import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.state.disk.FileDisk;
+import io.meshpay.state.epoch.StateFileIndex;
+import io.meshpay.state.journal.format.JournalIdentity;
+import io.meshpay.state.rules.AccountState;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Executors;
+import org.jspecify.annotations.Nullable;
+
+/** The earlier epochs in an authority's data directory. Not thread-safe. */
+public final class StoredEpochs implements EarlierEpochs {
+  private final Committee committee;
+  private final EpochDirectories directories;
+  private final @Nullable Path archive;
+  private final boolean isReadOnly;
+
+  /** By epoch, so bounded by the length of the chain. A million accounts take 64 KB each. */
+  private final Map<Long, StateFileIndex> openings = new HashMap<>();
+
+  /**
+   * @param committee the current committee
+   * @param archive the configured archive, above the epochs' directories, or null
+   * @param isReadOnly whether indexes must be built in the scratch directory
+   */
+  public StoredEpochs(
+      Committee committee,
+      EpochDirectories directories,
+      @Nullable Path archive,
+      boolean isReadOnly) {
+    this.committee = committee;
+    this.directories = directories;
+    this.archive = archive;
+    this.isReadOnly = isReadOnly;
+  }
+
+  @Override
+  public long count() {
+    return committee.epoch() - committee.genesisEpoch();
+  }
+
+  @Override
+  public long openingSequenceNumber(long index, PublicKey account) throws IOException {
+    long epoch = committee.genesisEpoch() + index;
+    StateFileIndex opening = openings.get(epoch);
+    if (opening == null) {
+      opening = StateFileIndex.open(directories.state(epoch));
+      openings.put(epoch, opening);
+    }
+    AccountState state = opening.account(account);
+    return state == null ? ABSENT : state.nextSequenceNumber();
+  }
+
+  @Override
+  public @Nullable HistoryReader open(long index) throws IOException {
+    long epoch = committee.genesisEpoch() + index;
+    if (!directories.isComplete(epoch)) {
+      return null;
+    }
+    Path folder = directories.folder(epoch);
+    Committee ended = Objects.requireNonNull(committee.chain().of(epoch));
+    JournalIdentity identity = new JournalIdentity(epoch, ended.id(), key(folder));
+    Path indexDirectory =
+        isReadOnly
+            ? directories
+                .folder(committee.epoch())
+                .resolve(DataDirectory.READ_ONLY)
+                .resolve(DataDirectory.HISTORY + "-" + epoch)
+            : folder.resolve(DataDirectory.HISTORY);
+    return HistoryReader.openEnded(
+        FileDisk.open(indexDirectory),
+        FileDisk.existing(folder.resolve(DataDirectory.JOURNAL)),
+        archive == null ? null : directories.archive(archive, epoch),
+        identity,
+        Executors.newSingleThreadExecutor(
+            Thread.ofPlatform().name("epoch-" + epoch + "-index").factory()));
+  }
+
+  private static PublicKey key(Path folder) throws IOException {
+    try {
+      return DataIdentity.read(folder.resolve(DataDirectory.IDENTITY)).key();
+    } catch (OperatorException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+  }
+}
