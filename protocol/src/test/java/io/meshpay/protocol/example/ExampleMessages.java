@@ -26,8 +26,12 @@ import io.meshpay.protocol.message.Balance;
 import io.meshpay.protocol.message.CarriedList;
 import io.meshpay.protocol.message.ChainRequest;
 import io.meshpay.protocol.message.ChainResponse;
+import io.meshpay.protocol.message.ChangeRequest;
+import io.meshpay.protocol.message.ChangeResponse;
 import io.meshpay.protocol.message.ConfirmationRequest;
 import io.meshpay.protocol.message.ConfirmationResponse;
+import io.meshpay.protocol.message.ConflictRequest;
+import io.meshpay.protocol.message.ConflictResponse;
 import io.meshpay.protocol.message.Deposit;
 import io.meshpay.protocol.message.DiscoveryRequest;
 import io.meshpay.protocol.message.ErrorMessage;
@@ -41,8 +45,11 @@ import io.meshpay.protocol.message.GossipItem.EquivocationProof;
 import io.meshpay.protocol.message.Heartbeat;
 import io.meshpay.protocol.message.HistoryRequest;
 import io.meshpay.protocol.message.HistoryResponse;
+import io.meshpay.protocol.message.LinkRequest;
+import io.meshpay.protocol.message.LinkResponse;
 import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.message.PeerDiscovery;
+import io.meshpay.protocol.message.RecertifyRequest;
 import io.meshpay.protocol.message.Settlement;
 import io.meshpay.protocol.message.SettlementRequest;
 import io.meshpay.protocol.message.SettlementResponse;
@@ -50,6 +57,8 @@ import io.meshpay.protocol.message.SurveyRequest;
 import io.meshpay.protocol.message.SurveyResponse;
 import io.meshpay.protocol.message.SyncRequest;
 import io.meshpay.protocol.message.SyncResponse;
+import io.meshpay.protocol.message.ThawReceiptRequest;
+import io.meshpay.protocol.message.ThawRequest;
 import io.meshpay.protocol.message.TransferRequest;
 import io.meshpay.protocol.message.TransferResponse;
 import io.meshpay.protocol.message.VoidRequest;
@@ -152,6 +161,7 @@ public final class ExampleMessages {
             12,
             0x020000000100L,
             List.of(new SurveyResponse.Heard(0x020000000200L, (byte) -60))));
+    putEpochMessages(messages);
     messages.put(
         "error",
         new ErrorMessage(
@@ -168,6 +178,25 @@ public final class ExampleMessages {
             0,
             TRANSFER));
     return messages;
+  }
+
+  private static void putEpochMessages(Map<String, Message> messages) {
+    LinkRequest link = new LinkRequest(REQUEST_ID, EPOCH, 0);
+    messages.put("link-request", link);
+    messages.put("link-response", LinkResponse.of(ExampleEpochs.SECOND.chain(), link));
+    messages.put("change-request", new ChangeRequest(REQUEST_ID, new byte[] {1}));
+    messages.put("change-response", new ChangeResponse(REQUEST_ID, new byte[] {1, 2, 3}));
+    messages.put(
+        "recertify-request", new RecertifyRequest(REQUEST_ID, Example.transferCertificate()));
+    messages.put("thaw-request", new ThawRequest(REQUEST_ID, EPOCH + 1, ExampleEpochs.THAW));
+    messages.put("conflict-request", new ConflictRequest(REQUEST_ID, ALICE.publicKey()));
+    messages.put(
+        "conflict-response",
+        new ConflictResponse(
+            REQUEST_ID, ALICE.publicKey(), 0, List.of(TRANSFER), ExampleEpochs.THAW));
+    messages.put(
+        "thaw-receipt-request",
+        new ThawReceiptRequest(REQUEST_ID, 1, ExampleEpochs.acknowledgedThaw()));
   }
 
   private static ConfirmationResponse confirmationResponse() {

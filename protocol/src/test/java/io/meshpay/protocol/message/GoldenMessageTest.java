@@ -26,9 +26,10 @@ import org.junit.jupiter.api.TestFactory;
  * regenerates the files; any change to them breaks every existing client.
  */
 final class GoldenMessageTest {
-  /** Template ids 20 to 23 are documents, and 19 is unused. */
+  /** Template ids 20 to 23 and 43 are documents, and 19 is unused. */
   private final IntStream templatesOfMessages =
-      IntStream.concat(IntStream.rangeClosed(1, 18), IntStream.rangeClosed(24, 36));
+      IntStream.concat(IntStream.rangeClosed(1, 18), IntStream.rangeClosed(24, 46))
+          .filter(id -> id != 43);
 
   @Test
   void everyMessageHasAnExample() {
