@@ -1,0 +1,188 @@
+package io.meshpay.authority.change.coordinator;
+
+import io.meshpay.authority.change.InvalidChangeException;
+import io.meshpay.authority.change.ballot.SignedBallot;
+import io.meshpay.authority.change.codec.VotingPower;
+import io.meshpay.authority.change.message.MemberHealth;
+import io.meshpay.authority.change.message.MemberPhase;
+import io.meshpay.authority.change.message.MemberStatus;
+import io.meshpay.authority.change.plan.ChangePlan;
+import io.meshpay.authority.change.plan.Mandate;
+import io.meshpay.protocol.committee.Committee;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Decides whether a change may begin. A stop is final, so it begins only if it can complete. */
+final class PreflightCheck {
+  /** A member that lacks more certificates than this would lengthen the pause noticeably. */
+  private static final long FAR_BEHIND_CERTIFICATES = 20_000;
+
+  private final Committee base;
+  private final ChangePlan plan;
+  private final Mandate mandate;
+  private final CommitteeStatus status;
+  private final List<String> problems = new ArrayList<>();
+  private final List<String> warnings = new ArrayList<>();
+
+  private PreflightCheck(Mandate mandate, CommitteeStatus status) {
+    this.mandate = mandate;
+    this.status = status;
+    base = status.newest();
+    plan = mandate.plan();
+  }
+
+  /**
+   * Runs all checks.
+   *
+   * @param mandate has only genuine approvals, but perhaps too few
+   */
+  static Preflight run(Mandate mandate, CommitteeStatus status) {
+    PreflightCheck check = new PreflightCheck(mandate, status);
+    check.checkApprovals();
+    check.checkSerial();
+    // Once payments have halted, trying to complete the change cannot make things worse.
+    List<String> findings = status.isHalted() ? check.warnings : check.problems;
+    check.checkCurrentQuorum(findings);
+    check.checkNextQuorum(findings);
+    return new Preflight(status, check.problems, check.warnings.stream().distinct().toList());
+  }
+
+  private List<CommitteeStatus.Entry> current() {
+    return status.members().subList(0, base.members().size());
+  }
+
+  private void checkApprovals() {
+    List<String> missing = new ArrayList<>();
+    List<String> others = new ArrayList<>();
+    for (CommitteeStatus.Entry entry : current()) {
+      String name = entry.member().name();
+      if (!entry.hasApproved()) {
+        (plan.continues(name) ? missing : others)
+            .add(entry.ownStatus() == null ? name + " (" + entry.stateText() + ")" : name);
+      }
+    }
+    if (!missing.isEmpty()) {
+      problems.add(
+          "every member that stays must approve, and no approval was obtained from "
+              + String.join(", ", missing)
+              + ". Run `meshpay committee change approve` there while the authority runs, or create"
+              + " a plan that replaces the member");
+    } else if (!mandate.hasQuorum(base)) {
+      problems.add(
+          "the approvals have voting power %d, but %d is needed. These members can also approve: %s"
+              .formatted(
+                  VotingPower.of(base, index -> current().get(index).hasApproved()),
+                  base.quorum(),
+                  String.join(", ", others)));
+    } else {
+      try {
+        var _ = mandate.successor(base, base.id());
+      } catch (InvalidChangeException e) {
+        problems.add(e.getMessage() + ". Create a new plan");
+      }
+    }
+  }
+
+  private void checkSerial() {
+    long promised =
+        status.power(
+            each -> {
+              SignedBallot promise = each.promise();
+              return promise != null && promise.ballot().plan().compareTo(plan.id()) > 0;
+            });
+    long approved = status.power(each -> each.highestSerial() > plan.serial());
+    if (promised > base.faultyMax()) {
+      problems.add(
+          "a plan that supersedes this one is being applied. Complete that plan, or create a new one");
+    } else if (approved > base.faultyMax() && !status.isChanging()) {
+      problems.add(
+          "members have approved a later plan (serial %d; this plan has %d). Apply that plan, or create a new one"
+              .formatted(status.vouched(MemberStatus::highestSerial), plan.serial()));
+    } else if (promised > 0 || approved > 0) {
+      warnings.add("some members know a later plan, whose coordinator can take over this change");
+    }
+  }
+
+  private void checkCurrentQuorum(List<String> findings) {
+    long power = 0;
+    List<String> reasons = new ArrayList<>();
+    for (CommitteeStatus.Entry entry : current()) {
+      String reason = whyUnableToClose(entry);
+      if (reason == null) {
+        power += entry.member().votingPower();
+      } else {
+        reasons.add(entry.member().name() + ": " + reason);
+      }
+    }
+    if (power >= base.quorum()) {
+      warnings.addAll(reasons);
+    } else {
+      findings.add(
+          "the current members that are ready have voting power %d, but %d is needed (%s). Start them and let them catch up"
+              .formatted(power, base.quorum(), String.join("; ", reasons)));
+    }
+  }
+
+  private static @Nullable String whyUnableToClose(CommitteeStatus.Entry entry) {
+    MemberStatus own = entry.ownStatus();
+    if (own == null || own.phase() == MemberPhase.STANDBY) {
+      return entry.stateText();
+    }
+    MemberHealth health = own.health();
+    boolean isReady =
+        !health.hasLostData()
+            && (own.isChanging()
+                || (health.canVote() && health.certificatesBehind() <= FAR_BEHIND_CERTIFICATES));
+    return isReady ? null : entry.stateText();
+  }
+
+  private void checkNextQuorum(List<String> findings) {
+    long total = 0;
+    long power = 0;
+    List<String> reasons = new ArrayList<>();
+    for (ChangePlan.Member member : plan.members()) {
+      total += member.votingPower();
+      String reason = whyUnableToStart(entryOf(member));
+      if (reason == null) {
+        power += member.votingPower();
+      } else {
+        reasons.add(member.name() + ": " + reason);
+      }
+    }
+    long quorum = total - Math.ceilDiv(total, 3) + 1;
+    if (power >= quorum) {
+      warnings.addAll(reasons);
+    } else {
+      findings.add(
+          "the next members that are ready have voting power %d, but payments will need %d (%s). Start new members with `meshpay authority run` first"
+              .formatted(power, quorum, String.join("; ", reasons)));
+    }
+  }
+
+  private CommitteeStatus.Entry entryOf(ChangePlan.Member member) {
+    return status.members().stream()
+        .filter(
+            entry ->
+                entry.member().name().equals(member.name())
+                    && entry.isNew() == (member.key() != null))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private @Nullable String whyUnableToStart(CommitteeStatus.Entry entry) {
+    MemberStatus own = entry.ownStatus();
+    if (own == null) {
+      return entry.stateText();
+    }
+    if (!own.health().obstacle().isEmpty()) {
+      return own.health().obstacle();
+    }
+    long gatewayEntries = (long) plan.gateways().size() * plan.tokens().size();
+    long entries = status.vouched(each -> each.health().entries());
+    return own.health().entriesMax() - gatewayEntries >= entries
+        ? null
+        : "it cannot hold the accounts; raise limits.accountsMax from %d to at least %d"
+            .formatted(own.health().entriesMax(), entries + gatewayEntries);
+  }
+}

@@ -1,0 +1,27 @@
+package io.meshpay.authority.change.member;
+
+import io.meshpay.authority.change.message.MemberHealth;
+import io.meshpay.authority.change.opening.Opening;
+import io.meshpay.protocol.committee.Committee;
+import io.meshpay.state.epoch.EpochState;
+import java.io.IOException;
+
+/** The authority that runs a {@link ChangeParticipant}. Called on the participant's thread. */
+public interface ChangeHost {
+  MemberHealth health();
+
+  /** Returns whether this authority holds the private key of a member of {@code next}. */
+  boolean hasKeyIn(Committee next);
+
+  /**
+   * Starts the next epoch, now or asynchronously, and then replaces the participant. It is called
+   * again after an exception, and after a restart in the old epoch.
+   *
+   * @param isHistoryComplete whether the local ledger ended with exactly the opening's accounts
+   */
+  void start(Committee next, Opening opening, EpochState state, boolean isHistoryComplete)
+      throws IOException;
+
+  /** Leaves the committee. Otherwise like {@link #start}. */
+  void retire(Committee next, boolean isHistoryComplete) throws IOException;
+}

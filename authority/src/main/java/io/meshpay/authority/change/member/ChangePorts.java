@@ -1,0 +1,19 @@
+package io.meshpay.authority.change.member;
+
+import io.meshpay.authority.change.net.RequestSender;
+import io.meshpay.protocol.crypto.SignatureVerifier;
+import io.meshpay.state.disk.Disk;
+import java.util.function.LongSupplier;
+
+/**
+ * The environment of a {@link ChangeParticipant}.
+ *
+ * @param disk one directory for all epochs, in which the participant names and deletes the files
+ * @param microClock a monotonic clock in microseconds
+ */
+public record ChangePorts(
+    Disk disk,
+    ChangeHost host,
+    RequestSender sender,
+    SignatureVerifier verifier,
+    LongSupplier microClock) {}
