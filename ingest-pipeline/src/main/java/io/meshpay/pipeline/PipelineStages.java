@@ -17,6 +17,7 @@ import io.meshpay.pipeline.response.RecentRecipients;
 import io.meshpay.pipeline.response.ResponseBatch;
 import io.meshpay.pipeline.response.ResponseWriter;
 import io.meshpay.pipeline.signature.CertificatePrechecker;
+import io.meshpay.pipeline.signature.EvidenceChecker;
 import io.meshpay.pipeline.signature.ExpectedSigners;
 import io.meshpay.pipeline.signature.SignatureBatcher;
 import io.meshpay.pipeline.signature.VerifyStage;
@@ -77,6 +78,7 @@ final class PipelineStages implements AutoCloseable {
         committee,
         new SignatureBatcher(committee, verifier, counters, limits.slots()),
         new CertificatePrechecker(committee),
+        new EvidenceChecker(committee, verifier, counters),
         timings);
   }
 

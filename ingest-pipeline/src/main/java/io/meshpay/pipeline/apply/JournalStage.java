@@ -60,17 +60,18 @@ public final class JournalStage implements BatchHandler {
 
   private long appendChange(Slot slot) {
     return switch (slot.kind()) {
-      case TRANSFER ->
+      case TRANSFER, RECERTIFY ->
           journal.appendVote(OrderKind.TRANSFER, slot.message, slot.orderOffset, slot.digest);
-      case WITHDRAWAL ->
+      case THAW -> journal.appendVote(OrderKind.THAW, slot.message, slot.orderOffset, slot.digest);
+      case WITHDRAWAL, WITHDRAWAL_RECERTIFY ->
           journal.appendVote(OrderKind.WITHDRAWAL, slot.message, slot.orderOffset, slot.digest);
       case SETTLEMENT -> journal.appendSettlement(slot.message, slot.orderOffset, slot.digest);
-      case CONFIRMATION, WITHDRAWAL_CONFIRMATION -> {
+      case CONFIRMATION, WITHDRAWAL_CONFIRMATION, THAW_CONFIRMATION -> {
         int certificate = Slot.CERTIFICATE_OFFSET;
         int bytes = slot.messageBytes - certificate;
         yield journal.appendExecution(slot.message, certificate, bytes, slot.digest);
       }
-      case ACCOUNT_INFO ->
+      case ACCOUNT_INFO, CONFLICT, THAW_RECEIPT ->
           throw new IllegalStateException("a read request has no change to write to the journal");
     };
   }

@@ -14,11 +14,13 @@ final class LeafWriter {
     switch (slot.kind()) {
       // The order's digest is the leaf: the vote is on the whole order, its payer's signature
       // included.
-      case TRANSFER, WITHDRAWAL -> slot.leaf.putBytes(0, slot.digest, 0, Digest.BYTES);
-      case CONFIRMATION, WITHDRAWAL_CONFIRMATION, SETTLEMENT ->
+      case TRANSFER, WITHDRAWAL, RECERTIFY, WITHDRAWAL_RECERTIFY, THAW, THAW_RECEIPT ->
+          slot.leaf.putBytes(0, slot.digest, 0, Digest.BYTES);
+      case CONFIRMATION, WITHDRAWAL_CONFIRMATION, THAW_CONFIRMATION, SETTLEMENT ->
           hasher.leaf(slot.digest, 0, Digest.BYTES, slot.leaf, 0);
       // The AccountInfo document, which has overwritten the request.
       case ACCOUNT_INFO -> hasher.leaf(slot.message, 0, slot.messageBytes, slot.leaf, 0);
+      case CONFLICT -> throw new IllegalStateException("a conflict response is not signed");
     }
   }
 }

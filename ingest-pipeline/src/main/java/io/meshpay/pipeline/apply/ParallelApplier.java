@@ -138,12 +138,21 @@ public final class ParallelApplier {
   }
 
   /**
-   * Returns true for withdrawals and settlements, which are rare and change more than the accounts
-   * they name.
+   * Returns true for the rare requests, such as withdrawals, settlements and thaws, which may use
+   * more than the accounts they name.
    */
   private static boolean requiresSequentialBatch(RequestKind kind) {
     return switch (kind) {
-      case WITHDRAWAL, WITHDRAWAL_CONFIRMATION, SETTLEMENT -> true;
+      case WITHDRAWAL,
+          WITHDRAWAL_CONFIRMATION,
+          SETTLEMENT,
+          RECERTIFY,
+          WITHDRAWAL_RECERTIFY,
+          THAW,
+          THAW_CONFIRMATION,
+          THAW_RECEIPT,
+          CONFLICT ->
+          true;
       case TRANSFER, CONFIRMATION, ACCOUNT_INFO -> false;
     };
   }
@@ -161,7 +170,15 @@ public final class ParallelApplier {
         isParallel[index] &= recipient == sender || isUnchanged(recipient);
         changes.put(recipient, index);
       }
-      case WITHDRAWAL, WITHDRAWAL_CONFIRMATION, SETTLEMENT ->
+      case WITHDRAWAL,
+          WITHDRAWAL_CONFIRMATION,
+          SETTLEMENT,
+          RECERTIFY,
+          WITHDRAWAL_RECERTIFY,
+          THAW,
+          THAW_CONFIRMATION,
+          THAW_RECEIPT,
+          CONFLICT ->
           throw new IllegalStateException(
               "a " + slot.kind() + " request cannot be applied in parallel");
       case ACCOUNT_INFO -> {
@@ -221,7 +238,16 @@ public final class ParallelApplier {
     return switch (slot.kind()) {
       case TRANSFER -> worker.helper.decideVote(decided, verdict);
       case CONFIRMATION -> worker.helper.decideExecution(decided, verdict);
-      case WITHDRAWAL, WITHDRAWAL_CONFIRMATION, SETTLEMENT, ACCOUNT_INFO ->
+      case WITHDRAWAL,
+          WITHDRAWAL_CONFIRMATION,
+          SETTLEMENT,
+          ACCOUNT_INFO,
+          RECERTIFY,
+          WITHDRAWAL_RECERTIFY,
+          THAW,
+          THAW_CONFIRMATION,
+          THAW_RECEIPT,
+          CONFLICT ->
           throw new IllegalStateException(
               "a " + slot.kind() + " request cannot be applied in parallel");
     };

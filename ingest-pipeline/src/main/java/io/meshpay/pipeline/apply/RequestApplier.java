@@ -4,9 +4,15 @@ import io.meshpay.pipeline.metrics.PipelineCounters;
 import io.meshpay.pipeline.request.Slot;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.error.ErrorCode;
+import io.meshpay.protocol.message.ConflictResponse;
+import io.meshpay.protocol.message.MessageCodec;
 import io.meshpay.protocol.message.Settlement;
+import io.meshpay.protocol.order.Order;
+import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.sbe.AccountInfoRequestDecoder;
+import io.meshpay.protocol.sbe.ConflictRequestDecoder;
 import io.meshpay.protocol.sbe.MessageHeaderDecoder;
+import io.meshpay.protocol.sbe.OrderKind;
 import io.meshpay.protocol.sbe.SettlementDecoder;
 import io.meshpay.protocol.sbe.TransferOrderDecoder;
 import io.meshpay.protocol.sbe.WithdrawalOrderDecoder;
@@ -15,8 +21,11 @@ import io.meshpay.state.journal.write.Journal;
 import io.meshpay.state.rules.AccountView;
 import io.meshpay.state.rules.Ledger;
 import io.meshpay.state.rules.LedgerVerdict;
+import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -55,7 +64,16 @@ public final class RequestApplier {
   void prefetch(Slot slot) {
     switch (slot.kind()) {
       case TRANSFER, CONFIRMATION -> ledger.prefetch(order.wrap(slot.message, slot.orderOffset));
-      case WITHDRAWAL, WITHDRAWAL_CONFIRMATION, SETTLEMENT, ACCOUNT_INFO -> {
+      case WITHDRAWAL,
+          WITHDRAWAL_CONFIRMATION,
+          SETTLEMENT,
+          ACCOUNT_INFO,
+          RECERTIFY,
+          WITHDRAWAL_RECERTIFY,
+          THAW,
+          THAW_CONFIRMATION,
+          THAW_RECEIPT,
+          CONFLICT -> {
         // Too rare to be worth prefetching.
       }
     }
@@ -68,26 +86,21 @@ public final class RequestApplier {
    */
   void apply(Slot slot, boolean isVoting, boolean isWithdrawing) {
     switch (slot.kind()) {
-      case TRANSFER -> {
+      case TRANSFER, RECERTIFY, THAW -> {
         if (mayVote(slot, isVoting)) {
           vote(slot);
         }
       }
-      case CONFIRMATION -> {
-        if (mayVote(slot, isVoting)) {
-          execute(slot);
-        }
-      }
-      case WITHDRAWAL -> {
+      case WITHDRAWAL, WITHDRAWAL_RECERTIFY -> {
         if (!isWithdrawing) {
           slot.refuse(ErrorCode.PARTITIONED, 0);
         } else if (mayVote(slot, isVoting)) {
-          voteForWithdrawal(slot);
+          vote(slot);
         }
       }
-      case WITHDRAWAL_CONFIRMATION -> {
+      case CONFIRMATION, WITHDRAWAL_CONFIRMATION, THAW_CONFIRMATION -> {
         if (mayVote(slot, isVoting)) {
-          executeWithdrawal(slot);
+          execute(slot);
         }
       }
       case SETTLEMENT -> {
@@ -95,7 +108,13 @@ public final class RequestApplier {
           settle(slot);
         }
       }
+      case THAW_RECEIPT -> {
+        if (mayVote(slot, isVoting)) {
+          voteForReceipt(slot);
+        }
+      }
       case ACCOUNT_INFO -> readAccount(slot);
+      case CONFLICT -> readConflict(slot);
     }
   }
 
@@ -111,11 +130,39 @@ public final class RequestApplier {
       refuseForJournalSpace(slot);
       return;
     }
-    ledger.vote(order.wrap(slot.message, slot.orderOffset), verdict);
+    switch (slot.kind()) {
+      case TRANSFER -> ledger.vote(transferOf(slot), verdict);
+      case RECERTIFY -> ledger.recertify(transferOf(slot), verdict);
+      case WITHDRAWAL -> ledger.withdrawals().vote(withdrawalOf(slot), verdict);
+      case WITHDRAWAL_RECERTIFY -> ledger.withdrawals().recertify(withdrawalOf(slot), verdict);
+      case THAW -> ledger.thaws().vote(thawOf(slot), verdict);
+      default -> throw new IllegalStateException(slot.kind() + " requests no journaled vote");
+    }
+    finishVote(slot);
+  }
+
+  private void voteForReceipt(Slot slot) {
+    ledger.thaws().voteForReceipt(thawOf(slot), verdict);
+    finishVote(slot);
+  }
+
+  private void finishVote(Slot slot) {
     if (accepted(slot)) {
       counters.countVote(verdict.hasChanged());
       leaves.write(slot);
     }
+  }
+
+  private TransferOrderDecoder transferOf(Slot slot) {
+    return order.wrap(slot.message, slot.orderOffset);
+  }
+
+  private WithdrawalOrderDecoder withdrawalOf(Slot slot) {
+    return withdrawal.wrap(slot.message, slot.orderOffset);
+  }
+
+  private static ThawOrder thawOf(Slot slot) {
+    return ThawOrder.read(slot.message, slot.orderOffset);
   }
 
   /**
@@ -133,33 +180,13 @@ public final class RequestApplier {
       refuseForJournalSpace(slot);
       return;
     }
-    ledger.execute(order.wrap(slot.message, slot.orderOffset), verdict);
-    if (accepted(slot)) {
-      counters.countExecution(verdict.hasChanged());
-      leaves.write(slot);
+    switch (slot.kind()) {
+      case CONFIRMATION -> ledger.execute(transferOf(slot), verdict);
+      case WITHDRAWAL_CONFIRMATION ->
+          ledger.withdrawals().execute(withdrawalOf(slot), slot.digest, verdict);
+      case THAW_CONFIRMATION -> ledger.thaws().execute(thawOf(slot), verdict);
+      default -> throw new IllegalStateException(slot.kind() + " holds no certificate");
     }
-  }
-
-  private void voteForWithdrawal(Slot slot) {
-    if (!journal.hasSpaceForVotesAfter(ledger.journalPosition())) {
-      refuseForJournalSpace(slot);
-      return;
-    }
-    ledger.withdrawals().vote(withdrawal.wrap(slot.message, slot.orderOffset), verdict);
-    if (accepted(slot)) {
-      counters.countVote(verdict.hasChanged());
-      leaves.write(slot);
-    }
-  }
-
-  private void executeWithdrawal(Slot slot) {
-    if (!journal.hasSpaceAfter(ledger.journalPosition())) {
-      refuseForJournalSpace(slot);
-      return;
-    }
-    ledger
-        .withdrawals()
-        .execute(withdrawal.wrap(slot.message, slot.orderOffset), slot.digest, verdict);
     if (accepted(slot)) {
       counters.countExecution(verdict.hasChanged());
       leaves.write(slot);
@@ -215,7 +242,16 @@ public final class RequestApplier {
         counters.countExecution(true);
         yield ledger.admitExecution();
       }
-      case WITHDRAWAL, WITHDRAWAL_CONFIRMATION, SETTLEMENT, ACCOUNT_INFO ->
+      case WITHDRAWAL,
+          WITHDRAWAL_CONFIRMATION,
+          SETTLEMENT,
+          ACCOUNT_INFO,
+          RECERTIFY,
+          WITHDRAWAL_RECERTIFY,
+          THAW,
+          THAW_CONFIRMATION,
+          THAW_RECEIPT,
+          CONFLICT ->
           throw new IllegalStateException(
               "helper threads cannot decide a request of kind " + slot.kind());
     };
@@ -228,8 +264,44 @@ public final class RequestApplier {
     ledger.readAccount(account, 0, view);
     slot.journalPosition = view.journalPosition();
     // The request is no longer needed; its slot holds the response until it is signed.
-    slot.messageBytes = infoWriter.write(slot.requestId, account, view, slot.message);
+    slot.messageBytes =
+        infoWriter.write(slot.requestId, account, view, blockingOrder(), slot.message);
     leaves.write(slot);
+    counters.countRead();
+  }
+
+  /**
+   * Returns a carried order of the account in the view, if it has no pending order. It is reported
+   * as pending, so that the payer's wallet does not sign yet another order with that number.
+   */
+  private @Nullable Order blockingOrder() {
+    return view.carriesOrders() && view.pendingKind() == OrderKind.NONE
+        ? ledger.carriedOrders(PublicKey.read(account, 0)).getFirst()
+        : null;
+  }
+
+  private void readConflict(Slot slot) {
+    int key = MessageHeaderDecoder.ENCODED_LENGTH + ConflictRequestDecoder.accountEncodingOffset();
+    PublicKey payer = PublicKey.read(slot.message, key);
+    ledger.readAccount(slot.message, key, view);
+    Stream<Order> pending =
+        view.pendingKind() == OrderKind.NONE
+            ? Stream.empty()
+            : Stream.of(Order.read(view.pendingKind(), view.pendingOrder(), 0));
+    List<Order> orders =
+        Stream.concat(pending, ledger.carriedOrders(payer).stream())
+            .distinct()
+            .limit(ConflictResponse.ORDERS_MAX)
+            .toList();
+    slot.journalPosition = view.journalPosition();
+    slot.unsignedResponse =
+        MessageCodec.encode(
+            new ConflictResponse(
+                slot.requestId,
+                payer,
+                view.nextSequenceNumber(),
+                orders,
+                ledger.thaws().voted(payer)));
     counters.countRead();
   }
 

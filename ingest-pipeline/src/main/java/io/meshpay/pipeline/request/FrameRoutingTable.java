@@ -9,8 +9,12 @@ import io.meshpay.protocol.sbe.ArrivalRequestDecoder;
 import io.meshpay.protocol.sbe.ArrivalResponseDecoder;
 import io.meshpay.protocol.sbe.ChainRequestDecoder;
 import io.meshpay.protocol.sbe.ChainResponseDecoder;
+import io.meshpay.protocol.sbe.ChangeRequestDecoder;
+import io.meshpay.protocol.sbe.ChangeResponseDecoder;
 import io.meshpay.protocol.sbe.ConfirmationRequestDecoder;
 import io.meshpay.protocol.sbe.ConfirmationResponseDecoder;
+import io.meshpay.protocol.sbe.ConflictRequestDecoder;
+import io.meshpay.protocol.sbe.ConflictResponseDecoder;
 import io.meshpay.protocol.sbe.ErrorDecoder;
 import io.meshpay.protocol.sbe.ExecutionsRequestDecoder;
 import io.meshpay.protocol.sbe.ExecutionsResponseDecoder;
@@ -18,13 +22,19 @@ import io.meshpay.protocol.sbe.GossipDecoder;
 import io.meshpay.protocol.sbe.HeartbeatDecoder;
 import io.meshpay.protocol.sbe.HistoryRequestDecoder;
 import io.meshpay.protocol.sbe.HistoryResponseDecoder;
+import io.meshpay.protocol.sbe.LinkRequestDecoder;
+import io.meshpay.protocol.sbe.LinkResponseDecoder;
 import io.meshpay.protocol.sbe.MessageHeaderDecoder;
+import io.meshpay.protocol.sbe.RecertifyRequestDecoder;
 import io.meshpay.protocol.sbe.SettlementDecoder;
 import io.meshpay.protocol.sbe.SettlementRequestDecoder;
 import io.meshpay.protocol.sbe.SettlementResponseDecoder;
 import io.meshpay.protocol.sbe.SurveyResponseDecoder;
 import io.meshpay.protocol.sbe.SyncRequestDecoder;
 import io.meshpay.protocol.sbe.SyncResponseDecoder;
+import io.meshpay.protocol.sbe.ThawCertificateDecoder;
+import io.meshpay.protocol.sbe.ThawReceiptRequestDecoder;
+import io.meshpay.protocol.sbe.ThawRequestDecoder;
 import io.meshpay.protocol.sbe.TransferCertificateDecoder;
 import io.meshpay.protocol.sbe.TransferRequestDecoder;
 import io.meshpay.protocol.sbe.TransferResponseDecoder;
@@ -55,6 +65,12 @@ public final class FrameRoutingTable {
       case WithdrawalRequestDecoder.TEMPLATE_ID -> RequestKind.WITHDRAWAL;
       case SettlementDecoder.TEMPLATE_ID -> RequestKind.SETTLEMENT;
       case AccountInfoRequestDecoder.TEMPLATE_ID -> RequestKind.ACCOUNT_INFO;
+      case RecertifyRequestDecoder.TEMPLATE_ID -> ofRecertification(buffer, offset);
+      case ThawRequestDecoder.TEMPLATE_ID -> RequestKind.THAW;
+      case ThawReceiptRequestDecoder.TEMPLATE_ID -> RequestKind.THAW_RECEIPT;
+      case ConflictRequestDecoder.TEMPLATE_ID -> RequestKind.CONFLICT;
+      case LinkRequestDecoder.TEMPLATE_ID -> AuxiliaryService.LINKS;
+      case ChangeRequestDecoder.TEMPLATE_ID -> AuxiliaryService.CHANGE;
       case SyncRequestDecoder.TEMPLATE_ID,
           HistoryRequestDecoder.TEMPLATE_ID,
           ExecutionsRequestDecoder.TEMPLATE_ID,
@@ -74,6 +90,9 @@ public final class FrameRoutingTable {
           ArrivalResponseDecoder.TEMPLATE_ID,
           ChainResponseDecoder.TEMPLATE_ID,
           SurveyResponseDecoder.TEMPLATE_ID,
+          LinkResponseDecoder.TEMPLATE_ID,
+          ChangeResponseDecoder.TEMPLATE_ID,
+          ConflictResponseDecoder.TEMPLATE_ID,
           ErrorDecoder.TEMPLATE_ID ->
           Undeliverable.RESPONSE;
       // Deposits, messages for gateways, and discovery announcements.
@@ -88,6 +107,16 @@ public final class FrameRoutingTable {
     return switch (Layout.unsignedShort(buffer, offset + CERTIFICATE_TEMPLATE_OFFSET)) {
       case TransferCertificateDecoder.TEMPLATE_ID -> RequestKind.CONFIRMATION;
       case WithdrawalCertificateDecoder.TEMPLATE_ID -> RequestKind.WITHDRAWAL_CONFIRMATION;
+      case ThawCertificateDecoder.TEMPLATE_ID -> RequestKind.THAW_CONFIRMATION;
+      default -> Undeliverable.UNSUPPORTED;
+    };
+  }
+
+  /** A RECERTIFY_REQUEST has the layout of a confirmation. A thaw is never carried. */
+  private static FrameDestination ofRecertification(DirectBuffer buffer, int offset) {
+    return switch (Layout.unsignedShort(buffer, offset + CERTIFICATE_TEMPLATE_OFFSET)) {
+      case TransferCertificateDecoder.TEMPLATE_ID -> RequestKind.RECERTIFY;
+      case WithdrawalCertificateDecoder.TEMPLATE_ID -> RequestKind.WITHDRAWAL_RECERTIFY;
       default -> Undeliverable.UNSUPPORTED;
     };
   }

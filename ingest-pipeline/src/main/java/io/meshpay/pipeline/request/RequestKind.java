@@ -2,7 +2,11 @@ package io.meshpay.pipeline.request;
 
 import io.meshpay.protocol.sbe.AccountInfoRequestDecoder;
 import io.meshpay.protocol.sbe.ConfirmationRequestDecoder;
+import io.meshpay.protocol.sbe.ConflictRequestDecoder;
+import io.meshpay.protocol.sbe.RecertifyRequestDecoder;
 import io.meshpay.protocol.sbe.SettlementDecoder;
+import io.meshpay.protocol.sbe.ThawReceiptRequestDecoder;
+import io.meshpay.protocol.sbe.ThawRequestDecoder;
 import io.meshpay.protocol.sbe.TransferRequestDecoder;
 import io.meshpay.protocol.sbe.WithdrawalRequestDecoder;
 
@@ -28,7 +32,19 @@ public enum RequestKind implements FrameDestination {
   SETTLEMENT(SettlementDecoder.TEMPLATE_ID),
 
   /** Reads an account from the ledger. */
-  ACCOUNT_INFO(AccountInfoRequestDecoder.TEMPLATE_ID);
+  ACCOUNT_INFO(AccountInfoRequestDecoder.TEMPLATE_ID),
+  /** Requests a vote for a transfer that has a certificate of an earlier epoch. */
+  RECERTIFY(RecertifyRequestDecoder.TEMPLATE_ID),
+  /** Requests a vote for a withdrawal that has a certificate of an earlier epoch. */
+  WITHDRAWAL_RECERTIFY(RecertifyRequestDecoder.TEMPLATE_ID),
+  /** Requests a vote for a thaw. */
+  THAW(ThawRequestDecoder.TEMPLATE_ID),
+  /** Requests the execution of a certified thaw. */
+  THAW_CONFIRMATION(ConfirmationRequestDecoder.TEMPLATE_ID),
+  /** Requests a vote for a transfer that a final thaw has paid. */
+  THAW_RECEIPT(ThawReceiptRequestDecoder.TEMPLATE_ID),
+  /** Reads the orders that block an account. The response is not signed. */
+  CONFLICT(ConflictRequestDecoder.TEMPLATE_ID);
 
   private final int templateId;
 

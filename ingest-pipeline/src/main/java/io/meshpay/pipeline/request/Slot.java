@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * no field needs to be volatile.
  */
 public final class Slot {
-  /** Where the certificate of a CONFIRMATION_REQUEST starts. */
+  /** Where the certificate of a CONFIRMATION_REQUEST or RECERTIFY_REQUEST starts. */
   public static final int CERTIFICATE_OFFSET =
       MessageHeaderDecoder.ENCODED_LENGTH
           + ConfirmationRequestDecoder.BLOCK_LENGTH
@@ -83,6 +83,9 @@ public final class Slot {
    */
   public OrderKind pendingKind = OrderKind.NONE;
 
+  /** The complete response to a CONFLICT request; set by the apply stage. */
+  public byte @Nullable [] unsignedResponse;
+
   public Slot(UnsafeBuffer message) {
     this.message = message;
   }
@@ -124,6 +127,7 @@ public final class Slot {
     link = null;
     task = null;
     isFromCoordinator = false;
+    unsignedResponse = null;
     refusal = null;
     detail = 0;
     hasChange = false;

@@ -9,6 +9,7 @@ import io.meshpay.protocol.transport.Link;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Collects the responses to a batch of applied requests, batch-signs them, and flushes the links
@@ -53,7 +54,12 @@ public final class ResponseBatch {
     countForLink(slot.link());
     ErrorCode refusal = slot.refusal;
     if (refusal == null) {
-      signerOf(slot).add(slot);
+      byte[] unsigned = slot.unsignedResponse;
+      if (unsigned == null) {
+        signerOf(slot).add(slot);
+      } else {
+        sendUnsigned(slot, unsigned);
+      }
       return;
     }
     counters.countRefused(refusal);
@@ -64,11 +70,26 @@ public final class ResponseBatch {
     }
   }
 
+  private void sendUnsigned(Slot slot, byte[] response) {
+    Link link = slot.link();
+    if (response.length > link.messageBytesMax()) {
+      refusals.send(
+          link,
+          slot.requestId,
+          slot.kind().templateId(),
+          ErrorCode.MESSAGE_TOO_LARGE,
+          response.length);
+    } else {
+      link.send(new UnsafeBuffer(response), 0, response.length);
+    }
+  }
+
   private BatchSigner signerOf(Slot slot) {
     return switch (slot.kind()) {
-      case TRANSFER, WITHDRAWAL -> votes;
-      case CONFIRMATION, WITHDRAWAL_CONFIRMATION, SETTLEMENT -> acknowledgements;
+      case TRANSFER, WITHDRAWAL, RECERTIFY, WITHDRAWAL_RECERTIFY, THAW, THAW_RECEIPT -> votes;
+      case CONFIRMATION, WITHDRAWAL_CONFIRMATION, THAW_CONFIRMATION, SETTLEMENT -> acknowledgements;
       case ACCOUNT_INFO -> accountInfos;
+      case CONFLICT -> throw new IllegalStateException("a conflict response is not signed");
     };
   }
 

@@ -47,7 +47,8 @@ public final class ResponseWriter {
     int bytes =
         HEADER_BYTES
             + switch (slot.kind()) {
-              case TRANSFER -> {
+              case CONFLICT -> throw new IllegalStateException("a conflict response is not signed");
+              case TRANSFER, RECERTIFY, THAW, THAW_RECEIPT -> {
                 vote.wrapAndApplyHeader(buffer, 0, header)
                     .requestId(slot.requestId)
                     .putOrderDigest(slot.digest, 0, Digest.BYTES);
@@ -55,7 +56,7 @@ public final class ResponseWriter {
                 vote.putPath(path, 0, pathBytes);
                 yield vote.encodedLength();
               }
-              case WITHDRAWAL -> {
+              case WITHDRAWAL, WITHDRAWAL_RECERTIFY -> {
                 withdrawalVote
                     .wrapAndApplyHeader(buffer, 0, header)
                     .requestId(slot.requestId)
@@ -64,7 +65,7 @@ public final class ResponseWriter {
                 withdrawalVote.putPath(path, 0, pathBytes);
                 yield withdrawalVote.encodedLength();
               }
-              case CONFIRMATION, WITHDRAWAL_CONFIRMATION, SETTLEMENT -> {
+              case CONFIRMATION, WITHDRAWAL_CONFIRMATION, THAW_CONFIRMATION, SETTLEMENT -> {
                 acknowledgement
                     .wrapAndApplyHeader(buffer, 0, header)
                     .requestId(slot.requestId)

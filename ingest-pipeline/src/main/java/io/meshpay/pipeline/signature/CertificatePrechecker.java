@@ -1,15 +1,21 @@
 package io.meshpay.pipeline.signature;
 
+import io.meshpay.pipeline.request.RequestKind;
 import io.meshpay.pipeline.request.Slot;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.layout.Layout;
+import io.meshpay.protocol.merkle.MerkleHasher;
 import io.meshpay.protocol.order.OrderDigest;
+import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.sbe.OrderKind;
 import io.meshpay.protocol.sbe.QuorumProofDecoder;
+import io.meshpay.protocol.sbe.ThawCertificateDecoder;
+import io.meshpay.protocol.sbe.ThawReceiptRequestDecoder;
 import io.meshpay.protocol.sbe.TransferCertificateDecoder;
 import io.meshpay.protocol.sbe.WithdrawalCertificateDecoder;
 import io.meshpay.protocol.sbe.WithdrawalOrderDecoder;
+import io.meshpay.protocol.value.Digest;
 import java.nio.ByteOrder;
 
 /**
@@ -23,6 +29,14 @@ import java.nio.ByteOrder;
 public final class CertificatePrechecker {
   private static final int BLOCK = Slot.CERTIFICATE_OFFSET + Layout.HEADER_BYTES;
 
+  /** The block of the thaw certificate in a THAW_RECEIPT_REQUEST. */
+  private static final int PROOF_BLOCK =
+      Layout.HEADER_BYTES
+          + ThawReceiptRequestDecoder.BLOCK_LENGTH
+          + Layout.VAR_DATA_LENGTH_BYTES
+          + Layout.HEADER_BYTES;
+
+  private final MerkleHasher hasher = new MerkleHasher();
   private final long epoch;
   private final long quorum;
   private final long[] votingPower;
@@ -60,6 +74,52 @@ public final class CertificatePrechecker {
     } else {
       slot.refuse(ErrorCode.MALFORMED, 0);
     }
+  }
+
+  /** Checks the well-formed thaw certificate in a slot's CONFIRMATION_REQUEST. */
+  void examineThaw(Slot slot, SignatureBatcher checks) {
+    int votes = BLOCK + ThawCertificateDecoder.BLOCK_LENGTH;
+    if (checkEpoch(slot, BLOCK + ThawCertificateDecoder.epochEncodingOffset())
+        && votersMakeQuorum(slot, votes)) {
+      int order = BLOCK + ThawCertificateDecoder.orderEncodingOffset();
+      collectSignatures(slot, OrderKind.THAW, order, votes, checks);
+    }
+  }
+
+  /**
+   * Checks that a THAW_RECEIPT_REQUEST holds a quorum of acknowledgements of its thaw, and sets the
+   * slot's digest to that of the requested transfer. An honest authority among the signers has
+   * verified the payer's signatures.
+   *
+   * @param acknowledgements verifies signatures in the domain of acknowledgements
+   */
+  void examineThawReceipt(Slot slot, SignatureBatcher acknowledgements) {
+    int votes = PROOF_BLOCK + ThawCertificateDecoder.BLOCK_LENGTH;
+    if (!checkEpoch(slot, PROOF_BLOCK + ThawCertificateDecoder.epochEncodingOffset())
+        || !votersMakeQuorum(slot, votes)) {
+      return;
+    }
+    slot.orderOffset = PROOF_BLOCK + ThawCertificateDecoder.orderEncodingOffset();
+    orderDigest.compute(OrderKind.THAW, slot.message, slot.orderOffset, slot.leaf, 0);
+    hasher.leaf(slot.leaf, 0, Digest.BYTES, slot.digest, 0);
+    if (collectVotes(slot, votes, acknowledgements)) {
+      int index =
+          slot.message.getByte(
+              Layout.HEADER_BYTES + ThawReceiptRequestDecoder.indexEncodingOffset());
+      int listed = ThawOrder.orderOffset(slot.orderOffset, index);
+      orderDigest.compute(OrderKind.TRANSFER, slot.message, listed, slot.digest, 0);
+    }
+  }
+
+  /** Returns the epoch of the certificate in a RECERTIFY_REQUEST. */
+  static long epochOf(Slot slot) {
+    return readLong(
+        slot,
+        slot.kind() == RequestKind.WITHDRAWAL_RECERTIFY
+            ? BLOCK
+                + WithdrawalCertificateDecoder.quorumProofEncodingOffset()
+                + QuorumProofDecoder.epochEncodingOffset()
+            : BLOCK + TransferCertificateDecoder.epochEncodingOffset());
   }
 
   private boolean checkEpoch(Slot slot, int epochOffset) {
@@ -118,13 +178,19 @@ public final class CertificatePrechecker {
       Slot slot, OrderKind kind, int order, int votes, SignatureBatcher checks) {
     slot.orderOffset = order;
     orderDigest.compute(kind, slot.message, order, slot.digest, 0);
+    if (collectVotes(slot, votes, checks)) {
+      checks.addPayer(slot, kind);
+    }
+  }
+
+  private boolean collectVotes(Slot slot, int votes, SignatureBatcher checks) {
     vote.start(slot.message, votes);
     while (vote.next(slot.message)) {
       if (!checks.addVote(slot, vote)) {
         slot.refuse(ErrorCode.BAD_VOTE, vote.authority);
-        return;
+        return false;
       }
     }
-    checks.addPayer(slot, kind);
+    return true;
   }
 }

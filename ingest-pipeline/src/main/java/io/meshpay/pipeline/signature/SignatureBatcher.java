@@ -12,6 +12,7 @@ import io.meshpay.protocol.crypto.SigningContext;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.merkle.MerklePath;
 import io.meshpay.protocol.order.Order;
+import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.sbe.OrderKind;
 import io.meshpay.protocol.sbe.SettlementDecoder;
 import io.meshpay.protocol.sbe.TransferOrderDecoder;
@@ -43,7 +44,7 @@ public final class SignatureBatcher {
   private static final int DEFAULT_SLOTS = 4096;
   private static final int PAYER = -1;
 
-  /** The offset of the payer in an order of any kind. */
+  /** The offset of the payer in a transfer or a withdrawal. */
   private static final int PAYER_OFFSET = TransferOrderDecoder.senderEncodingOffset();
 
   private static final int RECEIPT_OFFSET = SettlementDecoder.epochEncodingOffset();
@@ -57,6 +58,7 @@ public final class SignatureBatcher {
   private final byte[] withdrawalPrefix;
   private final byte[] receiptPrefix;
   private final byte[] votePrefix;
+  private final byte[] thawPrefix;
   private final UnsafeBuffer memberKeys;
   private final UnsafeBuffer gatewayKeys;
 
@@ -87,10 +89,23 @@ public final class SignatureBatcher {
    */
   public SignatureBatcher(
       Committee committee, SignatureVerifier verifier, PipelineCounters counters, int slots) {
+    this(committee, Domain.VOTE_ROOT, verifier, counters, slots);
+  }
+
+  /**
+   * Creates an instance whose votes are signed in another domain. Its caches hold only for one
+   * committee and domain.
+   */
+  SignatureBatcher(
+      Committee committee,
+      Domain voteDomain,
+      SignatureVerifier verifier,
+      PipelineCounters counters,
+      int slots) {
     int members = committee.members().size();
     this.verifier = verifier;
     this.counters = counters;
-    perMessageMax = members + 1;
+    perMessageMax = members + 1 + (committee.requiresEpochs() ? ThawOrder.ORDERS_MAX : 0);
     int capacity = Math.max(Math.min(BATCH_SIGNATURES_MAX, slots * perMessageMax), perMessageMax);
     batch = new SignatureBatch(capacity);
     waiting = new PendingSignatures(capacity, WAITS_PER_SIGNATURE * capacity);
@@ -101,7 +116,8 @@ public final class SignatureBatcher {
     transferPrefix = context.prefix(Domain.TRANSFER_ORDER);
     withdrawalPrefix = context.prefix(Domain.WITHDRAWAL_ORDER);
     receiptPrefix = context.prefix(Domain.SETTLEMENT_RECEIPT);
-    votePrefix = context.prefix(Domain.VOTE_ROOT);
+    votePrefix = context.prefix(voteDomain);
+    thawPrefix = context.prefix(Domain.THAW_ORDER);
     memberKeys = keys(committee.members().stream().map(AuthorityMember::key).toList());
     gatewayKeys = keys(committee.issuers());
   }
@@ -121,14 +137,44 @@ public final class SignatureBatcher {
 
   /** Adds the payer's signature on the slot's order, unless the order is cached as valid. */
   void addPayer(Slot slot, OrderKind kind) {
-    int order = slot.orderOffset;
+    if (kind == OrderKind.THAW) {
+      addThaw(slot);
+    } else {
+      addPayer(slot, kind, slot.orderOffset, slot.digest);
+    }
+  }
+
+  /** Adds the payer's signatures on a thaw and on each transfer that it lists. */
+  private void addThaw(Slot slot) {
+    int offset = slot.orderOffset;
+    ThawOrder thaw = ThawOrder.read(slot.message, offset);
+    byte[] body = thaw.signedBody();
+    addSigned(
+        slot,
+        slot.digest,
+        slot.message,
+        offset + ThawOrder.PAYER_OFFSET,
+        offset + ThawOrder.SIGNATURE_OFFSET,
+        thawPrefix,
+        new UnsafeBuffer(body),
+        0,
+        body.length);
+    for (int i = 0; i < thaw.orders().size(); i++) {
+      UnsafeBuffer digest = new UnsafeBuffer(thaw.orders().get(i).digest().toBytes());
+      addPayer(slot, OrderKind.TRANSFER, ThawOrder.orderOffset(offset, i), digest);
+    }
+  }
+
+  private void addPayer(Slot slot, OrderKind kind, int order, DirectBuffer digest) {
     int signedBytes = Order.signedBytes(kind);
     addSigned(
         slot,
+        digest,
         slot.message,
         order + PAYER_OFFSET,
         order + signedBytes,
         kind == OrderKind.TRANSFER ? transferPrefix : withdrawalPrefix,
+        slot.message,
         order,
         signedBytes);
   }
@@ -143,35 +189,38 @@ public final class SignatureBatcher {
     int block = slot.orderOffset;
     addSigned(
         slot,
+        slot.digest,
         gatewayKeys,
         gateway * PublicKey.BYTES,
         block + RECEIPT_SIGNATURE_OFFSET,
         receiptPrefix,
+        slot.message,
         block + RECEIPT_OFFSET,
         RECEIPT_SIGNATURE_OFFSET - RECEIPT_OFFSET);
   }
 
   /**
-   * Adds the signature of the order or receipt identified by the slot's digest, which covers the
+   * Adds the signature of the order or receipt identified by the digest, which covers the
    * signature.
    */
   private void addSigned(
       Slot slot,
+      DirectBuffer digest,
       DirectBuffer keys,
       int key,
       int signature,
       byte[] prefix,
+      DirectBuffer body,
       int signed,
       int signedBytes) {
-    if (verifiedOrders.contains(slot.digest, 0)) {
+    if (verifiedOrders.contains(digest, 0)) {
       counters.countOrderCacheHit();
       return;
     }
-    int entry = waiting.find(PAYER, slot.digest, 0);
+    int entry = waiting.find(PAYER, digest, 0);
     if (entry == PendingSignatures.NONE) {
-      waiting.add(PAYER, slot.digest, 0);
-      entry =
-          batch.add(keys, key, slot.message, signature, prefix, slot.message, signed, signedBytes);
+      waiting.add(PAYER, digest, 0);
+      entry = batch.add(keys, key, slot.message, signature, prefix, body, signed, signedBytes);
     } else {
       counters.countOrderCacheHit();
     }

@@ -10,6 +10,7 @@ import io.meshpay.protocol.order.OrderDigest;
 import io.meshpay.protocol.sbe.MessageHeaderDecoder;
 import io.meshpay.protocol.sbe.OrderKind;
 import io.meshpay.protocol.sbe.SettlementDecoder;
+import io.meshpay.protocol.sbe.ThawRequestDecoder;
 import io.meshpay.protocol.sbe.TransferRequestDecoder;
 import io.meshpay.protocol.sbe.WithdrawalRequestDecoder;
 
@@ -32,10 +33,13 @@ public final class VerifyStage implements BatchHandler {
 
   private final SignatureBatcher checks;
   private final CertificatePrechecker certificates;
+  private final EvidenceChecker evidence;
+  private final boolean requiresEpochs;
   private final OrderDigest orderDigest = new OrderDigest();
   private final SettlementDigest settlementDigest = new SettlementDigest();
   private final TransferRequestDecoder transfer = new TransferRequestDecoder();
   private final WithdrawalRequestDecoder withdrawal = new WithdrawalRequestDecoder();
+  private final ThawRequestDecoder thaw = new ThawRequestDecoder();
   private final SettlementDecoder receipt = new SettlementDecoder();
   private final PipelineTimings timings;
 
@@ -43,11 +47,14 @@ public final class VerifyStage implements BatchHandler {
       Committee committee,
       SignatureBatcher checks,
       CertificatePrechecker certificates,
+      EvidenceChecker evidence,
       PipelineTimings timings) {
     epoch = committee.epoch();
     genesisEpoch = committee.genesisEpoch();
     this.checks = checks;
     this.certificates = certificates;
+    this.evidence = evidence;
+    requiresEpochs = committee.requiresEpochs();
     this.timings = timings;
   }
 
@@ -60,6 +67,7 @@ public final class VerifyStage implements BatchHandler {
       }
     }
     checks.verifyPending();
+    evidence.verifyPending();
     long endedNanos = timings.now();
     for (int i = 0; i < size; i++) {
       batch[i].verifyStartedNanos = startedNanos;
@@ -78,10 +86,50 @@ public final class VerifyStage implements BatchHandler {
       case WITHDRAWAL -> examineWithdrawal(slot);
       case WITHDRAWAL_CONFIRMATION -> certificates.examineWithdrawal(slot, checks);
       case SETTLEMENT -> examineSettlement(slot);
+      case RECERTIFY, WITHDRAWAL_RECERTIFY -> {
+        if (isSupported(slot)) {
+          evidence.examineRecertification(slot);
+        }
+      }
+      case THAW -> {
+        if (isSupported(slot)) {
+          examineThaw(slot);
+        }
+      }
+      case THAW_CONFIRMATION -> {
+        if (isSupported(slot)) {
+          certificates.examineThaw(slot, checks);
+        }
+      }
+      case THAW_RECEIPT -> {
+        if (isSupported(slot)) {
+          evidence.examineThawReceipt(slot);
+        }
+      }
+      case CONFLICT -> {
+        var _ = isSupported(slot);
+      }
       case ACCOUNT_INFO -> {
         // A read carries no signature.
       }
     }
+  }
+
+  /** Refuses a request that only committees with epochs serve. */
+  private boolean isSupported(Slot slot) {
+    if (!requiresEpochs) {
+      slot.refuse(ErrorCode.UNSUPPORTED, 0);
+    }
+    return requiresEpochs;
+  }
+
+  private void examineThaw(Slot slot) {
+    thaw.wrap(
+        slot.message,
+        MessageHeaderDecoder.ENCODED_LENGTH,
+        ThawRequestDecoder.BLOCK_LENGTH,
+        ThawRequestDecoder.SCHEMA_VERSION);
+    examineOrder(slot, OrderKind.THAW, thaw.epoch(), thaw.order().offset());
   }
 
   private void examineTransfer(Slot slot) {

@@ -5,27 +5,34 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.meshpay.pipeline.request.FrameDestination.Undeliverable;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.certificate.DepositCertificate;
+import io.meshpay.protocol.certificate.ThawCertificate;
 import io.meshpay.protocol.certificate.TransferCertificate;
 import io.meshpay.protocol.certificate.WithdrawalCertificate;
 import io.meshpay.protocol.message.AccountInfoRequest;
 import io.meshpay.protocol.message.ArrivalRequest;
 import io.meshpay.protocol.message.CarriedList;
 import io.meshpay.protocol.message.ChainRequest;
+import io.meshpay.protocol.message.ChangeRequest;
 import io.meshpay.protocol.message.ConfirmationRequest;
+import io.meshpay.protocol.message.ConflictRequest;
 import io.meshpay.protocol.message.Deposit;
 import io.meshpay.protocol.message.DiscoveryRequest;
 import io.meshpay.protocol.message.ExecutionsRequest;
 import io.meshpay.protocol.message.Gossip;
 import io.meshpay.protocol.message.Heartbeat;
 import io.meshpay.protocol.message.HistoryRequest;
+import io.meshpay.protocol.message.LinkRequest;
 import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.message.MessageCodec;
 import io.meshpay.protocol.message.MessageShape;
 import io.meshpay.protocol.message.PeerDiscovery;
+import io.meshpay.protocol.message.RecertifyRequest;
 import io.meshpay.protocol.message.Settlement;
 import io.meshpay.protocol.message.SettlementRequest;
 import io.meshpay.protocol.message.SurveyRequest;
 import io.meshpay.protocol.message.SyncRequest;
+import io.meshpay.protocol.message.ThawReceiptRequest;
+import io.meshpay.protocol.message.ThawRequest;
 import io.meshpay.protocol.message.TransferRequest;
 import io.meshpay.protocol.message.VoidRequest;
 import io.meshpay.protocol.message.WithdrawalRequest;
@@ -61,7 +68,7 @@ final class FrameRoutingTableTest {
         }
       }
     }
-    assertEquals(31, kinds.size(), () -> "messages of the protocol: " + kinds);
+    assertEquals(41, kinds.size(), () -> "messages of the protocol: " + kinds);
   }
 
   private static FrameDestination destination(Message message) {
@@ -77,6 +84,17 @@ final class FrameRoutingTableTest {
           AuxiliaryService.HISTORY;
       case WithdrawalRequest _ -> RequestKind.WITHDRAWAL;
       case Settlement _ -> RequestKind.SETTLEMENT;
+      case RecertifyRequest request ->
+          switch (request.certificate()) {
+            case TransferCertificate _ -> RequestKind.RECERTIFY;
+            case WithdrawalCertificate _ -> RequestKind.WITHDRAWAL_RECERTIFY;
+            case DepositCertificate _, ThawCertificate _ -> Undeliverable.UNSUPPORTED;
+          };
+      case ThawRequest _ -> RequestKind.THAW;
+      case ThawReceiptRequest _ -> RequestKind.THAW_RECEIPT;
+      case ConflictRequest _ -> RequestKind.CONFLICT;
+      case LinkRequest _ -> AuxiliaryService.LINKS;
+      case ChangeRequest _ -> AuxiliaryService.CHANGE;
       case Deposit _, VoidRequest _ -> Undeliverable.UNSUPPORTED;
       case Heartbeat _, Gossip _ -> AuxiliaryService.PEERS;
       case ChainRequest _ -> AuxiliaryService.CHAINS;
@@ -90,6 +108,7 @@ final class FrameRoutingTableTest {
     return switch (certificate) {
       case TransferCertificate _ -> RequestKind.CONFIRMATION;
       case WithdrawalCertificate _ -> RequestKind.WITHDRAWAL_CONFIRMATION;
+      case ThawCertificate _ -> RequestKind.THAW_CONFIRMATION;
       case DepositCertificate _ -> Undeliverable.UNSUPPORTED;
     };
   }

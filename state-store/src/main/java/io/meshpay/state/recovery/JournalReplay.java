@@ -1,7 +1,7 @@
 package io.meshpay.state.recovery;
 
 import io.meshpay.protocol.order.OrderDigest;
-import io.meshpay.protocol.order.WithdrawalOrder;
+import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.sbe.OrderKind;
 import io.meshpay.protocol.sbe.SettlementDecoder;
 import io.meshpay.protocol.sbe.TransferOrderDecoder;
@@ -104,7 +104,7 @@ final class JournalReplay {
 
   /** A copy of a record awaiting replay; the reader reuses the original. */
   private static final class Change {
-    private final UnsafeBuffer bytes = new UnsafeBuffer(new byte[WithdrawalOrder.BYTES]);
+    private final UnsafeBuffer bytes = new UnsafeBuffer(new byte[ThawOrder.BYTES]);
     private final TransferOrderDecoder transfer = new TransferOrderDecoder().wrap(bytes, 0);
     private ChangeKind kind = ChangeKind.VOTE;
     private OrderKind orderKind = OrderKind.NONE;
@@ -140,6 +140,8 @@ final class JournalReplay {
         case VOTE -> {
           if (isTransfer) {
             ledger.restoreVote(transfer);
+          } else if (orderKind == OrderKind.THAW) {
+            ledger.thaws().restoreVote(ThawOrder.read(bytes, 0));
           } else {
             ledger.withdrawals().restoreVote(withdrawal());
           }
@@ -147,6 +149,8 @@ final class JournalReplay {
         case EXECUTION -> {
           if (isTransfer) {
             ledger.restoreExecution(transfer);
+          } else if (orderKind == OrderKind.THAW) {
+            ledger.thaws().restoreExecution(ThawOrder.read(bytes, 0));
           } else {
             UnsafeBuffer digest = new UnsafeBuffer(new byte[Digest.BYTES]);
             new OrderDigest().compute(orderKind, bytes, 0, digest, 0);

@@ -26,6 +26,7 @@ public final class AccountView {
   private final Int128[] locked;
   private final Int128 scratch = new Int128();
   private boolean isKnown;
+
   private long nextSequenceNumber;
   private long openWithdrawal = NONE;
   private long journalPosition;
@@ -67,6 +68,11 @@ public final class AccountView {
   /** Returns the journal position of the account's last change; 0 for genesis. */
   public long journalPosition() {
     return journalPosition;
+  }
+
+  /** Returns whether orders are carried under the next number; see {@link Ledger#carriedOrders}. */
+  public boolean carriesOrders() {
+    return isKnown && head.carriesOrders();
   }
 
   /** Returns the kind of the pending order, or NONE. */

@@ -9,6 +9,7 @@ import io.meshpay.protocol.order.OrderRules;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.sbe.OrderKind;
 import io.meshpay.protocol.sbe.TransferOrderDecoder;
+import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.state.store.AccountCursor;
 import io.meshpay.state.store.AccountRecord;
 import io.meshpay.state.store.AccountStore;
@@ -21,6 +22,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * The state machine of all accounts: applies votes and executions according to the {@link
@@ -51,6 +53,7 @@ public final class Ledger {
   private final LedgerChangeTracker changes = new LedgerChangeTracker();
   private final LedgerWithdrawals withdrawals;
   private final SupplyLimit supply;
+  private final LedgerThaws thaws;
 
   /** A scratch verdict for replayed changes. */
   private final LedgerVerdict replayVerdict = new LedgerVerdict();
@@ -113,7 +116,8 @@ public final class Ledger {
     this.reservations = new EntryReservations(store, issuers.size() > 0);
     this.rules = rules;
     withdrawals = new LedgerWithdrawals(store, rules, digest, equivocations, reservations, changes);
-    supply = new SupplyLimit(store, issuers);
+    supply = new SupplyLimit(store, issuers, rules.carried());
+    thaws = new LedgerThaws(store, rules, digest, reservations, supply, changes);
     store.forEach(this::countEntry);
     issuers.forEach(this::openIssuer);
   }
@@ -261,14 +265,27 @@ public final class Ledger {
    * <p>Funds, sender, keys and capacity are never reasons to refuse, because a quorum has checked
    * them. A balance may therefore be negative until the payment that funded it arrives. Refusals:
    * MISSING_PREDECESSOR, and the {@link OrderRules} errors for an order that no honest authority
-   * would vote for.
+   * would vote for. See {@link LedgerThaws} for the certificate of an order that a thaw paid.
    *
    * @param order all 172 bytes that the certificate's votes cover
    */
   public void execute(TransferOrderDecoder order, LedgerVerdict verdict) {
     changes.requireIntact();
     rules.decideExecution(store, order, verdict);
-    commit(order, verdict);
+    if (isReceiptOfThaw(order, verdict)) {
+      thaws.recordReceipt(order, verdict.change().sender(), changes.countExecution());
+    } else {
+      commit(order, verdict);
+    }
+  }
+
+  /**
+   * Returns whether a certificate with a spent number is the first for an order that a thaw paid.
+   */
+  private boolean isReceiptOfThaw(TransferOrderDecoder order, LedgerVerdict verdict) {
+    return verdict.isAccepted()
+        && !verdict.hasChanged()
+        && thaws.decideSpentCertificate(order, verdict.change().sender().head(), verdict);
   }
 
   private void commit(TransferOrderDecoder order, LedgerVerdict verdict) {
@@ -331,6 +348,19 @@ public final class Ledger {
   /** Returns the part of the ledger that handles withdrawals. */
   public LedgerWithdrawals withdrawals() {
     return withdrawals;
+  }
+
+  /** Returns the part of the ledger that handles thaws. */
+  public LedgerThaws thaws() {
+    return thaws;
+  }
+
+  /** Returns the orders that are carried under an account's next number, sorted by digest. */
+  public List<Order> carriedOrders(PublicKey account) {
+    changes.requireIntact();
+    UnsafeBuffer key = new UnsafeBuffer(account.toBytes());
+    AccountRecord head = new AccountRecord();
+    return store.load(key, 0, HEAD_SLOT, head) ? rules.carried().of(key, 0, head) : List.of();
   }
 
   /** Creates a worker with which another thread can share this ledger's work. */
@@ -399,6 +429,10 @@ public final class Ledger {
   public void restoreExecution(TransferOrderDecoder order) {
     changes.requireIntact();
     rules.decideExecution(store, order, replayVerdict);
+    if (isReceiptOfThaw(order, replayVerdict)) {
+      thaws.recordReceipt(order, replayVerdict.change().sender(), changes.next());
+      return;
+    }
     if (!replayVerdict.hasChanged()) {
       throw new IllegalStateException(
           "no execution is possible at position " + (changes.position() + 1));

@@ -118,6 +118,12 @@ public final class LedgerVerdict {
     refuseConflict(OrderKind.TRANSFER);
   }
 
+  /** Refuses because the account whose key is at offset 0 has a pending order. */
+  void refuseInFavourOfPending(AccountEntries accounts, DirectBuffer account, AccountRecord head) {
+    PendingOrderStorage.restore(accounts, account, 0, head, pendingOrder);
+    refuseConflict(head.pendingKind());
+  }
+
   /** Refuses because the order conflicts with {@link #pendingOrder()}. */
   void refuseConflict(OrderKind pendingKind) {
     refuse(ErrorCode.CONFLICTING_ORDER, 0);

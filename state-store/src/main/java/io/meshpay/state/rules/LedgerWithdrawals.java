@@ -117,6 +117,10 @@ public final class LedgerWithdrawals {
           store, OrderKind.WITHDRAWAL, buffer, order.offset(), payer.head(), verdict);
       return;
     }
+    if (payer.head().hasThawVote()) {
+      verdict.refuse(ErrorCode.THAW_PENDING, 0); // A thaw cannot list a withdrawal.
+      return;
+    }
     if (payer.head().carriesOrders()) {
       if (rules.allowsCarried(
           OrderKind.WITHDRAWAL, buffer, order.offset(), hasCertificate, verdict)) {

@@ -2,11 +2,14 @@ package io.meshpay.state.rules;
 
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.order.OrderRules;
+import io.meshpay.protocol.order.ThawOrder;
+import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.sbe.OrderKind;
 import io.meshpay.protocol.sbe.TransferOrderDecoder;
 import io.meshpay.state.store.AccountCursor;
 import io.meshpay.state.store.AccountEntries;
 import io.meshpay.state.store.AccountRecord;
+import io.meshpay.state.store.SharedEntries;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -66,6 +69,9 @@ record PaymentRules(
           accounts, OrderKind.TRANSFER, order.buffer(), order.offset(), sender.head(), verdict);
       return;
     }
+    if (sender.head().hasThawVote() && !allowsBesideThaw(accounts, order, sender.head(), verdict)) {
+      return;
+    }
     if (sender.head().carriesOrders()) {
       if (allowsCarried(
           OrderKind.TRANSFER, order.buffer(), order.offset(), hasCertificate, verdict)) {
@@ -110,6 +116,26 @@ record PaymentRules(
       return false;
     }
     return true;
+  }
+
+  /** After its vote for a thaw, an authority votes only for the transfers that the thaw lists. */
+  private static boolean allowsBesideThaw(
+      AccountEntries accounts,
+      TransferOrderDecoder order,
+      AccountRecord head,
+      LedgerVerdict verdict) {
+    // A worker sees only some entries, so it refuses and leaves the decision to the ledger.
+    ThawOrder thaw =
+        accounts instanceof SharedEntries
+            ? null
+            : ThawVoteStorage.load(
+                accounts, order.buffer(), PaymentChange.senderOffset(order), head);
+    boolean isListed =
+        thaw != null && thaw.lists(TransferOrder.read(order.buffer(), order.offset()));
+    if (!isListed) {
+      verdict.refuse(ErrorCode.THAW_PENDING, 0);
+    }
+    return isListed;
   }
 
   /**
@@ -184,6 +210,8 @@ record PaymentRules(
         || !sender.isKnown()
         || sender.head().hasPending()
         || sender.head().nextSequenceNumber() != order.sequenceNumber()
+        || (sender.head().hasThawVote()
+            && !allowsBesideThaw(accounts, order, sender.head(), verdict))
         || !(sender.head().carriesOrders()
             ? carried.contains(OrderKind.TRANSFER, order.buffer(), order.offset())
             : isCovered(order, change))) {

@@ -42,8 +42,7 @@ final class PendingOrderScan implements AccountStore.Visitor {
     AccountRecord head = new AccountRecord();
     for (UnsafeBuffer account : withdrawing) {
       if (store.load(account, 0, AccountStore.HEAD_SLOT, head)) {
-        PendingOrderStorage.restore(store, account, 0, head, order);
-        visitor.accept(Order.read(head.pendingKind(), order, 0));
+        visitor.accept(PendingOrderStorage.read(store, account, head));
       }
     }
   }

@@ -7,6 +7,7 @@ import static io.meshpay.state.store.AccountRecord.PENDING_SIGNATURE_OFFSET;
 import static io.meshpay.state.store.AccountRecord.PENDING_TIMESTAMP_OFFSET;
 import static io.meshpay.state.store.AccountRecord.PENDING_TOKEN_OFFSET;
 
+import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.sbe.OrderKind;
 import io.meshpay.protocol.sbe.TransferOrderDecoder;
 import io.meshpay.protocol.sbe.WithdrawalOrderDecoder;
@@ -121,6 +122,13 @@ final class PendingOrderStorage {
     } else {
       restore(account, accountOffset, head, into, 0);
     }
+  }
+
+  /** Returns the pending order of the account whose key is at offset 0. */
+  static Order read(AccountEntries accounts, DirectBuffer account, AccountRecord head) {
+    UnsafeBuffer order = new UnsafeBuffer(new byte[BYTES_MAX]);
+    restore(accounts, account, 0, head, order);
+    return Order.read(head.pendingKind(), order, 0);
   }
 
   private static void restoreWithdrawal(

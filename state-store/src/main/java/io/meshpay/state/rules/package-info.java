@@ -5,8 +5,9 @@
  * io.meshpay.state.rules.Ledger} applies them, and {@link
  * io.meshpay.state.rules.ParallelLedgerWorker}s do part of that work in parallel. {@link
  * io.meshpay.state.rules.LedgerVerdict} and {@link io.meshpay.state.rules.AccountView} hold the
- * results. Authorities compare their {@link io.meshpay.state.rules.StateDigest}. No class here uses
- * signatures, clocks, files or the network.
+ * results. {@link io.meshpay.state.rules.LedgerWithdrawals} and {@link
+ * io.meshpay.state.rules.LedgerThaws} handle the rarer orders. Authorities compare their {@link
+ * io.meshpay.state.rules.StateDigest}. No class here uses signatures, clocks, files or the network.
  */
 @NullMarked
 package io.meshpay.state.rules;

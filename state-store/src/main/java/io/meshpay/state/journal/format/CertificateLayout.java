@@ -4,6 +4,7 @@ import io.meshpay.protocol.certificate.CertificateShape;
 import io.meshpay.protocol.layout.Layout;
 import io.meshpay.protocol.sbe.DepositCertificateDecoder;
 import io.meshpay.protocol.sbe.OrderKind;
+import io.meshpay.protocol.sbe.ThawCertificateDecoder;
 import io.meshpay.protocol.sbe.TransferCertificateDecoder;
 import io.meshpay.protocol.sbe.WithdrawalCertificateDecoder;
 import org.agrona.DirectBuffer;
@@ -21,6 +22,7 @@ public final class CertificateLayout {
       case TransferCertificateDecoder.TEMPLATE_ID -> OrderKind.TRANSFER;
       case WithdrawalCertificateDecoder.TEMPLATE_ID -> OrderKind.WITHDRAWAL;
       case DepositCertificateDecoder.TEMPLATE_ID -> OrderKind.DEPOSIT;
+      case ThawCertificateDecoder.TEMPLATE_ID -> OrderKind.THAW;
       default -> OrderKind.NONE;
     };
   }
@@ -32,6 +34,7 @@ public final class CertificateLayout {
           case TRANSFER -> TransferCertificateDecoder.orderEncodingOffset();
           case WITHDRAWAL -> WithdrawalCertificateDecoder.orderEncodingOffset();
           case DEPOSIT -> DepositCertificateDecoder.orderEncodingOffset();
+          case THAW -> ThawCertificateDecoder.orderEncodingOffset();
           default ->
               throw new IllegalArgumentException("no certificate type for order kind " + kind);
         };

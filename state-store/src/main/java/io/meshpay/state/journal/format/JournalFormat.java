@@ -37,7 +37,8 @@ import java.nio.ByteOrder;
  *  next segment were durable
  *  0  i64  position of the segment's last change
  *  VOTE (3): {@link VoteLayout}
- *  EXECUTION (4): {@link CertificateCompressor}
+ *  EXECUTION (4): {@link CertificateCompressor}. After a thaw, the certificate of a transfer that
+ *  the thaw paid is recorded once and moves no money.
  *  SETTLEMENT (5): the block of the SETTLEMENT message, with request id zero. A second record
  *  for the same withdrawal contradicts the first.
  * </pre>
@@ -69,11 +70,11 @@ public final class JournalFormat {
   static final long HEADER_MAGIC = 0x4A79_6150_6873_654DL; // "MeshPayJ"
 
   /** The format version of new segments. */
-  public static final int VERSION = 4;
+  public static final int VERSION = 5;
 
   /**
-   * The version in which all votes were for transfers. Version 2 has no SETTLEMENT records, and
-   * version 3 has at most one per withdrawal.
+   * The version in which all votes were for transfers. Version 2 has no SETTLEMENT records, version
+   * 3 has at most one per withdrawal, and version 4 has no thaws.
    */
   public static final int VERSION_OF_TRANSFERS = 1;
 

@@ -1,7 +1,7 @@
 package io.meshpay.state.journal.read;
 
 import io.meshpay.protocol.order.Order;
-import io.meshpay.protocol.order.WithdrawalOrder;
+import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.sbe.OrderKind;
 import io.meshpay.protocol.sbe.Outcome;
 import io.meshpay.protocol.sbe.SettlementDecoder;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class JournalRecord {
   private final CertificateDecompressor unpacking;
-  private final UnsafeBuffer orderBytes = new UnsafeBuffer(new byte[WithdrawalOrder.BYTES]);
+  private final UnsafeBuffer orderBytes = new UnsafeBuffer(new byte[ThawOrder.BYTES]);
   private final UnsafeBuffer order = new UnsafeBuffer(orderBytes, 0, 0);
   private final UnsafeBuffer certificate = new UnsafeBuffer(orderBytes, 0, 0);
   private final UnsafeBuffer settlement = new UnsafeBuffer(orderBytes, 0, 0);
