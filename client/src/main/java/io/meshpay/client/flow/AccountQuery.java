@@ -8,10 +8,13 @@ import io.meshpay.protocol.message.AccountInfoRequest;
 import io.meshpay.protocol.message.AccountInfoResponse;
 import io.meshpay.protocol.message.ErrorMessage;
 import io.meshpay.protocol.message.Message;
+import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.value.PublicKey;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,6 +43,9 @@ import org.jspecify.annotations.Nullable;
  * the order exists. If several orders share a sequence number, the query also waits up to {@code
  * patienceMicros} for the remaining authorities, because each vote affects whether one of the
  * orders can still reach a quorum.
+ *
+ * <p>An authority reports only one of several orders that a committee change has carried over. In a
+ * later epoch, a pending order is therefore followed up with a {@link ConflictQuery}.
  */
 public final class AccountQuery implements Flow {
   private final Committee committee;
@@ -54,6 +60,11 @@ public final class AccountQuery implements Flow {
   private long deadlineMicros = NEVER;
   private long agreementDeadlineMicros = NEVER;
   private boolean isEnded;
+
+  /** The result, while it waits for {@link #conflicts}. */
+  private QueryOutcome.@Nullable Answered held;
+
+  private @Nullable ConflictQuery conflicts;
 
   /**
    * Creates a query.
@@ -86,7 +97,20 @@ public final class AccountQuery implements Flow {
   }
 
   @Override
+  public Flow restart(NextEpoch next) {
+    return new AccountQuery(
+        next.committee(),
+        next.check(),
+        next.until(settings, deadlineMicros),
+        next.firstRequestId(),
+        account);
+  }
+
+  @Override
   public List<Effect> onMessage(int authority, Message.Response message, long nowMicros) {
+    if (conflicts != null) {
+      return afterConflicts(conflicts, conflicts.onMessage(authority, message, nowMicros));
+    }
     if (isEnded
         || authority < 0
         || authority >= peers.length
@@ -120,7 +144,7 @@ public final class AccountQuery implements Flow {
     AccountStateMerger standing = new AccountStateMerger(committee, infos);
     AccountInfo agreed = standing.agreed();
     if (agreed != null && (hasAll(standing) || !pendingOrders().isContested())) {
-      report(true, agreed.nextSequenceNumber(), standing, agreed);
+      report(true, agreed.nextSequenceNumber(), standing, agreed, nowMicros);
     } else if (agreementDeadlineMicros == NEVER && hasQuorum(standing)) {
       agreementDeadlineMicros = nowMicros + settings.patienceMicros();
     }
@@ -138,11 +162,14 @@ public final class AccountQuery implements Flow {
 
   @Override
   public List<Effect> onTime(long nowMicros) {
+    if (conflicts != null) {
+      return afterConflicts(conflicts, conflicts.onTime(nowMicros));
+    }
     if (!isEnded && nowMicros >= Math.min(deadlineMicros, agreementDeadlineMicros)) {
-      conclude();
+      conclude(nowMicros);
     }
     for (AuthorityRetryState peer : peers) {
-      if (!isEnded && peer.sendAtMicros <= nowMicros) {
+      if (!isEnded && conflicts == null && peer.sendAtMicros <= nowMicros) {
         sendRequest(peer, nowMicros);
       }
     }
@@ -151,6 +178,9 @@ public final class AccountQuery implements Flow {
 
   @Override
   public List<Effect> onReachable(int authority, long nowMicros) {
+    if (conflicts != null) {
+      return afterConflicts(conflicts, conflicts.onReachable(authority, nowMicros));
+    }
     if (!isEnded && infos[authority] == null) {
       peers[authority].resetAttempts();
       sendRequest(peers[authority], nowMicros);
@@ -162,6 +192,9 @@ public final class AccountQuery implements Flow {
   public long wakeAtMicros() {
     if (isEnded) {
       return NEVER;
+    }
+    if (conflicts != null) {
+      return conflicts.wakeAtMicros();
     }
     long earliest = Math.min(deadlineMicros, agreementDeadlineMicros);
     for (AuthorityRetryState peer : peers) {
@@ -186,7 +219,7 @@ public final class AccountQuery implements Flow {
     return isEnded;
   }
 
-  /** Returns the number of responses that failed verification or were unexpected. */
+  @Override
   public int invalidAnswers() {
     return Arrays.stream(peers).mapToInt(peer -> peer.invalidAnswers).sum();
   }
@@ -198,12 +231,12 @@ public final class AccountQuery implements Flow {
   }
 
   /** Ends the query when the wait for responses, or for matching responses, times out. */
-  private void conclude() {
+  private void conclude(long nowMicros) {
     AccountStateMerger standing = new AccountStateMerger(committee, infos);
     if (hasQuorum(standing)) {
       AccountInfo agreed = standing.agreed();
       long next = agreed == null ? standing.provenSequenceNumber() : agreed.nextSequenceNumber();
-      report(agreed != null, next, standing, agreed);
+      report(agreed != null, next, standing, agreed, nowMicros);
       return;
     }
     List<AuthorityAnswer> answers =
@@ -220,9 +253,13 @@ public final class AccountQuery implements Flow {
   }
 
   private void report(
-      boolean isAgreed, long next, AccountStateMerger standing, @Nullable AccountInfo agreed) {
+      boolean isAgreed,
+      long next,
+      AccountStateMerger standing,
+      @Nullable AccountInfo agreed,
+      long nowMicros) {
     PendingOrders pending = pendingOrders();
-    end(
+    QueryOutcome.Answered state =
         new QueryOutcome.Answered(
             account,
             isAgreed,
@@ -232,7 +269,51 @@ public final class AccountQuery implements Flow {
                 : standing.provenBalances(next),
             pending.orders(),
             standing.answeredPower(),
-            pending.isFrozen(next)));
+            pending.isFrozen(next));
+    boolean isPending = state.pendingOrders().stream().anyMatch(o -> o.sequenceNumber() == next);
+    if (!isPending
+        || committee.epoch() == committee.genesisEpoch()
+        || nowMicros >= deadlineMicros) {
+      end(state);
+      return;
+    }
+    held = state;
+    long waitMicros = Math.min(deadlineMicros - nowMicros, settings.retryMaxMicros());
+    conflicts =
+        new ConflictQuery(
+            committee,
+            check,
+            settings.withDeadlineMicros(waitMicros),
+            firstRequestId + 1,
+            account,
+            next);
+    effects.addAll(conflicts.start(nowMicros));
+  }
+
+  /** Reports the held result once it is known whether several orders are carried. */
+  private List<Effect> afterConflicts(ConflictQuery query, List<Effect> requests) {
+    if (isEnded) {
+      return List.of();
+    }
+    if (!query.hasQuorum() && !query.isEnded()) {
+      return requests;
+    }
+    QueryOutcome.Answered state = Objects.requireNonNull(held);
+    List<Order> orders = new ArrayList<>(state.pendingOrders());
+    if (query.isSeveralCarried()) {
+      query.orders().stream().filter(order -> !orders.contains(order)).forEach(orders::add);
+      orders.sort(Comparator.comparingLong(Order::sequenceNumber));
+    }
+    end(
+        new QueryOutcome.Answered(
+            account,
+            state.isAgreed(),
+            state.nextSequenceNumber(),
+            state.balances(),
+            orders,
+            state.answeredPower(),
+            state.isFrozen() || query.isSeveralCarried()));
+    return Effect.take(effects);
   }
 
   private PendingOrders pendingOrders() {

@@ -11,6 +11,8 @@ import io.meshpay.protocol.message.Settlement;
 import io.meshpay.protocol.message.SettlementCheck;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.value.Digest;
+import java.util.HashMap;
+import java.util.Map;
 
 /** Verifies the signatures in responses from authorities and gateways. Not thread-safe. */
 public interface AnswerCheck {
@@ -26,8 +28,23 @@ public interface AnswerCheck {
   /** Returns whether the order has a valid signature from its payer. */
   boolean isSigned(Order order);
 
-  /** Returns whether the certificate is valid. */
+  /** Returns whether the certificate is valid in the current epoch. */
   boolean isCertificate(Certificate certificate);
+
+  /** Returns whether the certificate is valid for the committee of its own epoch. */
+  default boolean isCertificateOfAnyEpoch(Certificate certificate) {
+    return isCertificate(certificate);
+  }
+
+  /** Returns the verifier for the links to later committees. */
+  default SignatureVerifier verifier() {
+    return SignatureVerifiers.ready();
+  }
+
+  /** Returns the check for the responses of a later committee. */
+  default AnswerCheck forCommittee(Committee next) {
+    return of(next, verifier());
+  }
 
   /** Returns whether this is a valid gateway receipt for the withdrawal. */
   default boolean isReceiptOf(Order withdrawal, Settlement receipt) {
@@ -63,6 +80,24 @@ public interface AnswerCheck {
   static AnswerCheck of(CertificateCheck check) {
     SettlementCheck receipts = new SettlementCheck(check.committee(), check.verifier());
     return new AnswerCheck() {
+      /** Kept so that clients that share this check also share the next one's cache. */
+      private final Map<Committee, AnswerCheck> successors = new HashMap<>();
+
+      @Override
+      public AnswerCheck forCommittee(Committee next) {
+        return successors.computeIfAbsent(next, _ -> of(next, check.verifier()));
+      }
+
+      @Override
+      public SignatureVerifier verifier() {
+        return check.verifier();
+      }
+
+      @Override
+      public boolean isCertificateOfAnyEpoch(Certificate certificate) {
+        return check.checkAnyEpoch(certificate).isValid();
+      }
+
       @Override
       public boolean isVote(Digest orderDigest, SignedLeaf vote) {
         return check.checkVote(orderDigest, vote).isValid();

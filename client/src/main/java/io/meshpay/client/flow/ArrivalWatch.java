@@ -44,6 +44,7 @@ public final class ArrivalWatch implements Flow {
   private final List<WatchedAuthority> authorities = new ArrayList<>();
   private final List<Effect> effects = new ArrayList<>();
   private long nextPollMicros = NEVER;
+  private boolean isRestarted;
 
   /** The long-poll state of one authority. */
   private static final class WatchedAuthority extends AuthorityRetryState {
@@ -82,8 +83,17 @@ public final class ArrivalWatch implements Flow {
   @Override
   public List<Effect> start(long nowMicros) {
     authorities.forEach(watched -> sendRequest(watched, nowMicros));
-    nextPollMicros = nowMicros + pollIntervalMicros();
+    nextPollMicros = isRestarted ? nowMicros : nowMicros + pollIntervalMicros();
     return Effect.take(effects);
+  }
+
+  /** The new watch polls at once, because a payment may have arrived during the change. */
+  @Override
+  public Flow restart(NextEpoch next) {
+    ArrivalWatch watch =
+        new ArrivalWatch(next.committee(), settings, next.firstRequestId(), account);
+    watch.isRestarted = true;
+    return watch;
   }
 
   /** Sends the long poll, always over TCP, because a datagram never gets a deferred response. */

@@ -2,6 +2,7 @@ package io.meshpay.client.flow;
 
 import io.meshpay.protocol.message.Message;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A state machine for one client operation against the committee, such as a payment or a query.
@@ -46,6 +47,21 @@ public interface Flow {
    */
   default boolean isDelivered(int authority) {
     return true;
+  }
+
+  /** Returns the number of responses that failed verification or were unexpected. */
+  default int invalidAnswers() {
+    return 0;
+  }
+
+  /**
+   * Returns a flow, not yet started, that continues this one with a later committee until the same
+   * deadline. Nothing that the previous committee has responded counts in it.
+   *
+   * @return null if the change has left nothing to do
+   */
+  default @Nullable Flow restart(NextEpoch next) {
+    throw new UnsupportedOperationException("this flow cannot continue in another epoch");
   }
 
   /** Returns whether the flow has finished. */

@@ -16,8 +16,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Asks a gateway to settle or void a withdrawal, and obtains the receipt from the gateway or from
- * an authority that already has it. Gateways are tried one after another, because one is enough. In
- * the list of nodes, the gateways' indexes follow those of the authorities.
+ * an authority that already has it. Gateways are tried one after another, because one is enough;
+ * retired ones are never asked. In the list of nodes, the gateways' indexes follow those of the
+ * authorities.
  */
 final class GatewayReceiptRound {
   private final Committee committee;
@@ -26,6 +27,7 @@ final class GatewayReceiptRound {
   private final FlowSettings settings;
   private final long requestId;
   private final RetryingBroadcast nodes;
+  private final RetiredGatewayReceipts retired;
 
   /** The payer's signed void request, or an unsigned one once the withdrawal has expired. */
   private @Nullable Signature voiding;
@@ -49,6 +51,7 @@ final class GatewayReceiptRound {
     this.requestId = requestId;
     this.withdrawal = withdrawal;
     this.voiding = voiding;
+    retired = new RetiredGatewayReceipts(committee);
     nodes =
         new RetryingBroadcast(
             committee.members().size() + committee.gateways().size(),
@@ -77,12 +80,15 @@ final class GatewayReceiptRound {
   }
 
   void start(long nowMicros) {
-    int first = committee.members().size();
+    int members = committee.members().size();
+    int gateways = 0;
     for (int i = 0; i < nodes.size(); i++) {
-      if (i <= first) {
+      if (i >= members && committee.isRetired(i - members)) {
+        nodes.exclude(nodes.peer(i), ErrorCode.UNKNOWN_GATEWAY);
+      } else if (i < members || gateways++ == 0) {
         nodes.send(nodes.peer(i), nowMicros);
       } else {
-        nodes.peer(i).sendAtMicros = nowMicros + (i - first) * settings.retryMicros();
+        nodes.peer(i).sendAtMicros = nowMicros + (gateways - 1) * settings.retryMicros();
       }
     }
   }
@@ -90,10 +96,13 @@ final class GatewayReceiptRound {
   /** Handles a response. Returns the receipt in it if that is valid, or null otherwise. */
   @Nullable Settlement onAnswer(
       AuthorityRetryState node, Message.Response message, long nowMicros) {
+    if (nodes.isDone(node)) {
+      return null;
+    }
     switch (message) {
       case SettlementResponse response
           when check.isReceiptOf(withdrawal.order(), response.receipt()) -> {
-        return response.receipt();
+        return retired.isBelieved(node.authority, response.receipt()) ? response.receipt() : null;
       }
       case ErrorMessage error -> onRefused(node, error.code(), nowMicros);
       default -> node.countInvalidResponse();

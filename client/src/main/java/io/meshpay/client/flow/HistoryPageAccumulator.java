@@ -1,5 +1,6 @@
 package io.meshpay.client.flow;
 
+import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.message.ExecutedPayment;
 import io.meshpay.protocol.message.HistoryResponse;
 import io.meshpay.protocol.order.Order;
@@ -8,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Validates and accumulates the history pages received from one authority. */
 final class HistoryPageAccumulator {
@@ -18,9 +20,13 @@ final class HistoryPageAccumulator {
   /** The most recently seen sequence number of each payer. */
   private final Map<PublicKey, Long> lastSequenceNumbers = new HashMap<>();
 
+  /** Replaces the sequence check if the committee allows thaws; null otherwise. */
+  private final @Nullable ThawedSequenceCheck thawed;
+
   private long beforePosition;
 
-  HistoryPageAccumulator(HistoryQuestion request, AnswerCheck check) {
+  HistoryPageAccumulator(Committee committee, HistoryQuestion request, AnswerCheck check) {
+    thawed = committee.requiresEpochs() ? new ThawedSequenceCheck(request) : null;
     this.request = request;
     this.check = check;
     beforePosition = request.beforePosition();
@@ -45,7 +51,7 @@ final class HistoryPageAccumulator {
       payments.add(payment);
     }
     beforePosition = page.nextBeforePosition();
-    return true;
+    return thawed == null || !thawed.hasOmission(beforePosition == 0);
   }
 
   /** Returns whether positions strictly decrease, within the page and across pages. */
@@ -66,8 +72,8 @@ final class HistoryPageAccumulator {
   private boolean isValid(ExecutedPayment payment) {
     Order order = payment.certificate().order();
     return request.includes(order)
-        && isInSequence(order)
-        && check.isCertificate(payment.certificate());
+        && (thawed == null ? isInSequence(order) : thawed.add(order))
+        && check.isCertificateOfAnyEpoch(payment.certificate());
   }
 
   /**

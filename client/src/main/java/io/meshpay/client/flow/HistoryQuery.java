@@ -1,6 +1,7 @@
 package io.meshpay.client.flow;
 
 import io.meshpay.client.flow.Progress.Step;
+import io.meshpay.protocol.committee.AuthorityMember;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.message.ErrorMessage;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class HistoryQuery implements Flow {
   private static final int NONE = -1;
 
+  private final Committee committee;
   private final AnswerCheck check;
   private final FlowSettings settings;
   private final long firstRequestId;
@@ -66,17 +68,20 @@ public final class HistoryQuery implements Flow {
       FlowSettings settings,
       long firstRequestId,
       HistoryQuestion query) {
+    this.committee = committee;
     this.check = check;
     this.settings = settings;
     this.firstRequestId = firstRequestId;
     this.query = query;
-    part = new HistoryPageAccumulator(query, check);
+    part = new HistoryPageAccumulator(committee, query, check);
     for (int authority = 0; authority < committee.members().size(); authority++) {
       if (query.authority() == HistoryQuestion.ANY || query.authority() == authority) {
         peers.add(new Source(authority));
       }
     }
-    if (peers.isEmpty()) {
+    // After a change, the index may be that of a member that has left; the query then has no
+    // answer.
+    if (peers.isEmpty() && committee.epoch() == committee.genesisEpoch()) {
       throw new IllegalArgumentException(
           "the committee has no authority with index " + query.authority());
     }
@@ -86,7 +91,33 @@ public final class HistoryQuery implements Flow {
   public List<Effect> start(long nowMicros) {
     deadlineMicros = nowMicros + settings.deadlineMicros();
     sendToAll(nowMicros);
+    if (peers.isEmpty()) {
+      conclude();
+    }
     return Effect.take(effects);
+  }
+
+  /** Positions stay valid at the same member, which may have another index now. */
+  @Override
+  public Flow restart(NextEpoch next) {
+    int authority = query.authority();
+    if (authority != HistoryQuestion.ANY) {
+      List<String> names = next.committee().members().stream().map(AuthorityMember::name).toList();
+      int moved = names.indexOf(committee.members().get(authority).name());
+      int fallback = query.beforePosition() == 0 ? HistoryQuestion.ANY : names.size();
+      authority = moved >= 0 ? moved : fallback;
+    }
+    return new HistoryQuery(
+        next.committee(),
+        next.check(),
+        next.until(settings, deadlineMicros),
+        next.firstRequestId(),
+        new HistoryQuestion(
+            query.account(),
+            query.roles(),
+            authority,
+            query.beforePosition(),
+            query.paymentsMax()));
   }
 
   @Override
@@ -97,6 +128,8 @@ public final class HistoryQuery implements Flow {
     }
     peer.isAwaitingResponse = false;
     switch (message) {
+      case HistoryResponse response when LaterEpoch.isShownBy(response, committee) ->
+          onRefused(peer, ErrorCode.WRONG_EPOCH, nowMicros);
       case HistoryResponse response -> onPage(peer, response, nowMicros);
       case ErrorMessage error -> onRefused(peer, error.code(), nowMicros);
       default -> onInvalid(peer, nowMicros);
@@ -123,7 +156,7 @@ public final class HistoryQuery implements Flow {
   private void onInvalid(Source peer, long nowMicros) {
     peer.countInvalidResponse();
     peer.lastRefusal = null;
-    part = new HistoryPageAccumulator(query, check);
+    part = new HistoryPageAccumulator(committee, query, check);
     fail(peer, nowMicros);
   }
 
@@ -135,6 +168,8 @@ public final class HistoryQuery implements Flow {
     } else if (code == ErrorCode.OVERLOADED || code == ErrorCode.MESSAGE_TOO_LARGE) {
       // MESSAGE_TOO_LARGE here is the response to a duplicate datagram, after the switch to TCP.
       peer.pause(settings, nowMicros);
+    } else if (code == ErrorCode.WRONG_EPOCH || code == ErrorCode.NOT_VOTING) {
+      peer.pause(settings, nowMicros); // The committee is changing.
     } else {
       fail(peer, nowMicros);
     }
@@ -149,7 +184,7 @@ public final class HistoryQuery implements Flow {
       bestPartial = part;
       bestPartialAuthority = peer.authority;
     }
-    part = new HistoryPageAccumulator(query, check);
+    part = new HistoryPageAccumulator(committee, query, check);
     if (peers.stream().allMatch(each -> each.hasFailed)) {
       conclude();
     } else if (wasChosen) {

@@ -2,6 +2,7 @@ package io.meshpay.client.flow;
 
 import io.meshpay.client.flow.Progress.Step;
 import io.meshpay.protocol.certificate.Certificate;
+import io.meshpay.protocol.certificate.ThawCertificate;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.delivery.Courier;
 import io.meshpay.protocol.error.ErrorCode;
@@ -10,6 +11,7 @@ import io.meshpay.protocol.message.ConfirmationRequest;
 import io.meshpay.protocol.message.ErrorMessage;
 import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.order.Order;
+import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.order.WithdrawalOrder;
 import java.util.ArrayList;
@@ -38,16 +40,23 @@ import org.jspecify.annotations.Nullable;
  *   <li>An {@linkplain #ofChain airtime-saving} payment first sends one request to a single
  *       authority, which performs these steps with its peers. Any steps that remain are then
  *       performed as above.
+ *   <li>A certificate of an earlier epoch is never executed. The flow shows it to obtain new votes.
+ *   <li>If the committee has epochs, a spent sequence number is not yet a rejection, because this
+ *       very order may have used it; see {@link SpentNumberRound}.
  * </ul>
  */
 public final class PaymentFlow implements Flow {
   private enum Phase {
     VOTING,
+    /** A thaw has paid the order, and the flow is obtaining an ordinary certificate for it. */
+    THAWED,
     CONFIRMING,
     DELIVERING,
     ENDED
   }
 
+  private final PaymentContext context;
+  private final Evidence evidence;
   private final Committee committee;
   private final Order order;
   private final FlowSettings settings;
@@ -61,13 +70,27 @@ public final class PaymentFlow implements Flow {
   /** Null unless the payment is in airtime-saving mode. */
   private @Nullable ChainRound chain;
 
+  /** Null until an authority of a committee with epochs reports the number as spent. */
+  private @Nullable SpentNumberRound spent;
+
+  private @Nullable ThawReceiptRound thawReceipt;
+
   private Phase phase = Phase.VOTING;
+
+  /** Of an earlier epoch while the flow is collecting votes. */
   private @Nullable Certificate certificate;
-  private long startedMicros;
+
+  /** Whether the flow began with the order, so that it vouches for the certificate itself. */
+  private boolean isPayer = true;
+
+  private boolean isReported;
+  private long startedMicros = NEVER;
   private long certifiedMicros;
   private long deadlineMicros = NEVER;
 
   private PaymentFlow(PaymentContext context, Evidence evidence, long firstRequestId) {
+    this.context = context;
+    this.evidence = evidence;
     this.firstRequestId = firstRequestId;
     committee = context.committee();
     order = context.order();
@@ -78,11 +101,13 @@ public final class PaymentFlow implements Flow {
     }
     Courier courier =
         new Courier(
-            evidence,
+            committee.requiresEpochs()
+                ? new CurrentEpochEvidence(evidence, committee.epoch())
+                : evidence,
             order,
             settings.delivery(),
             firstRequestId + RequestSender.CATCH_UP_ID,
-            REQUEST_IDS - RequestSender.CATCH_UP_ID,
+            RequestSender.SPENT_ID - RequestSender.CATCH_UP_ID,
             new CourierOutbox());
     sender = new RequestSender(context, firstRequestId, courier, effects);
     votes = new VoteRound(context, peers, sender, courier);
@@ -145,11 +170,29 @@ public final class PaymentFlow implements Flow {
   }
 
   /**
+   * Returns a flow that certifies and executes a thaw. Only {@link PaymentOutcome.Confirmed} is
+   * final.
+   *
+   * @param firstRequestId a multiple of {@link #REQUEST_IDS}
+   * @param order signed and already persisted by its payer
+   */
+  public static PaymentFlow ofThaw(
+      Committee committee,
+      AnswerCheck check,
+      Evidence evidence,
+      FlowSettings settings,
+      long firstRequestId,
+      ThawOrder order) {
+    return new PaymentFlow(
+        new PaymentContext(committee, check, settings, order), evidence, firstRequestId);
+  }
+
+  /**
    * Returns a flow that delivers the certificate of an interrupted outgoing payment or of a
    * received payment.
    *
    * @param firstRequestId a multiple of {@link #REQUEST_IDS}
-   * @param certificate a valid certificate
+   * @param certificate a valid certificate of any epoch
    */
   public static PaymentFlow ofCertificate(
       Committee committee,
@@ -162,7 +205,39 @@ public final class PaymentFlow implements Flow {
     PaymentFlow flow =
         new PaymentFlow(
             new PaymentContext(committee, check, settings, order), evidence, firstRequestId);
-    flow.confirm(certificate);
+    flow.isPayer = false;
+    flow.resume(certificate);
+    return flow;
+  }
+
+  private void resume(Certificate held) {
+    if (held.epoch() >= committee.epoch()) {
+      confirm(held);
+    } else if (!(order instanceof ThawOrder)) { // A change drops pending thaws.
+      certificate = held;
+      sender.setEarlierCertificate(held);
+    }
+  }
+
+  /** A quorum's acknowledgements put the payment into the next epoch's opening state. */
+  @Override
+  public @Nullable Flow restart(NextEpoch next) {
+    if (confirmations.isQuorum()) {
+      return null;
+    }
+    FlowSettings remaining = next.until(settings, deadlineMicros);
+    PaymentFlow flow =
+        new PaymentFlow(
+            new PaymentContext(next.committee(), next.check(), remaining, order),
+            evidence,
+            next.firstRequestId());
+    flow.isPayer = isPayer;
+    flow.isReported = isReported;
+    flow.startedMicros = startedMicros;
+    flow.certifiedMicros = certifiedMicros;
+    if (certificate != null) {
+      flow.resume(certificate);
+    }
     return flow;
   }
 
@@ -174,8 +249,10 @@ public final class PaymentFlow implements Flow {
 
   @Override
   public List<Effect> start(long nowMicros) {
-    startedMicros = nowMicros;
-    certifiedMicros = nowMicros;
+    if (startedMicros == NEVER) {
+      startedMicros = nowMicros;
+      certifiedMicros = nowMicros;
+    }
     deadlineMicros = nowMicros + settings.deadlineMicros();
     if (chain == null || !chain.start(nowMicros)) {
       sendToAll(nowMicros);
@@ -213,10 +290,12 @@ public final class PaymentFlow implements Flow {
         onVoteAnswer(peer, message, nowMicros);
       }
     } else if (id == RequestSender.CONFIRMATION_ID) {
-      if (phase != Phase.VOTING) {
+      if (phase == Phase.CONFIRMING || phase == Phase.DELIVERING) {
         onConfirmationAnswer(peer, message, nowMicros);
       }
-    } else if (peer.delivery.isAnswer(message.requestId())) {
+    } else if (id >= RequestSender.SPENT_ID) {
+      onSpentNumberAnswer(authority, id, message, nowMicros);
+    } else if (phase != Phase.THAWED && peer.delivery.isAnswer(message.requestId())) {
       sender.onCatchUpAnswer(peer, message, nowMicros);
     }
     return Effect.take(effects);
@@ -243,9 +322,18 @@ public final class PaymentFlow implements Flow {
   }
 
   private void onVoteAnswer(AuthorityPaymentState peer, Message.Response message, long nowMicros) {
-    if (chain != null
-        && message instanceof ErrorMessage error
-        && error.code() == ErrorCode.SEQUENCE_ALREADY_USED) {
+    if (!(message instanceof ErrorMessage error)
+        || error.code() != ErrorCode.SEQUENCE_ALREADY_USED) {
+      countVote(peer, message, nowMicros);
+    } else if (committee.requiresEpochs()) {
+      if (spent == null) {
+        spent = new SpentNumberRound(context, firstRequestId, effects);
+      }
+      peer.lastRefusal = error.code();
+      peer.sendAtMicros = nowMicros + settings.retryMaxMicros();
+      spent.onSpent(peer.authority, error.detail(), nowMicros);
+      decide(spent, nowMicros);
+    } else if (chain != null) {
       peer.spent = error;
       chain.requestCertificate(peer);
     } else {
@@ -253,16 +341,79 @@ public final class PaymentFlow implements Flow {
     }
   }
 
+  private void onSpentNumberAnswer(
+      int authority, long id, Message.Response message, long nowMicros) {
+    if (phase == Phase.VOTING && spent != null) {
+      spent.onAnswer(authority, message, nowMicros);
+      decide(spent, nowMicros);
+    } else if (phase == Phase.THAWED
+        && thawReceipt != null
+        && id == RequestSender.THAW_RECEIPT_ID) {
+      Certificate made = thawReceipt.onAnswer(authority, message, nowMicros);
+      if (made != null) {
+        certify(made, nowMicros);
+        sendToAll(nowMicros);
+      }
+    }
+  }
+
+  /** Acts on what is known about the spent sequence number, if that is conclusive. */
+  private void decide(SpentNumberRound round, long nowMicros) {
+    Certificate found = round.certificate();
+    ThawCertificate thaw = round.thaw();
+    Certificate executed = round.executedEarlier(isPayer);
+    if (found != null) {
+      certify(found, nowMicros);
+      sendToAll(nowMicros);
+    } else if (thaw != null) {
+      phase = Phase.THAWED;
+      thawReceipt = new ThawReceiptRound(context, thaw, firstRequestId, effects);
+      thawReceipt.authorities().onTime(nowMicros);
+    } else if (executed != null) {
+      if (certificate == null && executed.order().equals(order)) {
+        persist(executed);
+      }
+      endAsPaidBy(executed, nowMicros);
+    } else if (round.isOtherOrder()) {
+      end(round.refusal());
+    } else if (round.isExhausted()) {
+      end(withoutVotes(nowMicros));
+    }
+  }
+
+  private void endAsPaidBy(Certificate executed, long nowMicros) {
+    end(
+        new PaymentOutcome.Confirmed(
+            certificate != null ? certificate : executed, times(nowMicros)));
+  }
+
+  /** Returns the outcome of a flow that has obtained no certificate in this epoch. */
+  private PaymentOutcome withoutVotes(long nowMicros) {
+    if (certificate != null) {
+      return isPayer ? certified(nowMicros) : votes.noQuorum();
+    }
+    boolean isSpent = phase == Phase.VOTING && spent != null && spent.isSpent();
+    return spent != null && isSpent ? spent.refusal() : votes.noQuorum();
+  }
+
+  /** Returns the requests about a spent sequence number that are being retried, if any. */
+  private @Nullable RetryingBroadcast spentNumberRequests() {
+    if (phase == Phase.THAWED && thawReceipt != null) {
+      return thawReceipt.authorities();
+    }
+    return phase == Phase.VOTING && spent != null ? spent.authorities() : null;
+  }
+
   private void onCertificateAnswer(
       ChainRound asked, AuthorityPaymentState peer, Message.Response message, long nowMicros) {
-    ErrorMessage spent = peer.spent;
-    if (phase != Phase.VOTING || spent == null) {
+    ErrorMessage refusal = peer.spent;
+    if (phase != Phase.VOTING || refusal == null) {
       return;
     }
     peer.spent = null;
     Certificate found = asked.certificateIn(message);
     if (found == null) {
-      countVote(peer, spent, nowMicros);
+      countVote(peer, refusal, nowMicros);
     } else {
       certify(found, nowMicros);
       sendToAll(nowMicros);
@@ -282,11 +433,17 @@ public final class PaymentFlow implements Flow {
   private void certify(Certificate made, long nowMicros) {
     certifiedMicros = nowMicros;
     confirm(made);
-    effects.add(new Effect.Persist(made));
+    persist(made);
     for (AuthorityPaymentState peer : peers) {
       peer.resetAttempts();
       peer.pauses = 0;
       peer.lastRefusal = null;
+    }
+  }
+
+  private void persist(Certificate made) {
+    if (!isReported) {
+      effects.add(new Effect.Persist(made));
     }
   }
 
@@ -305,12 +462,19 @@ public final class PaymentFlow implements Flow {
   private void deliver(PaymentOutcome outcome, long nowMicros) {
     phase = Phase.DELIVERING;
     deadlineMicros = nowMicros + settings.deliveryMicros();
-    effects.add(new Effect.ReportPayment(outcome));
+    report(outcome);
   }
 
   private void end(PaymentOutcome outcome) {
     phase = Phase.ENDED;
-    effects.add(new Effect.ReportPayment(outcome));
+    report(outcome);
+  }
+
+  private void report(PaymentOutcome outcome) {
+    if (!isReported) {
+      isReported = true;
+      effects.add(new Effect.ReportPayment(outcome));
+    }
   }
 
   @Override
@@ -327,12 +491,22 @@ public final class PaymentFlow implements Flow {
         sender.resend(peer, nowMicros);
       }
     }
+    RetryingBroadcast requests = spentNumberRequests();
+    if (requests != null) {
+      requests.onTime(nowMicros);
+    }
     return Effect.take(effects);
   }
 
   private void onDeadline(long nowMicros) {
     switch (phase) {
-      case VOTING -> end(votes.noQuorum());
+      case VOTING, THAWED -> {
+        if (thawReceipt != null && thawReceipt.isThawFinal()) {
+          endAsPaidBy(thawReceipt.thaw(), nowMicros);
+        } else {
+          end(withoutVotes(nowMicros));
+        }
+      }
       case CONFIRMING -> deliver(certified(nowMicros), nowMicros);
       case DELIVERING -> phase = Phase.ENDED;
       case ENDED -> {}
@@ -354,6 +528,10 @@ public final class PaymentFlow implements Flow {
     if (dueAtMicros(peer) != NEVER) {
       peer.resetAttempts();
       sender.resend(peer, nowMicros);
+    }
+    RetryingBroadcast requests = spentNumberRequests();
+    if (requests != null) {
+      requests.onReachable(authority, nowMicros);
     }
     return Effect.take(effects);
   }
@@ -386,7 +564,8 @@ public final class PaymentFlow implements Flow {
     for (AuthorityPaymentState peer : peers) {
       earliest = Math.min(earliest, dueAtMicros(peer));
     }
-    return earliest;
+    RetryingBroadcast requests = spentNumberRequests();
+    return requests == null ? earliest : Math.min(earliest, requests.wakeAtMicros());
   }
 
   /**
@@ -401,7 +580,7 @@ public final class PaymentFlow implements Flow {
     return switch (phase) {
       case VOTING -> peer.vote == null && (chain == null || !chain.isAwaited());
       case CONFIRMING, DELIVERING -> !peer.isAcknowledged;
-      case ENDED -> false;
+      case THAWED, ENDED -> false;
     };
   }
 
@@ -413,8 +592,9 @@ public final class PaymentFlow implements Flow {
   @Override
   public Progress progress() {
     long acknowledged = confirmations.acknowledgedPower();
-    return switch (phase) {
-      case VOTING -> new Progress(Step.VOTES, votes.votedPower(), committee.quorum());
+    // A restarted background delivery passes through the earlier phases again.
+    return switch (isReported && phase != Phase.ENDED ? Phase.DELIVERING : phase) {
+      case VOTING, THAWED -> new Progress(Step.VOTES, votes.votedPower(), committee.quorum());
       case CONFIRMING -> new Progress(Step.ACKNOWLEDGEMENTS, acknowledged, committee.quorum());
       case DELIVERING -> new Progress(Step.DELIVERY, acknowledged, committee.totalPower());
       case ENDED -> new Progress(Step.NOTHING, acknowledged, committee.totalPower());
@@ -426,7 +606,7 @@ public final class PaymentFlow implements Flow {
     return phase == Phase.ENDED;
   }
 
-  /** Returns the number of responses that failed verification or were unexpected. */
+  @Override
   public int invalidAnswers() {
     int sum = 0;
     for (AuthorityPaymentState peer : peers) {

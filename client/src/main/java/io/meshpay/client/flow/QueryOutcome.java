@@ -20,7 +20,8 @@ public sealed interface QueryOutcome {
    *     first
    * @param answeredPower the voting power that responded
    * @param isFrozen whether the votes for the next sequence number are split between orders so that
-   *     none can reach a quorum
+   *     none can reach a quorum, or a committee change has carried several orders with that number;
+   *     of those, only one with a certificate of an earlier epoch can be completed
    */
   record Answered(
       PublicKey account,

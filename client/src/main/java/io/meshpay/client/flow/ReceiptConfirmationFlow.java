@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class ReceiptConfirmationFlow extends ReceiptInquiry<ReceiptConfirmation> {
   private final AnswerCheck check;
   private final Settlement receipt;
+  private final RetiredGatewayReceipts retired;
   private final BitSet acknowledging = new BitSet();
   private final BitSet refusing = new BitSet();
 
@@ -47,6 +48,13 @@ public final class ReceiptConfirmationFlow extends ReceiptInquiry<ReceiptConfirm
     super(committee, settings, firstRequestId);
     this.check = check;
     this.receipt = receipt.withRequestId(firstRequestId);
+    retired = new RetiredGatewayReceipts(committee);
+  }
+
+  @Override
+  public Flow restart(NextEpoch next) {
+    return new ReceiptConfirmationFlow(
+        next.committee(), next.check(), remaining(next), next.firstRequestId(), receipt);
   }
 
   private boolean hasReceived(AuthorityRetryState authority) {
@@ -99,7 +107,8 @@ public final class ReceiptConfirmationFlow extends ReceiptInquiry<ReceiptConfirm
       return;
     }
     opposedPower += finish(authority);
-    if (prevailing == null || held.supersedes(prevailing)) {
+    if (retired.isBelieved(authority.authority, held)
+        && (prevailing == null || held.supersedes(prevailing))) {
       prevailing = held;
     }
   }

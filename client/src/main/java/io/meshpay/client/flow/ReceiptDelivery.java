@@ -30,6 +30,11 @@ final class ReceiptDelivery {
   /** The authorities to query for their receipt next. */
   private final BitSet contradicting = new BitSet();
 
+  private final RetiredGatewayReceipts retired;
+
+  /** The authorities that reject the receipt because its gateway is retired. */
+  private final BitSet rejecting = new BitSet();
+
   private long acknowledgedPower;
 
   /**
@@ -46,6 +51,7 @@ final class ReceiptDelivery {
     this.committee = committee;
     this.check = check;
     this.receipt = receipt;
+    retired = new RetiredGatewayReceipts(committee);
     authorities =
         new RetryingBroadcast(committee.members().size(), settings, this::request, effects);
   }
@@ -77,6 +83,12 @@ final class ReceiptDelivery {
     return acknowledgedPower >= committee.quorum();
   }
 
+  /** Returns whether the gateway was retired before the committee accepted the receipt. */
+  boolean isDropped() {
+    long power = rejecting.stream().mapToLong(i -> committee.members().get(i).votingPower()).sum();
+    return power > committee.faultyMax();
+  }
+
   boolean isComplete() {
     return acknowledgedPower == committee.totalPower();
   }
@@ -98,7 +110,9 @@ final class ReceiptDelivery {
       case SettlementResponse response
           when isOfSameWithdrawal(check, receipt, response.receipt()) -> {
         if (response.receipt().supersedes(receipt)) {
-          return response.receipt();
+          return retired.isBelieved(authority.authority, response.receipt())
+              ? response.receipt()
+              : null;
         }
         if (wasAskedForReceipt && !response.receipt().contradicts(receipt)) {
           count(authority);
@@ -110,6 +124,12 @@ final class ReceiptDelivery {
         if (!wasAskedForReceipt) {
           authorities.send(authority, nowMicros);
         }
+      }
+      case ErrorMessage error
+          when error.code() == ErrorCode.UNKNOWN_GATEWAY
+              && committee.isRetired(receipt.gateway()) -> {
+        rejecting.set(authority.authority);
+        authorities.refused(authority, error.code(), nowMicros);
       }
       // The authority may be missing the withdrawal itself, and will fetch it from its peers.
       case ErrorMessage error -> authorities.refused(authority, error.code(), nowMicros);

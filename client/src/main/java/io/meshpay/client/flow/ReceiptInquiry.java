@@ -7,13 +7,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Base class of flows that query all authorities about a withdrawal's receipt until the responses
- * or the deadline decide the outcome.
+ * Base class of flows that query all authorities, about a withdrawal's receipt or an account's
+ * conflicts, until the responses or the deadline decide the outcome.
  *
  * @param <T> the type of the outcome
  */
 public abstract sealed class ReceiptInquiry<T> implements Flow
-    permits ReceiptQuery, ReceiptConfirmationFlow {
+    permits ConflictQuery, ReceiptQuery, ReceiptConfirmationFlow {
   final Committee committee;
   final RetryingBroadcast authorities;
 
@@ -24,6 +24,7 @@ public abstract sealed class ReceiptInquiry<T> implements Flow
   private final long firstRequestId;
   private final List<Effect> effects = new ArrayList<>();
   private @Nullable T outcome;
+  private long startedMicros;
   private long deadlineMicros = NEVER;
 
   ReceiptInquiry(Committee committee, FlowSettings settings, long firstRequestId) {
@@ -50,6 +51,21 @@ public abstract sealed class ReceiptInquiry<T> implements Flow
     return committee.members().get(authority.authority).votingPower();
   }
 
+  /** Brings the deadline forward to {@link FlowSettings#patienceMicros()} from now. */
+  final void waitOnlyForPatience(long nowMicros) {
+    deadlineMicros = Math.min(deadlineMicros, nowMicros + settings.patienceMicros());
+  }
+
+  /** Returns the settings for a restart. */
+  final FlowSettings remaining(NextEpoch next) {
+    return next.until(settings, startedMicros + settings.deadlineMicros());
+  }
+
+  @Override
+  public final int invalidAnswers() {
+    return authorities.invalidAnswers();
+  }
+
   /** Returns the outcome, or null until the flow has ended. */
   public final @Nullable T outcome() {
     return outcome;
@@ -57,6 +73,7 @@ public abstract sealed class ReceiptInquiry<T> implements Flow
 
   @Override
   public final List<Effect> start(long nowMicros) {
+    startedMicros = nowMicros;
     deadlineMicros = nowMicros + settings.deadlineMicros();
     return onTime(nowMicros);
   }

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class ReceiptQuery extends ReceiptInquiry<ReceiptLookup> {
   private final AnswerCheck check;
   private final SettlementRequest request;
+  private final RetiredGatewayReceipts retired;
   private @Nullable Settlement prevailing;
 
   /**
@@ -36,6 +37,18 @@ public final class ReceiptQuery extends ReceiptInquiry<ReceiptLookup> {
     super(committee, settings, firstRequestId);
     this.check = check;
     request = new SettlementRequest(firstRequestId, account, sequenceNumber);
+    retired = new RetiredGatewayReceipts(committee);
+  }
+
+  @Override
+  public Flow restart(NextEpoch next) {
+    return new ReceiptQuery(
+        next.committee(),
+        next.check(),
+        remaining(next),
+        next.firstRequestId(),
+        request.account(),
+        request.sequenceNumber());
   }
 
   @Override
@@ -48,7 +61,8 @@ public final class ReceiptQuery extends ReceiptInquiry<ReceiptLookup> {
       AuthorityRetryState authority, Message.Response answer, long nowMicros) {
     switch (answer) {
       case SettlementResponse(Settlement held) when isAskedFor(held) -> {
-        if (prevailing == null || held.supersedes(prevailing)) {
+        if (retired.isBelieved(authority.authority, held)
+            && (prevailing == null || held.supersedes(prevailing))) {
           prevailing = held.withRequestId(0);
         }
         countedPower += finish(authority);

@@ -6,6 +6,7 @@ import io.meshpay.protocol.delivery.Courier;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.message.ConfirmationRequest;
 import io.meshpay.protocol.message.Message;
+import io.meshpay.protocol.message.RecertifyRequest;
 import io.meshpay.protocol.message.ThawRequest;
 import io.meshpay.protocol.message.TransferRequest;
 import io.meshpay.protocol.message.WithdrawalRequest;
@@ -36,6 +37,15 @@ final class RequestSender {
   /** The first id offset of catch-up requests. */
   static final int CATCH_UP_ID = 4;
 
+  /** The id offset of the request for the certificate that used the sequence number. */
+  static final int SPENT_ID = (int) Flow.REQUEST_IDS - 3;
+
+  /** The id offset of the request for a thaw that follows the sequence number. */
+  static final int THAW_LOOKUP_ID = SPENT_ID + 1;
+
+  /** The id offset of the requests that certify a transfer that a thaw has paid. */
+  static final int THAW_RECEIPT_ID = SPENT_ID + 2;
+
   private final PaymentContext context;
   private final FlowSettings settings;
   private final long firstRequestId;
@@ -62,6 +72,11 @@ final class RequestSender {
   /** Switches from sending the order to sending its certificate. */
   void setCertificate(Certificate certificate) {
     request = new ConfirmationRequest(firstRequestId + CONFIRMATION_ID, certificate);
+  }
+
+  /** Requests the votes by showing the order's certificate from an earlier epoch. */
+  void setEarlierCertificate(Certificate certificate) {
+    request = new RecertifyRequest(firstRequestId + VOTE_ID, certificate);
   }
 
   /** Sends the payment's request. */

@@ -4,6 +4,7 @@ import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.message.Message;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.function.Function;
 
@@ -16,6 +17,7 @@ final class RetryingBroadcast {
   private final FlowSettings settings;
   private final Function<AuthorityRetryState, Message.Request> requestFactory;
   private final List<Effect> effects;
+  private final BitSet excluded = new BitSet();
 
   /**
    * Creates a broadcast.
@@ -69,6 +71,17 @@ final class RetryingBroadcast {
     peer.sendAtMicros = Flow.NEVER;
   }
 
+  /** Never sends to a node, and reports it as having refused with this code. */
+  void exclude(AuthorityRetryState peer, ErrorCode code) {
+    done(peer);
+    peer.lastRefusal = code;
+    excluded.set(peer.authority);
+  }
+
+  int invalidAnswers() {
+    return Arrays.stream(peers).mapToInt(peer -> peer.invalidAnswers).sum();
+  }
+
   boolean isDone(AuthorityRetryState peer) {
     return peer.sendAtMicros == Flow.NEVER;
   }
@@ -101,7 +114,7 @@ final class RetryingBroadcast {
   List<AuthorityAnswer> answers() {
     List<AuthorityAnswer> answers = new ArrayList<>();
     for (AuthorityRetryState peer : peers) {
-      answers.add(peer.answer(isDone(peer)));
+      answers.add(peer.answer(isDone(peer) && !excluded.get(peer.authority)));
     }
     return answers;
   }

@@ -18,6 +18,10 @@ import org.jspecify.annotations.Nullable;
  * a limited time. If an authority returns a receipt that takes precedence, the flow persists,
  * delivers and reports that one instead.
  *
+ * <p>A receipt is dropped if its gateway was retired before the committee accepted it. A flow that
+ * has the withdrawal's certificate then asks another gateway, and any other flow reports that there
+ * is no receipt.
+ *
  * <p>Node indexes cover the committee's authorities first and then its gateways.
  */
 public final class SettlementFlow implements Flow {
@@ -29,6 +33,11 @@ public final class SettlementFlow implements Flow {
   private final FlowSettings settings;
   private final long firstRequestId;
   private final List<Effect> effects = new ArrayList<>();
+
+  /** Null if the flow began with a receipt. */
+  private @Nullable WithdrawalCertificate withdrawal;
+
+  private @Nullable Signature voiding;
 
   /** Null once there is a receipt. */
   private @Nullable GatewayReceiptRound receiptRound;
@@ -61,6 +70,8 @@ public final class SettlementFlow implements Flow {
       WithdrawalCertificate withdrawal,
       @Nullable Signature voiding) {
     SettlementFlow flow = new SettlementFlow(committee, check, settings, firstRequestId);
+    flow.withdrawal = withdrawal;
+    flow.voiding = voiding;
     flow.receiptRound =
         new GatewayReceiptRound(
             committee,
@@ -87,6 +98,30 @@ public final class SettlementFlow implements Flow {
       Settlement receipt) {
     SettlementFlow flow = new SettlementFlow(committee, check, settings, firstRequestId);
     flow.delivery = flow.deliveryOf(receipt);
+    return flow;
+  }
+
+  /** A quorum's acknowledgements put the receipt into the next epoch's opening state. */
+  @Override
+  public @Nullable Flow restart(NextEpoch next) {
+    if (isReported) {
+      return null;
+    }
+    FlowSettings remaining = next.until(settings, deadlineMicros);
+    Settlement held = delivery == null ? null : delivery.receipt();
+    if (withdrawal != null && (held == null || next.committee().isRetired(held.gateway()))) {
+      return of(
+          next.committee(), next.check(), remaining, next.firstRequestId(), withdrawal, voiding);
+    }
+    SettlementFlow flow =
+        ofReceipt(
+            next.committee(),
+            next.check(),
+            remaining,
+            next.firstRequestId(),
+            Objects.requireNonNull(held));
+    flow.withdrawal = withdrawal;
+    flow.voiding = voiding;
     return flow;
   }
 
@@ -157,6 +192,12 @@ public final class SettlementFlow implements Flow {
       deadlineMicros = nowMicros + settings.deliveryMicros();
       effects.add(new Effect.ReportSettlement(new SettlementOutcome.Ended(receipt(current))));
     }
+    if (!isReported && current.isDropped()) {
+      isEnded = true;
+      effects.add(
+          new Effect.ReportSettlement(
+              new SettlementOutcome.NoReceipt(current.authorities().answers())));
+    }
     isEnded |= current.isComplete();
   }
 
@@ -220,6 +261,12 @@ public final class SettlementFlow implements Flow {
     return isReported
         ? new Progress(Step.DELIVERY, current.acknowledgedPower(), committee.totalPower())
         : new Progress(Step.ACKNOWLEDGEMENTS, current.acknowledgedPower(), committee.quorum());
+  }
+
+  @Override
+  public int invalidAnswers() {
+    RetryingBroadcast nodes = activeBroadcast();
+    return nodes == null ? 0 : nodes.invalidAnswers();
   }
 
   @Override

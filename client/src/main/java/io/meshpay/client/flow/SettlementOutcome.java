@@ -23,9 +23,10 @@ public sealed interface SettlementOutcome {
   }
 
   /**
-   * No gateway receipt was obtained before the deadline.
+   * No gateway receipt was obtained before the deadline, or the committee has rejected the receipt
+   * because its gateway is retired.
    *
-   * @param answers the responses of the authorities, followed by those of the gateways
+   * @param answers the responses of the authorities, followed by those of any gateways asked
    */
   record NoReceipt(List<AuthorityAnswer> answers) implements SettlementOutcome {
     public NoReceipt {

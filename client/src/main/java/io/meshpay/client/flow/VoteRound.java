@@ -116,7 +116,8 @@ final class VoteRound {
           case UNKNOWN_ACCOUNT, INSUFFICIENT_BALANCE ->
               courier.bringCredits(peer.delivery, nowMicros);
           // The authority will fetch the previous withdrawal's receipt from its peers.
-          case OVERLOADED, NOT_VOTING, PARTITIONED, WITHDRAWAL_UNDER_WAY -> {
+          // After WRONG_EPOCH, the client or the authority will soon follow the link.
+          case OVERLOADED, NOT_VOTING, PARTITIONED, WITHDRAWAL_UNDER_WAY, WRONG_EPOCH -> {
             sender.pause(peer, error.code(), nowMicros);
             yield true;
           }

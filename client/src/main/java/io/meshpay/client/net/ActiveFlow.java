@@ -18,7 +18,9 @@ import org.jspecify.annotations.Nullable;
 
 /** A running flow together with its listener. */
 abstract class ActiveFlow {
-  final Flow flow;
+  /** Replaced when the committee changes. */
+  Flow flow;
+
   private final FlowListener listener;
   private Progress lastProgress;
   private boolean hasStopped;
@@ -71,7 +73,8 @@ abstract class ActiveFlow {
     return new ActiveFlow(inquiry, listener) {
       @Override
       void ended() {
-        T outcome = inquiry.outcome();
+        @SuppressWarnings("unchecked") // An inquiry restarts as an inquiry of the same class.
+        T outcome = ((ReceiptInquiry<T>) flow).outcome();
         if (outcome != null) {
           listener.onOutcome(outcome);
         }

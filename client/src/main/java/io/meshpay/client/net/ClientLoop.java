@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -93,14 +94,32 @@ public final class ClientLoop {
   private MeshDiscovery discover(Committee committee) {
     MeshDiscovery discovery = MeshDiscovery.of(security(committee), interfaceName);
     discovery.advertiseClient();
-    discovery.start(null, node -> context.runOnContext(_ -> moved(committee, node)));
+    discovery.onLaterEpoch(
+        () ->
+            context.runOnContext(
+                _ -> clientsOf(committee).forEach(CommitteeClient::onLaterEpochNodes)));
+    discovery.start(
+        null,
+        node -> context.runOnContext(_ -> clientsOf(committee).forEach(each -> each.moved(node))));
     return discovery;
   }
 
-  private void moved(Committee committee, int node) {
-    clients.stream()
-        .filter(client -> client.committee().equals(committee))
-        .forEach(client -> client.moved(node));
+  private Stream<CommitteeClient> clientsOf(Committee committee) {
+    return clients.stream().filter(client -> client.committee().equals(committee));
+  }
+
+  /** Releases the committees that all clients have left. Event loop only. */
+  void closeUnusedDiscoveries() {
+    for (Committee committee : List.copyOf(discoveries.keySet())) {
+      if (clientsOf(committee).findAny().isEmpty()) {
+        discoveries.remove(committee).close();
+        securities.remove(committee);
+      }
+    }
+  }
+
+  MeshNetwork network() {
+    return network;
   }
 
   /** Registers a client. Event loop only. */

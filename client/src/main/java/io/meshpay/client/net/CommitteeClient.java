@@ -2,22 +2,22 @@ package io.meshpay.client.net;
 
 import io.meshpay.client.flow.AnswerCheck;
 import io.meshpay.client.flow.Evidence;
+import io.meshpay.client.flow.Flow;
 import io.meshpay.client.flow.FlowSettings;
 import io.meshpay.client.flow.HistoryQuestion;
 import io.meshpay.client.flow.ReceiptConfirmation;
 import io.meshpay.client.flow.ReceiptLookup;
 import io.meshpay.mesh.MeshLimits;
-import io.meshpay.mesh.discovery.MeshDiscovery;
 import io.meshpay.mesh.link.AuthorityLink;
+import io.meshpay.mesh.link.CommitteeLinks;
 import io.meshpay.mesh.link.LinkConnector;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.certificate.WithdrawalCertificate;
-import io.meshpay.protocol.committee.AuthorityMember;
 import io.meshpay.protocol.committee.Committee;
-import io.meshpay.protocol.committee.Endpoint;
 import io.meshpay.protocol.crypto.SignatureVerifiers;
 import io.meshpay.protocol.message.MessageLimits;
 import io.meshpay.protocol.message.Settlement;
+import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.protocol.value.PublicKey;
@@ -25,21 +25,21 @@ import io.meshpay.protocol.value.Signature;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
-import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An asynchronous client for one committee. It keeps connections to all authorities, and runs any
- * number of concurrent payments and queries on one event loop.
+ * An asynchronous client for a committee, which follows it through its changes. It keeps
+ * connections to all authorities, and runs any number of concurrent payments and queries on one
+ * event loop.
  *
  * <p>This class is thread-safe. Listeners are called on the event loop and may start further flows.
  * To use more than one core, open several clients; large numbers of clients should share {@link
@@ -53,11 +53,13 @@ public final class CommitteeClient implements CommitteeFlows, AutoCloseable {
   private final Context context;
   private final @Nullable ClientLoops ownedLoops;
   private final ClientCounters counters;
-  private final List<AuthorityLink> links = new ArrayList<>();
+  private final boolean isUdp;
+  private final RandomGenerator jitter;
 
-  /** The links to the gateways that have an endpoint, by node index. Connected on demand. */
-  private final Map<Integer, AuthorityLink> gatewayLinks = new HashMap<>();
+  /** Null to use the mesh's links. */
+  private @Nullable LinkConnector customConnector;
 
+  private @Nullable CommitteeLinks links;
   private final List<CompletableFuture<Void>> deliveries = new ArrayList<>();
   private final FlowRunner runner;
   private volatile @Nullable Thread loopThread;
@@ -71,7 +73,10 @@ public final class CommitteeClient implements CommitteeFlows, AutoCloseable {
       AnswerCheck check,
       ClientOptions options,
       ClientLoop loop,
-      @Nullable ClientLoops ownedLoops) {
+      @Nullable ClientLoops ownedLoops,
+      @Nullable LinkConnector customConnector) {
+    this.customConnector = customConnector;
+    isUdp = options.usesDatagrams();
     this.loop = loop;
     this.ownedLoops = ownedLoops;
     context = loop.context();
@@ -88,7 +93,8 @@ public final class CommitteeClient implements CommitteeFlows, AutoCloseable {
                 options.flowsMax(),
                 options.random().nextLong(),
                 options.isThrifty()),
-            this::send);
+            new LinkOutlet());
+    jitter = new SplittableRandom(options.random().nextLong());
   }
 
   /** Opens a client that verifies all responses. It connects in the background. */
@@ -143,61 +149,79 @@ public final class CommitteeClient implements CommitteeFlows, AutoCloseable {
       ClientLoop loop,
       @Nullable ClientLoops ownedLoops,
       @Nullable LinkConnector connector) {
-    CommitteeClient client = new CommitteeClient(committee, check, options, loop, ownedLoops);
-    RandomGenerator jitter = new SplittableRandom(options.random().nextLong());
-    client.context.runOnContext(now -> client.connect(options.usesDatagrams(), jitter, connector));
+    CommitteeClient client =
+        new CommitteeClient(committee, check, options, loop, ownedLoops, connector);
+    client.context.runOnContext(now -> client.connect());
     return client;
   }
 
-  private void connect(boolean isUdp, RandomGenerator jitter, @Nullable LinkConnector custom) {
+  private void connect() {
     loopThread = Thread.currentThread();
     loop.add(this);
-    Committee committee = committee();
+    openLinks(committee());
+    onLaterEpochNodes();
+  }
+
+  private void openLinks(Committee committee) {
     int frameBytesMax = MessageLimits.of(committee).messageBytesMax();
     MeshLimits limits =
         MeshLimits.DEFAULT
             .withFrameBytesMax(Math.max(MeshLimits.DEFAULT.frameBytesMax(), frameBytesMax))
             .withOutboundBytesMax(OUTBOUND_BYTES_MAX);
-    LinkConnector connector = custom == null ? loop.ways(committee, limits) : custom;
-    LinkEvents events = new LinkEvents();
-    MeshDiscovery discovery = loop.discovery(committee);
-    for (AuthorityMember member : committee.members()) {
-      int node = links.size();
-      links.add(
-          new AuthorityLink(
-              node,
-              () -> discovery.find(node, member.endpoint()),
-              isUdp,
-              connector,
-              jitter,
-              context,
-              events));
-    }
-    links.forEach(AuthorityLink::open);
-    for (int i = 0; i < committee.gateways().size(); i++) {
-      Endpoint endpoint = committee.gateways().get(i).endpoint();
-      if (endpoint != null) {
-        int node = links.size() + i;
-        gatewayLinks.put(
-            node,
-            new AuthorityLink(
-                node,
-                () -> discovery.find(node, endpoint),
-                false,
-                connector,
-                jitter,
-                context,
-                events));
-      }
-    }
+    links =
+        new CommitteeLinks(
+            committee,
+            loop.discovery(committee),
+            isUdp,
+            customConnector == null ? loop.ways(committee, limits) : customConnector,
+            jitter,
+            context,
+            new LinkEvents(committee.epoch()));
+  }
+
+  private CommitteeLinks links() {
+    return Objects.requireNonNull(links, "the client has not connected yet");
   }
 
   /** Handles a node's announcement of a new address. Event loop only. */
   void moved(int node) {
-    AuthorityLink link = link(node);
-    if (link != null && !isClosed) {
-      link.onAddressChanged();
+    if (!isClosed) {
+      links().onAddressChanged(node);
     }
+  }
+
+  /** Asks the later-epoch nodes that discovery has found for links. Event loop only. */
+  void onLaterEpochNodes() {
+    if (!isClosed && customConnector == null) {
+      links().addLaterEpochNodes(runner::onLaterEpochNode);
+    }
+  }
+
+  @Override
+  public void onCommitteeChange(Consumer<Committee> listener) {
+    execute(() -> runner.onCommitteeChange(listener));
+  }
+
+  @Override
+  public void adopt(Committee newer) {
+    runner.requireSameLedger(newer);
+    execute(
+        () -> {
+          runner.adopt(newer);
+          tickLater();
+        });
+  }
+
+  @Override
+  public void conflicts(
+      PublicKey account, long sequenceNumber, FlowSettings settings, ConflictListener listener) {
+    begin(listener, () -> runner.conflicts(account, sequenceNumber, settings, listener));
+  }
+
+  @Override
+  public void thaw(
+      ThawOrder order, Evidence evidence, FlowSettings settings, PaymentListener listener) {
+    begin(listener, () -> runner.thaw(order, evidence, settings, listener));
   }
 
   @Override
@@ -318,7 +342,7 @@ public final class CommitteeClient implements CommitteeFlows, AutoCloseable {
   }
 
   private void send(int authority, DirectBuffer buffer, int length, boolean overStream) {
-    AuthorityLink link = link(authority);
+    AuthorityLink link = links().link(authority);
     if (link == null) {
       counters.countUnsent();
       return;
@@ -331,15 +355,9 @@ public final class CommitteeClient implements CommitteeFlows, AutoCloseable {
     }
   }
 
-  /** Returns the link to an authority or gateway, or null for a gateway without an endpoint. */
-  private @Nullable AuthorityLink link(int node) {
-    return node < links.size() ? links.get(node) : gatewayLinks.get(node);
-  }
-
   private void flush() {
     isFlushQueued = false;
-    links.forEach(AuthorityLink::flush);
-    gatewayLinks.values().forEach(AuthorityLink::flush);
+    links().flush();
   }
 
   private void tickLater() {
@@ -356,13 +374,16 @@ public final class CommitteeClient implements CommitteeFlows, AutoCloseable {
       deliveries.forEach(done -> done.complete(null));
       deliveries.clear();
     }
-    isTicking = !isClosed && (runner.size() > 0 || !deliveries.isEmpty());
+    isTicking =
+        !isClosed
+            && (runner.size() > 0 || !deliveries.isEmpty() || runner.wakeAtMicros() != Flow.NEVER);
     return isTicking;
   }
 
   private boolean isDelivered() {
-    for (int authority = 0; authority < links.size(); authority++) {
-      if (links.get(authority).isReachable() && runner.isDelivering(authority)) {
+    for (int authority = 0; authority < committee().members().size(); authority++) {
+      AuthorityLink link = links().link(authority);
+      if (link != null && link.isReachable() && runner.isDelivering(authority)) {
         return false;
       }
     }
@@ -373,16 +394,14 @@ public final class CommitteeClient implements CommitteeFlows, AutoCloseable {
   void stop() {
     isClosed = true;
     loop.remove(this);
-    links.forEach(AuthorityLink::stop);
-    gatewayLinks.values().forEach(AuthorityLink::stop);
+    links().stop();
     runner.close();
     deliveries.forEach(done -> done.complete(null));
   }
 
   /** Closes the connections of a stopped client. Event loop only. */
   Future<Void> closeLinks() {
-    Stream<AuthorityLink> all = Stream.concat(links.stream(), gatewayLinks.values().stream());
-    return Future.join(all.map(AuthorityLink::close).toList()).mapEmpty();
+    return links().close();
   }
 
   /** Stops all running flows and closes the connections. Must not be called on the event loop. */
@@ -401,15 +420,50 @@ public final class CommitteeClient implements CommitteeFlows, AutoCloseable {
     stopped.orTimeout(CLOSE_SECONDS_MAX, TimeUnit.SECONDS).handle((done, cause) -> cause).join();
   }
 
+  private final class LinkOutlet implements FlowRunner.Outlet {
+    @Override
+    public void send(int authority, DirectBuffer buffer, int length, boolean overStream) {
+      CommitteeClient.this.send(authority, buffer, length, overStream);
+    }
+
+    @Override
+    public void switchTo(Committee next) {
+      var _ = links().close();
+      customConnector = customConnector == null ? null : customConnector.forCommittee(next);
+      openLinks(next);
+      loop.closeUnusedDiscoveries();
+    }
+
+    @Override
+    public void reconnectNow(int authority) {
+      AuthorityLink link = links().link(authority);
+      if (link != null) {
+        link.reconnectNow();
+      }
+    }
+  }
+
+  /** The events of one epoch's links, whose node indexes mean nothing in a later epoch. */
   private final class LinkEvents implements AuthorityLink.Events {
+    private final long epoch;
+
+    LinkEvents(long epoch) {
+      this.epoch = epoch;
+    }
+
     @Override
     public void onFrame(int authority, DirectBuffer buffer, int offset, int length) {
-      runner.onFrame(authority, buffer, offset, length);
+      if (epoch == committee().epoch()) {
+        runner.onFrame(authority, buffer, offset, length);
+        tickLater();
+      }
     }
 
     @Override
     public void onReachable(int authority) {
-      runner.onReachable(authority);
+      if (epoch == committee().epoch()) {
+        runner.onReachable(authority);
+      }
     }
 
     @Override

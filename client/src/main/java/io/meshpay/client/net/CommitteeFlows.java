@@ -5,23 +5,71 @@ import io.meshpay.client.flow.FlowSettings;
 import io.meshpay.client.flow.HistoryQuestion;
 import io.meshpay.client.flow.ReceiptConfirmation;
 import io.meshpay.client.flow.ReceiptLookup;
+import io.meshpay.client.flow.UnfreezePlan;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.certificate.WithdrawalCertificate;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.message.Settlement;
+import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.protocol.value.Signature;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asynchronous payments and queries against one committee. Any number may run concurrently. Each
- * reports to its listener, which may start further operations.
+ * Asynchronous payments and queries against a committee and its successors. Any number may run
+ * concurrently. Each reports to its listener, which may start further operations.
+ *
+ * <p>When the committee changes, running operations continue with the new one until their original
+ * deadline. Authority indexes in outcomes refer to the committee at the time of the outcome.
  */
 public interface CommitteeFlows {
-  /** Returns the committee. */
+  /** Returns the newest verified committee. */
   Committee committee();
+
+  /**
+   * Registers a listener for later committees. It is called before any operation continues with the
+   * new committee, so an owner can persist the committee here.
+   */
+  default void onCommitteeChange(Consumer<Committee> listener) {}
+
+  /**
+   * Continues with a committee that was verified elsewhere, if it is later than the current one. A
+   * committee on another branch of the chain stops all operations with a {@link
+   * CommitteeForkException}.
+   *
+   * @throws IllegalArgumentException if the committee belongs to another ledger
+   */
+  default void adopt(Committee newer) {
+    throw new UnsupportedOperationException("adopt is not implemented");
+  }
+
+  /**
+   * Queries the orders that block an account, to {@linkplain UnfreezePlan plan} a thaw. The
+   * committee must {@linkplain Committee#requiresEpochs allow thaws}.
+   *
+   * @param sequenceNumber the account's next sequence number
+   */
+  default void conflicts(
+      PublicKey account, long sequenceNumber, FlowSettings settings, ConflictListener listener) {
+    listener.onFailed(new UnsupportedOperationException("conflicts is not implemented"));
+    listener.onEnded();
+  }
+
+  /**
+   * Certifies and executes a thaw. It is final only if the outcome is {@code Confirmed}. After
+   * that, {@link #pay} returns an ordinary certificate for each listed transfer without paying it
+   * again.
+   *
+   * @param order a signed thaw; a wallet must have persisted it already
+   */
+  default void thaw(
+      ThawOrder order, Evidence evidence, FlowSettings settings, PaymentListener listener) {
+    listener.onFailed(new UnsupportedOperationException("thaw is not implemented"));
+    listener.onEnded();
+  }
 
   /**
    * Makes a payment.
@@ -56,7 +104,11 @@ public interface CommitteeFlows {
   /** Delivers a valid gateway receipt to all authorities. */
   void deliver(Settlement receipt, FlowSettings settings, SettlementListener listener);
 
-  /** Delivers a valid certificate to all authorities. */
+  /**
+   * Delivers a valid certificate to all authorities. One of an earlier epoch is certified again
+   * first, unless it has been executed already. It is forged if the outcome is {@code Refused} with
+   * a conflicting order, and unconfirmed if the outcome is {@code NoQuorum}.
+   */
   void deliver(
       Certificate certificate, Evidence evidence, FlowSettings settings, PaymentListener listener);
 

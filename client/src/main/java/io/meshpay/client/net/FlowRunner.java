@@ -4,12 +4,14 @@ import io.meshpay.client.flow.AccountQuery;
 import io.meshpay.client.flow.AnswerCheck;
 import io.meshpay.client.flow.ArrivalWatch;
 import io.meshpay.client.flow.AuthorityHealth;
+import io.meshpay.client.flow.ConflictQuery;
 import io.meshpay.client.flow.Effect;
 import io.meshpay.client.flow.Evidence;
 import io.meshpay.client.flow.Flow;
 import io.meshpay.client.flow.FlowSettings;
 import io.meshpay.client.flow.HistoryQuery;
 import io.meshpay.client.flow.HistoryQuestion;
+import io.meshpay.client.flow.NextEpoch;
 import io.meshpay.client.flow.PaymentFlow;
 import io.meshpay.client.flow.PaymentOutcome;
 import io.meshpay.client.flow.ReceiptConfirmation;
@@ -21,18 +23,22 @@ import io.meshpay.protocol.buffer.Buffers;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.certificate.WithdrawalCertificate;
 import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.committee.InvalidLinkException;
 import io.meshpay.protocol.layout.MalformedMessageException;
 import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.message.MessageCodec;
 import io.meshpay.protocol.message.Settlement;
 import io.meshpay.protocol.order.Order;
+import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.protocol.value.Signature;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +46,7 @@ import java.util.SequencedSet;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
@@ -51,6 +58,9 @@ import org.slf4j.LoggerFactory;
  * Runs flows on the caller's thread: dispatches each response to its flow by request id, fires
  * timers, and executes the flows' effects. It has no clock, thread or socket of its own; the caller
  * supplies the time and the incoming frames. {@link CommitteeClient} does so on an event loop.
+ *
+ * <p>The runner follows the chain of committees. When its {@link EpochMonitor} has verified a link,
+ * it switches to the next committee and restarts all flows under new request ids.
  */
 public final class FlowRunner implements CommitteeFlows {
   /** The port through which requests are sent. */
@@ -64,6 +74,15 @@ public final class FlowRunner implements CommitteeFlows {
      *     small
      */
     void send(int authority, DirectBuffer buffer, int length, boolean overStream);
+
+    /**
+     * Switches to the nodes of a later committee. From now on, the indexes of sent and received
+     * frames refer to that committee.
+     */
+    default void switchTo(Committee next) {}
+
+    /** Skips any reconnection backoff, because the authority is expected back at any moment. */
+    default void reconnectNow(int authority) {}
   }
 
   /**
@@ -119,8 +138,10 @@ public final class FlowRunner implements CommitteeFlows {
    */
   static final int DELIVERIES_MAX = 1 << 12;
 
-  private final Committee committee;
-  private final AnswerCheck check;
+  private volatile Committee committee;
+  private AnswerCheck check;
+  private EpochMonitor monitor;
+  private final List<Consumer<Committee>> changeListeners = new ArrayList<>();
   private final LongSupplier microClock;
   private final Outlet outlet;
   private final ClientCounters counters;
@@ -128,7 +149,7 @@ public final class FlowRunner implements CommitteeFlows {
   private final int flowsMax;
 
   /** Null unless airtime-saving mode is on. */
-  private final @Nullable AuthorityHealth health;
+  private @Nullable AuthorityHealth health;
 
   /** One retry budget per authority, followed by one per gateway. */
   private final List<RetryBudget> retryBudgets = new ArrayList<>();
@@ -150,7 +171,12 @@ public final class FlowRunner implements CommitteeFlows {
   private int encodedLength;
   private long nextFlow;
 
-  private boolean isClosed;
+  /** Creates the failure of a new flow; null while the runner is open. */
+  private @Nullable Supplier<Exception> rejection;
+
+  // Both wait for the next timer, because a listener may have set them in the middle of a step.
+  private @Nullable Committee adopted;
+  private @Nullable InvalidLinkException fork;
 
   /**
    * Creates a runner.
@@ -167,6 +193,16 @@ public final class FlowRunner implements CommitteeFlows {
     flowsMax = setup.flowsMax();
     health = setup.isThrifty() ? new AuthorityHealth(committee) : null;
     nextFlow = setup.firstFlow();
+    monitor = newMonitor(nextFlow - 1);
+    resetRetryBudgets();
+  }
+
+  private EpochMonitor newMonitor(long flowNumber) {
+    return new EpochMonitor(committee, check.verifier(), flowNumber << FLOW_SHIFT, new Monitored());
+  }
+
+  private void resetRetryBudgets() {
+    retryBudgets.clear();
     for (int i = 0; i < committee.members().size() + committee.gateways().size(); i++) {
       retryBudgets.add(new RetryBudget(microClock.getAsLong()));
     }
@@ -175,6 +211,50 @@ public final class FlowRunner implements CommitteeFlows {
   @Override
   public Committee committee() {
     return committee;
+  }
+
+  @Override
+  public void onCommitteeChange(Consumer<Committee> listener) {
+    changeListeners.add(listener);
+  }
+
+  /** The switch takes place in the next call of {@link #onTime}, which is due at once. */
+  @Override
+  public void adopt(Committee newer) {
+    requireSameLedger(newer);
+    try {
+      Committee newest =
+          (adopted == null ? committee : adopted).chain().merge(newer.chain()).current();
+      adopted = newest.epoch() > committee.epoch() ? newest : null;
+    } catch (InvalidLinkException e) {
+      fork = e;
+    }
+  }
+
+  /** Thread-safe. */
+  void requireSameLedger(Committee other) {
+    if (!other.genesisId().equals(committee.genesisId())) {
+      throw new IllegalArgumentException(
+          "cannot adopt " + other + ": it belongs to another ledger than " + committee);
+    }
+  }
+
+  @Override
+  public void conflicts(
+      PublicKey account, long sequenceNumber, FlowSettings settings, ConflictListener listener) {
+    ConflictQuery flow =
+        new ConflictQuery(
+            committee, check, settings, nextFirstRequestId(), account, sequenceNumber);
+    begin(ActiveFlow.of(flow, listener));
+  }
+
+  @Override
+  public void thaw(
+      ThawOrder order, Evidence evidence, FlowSettings settings, PaymentListener listener) {
+    PaymentFlow flow =
+        PaymentFlow.ofThaw(
+            committee, check, share(evidence), settings, nextFirstRequestId(), order);
+    begin(ActiveFlow.of(flow, listener));
   }
 
   @Override
@@ -280,13 +360,13 @@ public final class FlowRunner implements CommitteeFlows {
         || (flows.size() >= flowsMax && !deliveries.isEmpty())) {
       remove(deliveries.getFirst());
     }
-    if (isClosed || flows.size() >= flowsMax) {
+    if (rejection != null || flows.size() >= flowsMax) {
       counters.countRefusedFlow();
       active.fail(
-          new RejectedExecutionException(
-              isClosed
-                  ? "the client is closed"
-                  : flowsMax + " flows are already in flight, which is the limit"));
+          rejection != null
+              ? rejection.get()
+              : new RejectedExecutionException(
+                  flowsMax + " flows are already in flight, which is the limit"));
       active.ended();
       return;
     }
@@ -320,7 +400,7 @@ public final class FlowRunner implements CommitteeFlows {
     }
     ActiveFlow active = flows.get(response.requestId() >>> FLOW_SHIFT);
     if (active == null || !involvesNode(active, authority)) {
-      counters.countUnasked();
+      onFrameWithoutFlow(authority, response);
       return;
     }
     long now = microClock.getAsLong();
@@ -328,7 +408,12 @@ public final class FlowRunner implements CommitteeFlows {
     if (health != null && active.measuresLatency()) {
       health.answered(authority, active.startedMicros, now);
     }
+    // A payment needs no check: its requests name their epoch, so it is told of a later one.
+    boolean isChecked = !(active.flow instanceof PaymentFlow);
+    int invalidBefore = isChecked ? active.flow.invalidAnswers() : 0;
     step(active, active.flow.onMessage(authority, response, now));
+    monitor.observe(
+        authority, response, isChecked && active.flow.invalidAnswers() > invalidBefore, now);
     ActiveFlow next = active.next();
     if (next != null && active.flow.isDelivered(authority)) {
       notifySuccessor(next, authority, now);
@@ -338,9 +423,94 @@ public final class FlowRunner implements CommitteeFlows {
     }
   }
 
+  private void onFrameWithoutFlow(int node, Message.Response response) {
+    if (rejection != null || !monitor.isAnswer(response)) {
+      counters.countUnasked();
+      return;
+    }
+    try {
+      monitor.onAnswer(node, response, microClock.getAsLong());
+    } catch (InvalidLinkException e) {
+      fork = e;
+    }
+    followChain();
+  }
+
+  /** Adds an unverified node of a later epoch, indexed after the gateways, as a source of links. */
+  void onLaterEpochNode(int node) {
+    monitor.addSource(node, microClock.getAsLong());
+  }
+
+  /** Acts on a verified link or a fork. Must not be called from within a flow's step. */
+  private void followChain() {
+    if (rejection != null) {
+      return;
+    }
+    Committee linked = monitor.successor(microClock.getAsLong());
+    if (linked != null) {
+      adopt(linked);
+    }
+    InvalidLinkException forked = fork;
+    if (forked != null) {
+      LOG.debug("the chain of committees has forked", forked);
+      stop(() -> new CommitteeForkException(forked), () -> new CommitteeForkException(forked));
+    } else if (adopted != null) {
+      switchTo(adopted);
+    }
+  }
+
+  private void switchTo(Committee next) {
+    long now = microClock.getAsLong();
+    adopted = null;
+    committee = next;
+    check = check.forCommittee(next);
+    health = health == null ? null : new AuthorityHealth(next);
+    resetRetryBudgets();
+    monitor = newMonitor(nextFlow++);
+    outlet.switchTo(next);
+    // All flows are replaced before any listener runs, because a listener may start another flow.
+    List<ActiveFlow> running = new ArrayList<>(flows.values());
+    running.sort(Comparator.comparingLong(FlowRunner::number));
+    List<ActiveFlow> finished = new ArrayList<>();
+    Map<ActiveFlow, List<Effect>> restarted = new LinkedHashMap<>();
+    for (ActiveFlow active : running) {
+      Flow flow = active.flow.restart(new NextEpoch(next, check, nextFirstRequestId(), now));
+      if (flow == null) {
+        finished.add(active);
+        active.abandon();
+        unregister(active);
+      } else {
+        flows.remove(number(active));
+        active.flow = flow;
+        active.startedMicros = now;
+        flows.put(number(active), active);
+        restarted.put(active, flow.start(now));
+      }
+    }
+    monitor.onEpochEntered(now);
+    List.copyOf(changeListeners).forEach(this::announceChange);
+    finished.forEach(ActiveFlow::ended);
+    restarted.forEach(
+        (active, effects) -> {
+          if (flows.containsKey(number(active))) {
+            step(active, effects);
+          }
+        });
+  }
+
+  private void announceChange(Consumer<Committee> listener) {
+    try {
+      listener.accept(committee);
+    } catch (RuntimeException e) {
+      LOG.warn("a listener failed to handle the change to {}", committee, e);
+    }
+  }
+
   /** Returns whether the flow talks to this node. Only withdrawals involve gateways. */
   private boolean involvesNode(ActiveFlow active, int node) {
-    return node < committee.members().size() || active.flow instanceof SettlementFlow;
+    int members = committee.members().size();
+    return node < members
+        || (active.flow instanceof SettlementFlow && node < members + committee.gateways().size());
   }
 
   /** Notifies a payment that its predecessor has finished delivering to an authority. */
@@ -361,6 +531,7 @@ public final class FlowRunner implements CommitteeFlows {
   /** Handles a reconnection to an authority. Earlier requests to it may have been lost. */
   public void onReachable(int authority) {
     long now = microClock.getAsLong();
+    monitor.onReachable(authority, now);
     for (ActiveFlow active : List.copyOf(flows.values())) {
       if (involvesNode(active, authority)) {
         step(active, active.flow.onReachable(authority, now));
@@ -370,15 +541,29 @@ public final class FlowRunner implements CommitteeFlows {
 
   /** Fires the timers that are due. */
   public void onTime() {
+    followChain();
     long now = microClock.getAsLong();
     for (ActiveFlow active = wakes.poll(now); active != null; active = wakes.poll(now)) {
       step(active, active.flow.onTime(now));
+      if (active.flow instanceof ArrivalWatch) {
+        monitor.onWatching(now);
+      } else if (active.isWaitedFor()) {
+        monitor.onRetry(active.startedMicros, now);
+      }
+    }
+    if (rejection == null) {
+      monitor.onTime(now);
     }
   }
 
   /** Returns when {@link #onTime} is next due, or {@link Flow#NEVER} if no timer is set. */
   public long wakeAtMicros() {
-    return wakes.nextMicros();
+    if (rejection != null) {
+      return Flow.NEVER;
+    }
+    return adopted != null || fork != null
+        ? microClock.getAsLong()
+        : Math.min(wakes.nextMicros(), monitor.wakeAtMicros());
   }
 
   /** Returns the number of flows in flight. */
@@ -398,14 +583,20 @@ public final class FlowRunner implements CommitteeFlows {
 
   /** Stops all flows and rejects new ones. */
   public void close() {
-    isClosed = true;
+    stop(
+        () -> new RejectedExecutionException("the client was closed"),
+        () -> new RejectedExecutionException("the client is closed"));
+  }
+
+  private void stop(Supplier<Exception> ofRunningFlows, Supplier<Exception> ofNewFlows) {
+    rejection = ofNewFlows;
     List<ActiveFlow> stopped = new ArrayList<>(flows.values());
     flows.clear();
     deliveries.clear();
     payments.clear();
     for (ActiveFlow active : stopped) {
       if (active.isWaitedFor()) {
-        active.fail(new RejectedExecutionException("the client was closed"));
+        active.fail(ofRunningFlows.get());
       }
       active.ended();
       counters.flowEnded();
@@ -443,6 +634,11 @@ public final class FlowRunner implements CommitteeFlows {
    */
   private void abandon(ActiveFlow active) {
     active.abandon();
+    unregister(active);
+  }
+
+  private void unregister(ActiveFlow active) {
+    wakes.cancel(active);
     deliveries.remove(active);
     if (flows.remove(number(active)) != null) {
       if (active.flow instanceof PaymentFlow payment) {
@@ -503,6 +699,29 @@ public final class FlowRunner implements CommitteeFlows {
       encoded = null; // in case encoding fails
       encodedLength = MessageCodec.encode(request, buffer, 0);
       encoded = request;
+    }
+  }
+
+  private final class Monitored implements EpochMonitor.Client {
+    @Override
+    public void send(int node, Message.Request request) {
+      encode(request);
+      outlet.send(node, buffer, encodedLength, false);
+    }
+
+    @Override
+    public boolean isAnyoneWaiting() {
+      return FlowRunner.this.isAnyoneWaiting();
+    }
+
+    @Override
+    public void onResumed(int authority) {
+      onReachable(authority);
+    }
+
+    @Override
+    public void onAwaited(int authority) {
+      outlet.reconnectNow(authority);
     }
   }
 }

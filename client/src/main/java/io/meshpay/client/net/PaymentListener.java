@@ -8,7 +8,8 @@ import java.io.IOException;
 public interface PaymentListener extends FlowListener {
   /**
    * Called when the payment is certified. The certificate is not sent until this method returns, so
-   * a wallet makes it durable here.
+   * a wallet makes it durable here. After a committee change, it may be called again with a newer
+   * certificate of the same order.
    *
    * @throws IOException if that fails; the payment then stops before its confirmation phase
    */

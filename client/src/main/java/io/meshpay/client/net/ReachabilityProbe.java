@@ -51,6 +51,12 @@ public final class ReachabilityProbe implements AnswerCheck, QueryListener {
     return false;
   }
 
+  /** The result refers to the given committee, so the responses of a later one do not count. */
+  @Override
+  public AnswerCheck forCommittee(Committee next) {
+    return this;
+  }
+
   @Override
   public void onOutcome(QueryOutcome outcome) {
     done.complete(true);

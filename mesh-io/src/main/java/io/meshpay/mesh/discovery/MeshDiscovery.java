@@ -9,6 +9,7 @@ import io.meshpay.protocol.message.DiscoveryRequest;
 import io.meshpay.protocol.message.PeerDiscovery;
 import io.meshpay.protocol.message.SurveyRequest;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -29,6 +30,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A multicast occupies the whole mesh while it is flooded, so responses are rate-limited: one
  * announcement serves all requests within a second.
+ *
+ * <p>A node also answers the requests of earlier epochs. The requester cannot verify that
+ * announcement, but can ask its address for the links that lead to the later epoch.
  */
 public final class MeshDiscovery implements AutoCloseable {
 
@@ -58,6 +62,8 @@ public final class MeshDiscovery implements AutoCloseable {
   private final AtomicLongArray verdicts = new AtomicLongArray(Verdict.values().length);
   private final SurveyResponder surveys = new SurveyResponder();
   private final CountDownLatch complete = new CountDownLatch(1);
+  private final LaterEpochNodes laterEpoch = new LaterEpochNodes();
+  private volatile Runnable onLaterEpoch = () -> {};
   private @Nullable Thread thread;
   private volatile @Nullable DiscoverySocket socket;
   private volatile boolean isClosed;
@@ -148,6 +154,19 @@ public final class MeshDiscovery implements AutoCloseable {
       }
     }
     return found;
+  }
+
+  /**
+   * Returns the addresses of a few nodes that claim to be in a later epoch. They are unverified, so
+   * use them only for responses that can be verified by themselves. Thread-safe.
+   */
+  public List<Endpoint> laterEpochEndpoints() {
+    return laterEpoch.endpoints();
+  }
+
+  /** Sets the task that the discovery thread runs when {@link #laterEpochEndpoints} changes. */
+  public void onLaterEpoch(Runnable task) {
+    onLaterEpoch = task;
   }
 
   /**
@@ -261,6 +280,11 @@ public final class MeshDiscovery implements AutoCloseable {
         Verdict verdict =
             directory.accept(announcement, received.from().getAddress(), open.interfaceName(), now);
         count(verdict, 1);
+        if (announcement.epoch() > directory.committee().epoch()
+            && laterEpoch.accept(
+                announcement, received.from().getAddress(), open.interfaceName(), now)) {
+          onLaterEpoch.run();
+        }
         if (verdict == Verdict.NEWS) {
           onNewAddress.accept(announcement.authority());
           if (directory.isComplete(now)) {
@@ -268,7 +292,7 @@ public final class MeshDiscovery implements AutoCloseable {
           }
         }
       }
-      case DiscoveryRequest request when request.epoch() == directory.committee().epoch() ->
+      case DiscoveryRequest request when request.epoch() <= directory.committee().epoch() ->
           announceAt =
               Math.min(
                   announceAt,

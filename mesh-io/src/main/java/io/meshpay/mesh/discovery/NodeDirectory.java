@@ -166,7 +166,7 @@ public final class NodeDirectory {
    * Parses an endpoint with a literal address. Resolving a host name would let others control this
    * machine's DNS queries.
    */
-  private static @Nullable Endpoint endpoint(String text, String interfaceName) {
+  static @Nullable Endpoint endpoint(String text, String interfaceName) {
     try {
       Endpoint announcement = Endpoint.parse(text);
       String host =

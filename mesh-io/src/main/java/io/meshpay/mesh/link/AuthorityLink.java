@@ -321,6 +321,11 @@ public final class AuthorityLink {
     }
 
     @Override
+    public void onAuthenticated() {
+      events.onReachable(authority);
+    }
+
+    @Override
     public void onUnframed(Link link, long claimedBytes) {
       events.onMalformed(authority);
     }

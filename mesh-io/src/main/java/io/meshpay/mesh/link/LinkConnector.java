@@ -1,6 +1,8 @@
 package io.meshpay.mesh.link;
 
 import io.meshpay.mesh.CloseableLink;
+import io.meshpay.mesh.security.MeshSecurity;
+import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.transport.FrameReceiver;
 import io.vertx.core.Future;
 import java.net.InetSocketAddress;
@@ -15,4 +17,27 @@ public interface LinkConnector {
 
   /** Opens a datagram link to a node. If that fails, the caller uses a reliable link. */
   Future<CloseableLink> connectUdp(int node, InetSocketAddress address, FrameReceiver receiver);
+
+  /** Returns the connector for the nodes of a later committee, whose indexes may differ. */
+  default LinkConnector forCommittee(Committee next) {
+    return this;
+  }
+
+  /** Returns a connector that opens every link to {@link MeshSecurity#ANY_NODE}. */
+  default LinkConnector toAnyNode() {
+    LinkConnector target = this;
+    return new LinkConnector() {
+      @Override
+      public Future<CloseableLink> connectTcp(
+          int node, InetSocketAddress address, FrameReceiver receiver) {
+        return target.connectTcp(MeshSecurity.ANY_NODE, address, receiver);
+      }
+
+      @Override
+      public Future<CloseableLink> connectUdp(
+          int node, InetSocketAddress address, FrameReceiver receiver) {
+        return target.connectUdp(MeshSecurity.ANY_NODE, address, receiver);
+      }
+    };
+  }
 }

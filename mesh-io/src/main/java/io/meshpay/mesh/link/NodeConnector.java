@@ -4,6 +4,8 @@ import io.meshpay.mesh.CloseableLink;
 import io.meshpay.mesh.MeshLimits;
 import io.meshpay.mesh.MeshNetwork;
 import io.meshpay.mesh.security.MeshSecurity;
+import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.message.MessageLimits;
 import io.meshpay.protocol.transport.FrameReceiver;
 import io.vertx.core.Future;
 import java.net.InetSocketAddress;
@@ -31,5 +33,14 @@ public record NodeConnector(MeshNetwork network, MeshLimits limits, @Nullable Me
     return security == null
         ? network.connectUdp(address, receiver, limits).map(Function.identity())
         : security.connectUdp(node, network, address, receiver, limits);
+  }
+
+  @Override
+  public NodeConnector forCommittee(Committee next) {
+    int frameBytesMax = Math.max(limits.frameBytesMax(), MessageLimits.of(next).messageBytesMax());
+    return new NodeConnector(
+        network,
+        limits.withFrameBytesMax(frameBytesMax),
+        security == null ? null : MeshSecurity.of(next, security.mesh()));
   }
 }

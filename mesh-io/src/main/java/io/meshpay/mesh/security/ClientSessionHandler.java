@@ -3,11 +3,15 @@ package io.meshpay.mesh.security;
 import io.meshpay.mesh.CloseableLink;
 import io.meshpay.protocol.buffer.Buffers;
 import io.meshpay.protocol.delivery.Backoff;
+import io.meshpay.protocol.sbe.LinkRequestDecoder;
+import io.meshpay.protocol.sbe.LinkResponseDecoder;
+import io.meshpay.protocol.sbe.MessageHeaderDecoder;
 import io.meshpay.protocol.transport.FrameReceiver;
 import io.meshpay.protocol.transport.Link;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import java.nio.ByteOrder;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
@@ -19,10 +23,18 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>If the node loses the session, the client starts a new one. In that case, frames sent in the
  * meantime are lost.
+ *
+ * <p>The key of a node in another epoch cannot be verified. The link then opens with an
+ * unauthenticated session that carries only link requests and their responses, which prove
+ * themselves. It keeps requesting the key, and starts a normal session once that is authentic. An
+ * unverified key never replaces an authenticated session.
  */
 final class ClientSessionHandler implements FrameReceiver {
   private static final long KEY_RETRY_MILLIS_MIN = 250;
   private static final long KEY_RETRY_MILLIS_MAX = 4_000;
+
+  /** The minimum interval between the key requests that bypass the backoff. */
+  private static final long EARLY_KEY_REQUEST_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   /** Ten minutes before {@link LinkSessions#LIFETIME_NANOS}. */
   static final long RENEW_NANOS = TimeUnit.MINUTES.toNanos(50);
@@ -43,10 +55,18 @@ final class ClientSessionHandler implements FrameReceiver {
   /** Whether a request for the node's key is outstanding. */
   private boolean isKeyRequested;
 
+  private long keyRequestedNanos;
+
+  /** The ID of the key of the unauthenticated session, if there is one. */
+  private int unverifiedKeyId;
+
+  /** Whether the link has dropped a message because the node was in another epoch. */
+  private boolean hasWithheld;
+
   /**
    * Creates a handler.
    *
-   * @param node the node index: authorities first, then gateways
+   * @param node the node index: authorities first, then gateways; or {@link MeshSecurity#ANY_NODE}
    */
   ClientSessionHandler(MeshSecurity security, int node, FrameReceiver receiver, Vertx timers) {
     this.security = security;
@@ -58,13 +78,25 @@ final class ClientSessionHandler implements FrameReceiver {
   private final class ClientLink extends EncryptedLink implements CloseableLink {
     private final CloseableLink plain;
 
+    /** Has a session only while the node is in another epoch. */
+    private final EncryptedLink unauthenticated;
+
     ClientLink(CloseableLink plain) {
       super(plain);
       this.plain = plain;
+      unauthenticated = new EncryptedLink(plain);
     }
 
     @Override
     public void send(DirectBuffer buffer, int offset, int length) {
+      if (unauthenticated.session() != null) {
+        if (isOfTemplate(buffer, offset, length, LinkRequestDecoder.TEMPLATE_ID)) {
+          unauthenticated.send(buffer, offset, length);
+        } else {
+          onWithheld(this);
+        }
+        return;
+      }
       if (security.nowNanos() - sessionStartNanos >= RENEW_NANOS) {
         renew(this);
       }
@@ -85,18 +117,18 @@ final class ClientSessionHandler implements FrameReceiver {
   Future<CloseableLink> start(CloseableLink plain) {
     ClientLink begun = new ClientLink(plain);
     encryptedLink = begun;
-    startSession(begun);
+    startSession(begun, security.keyOf(node));
     return opened.future();
   }
 
-  private synchronized void startSession(ClientLink link) {
-    SignedPrekey key = security.keyOf(node);
+  private synchronized void startSession(ClientLink link, @Nullable SignedPrekey key) {
     SessionCipher session = key == null ? null : security.newClientSession(key);
     previous = link.session();
     sessionStartNanos = security.nowNanos();
     link.use(session);
     if (session != null) {
       isKeyRequested = false;
+      link.unauthenticated.use(null);
       opened.tryComplete(link);
     } else if (!isKeyRequested) {
       isKeyRequested = true;
@@ -117,12 +149,35 @@ final class ClientSessionHandler implements FrameReceiver {
     if (!isKeyRequested || isClosed) {
       return;
     }
+    sendKeyRequest(link);
+    long delayMillis = Backoff.doubled(KEY_RETRY_MILLIS_MIN, KEY_RETRY_MILLIS_MAX, attempt);
+    long _ = timers.setTimer(delayMillis, _ -> requestKey(link, attempt + 1));
+  }
+
+  private void sendKeyRequest(ClientLink link) {
+    keyRequestedNanos = security.nowNanos();
     byte[] request =
         EnvelopeType.KEY_REQUEST.newBuffer().putLong(security.committee().epoch()).array();
     link.plain.send(Buffers.of(request), 0, request.length);
     link.plain.flush();
-    long delayMillis = Backoff.doubled(KEY_RETRY_MILLIS_MIN, KEY_RETRY_MILLIS_MAX, attempt);
-    long _ = timers.setTimer(delayMillis, _ -> requestKey(link, attempt + 1));
+  }
+
+  /** Checks whether the node has reached this epoch, because a message is waiting for that. */
+  private synchronized void onWithheld(ClientLink link) {
+    hasWithheld = true;
+    requestKeyEarly(link);
+  }
+
+  private void requestKeyEarly(ClientLink link) {
+    if (!isClosed && security.nowNanos() - keyRequestedNanos >= EARLY_KEY_REQUEST_NANOS) {
+      sendKeyRequest(link);
+    }
+  }
+
+  private static boolean isOfTemplate(DirectBuffer buffer, int offset, int length, int template) {
+    int at = offset + MessageHeaderDecoder.templateIdEncodingOffset();
+    return length >= MessageHeaderDecoder.ENCODED_LENGTH
+        && buffer.getShort(at, ByteOrder.LITTLE_ENDIAN) == template;
   }
 
   @Override
@@ -135,8 +190,10 @@ final class ClientSessionHandler implements FrameReceiver {
     EnvelopeType kind =
         EnvelopeType.isAt(buffer, offset) ? EnvelopeType.at(buffer, offset, length) : null;
     SessionCipher session = current.session();
+    SessionCipher unauthenticated = current.unauthenticated.session();
+    boolean isEncrypted = kind == EnvelopeType.WELCOME || kind == EnvelopeType.SEALED;
     if (kind == EnvelopeType.KEY) {
-      onKey(current, security.readKey(node, buffer, offset));
+      onKeyEnvelope(current, buffer, offset);
     } else if (kind == EnvelopeType.REFUSED) {
       if (MeshSecurity.isExclusion(buffer, offset, length)) {
         receiver.onFrame(current, buffer, offset, length);
@@ -146,12 +203,21 @@ final class ClientSessionHandler implements FrameReceiver {
       if (receiver instanceof SessionListener listener) {
         listener.onSessionLost();
       }
-    } else if (session != null && (kind == EnvelopeType.WELCOME || kind == EnvelopeType.SEALED)) {
+    } else if (kind != null && isEncrypted && session != null) {
       SessionCipher decrypting = decrypt(session, kind, buffer, offset, length);
       if (decrypting != null) {
         receiver.onFrame(
             current, Buffers.of(decrypting.decrypted()), 0, decrypting.decryptedBytes());
         return;
+      }
+    } else if (kind != null && isEncrypted && unauthenticated != null) {
+      if (unauthenticated.decrypt(kind, buffer, offset, length) == SessionCipher.Outcome.OPENED) {
+        DirectBuffer frame = Buffers.of(unauthenticated.decrypted());
+        int bytes = unauthenticated.decryptedBytes();
+        if (isOfTemplate(frame, 0, bytes, LinkResponseDecoder.TEMPLATE_ID)) {
+          receiver.onFrame(current, frame, 0, bytes);
+          return;
+        }
       }
     } else {
       // A plaintext frame is unauthenticated.
@@ -173,12 +239,45 @@ final class ClientSessionHandler implements FrameReceiver {
         : null;
   }
 
-  private synchronized void onKey(ClientLink link, @Nullable SignedPrekey key) {
+  private void onKeyEnvelope(ClientLink link, DirectBuffer buffer, int offset) {
+    if (node == MeshSecurity.ANY_NODE) {
+      var _ = onKey(link, SignedPrekey.readUnverified(buffer, offset));
+    } else if (SignedPrekey.epochAt(buffer, offset) != security.committee().epoch()) {
+      onKeyOfOtherEpoch(link, SignedPrekey.readUnverified(buffer, offset));
+    } else if (onKey(link, security.readKey(node, buffer, offset))
+        && receiver instanceof SessionListener listener) {
+      listener.onAuthenticated();
+    }
+  }
+
+  /** Returns whether withheld messages can now be sent again. */
+  private synchronized boolean onKey(ClientLink link, @Nullable SignedPrekey key) {
     if (key == null) {
       security.refusals().add(FrameRejection.FORGED);
-    } else if (isKeyRequested) {
+      return false;
+    }
+    if (!isKeyRequested) {
+      return false;
+    }
+    if (node != MeshSecurity.ANY_NODE) {
       security.learn(node, key);
-      startSession(link);
+    }
+    startSession(link, key);
+    boolean hasResumed = hasWithheld && !isKeyRequested;
+    hasWithheld &= !hasResumed;
+    return hasResumed;
+  }
+
+  private synchronized void onKeyOfOtherEpoch(ClientLink link, SignedPrekey key) {
+    boolean isKnown = link.unauthenticated.session() != null && key.id() == unverifiedKeyId;
+    if (link.session() != null || isKnown) {
+      return;
+    }
+    SessionCipher session = security.newClientSession(key);
+    if (session != null) {
+      unverifiedKeyId = key.id();
+      link.unauthenticated.use(session);
+      opened.tryComplete(link);
     }
   }
 
@@ -187,9 +286,16 @@ final class ClientSessionHandler implements FrameReceiver {
    * rate-limited to a few per second.
    */
   private synchronized void onEnded(ClientLink link) {
-    if (!isKeyRequested && security.mayRestartSession(node)) {
+    if (link.unauthenticated.session() != null) {
+      unverifiedKeyId = ~unverifiedKeyId; // Even the same key must start a new session.
+      requestKeyEarly(link);
+    } else if (node == MeshSecurity.ANY_NODE) {
+      if (!isKeyRequested && security.nowNanos() - sessionStartNanos > pauseNanos()) {
+        startSession(link, null);
+      }
+    } else if (!isKeyRequested && security.mayRestartSession(node)) {
       security.forget(node);
-      startSession(link);
+      startSession(link, null);
     }
   }
 

@@ -27,6 +27,13 @@ import org.jspecify.annotations.Nullable;
  * committee, and wraps a server's receiver to accept them. Thread-safe.
  */
 public final class MeshSecurity {
+  /**
+   * The node index for a link to any server on the mesh, such as a standby member or a node of
+   * another epoch. The session is encrypted, but only the mesh key authenticates the server, so use
+   * it only for responses that can be verified by themselves.
+   */
+  public static final int ANY_NODE = -1;
+
   private static final long EXPIRY_PERIOD_MILLIS = 60_000;
   private static final long NEVER = Long.MIN_VALUE / 2;
 
@@ -81,7 +88,18 @@ public final class MeshSecurity {
    * @param node this node's index
    */
   public FrameReceiver serve(int node, Signer signer, FrameReceiver receiver) {
-    RotatingPrekeys own = new RotatingPrekeys(committee, node, signer, random, nanoClock);
+    return serve(new RotatingPrekeys(committee, node, signer, random, nanoClock), receiver);
+  }
+
+  /**
+   * Like {@link #serve}, for a standby or retired member, which has no key of the committee.
+   * Clients send it only link requests, unless they connect to {@link #ANY_NODE}.
+   */
+  public FrameReceiver serveAnonymously(FrameReceiver receiver) {
+    return serve(new RotatingPrekeys(SignedPrekey::anonymous, random, nanoClock), receiver);
+  }
+
+  private FrameReceiver serve(RotatingPrekeys own, FrameReceiver receiver) {
     DecryptingReceiver sealed = new DecryptingReceiver(receiver, own, mesh, refusals, nanoClock);
     receivers.add(sealed);
     return sealed;
@@ -178,7 +196,7 @@ public final class MeshSecurity {
 
   /** Returns the cached public key of a node, or null if there is none. */
   @Nullable SignedPrekey keyOf(int node) {
-    return nodeKeys.get(node);
+    return node == ANY_NODE ? null : nodeKeys.get(node);
   }
 
   void learn(int node, SignedPrekey key) {

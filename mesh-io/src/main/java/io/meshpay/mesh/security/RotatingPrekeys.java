@@ -4,6 +4,7 @@ import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.Signer;
 import java.security.SecureRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.bouncycastle.math.ec.rfc7748.X25519;
 import org.jspecify.annotations.Nullable;
@@ -33,9 +34,7 @@ final class RotatingPrekeys {
     }
   }
 
-  private final Committee committee;
-  private final int node;
-  private final Signer signer;
+  private final Function<SignedPrekey, byte[]> envelope;
   private final SecureRandom random;
   private final LongSupplier nanoClock;
   private @Nullable PrekeyPair newest;
@@ -43,9 +42,13 @@ final class RotatingPrekeys {
 
   RotatingPrekeys(
       Committee committee, int node, Signer signer, SecureRandom random, LongSupplier nanoClock) {
-    this.committee = committee;
-    this.node = node;
-    this.signer = signer;
+    this(key -> key.signed(committee, node, signer), random, nanoClock);
+  }
+
+  /** Creates keys that are published in the KEY envelope that the function returns. */
+  RotatingPrekeys(
+      Function<SignedPrekey, byte[]> envelope, SecureRandom random, LongSupplier nanoClock) {
+    this.envelope = envelope;
     this.random = random;
     this.nanoClock = nanoClock;
   }
@@ -79,7 +82,7 @@ final class RotatingPrekeys {
     byte[] key = new byte[SessionCipher.X25519_BYTES];
     X25519.generatePublicKey(secret, 0, key, 0);
     SignedPrekey made = new SignedPrekey(random.nextInt(), key);
-    return new PrekeyPair(made, secret, made.signed(committee, node, signer), now);
+    return new PrekeyPair(made, secret, envelope.apply(made), now);
   }
 
   /**

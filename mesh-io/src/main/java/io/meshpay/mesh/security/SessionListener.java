@@ -7,4 +7,10 @@ public interface SessionListener {
    * after a restart. The link stays open, but frames sent on it may get no response.
    */
   void onSessionLost();
+
+  /**
+   * Reports that a node that was in another epoch has now authenticated itself. Until now, the link
+   * has dropped all messages except link requests.
+   */
+  default void onAuthenticated() {}
 }

@@ -24,6 +24,9 @@ final class SignedPrekey {
   /** The offset of the signed fields, after the epoch. */
   private static final int SIGNED_OFFSET = EnvelopeType.FIELDS_OFFSET + Long.BYTES;
 
+  /** The epoch and the node index in the envelope of a server that has no committee key. */
+  private static final int ANONYMOUS = -1;
+
   private final int id;
   private final byte[] key;
 
@@ -57,6 +60,25 @@ final class SignedPrekey {
     byte[] message = committee.signingContext().message(Domain.SESSION_KEY, body);
     fields.put(signer.sign(message).toBytes());
     return envelope;
+  }
+
+  /** Returns a KEY envelope that belongs to no epoch and has a signature of zeros. */
+  byte[] anonymous() {
+    ByteBuffer fields = EnvelopeType.KEY.newBuffer();
+    return fields.putLong(ANONYMOUS).putShort((short) ANONYMOUS).putInt(id).put(key).array();
+  }
+
+  /** Returns the epoch that a KEY envelope claims. */
+  static long epochAt(DirectBuffer buffer, int offset) {
+    return buffer.getLong(offset + EnvelopeType.FIELDS_OFFSET, ByteOrder.LITTLE_ENDIAN);
+  }
+
+  /** Parses a KEY envelope without verifying who sent it. */
+  static SignedPrekey readUnverified(DirectBuffer buffer, int offset) {
+    int idOffset = offset + SIGNED_OFFSET + Short.BYTES;
+    byte[] key = new byte[SessionCipher.X25519_BYTES];
+    buffer.getBytes(idOffset + Integer.BYTES, key);
+    return new SignedPrekey(buffer.getInt(idOffset, ByteOrder.LITTLE_ENDIAN), key);
   }
 
   /** Parses a KEY envelope; returns null unless the given committee node has signed it. */
