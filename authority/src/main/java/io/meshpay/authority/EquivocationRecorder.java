@@ -50,12 +50,14 @@ final class EquivocationRecorder {
       return;
     }
     isPausing = true;
-    Authority.LOG.warn(
-        "{} knows of {} accounts that signed two payments with the same sequence"
-            + " number, most recently {}: run \"meshpay authority equivocations\" for details",
-        name,
-        known.size(),
-        Address.format(known.getLast().payer()));
+    if (!recorded.containsAll(known)) {
+      Authority.LOG.warn(
+          "{} knows of {} accounts that signed two payments with the same sequence"
+              + " number, most recently {}: run \"meshpay authority equivocations\" for details",
+          name,
+          known.size(),
+          Address.format(known.getLast().payer()));
+    }
     write(known)
         .onComplete(
             _ ->

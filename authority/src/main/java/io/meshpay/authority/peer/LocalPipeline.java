@@ -15,6 +15,7 @@ import io.meshpay.protocol.message.MessageCodec;
 import io.meshpay.protocol.message.Settlement;
 import io.meshpay.protocol.message.TransferRequest;
 import io.meshpay.protocol.order.Order;
+import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.transport.FrameReceiver;
 import io.meshpay.protocol.transport.Link;
@@ -200,6 +201,21 @@ public final class LocalPipeline implements LocalState, LocalVotes, ChainRelay.L
   }
 
   @Override
+  public void thawed(List<Equivocation.Pair> conflicts, Consumer<List<Equivocation.Pair>> use) {
+    var _ =
+        pipeline.read(
+            ledger ->
+                conflicts.stream()
+                    .filter(
+                        each ->
+                            ledger
+                                .thaws()
+                                .isThawed(each.first().payer(), each.first().sequenceNumber()))
+                    .toList(),
+            thawed -> thread.accept(() -> use.accept(thawed)));
+  }
+
+  @Override
   public void prefer(Collection<TransferOrder> orders) {
     var _ =
         pipeline.read(
@@ -263,7 +279,12 @@ public final class LocalPipeline implements LocalState, LocalVotes, ChainRelay.L
 
   /** Returns whether the order is the account's next one, but the ledger has no vote for it. */
   private boolean isVoteMissing(Ledger ledger, Order order) {
-    if (nextNumber(ledger, order.payer()) != order.sequenceNumber()) {
+    long next = nextNumber(ledger, order.payer());
+    if (order instanceof ThawOrder thaw) {
+      boolean isExecutable = next == thaw.thawedSequenceNumber() || next == thaw.sequenceNumber();
+      return isExecutable && !thaw.equals(ledger.thaws().voted(thaw.payer()));
+    }
+    if (next != order.sequenceNumber()) {
       return false; // An executed order is no evidence either way.
     }
     DirectBuffer voted = new UnsafeBuffer(view.pendingOrder(), 0, view.pendingOrderBytes());

@@ -136,6 +136,17 @@ final class HistoryServiceTest {
   }
 
   @Test
+  void stoppedAuthorityServesCertificatesButNoReceipts() throws Exception {
+    pay(0);
+    awaitIndexed(2);
+    SettlementRequest request = new SettlementRequest(9, folder.payer.publicKey(), 0);
+    assertEquals(ErrorCode.NOT_ENDED, assertInstanceOf(ErrorMessage.class, ask(request)).code());
+    isStopped = true;
+    assertEquals(ErrorCode.NOT_VOTING, assertInstanceOf(ErrorMessage.class, ask(request)).code());
+    assertEquals(1, assertInstanceOf(SyncResponse.class, ask()).certificates().size());
+  }
+
+  @Test
   void respondsToReadErrorAndServesNextRequest() throws Exception {
     pay(0);
     awaitIndexed(2);

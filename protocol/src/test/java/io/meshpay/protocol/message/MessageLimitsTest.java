@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.certificate.SignedLeaf;
+import io.meshpay.protocol.certificate.ThawCertificate;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.example.Example;
+import io.meshpay.protocol.example.ExampleEpochs;
 import io.meshpay.protocol.layout.Layout;
 import io.meshpay.protocol.merkle.MerklePath;
 import io.meshpay.protocol.message.GossipItem.CertificateItem;
@@ -40,6 +42,46 @@ final class MessageLimitsTest {
   }
 
   @Test
+  void committeeWithEpochsFitsTheLongestThawMessages() {
+    Committee committee = ExampleEpochs.THIRD;
+    MessageLimits limits = MessageLimits.of(committee, LEAVES_MAX);
+    ThawCertificate longest =
+        new ThawCertificate(3, ExampleEpochs.THAW, longestCertificate(committee).votes());
+    assertEquals(longest.encodedLength(), limits.certificateBytesMax());
+    assertEquals(
+        MessageCodec.encode(new ThawReceiptRequest(1, 0, longest)).length,
+        limits.requestBytesMax());
+    ConflictResponse conflicts =
+        new ConflictResponse(
+            1,
+            Example.WITHDRAWAL.sender(),
+            1,
+            Collections.nCopies(ConflictResponse.ORDERS_MAX, Example.WITHDRAWAL),
+            ExampleEpochs.THAW);
+    assertEquals(MessageCodec.encode(conflicts).length, limits.responseBytesMax());
+  }
+
+  @Test
+  void smallerCommitteeStillFitsCertificatesOfEarlierEpochs() {
+    Committee smaller = ExampleEpochs.draft(ExampleEpochs.THIRD, 4);
+    assertEquals(MessageLimits.of(ExampleEpochs.THIRD), MessageLimits.of(smaller));
+  }
+
+  @Test
+  void committeeOfOneFitsChangeAndLinkMessages() {
+    MessageLimits limits = MessageLimits.of(Example.committee(1, 1), 1);
+    byte[] payload = new byte[ChangeRequest.PAYLOAD_BYTES_MAX];
+    assertEquals(
+        MessageCodec.encode(new ChangeRequest(1, payload)).length, limits.requestBytesMax());
+    assertEquals(
+        MessageCodec.encode(new ChangeResponse(1, payload)).length, limits.responseBytesMax());
+    byte[] chunk = new byte[LinkResponse.CHUNK_BYTES_MAX];
+    assertTrue(
+        MessageCodec.encode(new LinkResponse(1, 2, chunk.length, 0, chunk)).length
+            <= limits.responseBytesMax());
+  }
+
+  @Test
   void manyTokensMakeTheAccountInfoTheLongestResponse() {
     Committee small = Example.committee(1, 1);
     List<Balance> balances =
@@ -68,6 +110,9 @@ final class MessageLimitsTest {
     MessageLimits four = MessageLimits.of(Example.COMMITTEE);
     assertEquals(1_897, four.certificateBytesMax());
     assertEquals(1_967, four.messageBytesMax());
+    MessageLimits withEpochs = MessageLimits.of(Example.COMMITTEE.withEpochs());
+    assertEquals(2_381, withEpochs.certificateBytesMax());
+    assertEquals(2_451, withEpochs.messageBytesMax());
     Committee hundred = Example.committee(1, Committee.AUTHORITIES_MAX);
     assertEquals(39_529, MessageLimits.of(hundred).certificateBytesMax());
     AccountInfo none = new AccountInfo(1, Example.WITHDRAWAL.sender(), 0, List.of(), null);

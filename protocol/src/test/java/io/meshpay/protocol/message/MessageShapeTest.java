@@ -116,6 +116,19 @@ final class MessageShapeTest {
     }
   }
 
+  /**
+   * EpochVectorsTest has the malformed link and thaw messages, which the TypeScript client shares.
+   */
+  @Test
+  void rejectsOversizedChangePayload() throws IOException {
+    for (String name : List.of("change-request", "change-response")) {
+      byte[] empty = Arrays.copyOf(golden(name), 18);
+      refuses(Layout.OUT_OF_RANGE, longer(empty, 16, ChangeRequest.PAYLOAD_BYTES_MAX + 1));
+      byte[] longest = longer(empty, 16, ChangeRequest.PAYLOAD_BYTES_MAX);
+      assertTrue(MessageShape.check(new UnsafeBuffer(longest), 0, longest.length) > 0);
+    }
+  }
+
   @Test
   void rejectsNonPrintableEndpoint() throws IOException {
     int endpoint = 8 + 82;

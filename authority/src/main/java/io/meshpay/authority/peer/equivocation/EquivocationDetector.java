@@ -150,7 +150,18 @@ public final class EquivocationDetector {
     verificationsLeft = VERIFICATIONS_PER_SCAN_MAX;
     detectReturningPeers(now);
     local.scan(this::onScan);
+    if (committee.requiresEpochs() && !known().isEmpty()) {
+      local.thawed(known().stream().map(Equivocation::orders).toList(), this::forget);
+    }
     gossipProofs(now);
+  }
+
+  /** Drops the proofs of thawed accounts, which are no longer frozen. */
+  private void forget(List<Equivocation.Pair> thawed) {
+    if (!thawed.isEmpty()) {
+      thawed.forEach(proofStore::remove);
+      publishView();
+    }
   }
 
   private void onScan(LocalVotes.Scan scan) {
@@ -310,8 +321,23 @@ public final class EquivocationDetector {
     GossipResult refusal = refusal(claimed);
     if (refusal != null) {
       count(refusal, 1);
-      return;
+    } else if (committee.requiresEpochs()) {
+      // A peer that has not executed the thaw yet still gossips the proof.
+      local.thawed(
+          List.of(claimed),
+          thawed -> {
+            if (thawed.isEmpty()) {
+              acceptIfReached(claimed);
+            } else {
+              count(GossipResult.KNOWN, 1);
+            }
+          });
+    } else {
+      acceptIfReached(claimed);
     }
+  }
+
+  private void acceptIfReached(Equivocation.Pair claimed) {
     local.nextSequenceNumbers(
         List.of(claimed.first().payer()),
         reached -> {

@@ -56,6 +56,14 @@ final class EquivocationProofStore {
     accounts.put(proof.payer(), new Entry(proof, nowMicros));
   }
 
+  /** Removes the proof of this conflict, unless a later one has replaced it. */
+  void remove(Equivocation.Pair conflict) {
+    Entry entry = accounts.get(conflict.first().payer());
+    if (entry != null && entry.proof.orders().equals(conflict)) {
+      accounts.remove(conflict.first().payer());
+    }
+  }
+
   /** Schedules all proofs for immediate gossip, because a peer may have missed them. */
   void resetBackoff(long nowMicros) {
     for (Entry entry : accounts.values()) {

@@ -26,6 +26,9 @@ public interface LocalVotes {
   /** Reads the next sequence number of each account, or −1 for an unknown account. */
   void nextSequenceNumbers(List<PublicKey> accounts, Consumer<List<Long>> use);
 
+  /** Selects the conflicts that an executed thaw has resolved. */
+  void thawed(List<Equivocation.Pair> conflicts, Consumer<List<Equivocation.Pair>> use);
+
   /** Makes the authority vote only for these orders at their sequence numbers. */
   void prefer(Collection<TransferOrder> orders);
 }

@@ -41,13 +41,14 @@ final class EquivocationDetectorTest {
   private static final SigningKey PAYER = TestCommittee.key(1);
   private static final PublicKey PAYEE = TestCommittee.key(2).publicKey();
 
-  private final TestCommittee committee = TestCommittee.of(1, 1, 1, 1);
+  private final TestCommittee committee = TestCommittee.of(1, 1, 1, 1).withEpochs();
   private final TransferOrder order = order(PAYER, 1);
   private final TransferOrder other = order(PAYER, 2);
   private final FakePeerEnvironment around = new FakePeerEnvironment();
   private final List<Order> pending = new ArrayList<>();
   private final Map<PublicKey, Long> nextNumbers = new HashMap<>();
   private List<TransferOrder> favourites = List.of();
+  private boolean isThawed;
   private boolean isAnybodyHeard = true;
   private final EquivocationDetector watch =
       new EquivocationDetector(
@@ -77,6 +78,11 @@ final class EquivocationDetectorTest {
     @Override
     public void nextSequenceNumbers(List<PublicKey> accounts, Consumer<List<Long>> use) {
       use.accept(accounts.stream().map(each -> nextNumbers.getOrDefault(each, 0L)).toList());
+    }
+
+    @Override
+    public void thawed(List<Equivocation.Pair> conflicts, Consumer<List<Equivocation.Pair>> use) {
+      use.accept(isThawed ? conflicts : List.of());
     }
 
     @Override
@@ -202,6 +208,22 @@ final class EquivocationDetectorTest {
     assertEquals(1, count(GossipResult.TAKEN));
     assertEquals(1, count(GossipResult.KNOWN));
     assertEquals(1, watch.known().size());
+  }
+
+  @Test
+  void forgetsThawedAccountAndDoesNotLearnItAgain() {
+    tell(order, other);
+    pass(1);
+    assertEquals(1, watch.known().size());
+    isThawed = true;
+    nextNumbers.put(PAYER.publicKey(), 2L);
+    pass(1);
+    assertEquals(List.of(), watch.known());
+    around.sent.clear();
+    tell(order, other);
+    assertEquals(List.of(), watch.known());
+    pass(10);
+    assertEquals(List.of(), around.sent);
   }
 
   /** Anyone can generate any number of keys. */

@@ -51,6 +51,7 @@ final class AntiEntropyTest {
   private LocalState.AccountProgress progress = new LocalState.AccountProgress(0, AccountView.NONE);
 
   private final List<Object> taken = new ArrayList<>();
+  private boolean isStopped;
   private AntiEntropy peers = peers(0);
 
   @BeforeEach
@@ -80,6 +81,11 @@ final class AntiEntropyTest {
   }
 
   private final class Own implements LocalState {
+    @Override
+    public boolean isStopped() {
+      return isStopped;
+    }
+
     @Override
     public void endedWithdrawals(List<Execution> listed, Consumer<List<Execution>> use) {
       use.accept(List.of());
@@ -150,6 +156,35 @@ final class AntiEntropyTest {
     Heartbeat beat = (Heartbeat) around.sent.getFirst().message();
     assertEquals(own.digest(), beat.stateDigest());
     assertTrue(peersOf(1).onHeartbeat(beat));
+  }
+
+  @Test
+  void stoppedAuthorityAbandonsCatchUpAndSendsNothing() {
+    LocalState.StateSummary ahead = new LocalState.StateSummary(20, digest(2));
+    assertTrue(peers.onHeartbeat(beat(1, 1, ahead)));
+    assertEquals(1, questions().size());
+    isStopped = true;
+    around.sent.clear();
+    for (int counter = 2; counter < 2_000; counter += 100) {
+      assertTrue(peers.onHeartbeat(beat(1, counter, ahead)));
+      pass(SETTINGS.retryMicros());
+      assertTrue(peers.wakeAtMicros() > around.nowMicros);
+    }
+    assertEquals(List.of(), around.sent);
+  }
+
+  @Test
+  void reportsLaterEpochAtMostOncePerHeartbeatInterval() {
+    Heartbeat later = new Heartbeat(2, 1, 1, 0, 0, own.digest(), beat(1, 1, own).signature());
+    peers.onResponse(1, new ErrorMessage(0, ErrorCode.WRONG_EPOCH, later.templateId(), 1));
+    assertEquals(0, around.laterEpochHints);
+    assertFalse(peers.onHeartbeat(later));
+    assertFalse(peers.onHeartbeat(later));
+    assertEquals(1, around.laterEpochHints);
+    assertFalse(peers.isAlive(1));
+    pass(BEAT);
+    peers.onResponse(1, new ErrorMessage(0, ErrorCode.WRONG_EPOCH, later.templateId(), 2));
+    assertEquals(2, around.laterEpochHints);
   }
 
   private AntiEntropy peersOf(int index) {

@@ -17,6 +17,8 @@ public final class FakePeerEnvironment implements AntiEntropy.Environment {
   /** The reported and actual journal lengths of each data-loss event. */
   final List<List<Long>> outdated = new ArrayList<>();
 
+  int laterEpochHints;
+
   public long nowMicros = 1_000_000;
 
   @Override
@@ -41,6 +43,11 @@ public final class FakePeerEnvironment implements AntiEntropy.Environment {
 
   @Override
   public void certificatesFetched(int authority, long certificates) {}
+
+  @Override
+  public void onLaterEpoch() {
+    laterEpochHints++;
+  }
 
   @Override
   public void onDataLoss(long told, long left) {
