@@ -164,7 +164,7 @@ components:
         id: {type: string, maxLength: 250, description: "The idempotency key, such as a bank reference. It never expires"}
         address: {type: string, description: The account to credit}
         amount: {type: string, example: "12.50"}
-        token: {type: string, example: USD, description: The currency; required if the committee has several}
+        token: {type: string, example: USD, description: The currency; required if the committee was created with several}
         name: {type: string, maxLength: 250, description: A human-readable name}
     Withdrawal:
       type: object

@@ -1,6 +1,8 @@
 package io.meshpay.client;
 
-import io.meshpay.client.committee.CommitteeFile;
+import io.meshpay.client.committee.CommitteeStore;
+import io.meshpay.client.committee.UnknownTokenException;
+import io.meshpay.client.flow.Evidence;
 import io.meshpay.client.flow.FlowSettings;
 import io.meshpay.client.flow.HistoryQuestion;
 import io.meshpay.client.flow.QueryOutcome;
@@ -10,10 +12,12 @@ import io.meshpay.client.net.CommitteeClient;
 import io.meshpay.client.request.PaymentRequest;
 import io.meshpay.client.session.AwaitedPayment;
 import io.meshpay.client.session.ClientCalls;
+import io.meshpay.client.session.CommitteeRefresh;
 import io.meshpay.client.session.IncomingPayments;
 import io.meshpay.client.session.PaymentResult;
 import io.meshpay.client.session.Refunds;
 import io.meshpay.client.session.RequestPayments;
+import io.meshpay.client.session.UnfreezeResult;
 import io.meshpay.client.session.WalletSession;
 import io.meshpay.client.session.Wording;
 import io.meshpay.client.wallet.DiskWalletStorage;
@@ -21,11 +25,13 @@ import io.meshpay.client.wallet.HistoryEntry;
 import io.meshpay.client.wallet.HistoryPage;
 import io.meshpay.client.wallet.OpenWithdrawal;
 import io.meshpay.client.wallet.PendingPayment;
+import io.meshpay.client.wallet.ThawedPayments;
 import io.meshpay.client.wallet.Wallet;
 import io.meshpay.client.wallet.WalletException;
 import io.meshpay.mesh.security.MeshKeyFile;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.certificate.Certificate;
+import io.meshpay.protocol.certificate.ThawCertificate;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.crypto.SigningKey;
@@ -40,6 +46,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.Callable;
@@ -47,6 +54,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,7 +73,7 @@ public final class MeshPay implements AutoCloseable {
   private static final long DELIVERY_MILLIS_MAX = 1_000;
   private static final long WITHDRAWAL_VALID_MICROS = TimeUnit.DAYS.toMicros(7);
 
-  private final Committee committee;
+  private final ClientOptions options;
   private final SessionResultMapper results;
   private final Wallet wallet;
   private final SigningKey key;
@@ -79,13 +88,13 @@ public final class MeshPay implements AutoCloseable {
       Executors.newSingleThreadExecutor(Thread.ofVirtual().name("meshpay-calls").factory());
 
   private MeshPay(
-      Committee committee,
+      ClientOptions options,
       Wallet wallet,
       SigningKey key,
       CommitteeClient client,
       ClientCalls asking) {
-    this.committee = committee;
-    results = new SessionResultMapper(committee);
+    this.options = options;
+    results = new SessionResultMapper(client::committee);
     this.wallet = wallet;
     this.key = key;
     this.client = client;
@@ -117,16 +126,19 @@ public final class MeshPay implements AutoCloseable {
   public static MeshPay open(
       Path wallet, char @Nullable [] passphrase, Path committee, ClientOptions options)
       throws IOException, WalletException {
-    Committee members = CommitteeFile.read(committee);
+    CommitteeStore store = new CommitteeStore(committee, wallet);
+    Committee members = store.read();
     Wallet opened = Wallet.open(new DiskWalletStorage(wallet));
     try {
       opened.checkLedger(members);
       SigningKey key = opened.unlock(passphrase);
-      CommitteeClient client = CommitteeClient.open(members, ofMesh(options, committee));
+      ClientOptions ofMesh = ofMesh(options, committee);
+      CommitteeClient client = CommitteeClient.open(members, ofMesh);
+      client.onCommitteeChange(store::save);
       ClientCalls asking =
           new ClientCalls(
               client, FlowSettings.DEFAULT, options.microClock(), ClientCalls.ProgressDisplay.NONE);
-      return new MeshPay(members, opened, key, client, asking);
+      return new MeshPay(ofMesh, opened, key, client, asking);
     } catch (IOException | WalletException | RuntimeException failure) {
       opened.close();
       throw failure;
@@ -147,6 +159,14 @@ public final class MeshPay implements AutoCloseable {
     return wallet.notice();
   }
 
+  /**
+   * Returns the newest committee that this instance knows. It follows committee changes by itself,
+   * and stores them beside the wallet and in the committee file.
+   */
+  public Committee committee() {
+    return client.committee();
+  }
+
   /** Returns the address at which this wallet receives payments. */
   public String address() {
     return Address.format(wallet.account());
@@ -163,7 +183,7 @@ public final class MeshPay implements AutoCloseable {
    */
   public synchronized Payment pay(String address, String amount)
       throws NotPaidException, IOException, WalletException {
-    PaymentArguments wanted = PaymentArguments.parse(committee, address, amount);
+    PaymentArguments wanted = arguments(address, amount);
     return results.payment(session.pay(key, wanted.payee(), wanted.token().id(), wanted.units()));
   }
 
@@ -186,7 +206,7 @@ public final class MeshPay implements AutoCloseable {
    */
   public synchronized Payment pay(long number, String address, String amount)
       throws NotPaidException, IOException, WalletException {
-    PaymentArguments wanted = PaymentArguments.parse(committee, address, amount);
+    PaymentArguments wanted = arguments(address, amount);
     PendingPayment pending = wallet.pending();
     if (pending != null && pending.order().sequenceNumber() == number) {
       wanted.requireSame(pending.order(), number);
@@ -222,17 +242,30 @@ public final class MeshPay implements AutoCloseable {
         && refused.code().equals(NotPaidException.NUMBER_SPENT);
   }
 
-  private Payment paidBefore(long number, PaymentArguments wanted) throws NotPaidException {
-    Certificate made = wallet.evidence().sent(wallet.account(), number);
-    if (made == null) {
+  private Payment paidBefore(long number, PaymentArguments wanted)
+      throws NotPaidException, IOException, WalletException {
+    // Unfreezing pays several payments under one number.
+    Map.Entry<Order, Certificate> same =
+        ThawedPayments.sent(
+                wallet.view().history(),
+                order ->
+                    order.payer().equals(wallet.account())
+                        && order.sequenceNumber() == number
+                        && wanted.isSame(order))
+            .firstEntry();
+    if (same != null) {
+      return Payment.of(committee(), same.getKey(), same.getValue());
+    }
+    Evidence known = wallet.evidence();
+    if (known.sent(wallet.account(), number) == null
+        && !(known.sent(wallet.account(), number + 1) instanceof ThawCertificate)) {
       throw new NotPaidException(
           NotPaidException.OUTCOME_UNKNOWN,
           ("payment %d is not in the wallet's history; fetch it with meshpay wallet"
                   + " history --from-committee --all --save")
               .formatted(number));
     }
-    wanted.requireSame(made.order(), number);
-    return Payment.of(committee, made);
+    throw PaymentArguments.numberSpent(number);
   }
 
   /**
@@ -252,6 +285,35 @@ public final class MeshPay implements AutoCloseable {
   }
 
   /**
+   * Unfreezes an account that copies of the wallet have frozen by signing different payments with
+   * one sequence number. Any of these payments may have been certified, so all of them are paid;
+   * ask their payees for refunds. After a failure, repeat the call or call {@link #resume}.
+   *
+   * @param consent is shown the payments before anything is signed, and returns whether to pay
+   *     them. It is not asked again about an unfreeze that it has agreed to
+   * @return the payments made; empty if the account is not frozen
+   * @throws NotPaidException with the code {@code DECLINED} without consent; {@code
+   *     INSUFFICIENT_BALANCE} if the account needs a top-up first; {@code UNFREEZE_DISABLED} if the
+   *     committee has not enabled unfreezing; {@code WITHDRAWAL_CONFLICT} if a withdrawal is among
+   *     the orders
+   */
+  public synchronized List<Payment> unfreeze(Predicate<List<ConflictingPayment>> consent)
+      throws NotPaidException, IOException, WalletException {
+    UnfreezeResult result = session.planUnfreeze();
+    if (result instanceof UnfreezeResult.Planned plan) {
+      if (!plan.isStarted()
+          && !consent.test(
+              plan.orders().stream()
+                  .map(each -> ConflictingPayment.of(committee(), each))
+                  .toList())) {
+        throw new NotPaidException("DECLINED", "nothing was signed, and the account stays frozen");
+      }
+      result = session.unfreeze(key, plan);
+    }
+    return results.payments(result);
+  }
+
+  /**
    * Withdraws money from the mesh through a gateway, for example to a bank account. If the same
    * withdrawal was interrupted, this call completes it instead of withdrawing twice.
    *
@@ -265,7 +327,7 @@ public final class MeshPay implements AutoCloseable {
    */
   public synchronized Payment withdraw(String recipient, String amount)
       throws NotPaidException, IOException, WalletException {
-    PaymentArguments wanted = PaymentArguments.parse(committee, address(), amount);
+    PaymentArguments wanted = arguments(address(), amount);
     var _ =
         results.payment(
             session.withdraw(
@@ -291,7 +353,7 @@ public final class MeshPay implements AutoCloseable {
           "no quorum responded, so it is unknown whether a withdrawal is unfinished;"
               + " try again later");
     }
-    wallet.cancelWithdrawal(key, committee);
+    wallet.cancelWithdrawal(key, committee());
     if (wallet.openWithdrawal() == null && wallet.view().cancellation() != null) {
       var _ = results.payment(session.resume());
     }
@@ -323,8 +385,8 @@ public final class MeshPay implements AutoCloseable {
    */
   public synchronized Payment receive(byte[] receipt, String sale)
       throws NotPaidException, IOException, WalletException {
-    Certificate certificate = results.verified(receipt);
-    Payment payment = Payment.of(committee, certificate);
+    Certificate certificate = verified(receipt);
+    Payment payment = Payment.of(committee(), certificate);
     if (!payment.payee().equals(address())) {
       throw new NotPaidException(
           "OTHER_PAYEE", "the receipt is for a payment to another address: " + payment.payee());
@@ -340,12 +402,12 @@ public final class MeshPay implements AutoCloseable {
    */
   public synchronized Payment receive(byte[] receipt, String sale, String amount)
       throws NotPaidException, IOException, WalletException {
-    PaymentArguments wanted = PaymentArguments.parse(committee, address(), amount);
-    Order order = results.verified(receipt).order();
+    PaymentArguments wanted = arguments(address(), amount);
+    Order order = verified(receipt).order();
     if (order.token() != wanted.token().id() || order.amount() != wanted.units()) {
       throw new NotPaidException(
           "WRONG_AMOUNT",
-          Wording.wrongAmount(committee, order, wanted.token().id(), wanted.units()));
+          Wording.wrongAmount(committee(), order, wanted.token().id(), wanted.units()));
     }
     return receive(receipt, sale);
   }
@@ -369,7 +431,7 @@ public final class MeshPay implements AutoCloseable {
           "cannot fetch incoming payments: no authority returned the account's history;"
               + " check the network");
     }
-    return collected.stream().map(each -> Payment.of(committee, each)).toList();
+    return collected.stream().map(each -> Payment.of(committee(), each)).toList();
   }
 
   /**
@@ -380,7 +442,7 @@ public final class MeshPay implements AutoCloseable {
    * @param reference a description of the purchase, shown to the payer; may be empty
    */
   public String request(String amount, String reference) {
-    PaymentArguments wanted = PaymentArguments.parse(committee, address(), amount);
+    PaymentArguments wanted = arguments(address(), amount);
     return new PaymentRequest(
             wanted.payee(), wanted.token(), wanted.units(), UUID.randomUUID(), reference)
         .text();
@@ -430,17 +492,13 @@ public final class MeshPay implements AutoCloseable {
    */
   public synchronized List<Payment> paymentsFor(String request)
       throws IOException, WalletException {
-    return wallet
-        .view()
-        .history()
-        .received(PaymentRequest.parse(request, committee)::isNamedBy)
-        .stream()
-        .map(each -> Payment.of(committee, each))
+    return wallet.view().history().received(parseRequest(request)::isNamedBy).stream()
+        .map(each -> Payment.of(committee(), each))
         .toList();
   }
 
   private AwaitedPayment awaited(String request) {
-    return new AwaitedPayment(PaymentRequest.parse(request, committee), wallet, incoming);
+    return new AwaitedPayment(parseRequest(request), wallet, incoming);
   }
 
   private synchronized @Nullable Payment look(AwaitedPayment awaited, int authority)
@@ -478,11 +536,11 @@ public final class MeshPay implements AutoCloseable {
    */
   public synchronized Payment payRequest(String request)
       throws NotPaidException, IOException, WalletException {
-    PaymentRequest wanted = PaymentRequest.parse(request, committee);
+    PaymentRequest wanted = parseRequest(request);
     nextOrderId = wanted.orderId();
     try {
       return results.payment(
-          new RequestPayments(wallet, committee, session).pay(key, wanted).payment());
+          new RequestPayments(wallet, committee(), session).pay(key, wanted).payment());
     } finally {
       nextOrderId = null;
     }
@@ -491,7 +549,7 @@ public final class MeshPay implements AutoCloseable {
   /** Refunds a payment in full. See {@link #refund(byte[], String, int)}. */
   public synchronized Payment refund(byte[] receipt)
       throws NotPaidException, IOException, WalletException {
-    return refund(results.verified(receipt), Refunds.REST, 1);
+    return refund(verified(receipt), Refunds.REST, 1);
   }
 
   /**
@@ -508,8 +566,8 @@ public final class MeshPay implements AutoCloseable {
    */
   public synchronized Payment refund(byte[] receipt, String amount, int number)
       throws NotPaidException, IOException, WalletException {
-    Certificate certificate = results.verified(receipt);
-    PaymentArguments wanted = PaymentArguments.parse(committee, address(), amount);
+    Certificate certificate = verified(receipt);
+    PaymentArguments wanted = arguments(address(), amount);
     if (wanted.token().id() != certificate.order().token()) {
       throw new IllegalArgumentException(
           "cannot refund in "
@@ -524,7 +582,6 @@ public final class MeshPay implements AutoCloseable {
     Refunds refunds =
         new Refunds(
             wallet,
-            committee,
             orderIds -> {
               nextOrderId = orderIds.get();
               return session;
@@ -536,6 +593,42 @@ public final class MeshPay implements AutoCloseable {
     }
   }
 
+  private PaymentArguments arguments(String address, String amount) {
+    return withNewest(committee -> PaymentArguments.parse(committee, address, amount));
+  }
+
+  private PaymentRequest parseRequest(String request) {
+    return withNewest(committee -> PaymentRequest.parse(request, committee));
+  }
+
+  /**
+   * Parses text that may name a token which was added since this instance last used the network.
+   */
+  private <T> T withNewest(Function<Committee, T> parser) {
+    try {
+      return parser.apply(committee());
+    } catch (UnknownTokenException e) {
+      refresh();
+      return parser.apply(committee());
+    }
+  }
+
+  private Certificate verified(byte[] receipt) throws NotPaidException {
+    Certificate certificate = SessionResultMapper.parse(receipt);
+    if (certificate.epoch() > committee().epoch()) {
+      refresh();
+    }
+    return results.verified(certificate);
+  }
+
+  private void refresh() {
+    try {
+      var _ = CommitteeRefresh.of(client, options);
+    } catch (IOException e) {
+      // The caller reports that the token or epoch is unknown.
+    }
+  }
+
   private UUID orderId() {
     UUID wanted = nextOrderId;
     return wanted == null ? UUID.randomUUID() : wanted;
@@ -543,12 +636,21 @@ public final class MeshPay implements AutoCloseable {
 
   /**
    * Verifies a receipt offline. A valid receipt proves that the payment is final. Only {@link
-   * #receive} detects a receipt that was presented before.
+   * #receive} detects a receipt that was presented before. See also {@link #needsOnlineCheck}. Only
+   * a receipt of a later epoch causes network traffic.
    *
    * @param receipt the receipt's text, or the contents of a receipt file
    */
   public Payment verify(byte[] receipt) throws NotPaidException {
-    return Payment.of(committee, results.verified(receipt));
+    return Payment.of(committee(), verified(receipt));
+  }
+
+  /**
+   * Returns whether a valid receipt is from an earlier epoch, whose retired keys may have leaked.
+   * Accept such a receipt as a new payment only through {@link #receive}, which checks it online.
+   */
+  public boolean needsOnlineCheck(byte[] receipt) throws NotPaidException {
+    return verified(receipt).epoch() < committee().epoch();
   }
 
   /**
@@ -557,7 +659,7 @@ public final class MeshPay implements AutoCloseable {
    * @param token the token's symbol, such as {@code USD}
    */
   public synchronized BigDecimal balance(String token) throws NotPaidException, IOException {
-    Token wanted = PaymentArguments.token(committee, token);
+    Token wanted = withNewest(committee -> PaymentArguments.token(committee, token));
     return switch (session.query()) {
       case QueryOutcome.Answered account ->
           new BigDecimal(account.balance(wanted.id()), wanted.decimals());
@@ -576,11 +678,15 @@ public final class MeshPay implements AutoCloseable {
   public synchronized List<Payment> history(int paymentsMax) throws IOException, WalletException {
     List<Payment> payments = new ArrayList<>();
     HistoryPage page = HistoryPage.read(wallet.view().history(), HistoryRoles.BOTH, 0, paymentsMax);
+    ThawedPayments thawed = ThawedPayments.of(wallet.view().history());
     for (HistoryPage.Payment each : page.payments()) {
       switch (each.entry()) {
-        case HistoryEntry.Sent sent -> payments.add(Payment.of(committee, sent.certificate()));
+        case HistoryEntry.Sent(Certificate sent) ->
+            thawed
+                .paidBy(sent)
+                .forEach(order -> payments.add(Payment.of(committee(), order, sent)));
         case HistoryEntry.Received received ->
-            payments.add(Payment.of(committee, received.certificate()));
+            payments.add(Payment.of(committee(), received.certificate()));
         case HistoryEntry.Superseded _, HistoryEntry.Acknowledged _ -> {
           // These entries are not payments.
         }

@@ -39,7 +39,8 @@ public final class NotPaidException extends Exception {
   /**
    * Returns the machine-readable cause: a constant of this class, the name of a protocol error code
    * such as {@code INSUFFICIENT_BALANCE}, or one of {@code PAYMENT_PENDING}, {@code
-   * ALREADY_RECEIVED}, {@code OTHER_PAYEE} and {@code ACCOUNT_FROZEN}.
+   * ALREADY_RECEIVED}, {@code OTHER_PAYEE} and {@code ACCOUNT_FROZEN} (see {@link
+   * MeshPay#unfreeze}).
    */
   public String code() {
     return code;

@@ -19,12 +19,17 @@ import java.util.Objects;
  * @param token the token's symbol, such as {@code USD}
  * @param signedAt when the order was signed, by the payer's clock
  * @param receipt proof of payment, which anyone with the committee file can check with {@link
- *     MeshPay#verify}
+ *     MeshPay#verify}. If unfreezing paid it and no receipt was issued, this is the certificate of
+ *     the unfreeze, which payees do not accept
  */
 public record Payment(
     String payer, String payee, BigDecimal amount, String token, Instant signedAt, String receipt) {
   static Payment of(Committee committee, Certificate certificate) {
-    Order order = certificate.order();
+    return of(committee, certificate.order(), certificate);
+  }
+
+  /** Creates a payment with its own certificate, or that of the thaw which paid it. */
+  static Payment of(Committee committee, Order order, Certificate certificate) {
     Token token =
         Objects.requireNonNull(
             committee.token(order.token()), "a verified order must have a known token");

@@ -1,5 +1,7 @@
 package io.meshpay.client;
 
+import io.meshpay.client.committee.DefaultToken;
+import io.meshpay.client.committee.UnknownTokenException;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.address.InvalidAddressException;
 import io.meshpay.protocol.committee.Committee;
@@ -34,18 +36,22 @@ record PaymentArguments(PublicKey payee, Token token, long units) {
   /** Returns the token with this symbol, or the committee's only token if the symbol is null. */
   static Token token(Committee committee, @Nullable String symbol) {
     List<Token> tokens = committee.tokens();
-    if (symbol == null && tokens.size() == 1) {
-      return tokens.getFirst();
+    Token byDefault = DefaultToken.of(committee);
+    if (symbol == null && byDefault != null) {
+      return byDefault;
     }
     return tokens.stream()
         .filter(token -> token.symbol().equals(symbol))
         .findFirst()
         .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    (symbol == null ? "the amount needs a token symbol" : "unknown token " + symbol)
-                        + ": this committee has "
-                        + tokens.stream().map(Token::symbol).collect(Collectors.joining(", "))));
+            () -> {
+              String known =
+                  ": this committee has "
+                      + tokens.stream().map(Token::symbol).collect(Collectors.joining(", "));
+              return symbol == null
+                  ? new IllegalArgumentException("the amount needs a token symbol" + known)
+                  : new UnknownTokenException("unknown token " + symbol + known);
+            });
   }
 
   private static PublicKey payee(String address) {
@@ -63,16 +69,22 @@ record PaymentArguments(PublicKey payee, Token token, long units) {
 
   /** Throws if the order that used this sequence number is a different payment. */
   void requireSame(Order order, long number) throws NotPaidException {
-    boolean isSame =
-        order instanceof TransferOrder transfer
-            && transfer.recipient().equals(payee)
-            && transfer.token() == token.id()
-            && transfer.amount() == units;
-    if (!isSame) {
-      throw new NotPaidException(
-          NotPaidException.NUMBER_SPENT,
-          "sequence number %d was used by another payment; this payment was not made"
-              .formatted(number));
+    if (!isSame(order)) {
+      throw numberSpent(number);
     }
+  }
+
+  boolean isSame(Order order) {
+    return order instanceof TransferOrder transfer
+        && transfer.recipient().equals(payee)
+        && transfer.token() == token.id()
+        && transfer.amount() == units;
+  }
+
+  static NotPaidException numberSpent(long number) {
+    return new NotPaidException(
+        NotPaidException.NUMBER_SPENT,
+        "sequence number %d was used by another payment; this payment was not made"
+            .formatted(number));
   }
 }

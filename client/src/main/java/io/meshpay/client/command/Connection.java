@@ -32,7 +32,7 @@ public final class Connection implements AutoCloseable {
   public static Connection open(Committee committee, NetworkOptions network, PrintWriter err)
       throws NoTransportException, CommandFailure {
     ClientOptions options = network.clientOptions();
-    CommitteeClient client = CommitteeClient.open(committee, options);
+    CommitteeClient client = network.open(committee, options);
     ClientCalls calls =
         new ClientCalls(
             client,
@@ -45,6 +45,11 @@ public final class Connection implements AutoCloseable {
   /** Returns the blocking committee calls, which show their progress on a terminal. */
   public ClientCalls calls() {
     return calls;
+  }
+
+  /** Returns the newest known committee. Use it for everything that a call has returned. */
+  public Committee committee() {
+    return client.committee();
   }
 
   WalletSession session(Wallet wallet, FollowUpCommands next) {

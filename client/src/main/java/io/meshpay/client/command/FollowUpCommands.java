@@ -16,6 +16,11 @@ record FollowUpCommands(Path wallet, Path committee) {
     return command("resume");
   }
 
+  /** Returns the command that unfreezes the account. */
+  String unfreeze() {
+    return command("unfreeze");
+  }
+
   /** Returns the command that prints all receipts. */
   String history() {
     return command("history") + " --json";

@@ -37,11 +37,15 @@ record ListedPayment(
     return new ListedPayment(status, certificate.order(), certificate, received.atMicros(), null);
   }
 
-  /** Returns a row for a payment that an authority has executed. */
-  static ListedPayment executed(ExecutedPayment payment) {
+  /** Returns a row for a payment that an authority has executed, alone or as part of a thaw. */
+  static ListedPayment executed(ExecutedPayment payment, Order order) {
     Certificate certificate = payment.certificate();
     return new ListedPayment(
-        "executed", certificate.order(), certificate, null, payment.position());
+        "executed",
+        order,
+        certificate.order().equals(order) ? certificate : null,
+        null,
+        payment.position());
   }
 
   /**

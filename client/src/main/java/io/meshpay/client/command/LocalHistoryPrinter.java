@@ -6,9 +6,12 @@ import io.meshpay.client.wallet.HistoryPage;
 import io.meshpay.client.wallet.HistoryPayments;
 import io.meshpay.client.wallet.PaymentReferences;
 import io.meshpay.client.wallet.PendingOrder;
+import io.meshpay.client.wallet.PendingThaw;
+import io.meshpay.client.wallet.ThawedPayments;
 import io.meshpay.client.wallet.WalletException;
 import io.meshpay.client.wallet.WalletView;
 import io.meshpay.protocol.certificate.Certificate;
+import io.meshpay.protocol.certificate.ThawCertificate;
 import io.meshpay.protocol.committee.Committee;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -41,11 +44,12 @@ final class LocalHistoryPrinter {
    * @param command the arguments that repeat this command, without the range
    */
   void show(List<Object> command) throws IOException, WalletException {
+    ThawedPayments thawed = ThawedPayments.of(view.history());
     if (range.isUnlimited()) {
       HistoryPayments all = new HistoryPayments(view.history(), range.beforePosition());
       HistoryListing listing = listing();
       for (HistoryPage.Payment each = all.next(); each != null; each = all.next()) {
-        add(listing, each);
+        add(listing, each, thawed);
       }
       end(listing, all.damagedBytes(), 0, "");
       return;
@@ -53,7 +57,7 @@ final class LocalHistoryPrinter {
     HistoryPage page =
         HistoryPage.read(view.history(), range.roles(), range.beforePosition(), range.limit);
     HistoryListing listing = listing();
-    page.payments().forEach(payment -> add(listing, payment));
+    page.payments().forEach(payment -> add(listing, payment, thawed));
     List<Object> older = new ArrayList<>(command);
     older.addAll(range.olderThan(page.nextBeforePosition()));
     end(
@@ -73,8 +77,12 @@ final class LocalHistoryPrinter {
         PaymentReferences.read(view.history()));
   }
 
-  private void add(HistoryListing listing, HistoryPage.Payment payment) {
+  private void add(HistoryListing listing, HistoryPage.Payment payment, ThawedPayments thawed) {
     switch (payment.entry()) {
+      case HistoryEntry.Sent(ThawCertificate thaw) ->
+          thawed
+              .paidBy(thaw)
+              .forEach(order -> add(listing, ListedPayment.signed("confirmed", order)));
       case HistoryEntry.Sent sent ->
           add(listing, ListedPayment.sent(status(sent), sent.certificate()));
       case HistoryEntry.Received received ->
@@ -110,6 +118,12 @@ final class LocalHistoryPrinter {
           certificate == null
               ? ListedPayment.signed("pending", pending.order())
               : ListedPayment.sent("certified", certificate));
+    }
+    PendingThaw thaw = view.thaw();
+    if (thaw != null && range.beforePosition() == 0) {
+      thaw.order().orders().stream()
+          .filter(order -> pending == null || !order.equals(pending.order()))
+          .forEach(order -> add(listing, ListedPayment.signed("pending", order)));
     }
     if (damagedBytes > 0) {
       listing.json().put("damagedBytes", damagedBytes);

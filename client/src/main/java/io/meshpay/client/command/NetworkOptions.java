@@ -1,11 +1,16 @@
 package io.meshpay.client.command;
 
+import io.meshpay.client.committee.CommitteeStore;
 import io.meshpay.client.flow.FlowSettings;
 import io.meshpay.client.net.ClientOptions;
+import io.meshpay.client.net.CommitteeClient;
+import io.meshpay.client.net.NoTransportException;
 import io.meshpay.client.net.Thrift;
+import io.meshpay.client.session.CommitteeRefresh;
 import io.meshpay.mesh.security.MeshKeyFile;
 import io.meshpay.mesh.security.MeshKeys;
 import io.meshpay.mesh.transport.TransportChoice;
+import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.file.FailureText;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -13,7 +18,6 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.TypeConversionException;
@@ -65,14 +69,31 @@ public final class NetworkOptions {
    * Returns the client options, including the mesh keys stored beside the command's committee file.
    */
   public ClientOptions clientOptions() throws CommandFailure {
-    OptionSpec option = command.findOption("--committee");
-    Path committee = option == null ? null : option.getValue();
+    Path committee = CommitteeOption.path(command, "--committee");
     return ClientOptions.ofThisMachine()
         .withTransport(transport)
         .withInterface(interfaceName)
         .withUdp(isUdp)
         .withThrift(thrift)
         .withMeshKeys(committee == null ? null : meshKeys(committee));
+  }
+
+  /** Opens a client that stores every later committee that it finds in the command's files. */
+  CommitteeClient open(Committee committee, ClientOptions options) throws NoTransportException {
+    CommitteeClient client = CommitteeClient.open(committee, options);
+    CommitteeStore store = CommitteeOption.store(command);
+    if (store != null) {
+      client.onCommitteeChange(store::save);
+    }
+    return client;
+  }
+
+  /** Returns and stores the newest committee that can be found within a few seconds. */
+  Committee newest(Committee known) throws CommandFailure, IOException {
+    ClientOptions options = clientOptions();
+    try (CommitteeClient client = open(known, options)) {
+      return CommitteeRefresh.of(client, options, flowSettings().deadlineMicros());
+    }
   }
 
   /** Reads the mesh keys stored beside a committee file. Returns null if there are none. */

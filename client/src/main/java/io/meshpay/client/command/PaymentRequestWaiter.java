@@ -9,7 +9,6 @@ import io.meshpay.client.session.Wording;
 import io.meshpay.client.wallet.WalletException;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.certificate.Certificate;
-import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.text.SavedText;
 import java.io.IOException;
@@ -31,7 +30,7 @@ final class PaymentRequestWaiter {
   private static final long LOCK_TIMEOUT_MILLIS = 30_000;
 
   private final Output output;
-  private final Committee committee;
+
   private final Connection connection;
   private final FollowUpCommands next;
   private final PaymentRequest request;
@@ -48,7 +47,7 @@ final class PaymentRequestWaiter {
     this.connection = connection;
     this.next = next;
     this.request = request;
-    committee = connection.calls().committee();
+
     wallet = new SharedWallet(next.wallet(), LOCK_TIMEOUT_MILLIS);
     incoming = new IncomingPayments(connection.calls(), request.payee(), wallet);
     awaited = new AwaitedPayment(request, wallet, incoming);
@@ -118,12 +117,13 @@ final class PaymentRequestWaiter {
         output.warn(
             "%s arrived from %s for this request, which %s. To refund it, run: %s"
                 .formatted(
-                    ResultFormatter.amount(committee, order),
+                    ResultFormatter.amount(connection.committee(), order),
                     Address.format(order.payer()),
                     request.isPaidBy(order)
                         ? "was already paid"
                         : "asks for "
-                            + Wording.amount(committee, request.token().id(), request.amount()),
+                            + Wording.amount(
+                                connection.committee(), request.token().id(), request.amount()),
                     next.refund(order)));
       }
     }
@@ -132,25 +132,29 @@ final class PaymentRequestWaiter {
   private void putOthers(ObjectNode json) {
     for (Order order : others()) {
       ResultFormatter.putOrder(
-          json.withArrayProperty("otherPayments").addObject(), committee, order);
+          json.withArrayProperty("otherPayments").addObject(), connection.committee(), order);
     }
   }
 
   /** Marks the receipt as redeemed, so that it cannot be presented again for another sale. */
   private void accept(Certificate paid) throws CommandFailure, IOException, WalletException {
     String sale = "request " + request.orderId();
-    if (wallet.write(open -> connection.session(open, next).receive(paid, sale))
-        instanceof PaymentResult.Refused refused) {
+    PaymentResult result = wallet.write(open -> connection.session(open, next).receive(paid, sale));
+    if (result instanceof PaymentResult.NoQuorum) {
+      throw unknown(
+          "the current committee has not confirmed the payment, which is from an earlier epoch");
+    }
+    if (result instanceof PaymentResult.Refused refused) {
       throw CommandFailure.refused(refused.code(), refused.message());
     }
     ObjectNode json = Output.object().put("status", "paid");
-    ResultFormatter.putCertificate(json, committee, paid);
+    ResultFormatter.putCertificate(json, connection.committee(), paid);
     putOthers(json);
     output.result(
         json,
         "Paid: %s by %s%s."
             .formatted(
-                ResultFormatter.amount(committee, paid.order()),
+                ResultFormatter.amount(connection.committee(), paid.order()),
                 Address.format(paid.order().payer()),
                 request.reference().isEmpty()
                     ? ""
@@ -159,7 +163,9 @@ final class PaymentRequestWaiter {
 
   private CommandFailure notPaid() {
     List<String> amounts =
-        others().stream().map(each -> ResultFormatter.amount(committee, each)).toList();
+        others().stream()
+            .map(each -> ResultFormatter.amount(connection.committee(), each))
+            .toList();
     return CommandFailure.refused(
         "NOT_PAID",
         ("the request was not paid in time%s: do not hand over the goods. The customer"

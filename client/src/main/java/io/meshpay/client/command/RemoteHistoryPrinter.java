@@ -5,9 +5,11 @@ import io.meshpay.client.flow.HistoryQuestion;
 import io.meshpay.client.wallet.DiskWalletStorage;
 import io.meshpay.client.wallet.History;
 import io.meshpay.client.wallet.PaymentReferences;
+import io.meshpay.client.wallet.ThawedPayments;
 import io.meshpay.client.wallet.Wallet;
 import io.meshpay.client.wallet.WalletException;
 import io.meshpay.protocol.certificate.Certificate;
+import io.meshpay.protocol.certificate.ThawCertificate;
 import io.meshpay.protocol.committee.AuthorityMember;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.error.ErrorCode;
@@ -128,8 +130,12 @@ final class RemoteHistoryPrinter {
             RefundIndex.of(
                 answered.payments().stream().map(each -> each.certificate().order()).toList()),
             wallet.shared().read(view -> PaymentReferences.read(view.history())));
+    ThawedPayments thawed =
+        ThawedPayments.of(answered.payments().stream().map(ExecutedPayment::certificate).toList());
     for (ExecutedPayment payment : answered.payments().reversed()) {
-      listing.add(ListedPayment.executed(payment));
+      thawed
+          .paidBy(payment.certificate())
+          .forEach(order -> listing.add(ListedPayment.executed(payment, order)));
     }
     listing.json().put("authority", name);
     listing.json().put("saved", saved.received()).put("unsaved", countMissing);
@@ -184,7 +190,9 @@ final class RemoteHistoryPrinter {
     return answered.payments().reversed().stream()
         .map(ExecutedPayment::certificate)
         .filter(certificate -> request.isReceived(certificate.order()))
-        .filter(certificate -> !request.isSent(certificate.order()))
+        .filter(
+            certificate ->
+                !request.isSent(certificate.order()) && !(certificate instanceof ThawCertificate))
         .toList();
   }
 

@@ -13,6 +13,7 @@ import io.meshpay.protocol.order.Order;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -49,8 +50,14 @@ final class ResultFormatter {
   static void putCertificate(ObjectNode json, Committee committee, Certificate certificate) {
     putOrder(json, committee, certificate.order());
     ArrayNode votes = json.putArray("votes");
-    certificate.votes().forEach(vote -> votes.add(name(committee, vote.authority())));
+    voters(committee, certificate).forEach(votes::add);
     json.put("receipt", new Receipt(certificate).text());
+  }
+
+  /** Returns the names of a verified certificate's voters, who are members in its own epoch. */
+  static List<String> voters(Committee committee, Certificate certificate) {
+    Committee signers = Objects.requireNonNull(committee.chain().of(certificate.epoch()));
+    return certificate.votes().stream().map(vote -> name(signers, vote.authority())).toList();
   }
 
   /**

@@ -1,5 +1,8 @@
 package io.meshpay.client.command;
 
+import io.meshpay.client.committee.DefaultToken;
+import io.meshpay.client.committee.UnknownTokenException;
+import io.meshpay.client.request.PaymentRequest;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Token;
 import org.jspecify.annotations.Nullable;
@@ -10,17 +13,36 @@ public final class TokenOption {
   @Option(
       names = "--token",
       paramLabel = "SYMBOL",
-      description = "Token (currency) of the amount. Required if the committee has several.")
+      description =
+          "Token (currency) of the amount. Required if the committee was created with several.")
   @Nullable String symbol;
 
-  /** Returns the selected token, or the committee's only token by default. */
+  /** Returns false if the option names a token that the committee does not have. */
+  public boolean isKnownTo(Committee committee) {
+    return symbol == null || committee.tokenBySymbol(symbol) != null;
+  }
+
+  /** Returns false if a payment request names a token that the committee does not have. */
+  static boolean isKnownTo(Committee committee, @Nullable String request) {
+    try {
+      if (request != null) {
+        var _ = PaymentRequest.parse(request, committee);
+      }
+      return true;
+    } catch (IllegalArgumentException e) {
+      return !(e instanceof UnknownTokenException);
+    }
+  }
+
+  /** Returns the selected token, or else the {@link DefaultToken}. */
   public Token of(Committee committee) throws CommandFailure {
     String named = symbol;
     if (named != null) {
       return named(committee, named);
     }
-    if (committee.tokens().size() == 1) {
-      return committee.tokens().getFirst();
+    Token byDefault = DefaultToken.of(committee);
+    if (byDefault != null) {
+      return byDefault;
     }
     throw CommandFailure.usage(
         "the committee has several tokens; select one with --token: " + symbols(committee));

@@ -46,24 +46,32 @@ final class WalletBalanceCommand extends WalletSubcommand {
 
   @Override
   int run(Output output) throws CommandFailure, IOException, WalletException, NoTransportException {
-    Committee committee = committeeOption.read();
-    List<Token> tokens =
-        symbol == null ? committee.tokens() : List.of(TokenOption.named(committee, symbol));
+    Committee stored =
+        committeeOption.read(
+            network, known -> symbol == null || known.tokenBySymbol(symbol) != null);
+    Token selected = symbol == null ? null : TokenOption.named(stored, symbol);
     WalletView view;
     try (DiskWalletStorage storage = wallet.storage()) {
       view = Wallet.view(storage);
     }
-    try (Connection connection = Connection.open(committee, network, spec.commandLine().getErr())) {
-      return switch (connection.calls().query(view.account())) {
+    try (Connection connection = Connection.open(stored, network, spec.commandLine().getErr())) {
+      QueryOutcome outcome = connection.calls().query(view.account());
+      Committee committee = connection.committee();
+      List<Token> tokens = selected == null ? committee.tokens() : List.of(selected);
+      return switch (outcome) {
         case QueryOutcome.Answered account -> {
           show(output, committee, tokens, account, pending(view, account));
+          FollowUpCommands next = new FollowUpCommands(wallet.file, committeeOption.file);
+          if (view.thaw() != null) {
+            output.warn("the account is being unfrozen; complete that with: " + next.resume());
+          } else if (account.isFrozen()) {
+            output.warn(Wording.frozen(committee, account, next.unfreeze()));
+          }
           WithdrawalOrder open = view.undecidedWithdrawal();
           if (open != null && WithdrawalReport.isExpired(open)) {
             output.warn(
                 "the withdrawal of %s has expired; to finish it and unlock the amount, run: %s"
-                    .formatted(
-                        Wording.payment(committee, open),
-                        new FollowUpCommands(wallet.file, committeeOption.file).resume()));
+                    .formatted(Wording.payment(committee, open), next.resume()));
           }
           yield ExitCode.DONE;
         }
@@ -130,9 +138,7 @@ final class WalletBalanceCommand extends WalletSubcommand {
               + ResultFormatter.recipient(order));
     }
     json.put("frozen", account.isFrozen());
-    if (account.isFrozen()) {
-      output.warn(Wording.frozen(committee, account));
-    }
+
     if (!account.isAgreed()) {
       output.note(
           "The authorities are not in sync at the moment, so the balance includes only"

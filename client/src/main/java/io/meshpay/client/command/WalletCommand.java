@@ -19,6 +19,7 @@ import picocli.CommandLine.Command;
       WalletWithdrawCommand.class,
       WalletWithdrawalsCommand.class,
       WalletResumeCommand.class,
+      WalletUnfreezeCommand.class,
       WalletReceiveCommand.class,
       WalletVerifyCommand.class,
       WalletHistoryCommand.class,

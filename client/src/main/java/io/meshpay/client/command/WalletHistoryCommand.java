@@ -67,7 +67,8 @@ final class WalletHistoryCommand extends WalletSubcommand {
       throw CommandFailure.usage(
           "--before requires --authority, because positions differ between authorities");
     }
-    Committee committee = committeeOption.read();
+    // A member's index is valid in one epoch only.
+    Committee committee = committeeOption.read(network, _ -> authority == null);
     if (isFromCommittee) {
       listFromCommittee(output, committee);
     } else {
@@ -85,9 +86,9 @@ final class WalletHistoryCommand extends WalletSubcommand {
         "wallet", "history", "--wallet", wallet.file, "--committee", committeeOption.file);
   }
 
-  private void listFromCommittee(Output output, Committee committee)
+  private void listFromCommittee(Output output, Committee stored)
       throws CommandFailure, IOException, WalletException, NoTransportException {
-    int asked = RemoteHistoryPrinter.authority(committee, authority);
+    int asked = RemoteHistoryPrinter.authority(stored, authority);
     HistoryQuestion request;
     try (DiskWalletStorage storage = wallet.storage()) {
       request =
@@ -99,11 +100,13 @@ final class WalletHistoryCommand extends WalletSubcommand {
               range.isUnlimited() ? HistoryQuestion.PAYMENTS_MAX : range.limit);
     }
     HistoryOutcome outcome;
-    try (Connection connection = Connection.open(committee, network, spec.commandLine().getErr())) {
+    Committee committee;
+    try (Connection connection = Connection.open(stored, network, spec.commandLine().getErr())) {
       outcome =
           range.isUnlimited()
               ? CommitteePages.ask(connection.calls(), request, range.day::includes)
               : connection.calls().history(request);
+      committee = connection.committee();
     }
     List<Object> command = new ArrayList<>(command());
     command.add("--from-committee");

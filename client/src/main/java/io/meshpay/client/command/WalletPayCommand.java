@@ -65,7 +65,10 @@ final class WalletPayCommand extends WalletSubcommand {
 
   @Override
   int run(Output output) throws CommandFailure, IOException, WalletException, NoTransportException {
-    Committee committee = committeeOption.read();
+    Committee committee =
+        committeeOption.read(
+            network,
+            known -> tokenOption.isKnownTo(known) && TokenOption.isKnownTo(known, requestText));
     FollowUpCommands next = new FollowUpCommands(wallet.file, committeeOption.file);
     PaymentRequest wanted = wanted(committee);
     try (Wallet opened = wallet.open()) {
@@ -86,7 +89,7 @@ final class WalletPayCommand extends WalletSubcommand {
         if (!wanted.reference().isEmpty()) {
           output.note("For: " + SavedText.printable(wanted.reference()));
         }
-        PaymentReport.show(output, committee, result, next, receipt, failureDetails);
+        PaymentReport.show(output, connection.committee(), result, next, receipt, failureDetails);
         connection.linger();
       }
     }

@@ -80,8 +80,9 @@ final class WalletReceiveCommand extends WalletSubcommand {
               + Wallet.SALE_CHARACTERS_MAX
               + " and must not be blank");
     }
-    Committee committee = committeeOption.read();
+    Committee stored = committeeOption.read(network, tokenOption::isKnownTo);
     Certificate certificate = ReceiptFile.read(receipt).certificate();
+    Committee committee = WalletVerifyCommand.covering(stored, certificate, network);
     WalletVerifyCommand.check(committee, certificate);
     FollowUpCommands next = new FollowUpCommands(wallet.file, committeeOption.file);
     try (Wallet opened = wallet.open()) {
@@ -99,7 +100,7 @@ final class WalletReceiveCommand extends WalletSubcommand {
       try (Connection connection =
           Connection.open(committee, network, spec.commandLine().getErr())) {
         WalletSession session = connection.session(opened, next);
-        receive(output, committee, session, certificate);
+        receive(output, session, certificate);
         connection.linger();
       }
     }
@@ -123,12 +124,22 @@ final class WalletReceiveCommand extends WalletSubcommand {
     }
   }
 
-  private void receive(
-      Output output, Committee committee, WalletSession session, Certificate certificate)
+  private void receive(Output output, WalletSession session, Certificate certificate)
       throws CommandFailure, IOException, WalletException {
     String saleName = sale == null ? "" : sale;
     PaymentResult result = session.receive(certificate, saleName);
     Reception reception = Objects.requireNonNull(session.reception());
+    Committee committee = session.committee();
+    if (result instanceof PaymentResult.NoQuorum none) {
+      ResultFormatter.putCertificate(failureDetails, committee, certificate);
+      throw ResultFormatter.noQuorum(
+          committee,
+          none.havePower(),
+          none.needPower(),
+          none.answers(),
+          none.message(),
+          failureDetails);
+    }
     if (result instanceof PaymentResult.Refused refused) {
       ResultFormatter.putCertificate(failureDetails, committee, certificate);
       putReception(failureDetails, reception, reception.sale());

@@ -93,11 +93,12 @@ final class WalletRefundCommand extends WalletSubcommand {
     if (number < 1 || number > RefundId.NUMBER_MAX) {
       throw CommandFailure.usage("--number must be between 1 and " + RefundId.NUMBER_MAX);
     }
-    Committee committee = committeeOption.read();
+    Committee stored = committeeOption.read();
     FollowUpCommands next = new FollowUpCommands(wallet.file, committeeOption.file);
     try (Wallet opened = wallet.open()) {
       output.warn(next.notice(opened));
-      Certificate paid = paid(committee, opened);
+      Certificate paid = paid(stored, opened);
+      Committee committee = WalletVerifyCommand.covering(stored, paid, network);
       WalletVerifyCommand.check(committee, paid);
       Token token =
           Objects.requireNonNull(
@@ -107,18 +108,24 @@ final class WalletRefundCommand extends WalletSubcommand {
       try (Connection connection =
           Connection.open(committee, network, spec.commandLine().getErr())) {
         Refunds refunds =
-            new Refunds(opened, committee, orderIds -> connection.session(opened, next, orderIds));
+            new Refunds(opened, orderIds -> connection.session(opened, next, orderIds));
         Refunds.Result result = refunds.give(key, paid, amount, number);
         if (result.wasMadeBefore()
             && result.payment() instanceof PaymentResult.Confirmed(Certificate made, _)) {
           output.result(
-              PaymentReport.paid("confirmed", true, committee, made),
+              PaymentReport.paid("confirmed", true, connection.committee(), made),
               ("Refund %d of this payment, %s, was already made: nothing more was paid."
                       + " For another refund, add --number %d.")
                   .formatted(number, ResultFormatter.amount(committee, made.order()), number + 1));
         } else {
           PaymentReport.show(
-              "Refunded", output, committee, result.payment(), next, null, failureDetails);
+              "Refunded",
+              output,
+              connection.committee(),
+              result.payment(),
+              next,
+              null,
+              failureDetails);
         }
         connection.linger();
       }

@@ -75,7 +75,10 @@ final class WalletRequestCommand extends WalletSubcommand {
 
   @Override
   int run(Output output) throws CommandFailure, IOException, WalletException, NoTransportException {
-    Committee committee = committeeOption.read();
+    Committee committee =
+        committeeOption.read(
+            network,
+            known -> tokenOption.isKnownTo(known) && TokenOption.isKnownTo(known, earlier));
     if ((amountText == null) == (earlier == null)) {
       throw CommandFailure.usage(
           "give either --amount for a new request or --check for an earlier one");

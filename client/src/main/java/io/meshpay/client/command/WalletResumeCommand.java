@@ -1,12 +1,15 @@
 package io.meshpay.client.command;
 
+import io.meshpay.client.flow.SettlementOutcome;
 import io.meshpay.client.net.NoTransportException;
 import io.meshpay.client.session.PaymentResult;
+import io.meshpay.client.session.UnfreezeResult;
 import io.meshpay.client.session.WalletSession;
 import io.meshpay.client.wallet.OpenWithdrawal;
 import io.meshpay.client.wallet.PendingOrder;
 import io.meshpay.client.wallet.Wallet;
 import io.meshpay.client.wallet.WalletException;
+import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.protocol.message.Settlement;
@@ -23,7 +26,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "resume",
     description = {
-      "Complete the pending payment.",
+      "Complete the pending payment, or an interrupted unfreeze.",
       "Also delivers certificates that the committee has not acknowledged, completes a"
           + " payment that a copy of the wallet started, and completes a withdrawal that no"
           + " gateway has paid out yet. A cancelled or expired withdrawal is voided."
@@ -61,11 +64,19 @@ final class WalletResumeCommand extends WalletSubcommand {
         Settlement receipted = open == null ? null : open.receipt();
         Outcome requested = opened.view().cancellation() == null ? Outcome.SETTLED : Outcome.VOIDED;
         Outcome wanted = receipted == null ? requested : receipted.outcome();
-        if (open != null && result.isOnly(open.certificate())) {
-          new WithdrawalReport(committee, open.certificate().order(), next)
-              .show(output, Objects.requireNonNull(session.settle()), wanted, failureDetails);
+        UnfreezeResult.Unfrozen unfrozen = session.unfrozen();
+        if (unfrozen != null) {
+          UnfreezeReport.show(output, connection.committee(), unfrozen, pending, next);
+          Certificate own = pending == null ? null : unfrozen.receipt(pending.order());
+          if (receipt != null && own != null) {
+            ReceiptFile.write(receipt, own);
+          }
+        } else if (open != null && result.isOnly(open.certificate())) {
+          SettlementOutcome outcome = Objects.requireNonNull(session.settle());
+          new WithdrawalReport(connection.committee(), open.certificate().order(), next)
+              .show(output, outcome, wanted, failureDetails);
         } else {
-          PaymentReport.show(output, committee, result, next, receipt, failureDetails);
+          PaymentReport.show(output, connection.committee(), result, next, receipt, failureDetails);
           output.warn(
               open == null
                   ? null

@@ -6,6 +6,7 @@ import io.meshpay.client.session.Wording;
 import io.meshpay.client.wallet.DiskWalletStorage;
 import io.meshpay.client.wallet.History;
 import io.meshpay.client.wallet.HistoryEntry;
+import io.meshpay.client.wallet.ThawedPayments;
 import io.meshpay.client.wallet.Wallet;
 import io.meshpay.client.wallet.WalletException;
 import io.meshpay.client.wallet.WalletView;
@@ -76,6 +77,7 @@ final class WalletTakingsCommand extends WalletSubcommand {
     try (DiskWalletStorage storage = wallet.storage()) {
       WalletView view = Wallet.view(storage);
       SortedMap<Integer, Sum> sums = new TreeMap<>();
+      ThawedPayments thawed = ThawedPayments.of(view.history());
       History.Reader reader = view.history().read();
       for (HistoryEntry entry = reader.next(); entry != null; entry = reader.next()) {
         if (entry instanceof HistoryEntry.Received received && day.includes(received.atMicros())) {
@@ -83,13 +85,16 @@ final class WalletTakingsCommand extends WalletSubcommand {
           if (!order.payer().equals(view.account())) {
             sums.merge(order.token(), Sum.ofPayment(order), Sum::plus);
           }
-        } else if (entry instanceof HistoryEntry.Sent(Certificate certificate)
-            && RefundId.isLikely(certificate.order())
-            && day.includes(certificate.order().timestampMicros())) {
-          sums.merge(certificate.order().token(), Sum.ofRefund(certificate.order()), Sum::plus);
+        } else if (entry instanceof HistoryEntry.Sent(Certificate certificate)) {
+          for (Order order : thawed.paidBy(certificate)) {
+            if (RefundId.isLikely(order) && day.includes(order.timestampMicros())) {
+              sums.merge(order.token(), Sum.ofRefund(order), Sum::plus);
+            }
+          }
         }
       }
-      show(output, committee, view, sums, reader.damagedBytes(), isComplete);
+      // The query may have stored a later committee, with more tokens.
+      show(output, committeeOption.read(), view, sums, reader.damagedBytes(), isComplete);
     }
     return ExitCode.DONE;
   }

@@ -20,6 +20,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -78,8 +79,10 @@ final class WalletWithdrawCommand extends WalletSubcommand {
 
   @Override
   int run(Output output) throws CommandFailure, IOException, WalletException, NoTransportException {
-    Committee committee = committeeOption.read();
     checkOptions();
+    Committee committee =
+        committeeOption.read(
+            network, known -> tokenOption.isKnownTo(known) && hasReachableGateway(known));
     requireGateway(committee);
     FollowUpCommands next = new FollowUpCommands(wallet.file, committeeOption.file);
     try (Wallet opened = wallet.open()) {
@@ -110,11 +113,11 @@ final class WalletWithdrawCommand extends WalletSubcommand {
                     + " that order. When a quorum is reachable, get the amount back with: "
                     + next.resume());
           }
-          PaymentReport.show(output, committee, made, next, null, failureDetails);
+          PaymentReport.show(output, connection.committee(), made, next, null, failureDetails);
         } else {
           WithdrawalOrder order = Objects.requireNonNull(open).certificate().order();
           SettlementOutcome outcome = isCancelling ? session.cancel(key) : session.settle();
-          new WithdrawalReport(committee, order, next)
+          new WithdrawalReport(connection.committee(), order, next)
               .show(
                   output,
                   Objects.requireNonNull(outcome),
@@ -256,14 +259,21 @@ final class WalletWithdrawCommand extends WalletSubcommand {
    * locked.
    */
   private static void requireGateway(Committee committee) throws CommandFailure {
-    if (committee.gateways().isEmpty()) {
-      throw CommandFailure.usage("cannot withdraw: this committee has no gateways");
+    if (committee.gateways().size() == committee.retiredGateways().size()) {
+      throw CommandFailure.usage(
+          "cannot withdraw: this committee has no gateways"
+              + (committee.gateways().isEmpty() ? "" : " that are not revoked"));
     }
-    if (committee.gateways().stream().allMatch(gateway -> gateway.endpoint() == null)) {
+    if (!hasReachableGateway(committee)) {
       throw CommandFailure.usage(
           "the committee file lists no gateway endpoint: ask a gateway's operator for"
               + " the host and port, and add \"endpoint\": \"HOST:PORT\" after that gateway's"
               + " key in the file");
     }
+  }
+
+  private static boolean hasReachableGateway(Committee committee) {
+    return IntStream.range(0, committee.gateways().size())
+        .anyMatch(i -> !committee.isRetired(i) && committee.gateways().get(i).endpoint() != null);
   }
 }

@@ -109,7 +109,14 @@ final class WithdrawalReport {
   }
 
   private String gateway(Settlement receipt) {
-    return committee.gateways().get(receipt.gateway()).name();
+    return gateway(committee, receipt);
+  }
+
+  /** A wallet that was copied without its stored chain may hold a receipt of an unknown gateway. */
+  private static String gateway(Committee committee, Settlement receipt) {
+    return receipt.gateway() < committee.gateways().size()
+        ? committee.gateways().get(receipt.gateway()).name()
+        : "gateway " + receipt.gateway();
   }
 
   /**
@@ -202,7 +209,7 @@ final class WithdrawalReport {
 
   /** Adds the fields of a gateway's receipt. */
   static void putReceipt(ObjectNode json, Committee committee, Settlement receipt) {
-    json.put("gateway", committee.gateways().get(receipt.gateway()).name());
+    json.put("gateway", gateway(committee, receipt));
     json.put("endedMicros", Long.toString(receipt.timestampMicros()));
     json.put("gatewayReceipt", Base64.getUrlEncoder().encodeToString(receipt.block()));
   }

@@ -1,5 +1,6 @@
 package io.meshpay.client.request;
 
+import io.meshpay.client.committee.UnknownTokenException;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.address.InvalidAddressException;
 import io.meshpay.protocol.committee.Committee;
@@ -100,7 +101,7 @@ public record PaymentRequest(
     Map<String, String> fields = fields(whole.substring(request + 1));
     Token token = committee.tokenBySymbol(field(fields, "token"));
     if (token == null) {
-      throw new IllegalArgumentException("this committee has no token " + fields.get("token"));
+      throw new UnknownTokenException("this committee has no token " + fields.get("token"));
     }
     return new PaymentRequest(
         payee(whole.substring(SCHEME.length(), request)),

@@ -77,7 +77,7 @@ public final class ClientCalls {
     this.display = display;
   }
 
-  /** Returns the committee. */
+  /** Returns the newest committee that the client knows. It may change during any call. */
   public Committee committee() {
     return flows.committee();
   }

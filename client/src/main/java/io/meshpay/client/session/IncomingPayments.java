@@ -6,6 +6,7 @@ import io.meshpay.client.flow.QueryOutcome;
 import io.meshpay.client.wallet.Wallet;
 import io.meshpay.client.wallet.WalletException;
 import io.meshpay.protocol.certificate.Certificate;
+import io.meshpay.protocol.certificate.ThawCertificate;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.message.ExecutedPayment;
@@ -141,7 +142,7 @@ public final class IncomingPayments {
   public @Nullable List<Certificate> takeIn(int authority, long nowMicros)
       throws IOException, WalletException {
     Fetched fetched =
-        authority == HistoryQuestion.ANY
+        authority == HistoryQuestion.ANY || authority >= calls.committee().members().size()
             ? null
             : fetch(
                 query(authority, 0, NOTIFIED_PAGE_PAYMENTS), NOTIFIER_TIMEOUT_DIVISOR, UNTIL_KNOWN);
@@ -170,6 +171,10 @@ public final class IncomingPayments {
     long answeredPower = 0;
     for (int i = 0; i < committee.members().size() && answeredPower < committee.quorum(); i++) {
       Fetched fetched = fetch(query(i, 0, paymentsMax), CHECK_TIMEOUT_DIVISOR, sinceMicros);
+      if (calls.committee().epoch() != committee.epoch()) {
+        return takeInFromQuorum(
+            sinceMicros, nowMicros); // The quorum must be one of a single epoch.
+      }
       if (fetched != null) {
         store(fetched, nowMicros);
         answeredPower += fetched.isComplete() ? committee.members().get(i).votingPower() : 0;
@@ -244,7 +249,9 @@ public final class IncomingPayments {
       HistoryQuestion query, HistoryOutcome.Answered page) {
     return page.payments().stream()
         .map(ExecutedPayment::certificate)
-        .filter(certificate -> !query.isSent(certificate.order()))
+        .filter(
+            certificate ->
+                !query.isSent(certificate.order()) && !(certificate instanceof ThawCertificate))
         .toList();
   }
 

@@ -1,12 +1,12 @@
 package io.meshpay.client.session;
 
 import io.meshpay.client.request.RefundId;
-import io.meshpay.client.wallet.History;
-import io.meshpay.client.wallet.HistoryEntry;
 import io.meshpay.client.wallet.PendingOrder;
+import io.meshpay.client.wallet.ThawedPayments;
 import io.meshpay.client.wallet.Wallet;
 import io.meshpay.client.wallet.WalletException;
 import io.meshpay.protocol.certificate.Certificate;
+import io.meshpay.protocol.certificate.ThawCertificate;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.Signer;
 import io.meshpay.protocol.order.Order;
@@ -15,6 +15,8 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -40,7 +42,7 @@ public final class Refunds {
   private static final int ATTEMPTS_MAX = 5;
 
   private final Wallet wallet;
-  private final Committee committee;
+
   private final Function<Supplier<UUID>, WalletSession> sessions;
 
   /**
@@ -55,11 +57,22 @@ public final class Refunds {
    *
    * @param sessions returns a session of the wallet whose next order has the supplied id
    */
+  public Refunds(Wallet wallet, Function<Supplier<UUID>, WalletSession> sessions) {
+    this.wallet = wallet;
+
+    this.sessions = sessions;
+  }
+
+  /**
+   * Creates an instance.
+   *
+   * @deprecated the committee is ignored, because each session knows the current one
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester") // The annotation would add a dependency for applications.
   public Refunds(
       Wallet wallet, Committee committee, Function<Supplier<UUID>, WalletSession> sessions) {
-    this.wallet = wallet;
-    this.committee = committee;
-    this.sessions = sessions;
+    this(wallet, sessions);
   }
 
   /**
@@ -86,7 +99,7 @@ public final class Refunds {
     if (pending != null && pending.order().orderId().equals(id)) {
       return matchesAmount(amount, pending.order())
           ? new Result(session.resume(), false)
-          : differentRefund(pending.order(), number);
+          : differentRefund(session, pending.order(), number);
     }
     for (int attempt = 1; ; attempt++) {
       PaymentResult incomplete = session.recoverSentHistory();
@@ -104,7 +117,12 @@ public final class Refunds {
             "MORE_THAN_PAID",
             ("cannot refund that much: the payment was for %s, of which %s can still be"
                     + " refunded")
-                .formatted(amount(payment, payment.amount()), amount(payment, left)));
+                .formatted(
+                    amount(session, payment, payment.amount()), amount(session, payment, left)));
+      }
+      PaymentResult doubt = session.checkEarlierEpoch(receipt);
+      if (doubt != null) {
+        return new Result(doubt, false);
       }
       var _ = session.receive(receipt, SALE);
       long next = wallet.nextSequenceNumber();
@@ -126,21 +144,26 @@ public final class Refunds {
   private @Nullable Result findEarlierRefund(
       WalletSession session, TransferOrder payment, long amount, int number, List<Order> earlier)
       throws IOException, WalletException {
-    Certificate same = null;
-    History.Reader reader = wallet.view().history().read();
-    for (HistoryEntry entry = reader.next(); entry != null; entry = reader.next()) {
-      if (entry instanceof HistoryEntry.Sent sent
-          && RefundId.isRefund(sent.certificate().order(), payment)) {
-        earlier.add(sent.certificate().order());
-        same = RefundId.number(earlier.getLast()) == number ? sent.certificate() : same;
-      }
+    Map<Order, Certificate> refunds =
+        ThawedPayments.sent(wallet.view().history(), order -> RefundId.isRefund(order, payment));
+    earlier.addAll(refunds.keySet());
+    Order same =
+        earlier.reversed().stream()
+            .filter(each -> RefundId.number(each) == number)
+            .findFirst()
+            .orElse(null);
+    if (same == null) {
+      return null;
     }
-    if (same != null) {
-      return matchesAmount(amount, same.order())
-          ? new Result(deliver(session, same), true)
-          : differentRefund(same.order(), number);
+    if (!matchesAmount(amount, same)) {
+      return differentRefund(session, same, number);
     }
-    return null;
+    Certificate certificate = Objects.requireNonNull(refunds.get(same));
+    return new Result(
+        certificate instanceof ThawCertificate
+            ? ThawRunner.paidWithoutReceipt(session.committee(), same)
+            : deliver(session, certificate),
+        true);
   }
 
   private static boolean matchesAmount(long amount, Order refund) {
@@ -166,7 +189,7 @@ public final class Refunds {
     return last instanceof PaymentResult.Certified certified
         ? new PaymentResult.Certified(
             earlier, true, certified.havePower(), certified.needPower(), certified.answers())
-        : new PaymentResult.Certified(earlier, true, 0, committee.quorum(), List.of());
+        : new PaymentResult.Certified(earlier, true, 0, session.committee().quorum(), List.of());
   }
 
   private boolean isUnconfirmed(Certificate earlier) {
@@ -174,18 +197,18 @@ public final class Refunds {
     return first != null && earlier.order().sequenceNumber() >= first;
   }
 
-  private Result differentRefund(Order refund, int number) {
+  private Result differentRefund(WalletSession session, Order refund, int number) {
     return refused(
         "OTHER_REFUND",
         ("refund %d of this payment was for %s; use the next refund number for another" + " refund")
-            .formatted(number, amount(refund, refund.amount())));
+            .formatted(number, amount(session, refund, refund.amount())));
   }
 
   private static Result refused(String code, String message) {
     return new Result(new PaymentResult.Refused(code, message), false);
   }
 
-  private String amount(Order of, long units) {
-    return Wording.amount(committee, of.token(), units);
+  private static String amount(WalletSession session, Order of, long units) {
+    return Wording.amount(session.committee(), of.token(), units);
   }
 }

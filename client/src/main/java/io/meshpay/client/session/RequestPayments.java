@@ -1,15 +1,17 @@
 package io.meshpay.client.session;
 
 import io.meshpay.client.request.PaymentRequest;
-import io.meshpay.client.wallet.History;
-import io.meshpay.client.wallet.HistoryEntry;
 import io.meshpay.client.wallet.PendingOrder;
+import io.meshpay.client.wallet.ThawedPayments;
 import io.meshpay.client.wallet.Wallet;
 import io.meshpay.client.wallet.WalletException;
 import io.meshpay.protocol.certificate.Certificate;
+import io.meshpay.protocol.certificate.ThawCertificate;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.Signer;
+import io.meshpay.protocol.order.Order;
 import java.io.IOException;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,9 +55,11 @@ public final class RequestPayments {
     }
     for (int attempt = 1; ; attempt++) {
       PaymentResult incomplete = session.recoverSentHistory();
-      Certificate earlier = earlier(request);
+      Map.Entry<Order, Certificate> earlier = earlier(request);
       if (earlier != null) {
-        return new Result(repeated(request, earlier), earlier);
+        return earlier.getValue() instanceof ThawCertificate
+            ? new Result(ThawRunner.paidWithoutReceipt(session.committee(), earlier.getKey()), null)
+            : new Result(repeated(request, earlier.getValue()), earlier.getValue());
       }
       if (incomplete != null) {
         return new Result(incomplete, null);
@@ -78,20 +82,16 @@ public final class RequestPayments {
             ("this wallet has already paid %s for this request, which asks for %s; ask"
                     + " the payee for a refund or a new request")
                 .formatted(
-                    Wording.amount(committee, earlier.order().token(), earlier.order().amount()),
-                    Wording.amount(committee, request.token().id(), request.amount())));
+                    Wording.amount(
+                        session.committee(), earlier.order().token(), earlier.order().amount()),
+                    Wording.amount(session.committee(), request.token().id(), request.amount())));
   }
 
-  private @Nullable Certificate earlier(PaymentRequest request)
+  private Map.@Nullable Entry<Order, Certificate> earlier(PaymentRequest request)
       throws IOException, WalletException {
-    History.Reader reader = wallet.view().history().read();
-    for (HistoryEntry entry = reader.next(); entry != null; entry = reader.next()) {
-      if (entry instanceof HistoryEntry.Sent(Certificate sent)
-          && sent.order().payer().equals(wallet.account())
-          && request.isNamedBy(sent.order())) {
-        return sent;
-      }
-    }
-    return null;
+    return ThawedPayments.sent(
+            wallet.view().history(),
+            order -> order.payer().equals(wallet.account()) && request.isNamedBy(order))
+        .firstEntry();
   }
 }

@@ -3,14 +3,18 @@ package io.meshpay.client.session;
 import io.meshpay.client.flow.HistoryOutcome;
 import io.meshpay.client.flow.HistoryQuestion;
 import io.meshpay.protocol.certificate.Certificate;
-import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.message.ExecutedPayment;
 import io.meshpay.protocol.order.Order;
+import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.sbe.HistoryRoles;
 import io.meshpay.protocol.value.PublicKey;
 import java.io.IOException;
-import java.util.NavigableMap;
-import java.util.TreeMap;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 
 /**
  * Fetches and verifies the certificates of an account's sent payments from the authorities. A
@@ -40,18 +44,21 @@ final class SentCertificateFetcher {
 
   /**
    * Returns as many certificates as are available with sequence numbers from {@code first} to
-   * {@code end}, exclusive. If the range exceeds one query's limit, returns the newest.
+   * {@code end}, exclusive. If the range exceeds one query's limit, returns the newest. The result
+   * is in ascending order. A thaw comes with the certificates of its payments, which share one
+   * number.
    */
-  NavigableMap<Long, Certificate> fetch(long first, long end) throws IOException {
-    NavigableMap<Long, Certificate> found = new TreeMap<>();
+  List<Certificate> fetch(long first, long end) throws IOException {
+    Map<Order, Certificate> found = new LinkedHashMap<>();
+    Set<Long> covered = new HashSet<>();
     long missing = Math.min(end - first, HistoryQuestion.PAYMENTS_MAX - NEWER_MAX);
     if (missing < 1) {
-      return found;
+      return List.of();
     }
-    Committee committee = calls.committee();
+
     int authority = HistoryQuestion.ANY;
     int answered = HistoryQuestion.ANY;
-    for (int i = 0; i < QUERIES_MAX && found.size() < missing; i++) {
+    for (int i = 0; i < QUERIES_MAX && covered.size() < missing; i++) {
       HistoryQuestion request =
           new HistoryQuestion(
               account, HistoryRoles.SENT, authority, 0, Math.toIntExact(missing) + NEWER_MAX);
@@ -60,7 +67,11 @@ final class SentCertificateFetcher {
         for (ExecutedPayment payment : answer.payments()) {
           Order order = payment.certificate().order();
           if (order.sequenceNumber() >= first && order.sequenceNumber() < end) {
-            found.put(order.sequenceNumber(), payment.certificate());
+            found.put(order, payment.certificate());
+            covered.add(order.sequenceNumber());
+            if (order instanceof ThawOrder thaw && thaw.thawedSequenceNumber() >= first) {
+              covered.add(thaw.thawedSequenceNumber());
+            }
           }
         }
       }
@@ -69,10 +80,12 @@ final class SentCertificateFetcher {
       if (authority == answered) {
         authority++;
       }
-      if (authority >= committee.members().size()) {
+      if (authority >= calls.committee().members().size()) {
         break;
       }
     }
-    return found;
+    return found.values().stream()
+        .sorted(Comparator.comparingLong(each -> each.order().sequenceNumber()))
+        .toList();
   }
 }

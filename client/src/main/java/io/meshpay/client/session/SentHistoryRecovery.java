@@ -10,6 +10,7 @@ import io.meshpay.client.wallet.Wallet;
 import io.meshpay.client.wallet.WalletException;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.message.ExecutedPayment;
+import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.sbe.HistoryRoles;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -47,8 +48,10 @@ final class SentHistoryRecovery {
           "the wallet's history is missing sent payments, so this payment may have been"
               + " made already. Nothing was signed; try again later");
     }
-    int authorities = calls.committee().members().size();
-    for (int authority = 0; authority < authorities && known.size() < end; authority++) {
+
+    for (int authority = 0;
+        authority < calls.committee().members().size() && known.size() < end;
+        authority++) {
       fetch(authority, known, end);
     }
     return known.size() == end ? null : incomplete();
@@ -70,10 +73,18 @@ final class SentHistoryRecovery {
       if (entry instanceof HistoryEntry.Sent(Certificate sent)
           && sent.order().payer().equals(wallet.account())
           && sent.order().sequenceNumber() < end) {
-        known.add(sent.order().sequenceNumber());
+        note(known, sent);
       }
     }
     return known;
+  }
+
+  /** A thaw also accounts for the number before its own, which may have no certificate. */
+  private static void note(LongHashSet known, Certificate sent) {
+    known.add(sent.order().sequenceNumber());
+    if (sent.order() instanceof ThawOrder thaw) {
+      known.add(thaw.thawedSequenceNumber());
+    }
   }
 
   /** Pages backwards through one authority's history until no gap is left. */
@@ -94,7 +105,8 @@ final class SentHistoryRecovery {
       for (ExecutedPayment payment : page.payments().reversed()) {
         long number = payment.certificate().order().sequenceNumber();
         oldestSeen = Math.min(oldestSeen, number);
-        if (number < end && known.add(number)) {
+        if (number < end) {
+          note(known, payment.certificate());
           missing.add(payment.certificate());
         }
       }

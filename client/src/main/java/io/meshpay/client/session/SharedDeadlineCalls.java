@@ -1,5 +1,6 @@
 package io.meshpay.client.session;
 
+import io.meshpay.client.flow.ConflictOutcome;
 import io.meshpay.client.flow.Evidence;
 import io.meshpay.client.flow.FlowSettings;
 import io.meshpay.client.flow.HistoryOutcome;
@@ -9,6 +10,8 @@ import io.meshpay.client.flow.Progress;
 import io.meshpay.client.flow.QueryOutcome;
 import io.meshpay.client.flow.SettlementOutcome;
 import io.meshpay.client.net.CommitteeFlows;
+import io.meshpay.client.net.CommitteeForkException;
+import io.meshpay.client.net.ConflictListener;
 import io.meshpay.client.net.FlowListener;
 import io.meshpay.client.net.HistoryListener;
 import io.meshpay.client.net.PaymentListener;
@@ -122,16 +125,23 @@ final class SharedDeadlineCalls {
     return await(call);
   }
 
-  /** Has a payment or withdrawal certified and executed. */
+  /** Has a payment, withdrawal or thaw certified and executed. */
   PaymentOutcome pay(Order order, Evidence evidence, PaymentRecorder recorder) throws IOException {
     PaymentCall call = new PaymentCall(recorder);
     switch (order) {
       case TransferOrder transfer -> flows.pay(transfer, evidence, remaining(1), call);
       case WithdrawalOrder withdrawal -> flows.withdraw(withdrawal, evidence, remaining(1), call);
-      case ThawOrder _ -> throw new IllegalArgumentException("a thaw is not a payment");
+      case ThawOrder thaw -> flows.thaw(thaw, evidence, remaining(1), call);
       case DepositOrder _ ->
           throw new IllegalArgumentException("a wallet cannot sign deposit orders");
     }
+    return await(call);
+  }
+
+  /** Asks all authorities for the orders that they hold under an account's sequence number. */
+  ConflictOutcome conflicts(PublicKey account, long sequenceNumber) throws IOException {
+    ConflictCall call = new ConflictCall();
+    flows.conflicts(account, sequenceNumber, remaining(1), call);
     return await(call);
   }
 
@@ -194,8 +204,8 @@ final class SharedDeadlineCalls {
       return call.outcome.resultNow();
     }
     Throwable failure = call.outcome.exceptionNow();
-    if (failure instanceof IOException cause) {
-      throw new IOException(cause.getMessage(), cause);
+    if (failure instanceof IOException || failure instanceof CommitteeForkException) {
+      throw new IOException(failure.getMessage(), failure);
     }
     throw new IllegalStateException(failure);
   }
@@ -244,6 +254,14 @@ final class SharedDeadlineCalls {
   private static final class QueryCall extends Call<QueryOutcome> implements QueryListener {
     @Override
     public void onOutcome(QueryOutcome ended) {
+      outcome.complete(ended);
+    }
+  }
+
+  private static final class ConflictCall extends Call<ConflictOutcome>
+      implements ConflictListener {
+    @Override
+    public void onOutcome(ConflictOutcome ended) {
       outcome.complete(ended);
     }
   }

@@ -12,12 +12,13 @@ import io.meshpay.client.wallet.Wallet;
 import io.meshpay.client.wallet.WalletException;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.certificate.CertificateCheck;
+import io.meshpay.protocol.certificate.ThawCertificate;
 import io.meshpay.protocol.certificate.Verdict;
-import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.SignatureVerifier;
 import io.meshpay.protocol.crypto.Signer;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.order.Order;
+import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.order.WithdrawalOrder;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -39,7 +40,7 @@ final class WalletOperation {
   private final Wallet wallet;
   private final SharedDeadlineCalls calls;
   private final WalletReconciler reconciler;
-  private final Committee committee;
+
   private final SignatureVerifier verifier;
   private final LongSupplier epochMicros;
   private final Supplier<UUID> orderIds;
@@ -50,6 +51,7 @@ final class WalletOperation {
 
   private @Nullable String notice;
   private @Nullable Reception reception;
+  private UnfreezeResult.@Nullable Unfrozen unfrozen;
 
   WalletOperation(
       Wallet wallet,
@@ -61,7 +63,7 @@ final class WalletOperation {
     this.wallet = wallet;
     this.calls = calls;
     reconciler = new WalletReconciler(wallet, calls, resumeCommand);
-    committee = calls.committee();
+
     this.verifier = verifier;
     this.epochMicros = epochMicros;
     this.orderIds = orderIds;
@@ -75,7 +77,12 @@ final class WalletOperation {
   }
 
   PaymentResult pay(Signer signer, Draft draft) throws IOException, WalletException {
-    wallet.checkLedger(committee);
+    wallet.checkLedger(calls.committee());
+    if (wallet.view().thaw() != null) {
+      return refused(
+          "PAYMENT_PENDING",
+          "the account is being unfrozen; complete that first with: " + resumeCommand);
+    }
     PendingOrder pending = wallet.pendingOrder();
     if (pending != null) {
       Order order = pending.order();
@@ -116,6 +123,12 @@ final class WalletOperation {
 
   private PaymentResult pay(Signer signer, QueryOutcome.Answered account, Draft draft)
       throws IOException, WalletException {
+    int gateway = calls.committee().issuers().indexOf(wallet.account());
+    if (gateway >= 0 && calls.committee().isRetired(gateway)) {
+      return refused(
+          ErrorCode.UNKNOWN_GATEWAY.name(),
+          "this wallet belongs to a gateway that the committee has revoked, so it cannot pay. Nothing was signed; use another gateway");
+    }
     importExecuted(account);
     PaymentResult frozen = reconciler.frozen(account);
     if (frozen != null) {
@@ -123,11 +136,11 @@ final class WalletOperation {
     }
     Order unfinished = reconciler.unfinished(account);
     if (unfinished != null) {
-      wallet.adopt(committee, unfinished);
+      wallet.adopt(calls.committee(), unfinished);
       return refused(
           "PAYMENT_PENDING",
           "this account has a pending payment of "
-              + Wording.payment(committee, unfinished)
+              + Wording.payment(calls.committee(), unfinished)
               + ", which a copy of this wallet started; complete it first with: "
               + resumeCommand);
     }
@@ -136,7 +149,7 @@ final class WalletOperation {
       return refused(
           ErrorCode.WITHDRAWAL_UNDER_WAY.name(),
           "the withdrawal of "
-              + Wording.payment(committee, open.certificate().order())
+              + Wording.payment(calls.committee(), open.certificate().order())
               + " is still open; complete it first with: "
               + resumeCommand);
     }
@@ -148,7 +161,9 @@ final class WalletOperation {
     if (amount < 1 || available.compareTo(BigInteger.valueOf(amount)) < 0) {
       return refused(
           ErrorCode.INSUFFICIENT_BALANCE.name(),
-          "the account has " + Wording.amount(committee, draft.token(), available) + " available");
+          "the account has "
+              + Wording.amount(calls.committee(), draft.token(), available)
+              + " available");
     }
     long next = Math.max(wallet.nextSequenceNumber(), account.nextSequenceNumber());
     if (requiredSequenceNumber != null && requiredSequenceNumber != next) {
@@ -165,7 +180,7 @@ final class WalletOperation {
    */
   private @Nullable PaymentResult probe(int token) throws IOException {
     Order probe =
-        WithdrawalProbe.create(committee, wallet.account(), token, epochMicros.getAsLong());
+        WithdrawalProbe.create(calls.committee(), wallet.account(), token, epochMicros.getAsLong());
     return calls.pay(probe, Evidence.NONE, SharedDeadlineCalls.PaymentRecorder.NOTHING)
             instanceof PaymentOutcome.NoQuorum none
         ? new PaymentResult.NoQuorum(
@@ -184,7 +199,7 @@ final class WalletOperation {
       case Draft.Transfer payment ->
           wallet.sign(
               signer,
-              committee,
+              calls.committee(),
               next,
               orderIds.get(),
               payment.recipient(),
@@ -194,7 +209,7 @@ final class WalletOperation {
       case Draft.Withdrawal withdrawal ->
           wallet.signWithdrawal(
               signer,
-              committee,
+              calls.committee(),
               next,
               orderIds.get(),
               withdrawal.recipient(),
@@ -213,9 +228,9 @@ final class WalletOperation {
    */
   @Nullable SettlementOutcome settle(@Nullable Signer cancelling)
       throws IOException, WalletException {
-    wallet.checkLedger(committee);
+    wallet.checkLedger(calls.committee());
     if (cancelling != null) {
-      wallet.cancelWithdrawal(cancelling, committee);
+      wallet.cancelWithdrawal(cancelling, calls.committee());
     }
     if (wallet.openWithdrawal() == null) {
       return null;
@@ -237,16 +252,48 @@ final class WalletOperation {
     return refused(
         "PAYMENT_PENDING",
         "the payment of "
-            + Wording.payment(committee, order)
+            + Wording.payment(calls.committee(), order)
             + " is still pending; complete it first with: "
             + resumeCommand);
   }
 
+  UnfreezeResult planUnfreeze() throws IOException, WalletException {
+    return new UnfreezePlanner(wallet, calls, reconciler, resumeCommand).plan();
+  }
+
+  UnfreezeResult unfreeze(Signer signer, UnfreezeResult.Planned plan)
+      throws IOException, WalletException {
+    ThawOrder signed = plan.signed();
+    ThawOrder thaw =
+        signed == null
+            ? ThawOrder.sign(signer, calls.committee().signingContext(), plan.orders())
+            : signed;
+    return new ThawRunner(wallet, calls, resumeCommand).start(thaw);
+  }
+
+  /** Returns the unfreeze that this operation has resumed and finished, or null. */
+  UnfreezeResult.@Nullable Unfrozen unfrozen() {
+    return unfrozen;
+  }
+
   PaymentResult resume() throws IOException, WalletException {
-    wallet.checkLedger(committee);
+    wallet.checkLedger(calls.committee());
     PendingOrder pending = wallet.pendingOrder();
+    if (wallet.view().thaw() != null) {
+      ThawRunner runner = new ThawRunner(wallet, calls, resumeCommand);
+      UnfreezeResult result = runner.resume();
+      unfrozen = result instanceof UnfreezeResult.Unfrozen done ? done : null;
+      if (wallet.view().thaw() != null || unfrozen != null) {
+        return runner.resultFor(pending == null ? null : pending.order(), result);
+      }
+      // The thaw was dropped, because the account is no longer frozen.
+    }
     if (pending == null) {
       Certificate last = lastUnconfirmed();
+      if (last instanceof ThawCertificate) {
+        confirmEarlier(); // An imported thaw is no payment to report.
+        return resumeUnknown();
+      }
       return last == null ? resumeUnknown() : resumeUnconfirmed(last);
     }
     Certificate certificate = pending.certificate();
@@ -255,24 +302,33 @@ final class WalletOperation {
       return other != null ? other : vote(pending.order(), true);
     }
     checkOwn(certificate);
-    return result(calls.deliver(certificate, wallet.evidence(), new WalletRecorder(wallet)), true);
+    if (wasExecutedInEarlierEpoch(certificate)) {
+      wallet.finish(true);
+      return new PaymentResult.Confirmed(certificate, true);
+    }
+    PaymentOutcome outcome =
+        calls.deliver(certificate, wallet.evidence(), new WalletRecorder(wallet));
+    return conclude(pending.order(), outcome, true);
+  }
+
+  /**
+   * Returns whether the committee has used the sequence number of an own certificate of an earlier
+   * epoch. The wallet obtained it while that epoch was current, so no other order can have used the
+   * number, and no history is needed.
+   */
+  private boolean wasExecutedInEarlierEpoch(Certificate own) throws IOException {
+    return own.epoch() < calls.committee().epoch()
+        && !(own instanceof ThawCertificate)
+        && calls.query(wallet.account(), DIAGNOSIS_TIMEOUT_DIVISOR)
+            instanceof QueryOutcome.Answered account
+        && account.nextSequenceNumber() > own.order().sequenceNumber();
   }
 
   PaymentResult receive(Certificate receipt, String sale) throws IOException, WalletException {
-    Reception current = wallet.receive(committee, receipt, sale, epochMicros.getAsLong());
-    reception = current;
-    if (!current.isAccepted()) {
-      return refused("ALREADY_RECEIVED", Wording.alreadyReceived(committee, receipt, current));
-    }
-    if (current.isAcknowledged()) {
-      return new PaymentResult.Confirmed(receipt, true);
-    }
-    PaymentOutcome outcome =
-        calls.deliver(receipt, wallet.evidence(), SharedDeadlineCalls.PaymentRecorder.NOTHING);
-    if (outcome instanceof PaymentOutcome.Confirmed) {
-      wallet.acknowledged(receipt.order().digest());
-    }
-    return result(outcome, current.isRepeated());
+    ReceiptAcceptance acceptance = new ReceiptAcceptance(wallet, calls);
+    PaymentResult result = acceptance.receive(receipt, sale, epochMicros.getAsLong());
+    reception = acceptance.reception();
+    return result;
   }
 
   /**
@@ -292,9 +348,18 @@ final class WalletOperation {
     PaymentOutcome outcome = calls.pay(order, wallet.evidence(), new WalletRecorder(wallet));
     if (outcome instanceof PaymentOutcome.Refused refused
         && refused.code() == ErrorCode.SEQUENCE_TOO_HIGH
-        && reconciler.importSent(refused.detail(), order.sequenceNumber(), refused.detail()) > 0) {
+        && (reconciler.importSent(refused.detail(), order.sequenceNumber(), refused.detail()) > 0
+            || redeliverThawBefore(order))) {
       // The imported certificates can now be sent to the lagging authorities.
       outcome = calls.pay(order, wallet.evidence(), new WalletRecorder(wallet));
+    }
+    return conclude(order, outcome, isResumed);
+  }
+
+  private PaymentResult conclude(Order order, PaymentOutcome outcome, boolean isResumed)
+      throws IOException, WalletException {
+    if (outcome instanceof PaymentOutcome.Confirmed(ThawCertificate thaw, _)) {
+      return reconciler.onThawed(order, thaw);
     }
     if (outcome instanceof PaymentOutcome.Refused refused) {
       return switch (refused.code()) {
@@ -306,6 +371,16 @@ final class WalletOperation {
     return result(outcome, isResumed);
   }
 
+  /**
+   * A thaw that the wallet imported before it was final may have been dropped by a committee
+   * change.
+   */
+  private boolean redeliverThawBefore(Order order) throws IOException {
+    return wallet.evidence().sent(wallet.account(), order.sequenceNumber() - 1)
+            instanceof ThawCertificate thaw
+        && calls.deliverFirst(thaw, wallet.evidence()) instanceof PaymentOutcome.Confirmed;
+  }
+
   private void importExecuted(QueryOutcome.Answered account) throws IOException, WalletException {
     long next = account.nextSequenceNumber();
     reconciler.importSent(wallet.nextSequenceNumber(), next, next);
@@ -315,7 +390,7 @@ final class WalletOperation {
    * Imports a withdrawal that only the committee knows about. Returns false if no quorum responded.
    */
   boolean recoverWithdrawal() throws IOException, WalletException {
-    wallet.checkLedger(committee);
+    wallet.checkLedger(calls.committee());
     if (!(calls.query(wallet.account(), DIAGNOSIS_TIMEOUT_DIVISOR)
         instanceof QueryOutcome.Answered account)) {
       return false;
@@ -323,7 +398,7 @@ final class WalletOperation {
     if (wallet.pendingOrder() == null) {
       importExecuted(account);
       if (reconciler.unfinished(account) instanceof WithdrawalOrder order) {
-        wallet.adopt(committee, order);
+        wallet.adopt(calls.committee(), order);
       }
     }
     return true;
@@ -348,26 +423,39 @@ final class WalletOperation {
         if (unfinished == null) {
           return new PaymentResult.NothingPending();
         }
-        wallet.adopt(committee, unfinished);
+        wallet.adopt(calls.committee(), unfinished);
         return vote(unfinished, true);
       }
     }
   }
 
   private PaymentResult resumeUnconfirmed(Certificate last) throws IOException {
+    if (wasExecutedInEarlierEpoch(last)) {
+      wallet.confirmAll();
+      return new PaymentResult.Confirmed(last, true);
+    }
     PaymentOutcome outcome =
         calls.deliver(last, wallet.evidence(), SharedDeadlineCalls.PaymentRecorder.NOTHING);
     if (outcome instanceof PaymentOutcome.Confirmed) {
       wallet.confirmAll();
     }
-    return result(outcome, true);
+    return outcome instanceof PaymentOutcome.Refused refused
+        ? refused(
+            refused.code().name(),
+            "the committee rejects the payment of "
+                + Wording.payment(calls.committee(), last.order())
+                + ", which was certified in an earlier epoch: "
+                + refused.code().advice()
+                + ". Tell the committee's operator")
+        : result(outcome, true);
   }
 
   /** Delivers unacknowledged certificates to the committee before the next payment. */
   private void confirmEarlier() throws IOException {
     Certificate last = lastUnconfirmed();
     if (last != null
-        && calls.deliverFirst(last, wallet.evidence()) instanceof PaymentOutcome.Confirmed) {
+        && (wasExecutedInEarlierEpoch(last)
+            || calls.deliverFirst(last, wallet.evidence()) instanceof PaymentOutcome.Confirmed)) {
       wallet.confirmAll();
     }
   }
@@ -393,7 +481,7 @@ final class WalletOperation {
 
   private BigInteger available(QueryOutcome.Answered account, int token) {
     BigInteger balance = account.balance(token).subtract(notYetDebited(account, token));
-    return committee.issuers().contains(wallet.account())
+    return calls.committee().issuers().contains(wallet.account())
         ? balance.add(BigInteger.valueOf(Long.MAX_VALUE))
         : balance;
   }
@@ -438,10 +526,13 @@ final class WalletOperation {
   }
 
   private PaymentResult refused(PaymentOutcome.Refused refused) {
+    if (Wording.isOfFrozenAccount(refused.code())) {
+      return reconciler.frozen(refused.code());
+    }
     Order order = Objects.requireNonNull(wallet.pendingOrder()).order();
     String why =
         Wording.refusal(
-            committee,
+            calls.committee(),
             order,
             refused.code(),
             refused.detail(),
@@ -460,8 +551,11 @@ final class WalletOperation {
   }
 
   /** Verifies a certificate read from the wallet file, which is not trusted. */
-  private void checkOwn(Certificate certificate) throws WalletException {
-    Verdict verdict = new CertificateCheck(committee, verifier).check(certificate);
+  private void checkOwn(Certificate certificate) throws IOException, WalletException {
+    if (certificate.epoch() > calls.committee().epoch()) {
+      var _ = calls.query(wallet.account()); // Fetches the missing links.
+    }
+    Verdict verdict = new CertificateCheck(calls.committee(), verifier).checkAnyEpoch(certificate);
     if (!verdict.isValid()) {
       throw new WalletException(
           WalletException.Reason.DAMAGED,
@@ -478,6 +572,7 @@ final class WalletOperation {
     @Override
     public void ended(PaymentOutcome outcome) throws IOException {
       switch (outcome) {
+        case PaymentOutcome.Confirmed(ThawCertificate _, _) -> {} // The caller adopts the thaw.
         case PaymentOutcome.Confirmed _ -> wallet.finish(true);
         case PaymentOutcome.Certified _ -> wallet.finish(false);
         case PaymentOutcome.Refused _, PaymentOutcome.NoQuorum _ -> {}

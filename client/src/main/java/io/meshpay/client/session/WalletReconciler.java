@@ -5,11 +5,11 @@ import io.meshpay.client.flow.QueryOutcome;
 import io.meshpay.client.wallet.Wallet;
 import io.meshpay.client.wallet.WalletException;
 import io.meshpay.protocol.certificate.Certificate;
-import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.certificate.ThawCertificate;
+import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.order.Order;
 import java.io.IOException;
 import java.util.List;
-import java.util.NavigableMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,14 +19,14 @@ import org.jspecify.annotations.Nullable;
 final class WalletReconciler {
   private final Wallet wallet;
   private final SharedDeadlineCalls calls;
-  private final Committee committee;
+
   private final String resumeCommand;
   private @Nullable String notice;
 
   WalletReconciler(Wallet wallet, SharedDeadlineCalls calls, String resumeCommand) {
     this.wallet = wallet;
     this.calls = calls;
-    committee = calls.committee();
+
     this.resumeCommand = resumeCommand;
   }
 
@@ -48,20 +48,21 @@ final class WalletReconciler {
     if (first >= end) {
       return 0;
     }
-    NavigableMap<Long, Certificate> found =
-        new SentCertificateFetcher(calls, wallet.account()).fetch(first, end);
+    // A thaw with the first number brings payments of the number before it.
+    long from = first > 0 && calls.committee().requiresEpochs() ? first - 1 : first;
+    List<Certificate> found = new SentCertificateFetcher(calls, wallet.account()).fetch(from, end);
     return importSent(found, executedBelow);
   }
 
-  private int importSent(NavigableMap<Long, Certificate> found, long executedBelow)
+  private int importSent(List<Certificate> found, long executedBelow)
       throws IOException, WalletException {
-    int imported = wallet.takeIn(committee, List.copyOf(found.values()), executedBelow);
+    int imported = wallet.takeIn(calls.committee(), found, executedBelow);
     if (imported > 0) {
       notice =
           "imported "
               + (imported == 1 ? "a payment" : imported + " payments")
               + " of this account that the wallet did not know about, up to sequence number "
-              + found.lastKey()
+              + found.getLast().order().sequenceNumber()
               + ": either a copy of the wallet is in use, or it was restored from a backup."
               + " Use only one copy";
     }
@@ -88,7 +89,9 @@ final class WalletReconciler {
     boolean isFinished =
         wallet.pendingOrder() == null && account.nextSequenceNumber() < wallet.nextSequenceNumber();
     return account.isFrozen() && !isFinished
-        ? new PaymentResult.Refused("ACCOUNT_FROZEN", Wording.frozen(committee, account))
+        ? new PaymentResult.Refused(
+            "ACCOUNT_FROZEN",
+            Wording.frozen(calls.committee(), account, Wording.unfreezeCommand(resumeCommand)))
         : null;
   }
 
@@ -110,23 +113,54 @@ final class WalletReconciler {
   }
 
   private PaymentResult spent(Order order, long next) throws IOException, WalletException {
-    NavigableMap<Long, Certificate> found =
-        new SentCertificateFetcher(calls, wallet.account()).fetch(order.sequenceNumber(), next);
-    Certificate spent = found.remove(order.sequenceNumber());
+    long number = order.sequenceNumber();
+    List<Certificate> found =
+        new SentCertificateFetcher(calls, wallet.account()).fetch(number, next);
+    List<Certificate> later =
+        found.stream().filter(each -> each.order().sequenceNumber() > number).toList();
+    Certificate following =
+        later.isEmpty() || later.getFirst().order().sequenceNumber() > number + 1
+            ? null
+            : later.getFirst();
+    Certificate spent = found.size() == later.size() ? null : found.getFirst();
+    Certificate thawed = spent instanceof ThawCertificate ? spent : following;
+    if (thawed instanceof ThawCertificate thaw) {
+      PaymentResult result = onThawed(order, thaw);
+      if (wallet.pendingOrder() == null) {
+        importSent(later, next);
+      }
+      return result;
+    }
     if (spent != null && spent.order().equals(order)) {
       wallet.certified(spent);
       wallet.finish(true);
-      importSent(found, next);
+      importSent(later, next);
       return new PaymentResult.Confirmed(spent, true);
     }
-    if (spent != null) {
+    // An unknown order with the next number may be a thaw that has paid this order too.
+    boolean mayBeThawed =
+        following == null && next > number + 1 && calls.committee().requiresEpochs();
+    if (spent != null && !mayBeThawed) {
       wallet.supersede(spent, true);
-      importSent(found, next);
+      importSent(later, next);
       return numberSpent(order, spent.order());
     }
     wallet.supersede();
-    importSent(found, next);
+    importSent(later, next);
     return outcomeUnknown(order);
+  }
+
+  /** Ends the pending order after a copy of the wallet has unfrozen the account. */
+  PaymentResult onThawed(Order order, ThawCertificate thaw) throws IOException, WalletException {
+    ThawRunner runner = new ThawRunner(wallet, calls, resumeCommand);
+    UnfreezeResult result = runner.adopt(thaw);
+    if (result instanceof UnfreezeResult.Unfrozen) {
+      notice =
+          "a copy of this wallet has unfrozen the account, which paid "
+              + Wording.payments(calls.committee(), thaw.order().orders())
+              + ". Use only one copy";
+    }
+    return runner.resultFor(order, result);
   }
 
   private PaymentResult numberSpent(Order order, Order by) {
@@ -135,9 +169,9 @@ final class WalletReconciler {
         "sequence number "
             + order.sequenceNumber()
             + " of this account was used by another payment, of "
-            + Wording.payment(committee, by)
+            + Wording.payment(calls.committee(), by)
             + ", which a copy of this wallet started and which is now in the history; "
-            + Wording.payment(committee, order)
+            + Wording.payment(calls.committee(), order)
             + " was not paid: repeat the payment if you still want to make it");
   }
 
@@ -149,7 +183,7 @@ final class WalletReconciler {
             + " of this account was used, either by this payment or by one from a copy of"
             + " this wallet; before you pay again, ask the payee whether they received the"
             + " payment of "
-            + Wording.payment(committee, order));
+            + Wording.payment(calls.committee(), order));
   }
 
   /**
@@ -203,23 +237,37 @@ final class WalletReconciler {
     }
   }
 
-  private PaymentResult finish(Order other, Order instead) throws IOException {
+  private PaymentResult finish(Order other, Order instead) throws IOException, WalletException {
     return switch (calls.pay(other, wallet.evidence(), new ReplacementRecorder(wallet))) {
+      case PaymentOutcome.Confirmed(ThawCertificate thaw, _) -> onThawed(instead, thaw);
       case PaymentOutcome.Confirmed _, PaymentOutcome.Certified _ -> numberSpent(instead, other);
       case PaymentOutcome.NoQuorum none ->
           new PaymentResult.NoQuorum(
               none.votedPower(), none.quorum(), none.answers(), staysPending());
+      case PaymentOutcome.Refused refused when Wording.isOfFrozenAccount(refused.code()) ->
+          frozen(refused.code());
       case PaymentOutcome.Refused refused ->
           new PaymentResult.Refused(
               refused.code().name(),
               "the payment of "
-                  + Wording.payment(committee, other)
+                  + Wording.payment(calls.committee(), other)
                   + ", which a copy of this wallet started and which must be completed first,"
                   + " was rejected: "
                   + refused.code().advice()
                   + ". "
                   + staysPending());
     };
+  }
+
+  /** Returns the rejection for an order that authorities refuse until the account is unfrozen. */
+  PaymentResult frozen(ErrorCode code) {
+    return new PaymentResult.Refused(
+        "ACCOUNT_FROZEN",
+        (code == ErrorCode.THAW_PENDING
+                ? "a copy of this wallet has started to unfreeze the account"
+                : "this account is frozen: copies of this wallet signed several payments with one sequence number")
+            + ". The payment stays pending. To unfreeze the account, run: "
+            + Wording.unfreezeCommand(resumeCommand));
   }
 
   private String staysPending() {
@@ -230,12 +278,15 @@ final class WalletReconciler {
   private record ReplacementRecorder(Wallet wallet) implements SharedDeadlineCalls.PaymentRecorder {
     @Override
     public void certified(Certificate certificate) throws IOException {
-      wallet.supersede(certificate, false);
+      // After a committee change, the order may be certified a second time.
+      if (wallet.pendingOrder() != null) {
+        wallet.supersede(certificate, false);
+      }
     }
 
     @Override
     public void ended(PaymentOutcome outcome) throws IOException {
-      if (outcome instanceof PaymentOutcome.Confirmed) {
+      if (outcome instanceof PaymentOutcome.Confirmed && wallet.pendingOrder() == null) {
         wallet.confirmAll();
       }
     }

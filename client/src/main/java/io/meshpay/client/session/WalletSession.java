@@ -6,6 +6,7 @@ import io.meshpay.client.wallet.Reception;
 import io.meshpay.client.wallet.Wallet;
 import io.meshpay.client.wallet.WalletException;
 import io.meshpay.protocol.certificate.Certificate;
+import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.SignatureVerifier;
 import io.meshpay.protocol.crypto.SignatureVerifiers;
 import io.meshpay.protocol.crypto.Signer;
@@ -141,10 +142,39 @@ public final class WalletSession {
 
   /**
    * Completes the pending payment, and delivers any certificates that the committee has not
-   * acknowledged.
+   * acknowledged. It also completes an interrupted unfreeze: the result then describes the pending
+   * payment, if any, and {@link #unfrozen} has the others.
    */
   public PaymentResult resume() throws IOException, WalletException {
     return begin().resume();
+  }
+
+  /**
+   * Finds out whether conflicting payments have frozen the account, and what unfreezing it would
+   * pay. Signs nothing.
+   *
+   * @return never {@link UnfreezeResult.Unfrozen}
+   */
+  public UnfreezeResult planUnfreeze() throws IOException, WalletException {
+    return begin().planUnfreeze();
+  }
+
+  /**
+   * Unfreezes the account by paying every payment of the plan. The thaw is stored before it is
+   * sent, and {@link #resume} completes it after a failure.
+   *
+   * @param signer the wallet's key
+   * @param plan a result of {@link #planUnfreeze}, to which the owner has agreed
+   * @return {@link UnfreezeResult.Unfrozen} or {@link UnfreezeResult.Failed}
+   */
+  public UnfreezeResult unfreeze(Signer signer, UnfreezeResult.Planned plan)
+      throws IOException, WalletException {
+    return begin().unfreeze(signer, plan);
+  }
+
+  /** Returns the unfreeze that the last {@link #resume} has finished, or null. */
+  public UnfreezeResult.@Nullable Unfrozen unfrozen() {
+    return last == null ? null : last.unfrozen();
   }
 
   /** Like {@link #receive(Certificate, String)}, without a sale. */
@@ -157,6 +187,10 @@ public final class WalletSession {
    * already redeemed, the result is {@link PaymentResult.Refused} with the code {@code
    * ALREADY_RECEIVED}.
    *
+   * <p>A receipt of an earlier epoch is recorded only after the current committee has confirmed it,
+   * because retired keys may have leaked. Otherwise the result is {@link PaymentResult.NoQuorum},
+   * or {@link PaymentResult.Refused} with the code {@code NOT_VALID}.
+   *
    * @param certificate a valid certificate that credits this wallet
    * @param sale identifies the purchase; repeating the call with the same sale gives the same
    *     result. If empty, the receipt is rejected as a duplicate once a quorum has acknowledged it
@@ -164,6 +198,21 @@ public final class WalletSession {
   public PaymentResult receive(Certificate certificate, String sale)
       throws IOException, WalletException {
     return begin().receive(certificate, sale);
+  }
+
+  /**
+   * Checks online that a receipt of an earlier epoch is genuine, unless the wallet knows that.
+   *
+   * @return null if the payment can be relied on, otherwise the reason why not
+   */
+  @Nullable PaymentResult checkEarlierEpoch(Certificate receipt)
+      throws IOException, WalletException {
+    return new ReceiptAcceptance(wallet, calls.begin()).check(receipt);
+  }
+
+  /** Returns the newest committee that the session knows. It may change during any call. */
+  public Committee committee() {
+    return calls.committee();
   }
 
   /** Returns the prior state of the receipt if the last call received one, or null otherwise. */

@@ -28,10 +28,26 @@ final class WithdrawalSettler {
       return null;
     }
     Settlement receipt = open.receipt();
+    if (receipt != null && isRevoked(receipt)) {
+      // Authorities that have this receipt return it again. Otherwise they would never accept it.
+      wallet.discardReceipt();
+      receipt = null;
+    }
     WalletSettlementRecorder recorder = new WalletSettlementRecorder(wallet);
-    return receipt == null
-        ? calls.settle(open.certificate(), wallet.view().cancellation(), recorder)
-        : calls.deliver(receipt, recorder);
+    SettlementOutcome outcome =
+        receipt == null
+            ? calls.settle(open.certificate(), wallet.view().cancellation(), recorder)
+            : calls.deliver(receipt, recorder);
+    if (outcome instanceof SettlementOutcome.Receipted unconfirmed
+        && isRevoked(unconfirmed.receipt())) {
+      wallet.discardReceipt();
+      return new SettlementOutcome.NoReceipt(unconfirmed.answers());
+    }
+    return outcome;
+  }
+
+  private boolean isRevoked(Settlement receipt) {
+    return calls.committee().isRetired(receipt.gateway());
   }
 
   private record WalletSettlementRecorder(Wallet wallet)

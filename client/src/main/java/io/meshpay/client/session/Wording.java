@@ -4,6 +4,7 @@ import io.meshpay.client.flow.QueryOutcome;
 import io.meshpay.client.wallet.Reception;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.certificate.Certificate;
+import io.meshpay.protocol.certificate.ThawCertificate;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.error.ErrorCode;
@@ -17,9 +18,17 @@ import java.math.BigInteger;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Formats amounts, payments and rejections for messages to users. */
 public final class Wording {
+  static final String UNFREEZE_DISABLED =
+      "this committee has not enabled unfreezing. Ask its operator to run \"meshpay committee change\", which enables it, and then unfreeze the account";
+
+  private static final String UNFREEZE_COMMAND = "meshpay wallet unfreeze";
+  private static final Pattern RESUME = Pattern.compile("( wallet )resume");
+
   private Wording() {}
 
   /** Formats an amount with its symbol, such as {@code 12.50 USD}. */
@@ -55,32 +64,59 @@ public final class Wording {
     };
   }
 
+  /** Formats several payments. */
+  public static String payments(Committee committee, List<? extends Order> orders) {
+    return String.join("; ", orders.stream().map(order -> payment(committee, order)).toList());
+  }
+
   /** Explains why an account is frozen and what its owner can do. */
   public static String frozen(Committee committee, QueryOutcome.Answered account) {
+    return frozen(committee, account, UNFREEZE_COMMAND);
+  }
+
+  /** Like {@link #frozen(Committee, QueryOutcome.Answered)}, with the exact command to run. */
+  public static String frozen(
+      Committee committee, QueryOutcome.Answered account, String unfreezeCommand) {
     List<Order> rivals =
         account.pendingOrders().stream()
             .filter(order -> order.sequenceNumber() == account.nextSequenceNumber())
             .toList();
+    // Orders that were carried over from an earlier epoch may not all be listed.
+    boolean areKnown = rivals.size() > 1;
     return "this account is frozen: "
-        + rivals.size()
+        + (areKnown ? rivals.size() : "several")
         + " payments were signed with sequence number "
         + account.nextSequenceNumber()
-        + " by copies of this wallet ("
-        + String.join("; ", rivals.stream().map(order -> payment(committee, order)).toList())
-        + "), and the authorities' votes are split between these payments, so none can"
-        + " complete. Nobody was paid, and the account can no longer pay. Its balance and any"
-        + " further incoming payments stay in the account. Keep this wallet file, but use a"
-        + " new wallet from now on. Contact the committee's operator: a new committee can pay"
-        + " the money out";
+        + " by copies of this wallet"
+        + (areKnown ? " (" + payments(committee, rivals) + ")" : "")
+        + ", and the authorities' votes are split between these payments, so none can complete. The account keeps its balance and still receives payments, but cannot pay until it is unfrozen, which pays all of them. "
+        + (committee.requiresEpochs() ? "Run: " : "However, " + UNFREEZE_DISABLED + " with: ")
+        + unfreezeCommand;
+  }
+
+  /** Returns whether authorities refuse an order with this code until the account is unfrozen. */
+  static boolean isOfFrozenAccount(ErrorCode code) {
+    return code == ErrorCode.SEVERAL_CARRIED || code == ErrorCode.THAW_PENDING;
+  }
+
+  /** Derives the command that unfreezes the account from the one that resumes its payments. */
+  static String unfreezeCommand(String resumeCommand) {
+    Matcher resume = RESUME.matcher(resumeCommand);
+    if (resume.find()) {
+      return resume.replaceFirst("$1unfreeze");
+    }
+    return resumeCommand.startsWith("MeshPay.") ? "MeshPay.unfreeze" : UNFREEZE_COMMAND;
   }
 
   /** Explains why a receipt failed verification. */
   public static String invalid(Committee committee, Certificate certificate, ErrorCode code) {
+    if (certificate instanceof ThawCertificate) {
+      return "it is the certificate of an unfreeze, which is no proof of payment; ask the payer for the payment's own receipt";
+    }
     Order order = certificate.order();
     return switch (code) {
       case WRONG_EPOCH ->
-          ("it is from epoch %d, but this committee file is for epoch %d; use the"
-                  + " committee file of the receipt's epoch")
+          ("it claims to be from epoch %d, which this committee file (epoch %d) does not cover, and no authority has supplied that epoch. Check the network, or get the newest committee file")
               .formatted(certificate.epoch(), committee.epoch());
       case UNKNOWN_TOKEN -> "it uses a token that the committee does not have";
       case INVALID_AMOUNT ->
@@ -89,6 +125,12 @@ public final class Wording {
       case SEQUENCE_ALREADY_USED -> order.sequenceNumber() + " is not a valid sequence number";
       default -> "it is corrupt, or from another committee";
     };
+  }
+
+  /** Explains that a valid receipt of an earlier epoch does not suffice for a new sale. */
+  public static String earlierEpoch(Committee committee, Certificate certificate) {
+    return ("this receipt is valid for epoch %d, but the committee is now in epoch %d, and retired keys may have leaked. Before you accept it as a new payment, check it online with \"wallet receive\"")
+        .formatted(certificate.epoch(), committee.epoch());
   }
 
   /** Explains that a receipt is not for the expected amount. */

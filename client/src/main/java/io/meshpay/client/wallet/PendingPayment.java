@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A signed payment whose success has not been reported to the user yet.
  *
- * @param committeeId the committee that it was signed for; no other committee can accept it
+ * @param committeeId the genesis committee that it was signed for; only that committee and its
+ *     successors can accept it
  * @param order the exact order that may already have been sent
  * @param certificate its certificate, once there is one
  */

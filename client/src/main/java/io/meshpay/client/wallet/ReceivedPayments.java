@@ -58,7 +58,7 @@ final class ReceivedPayments {
   }
 
   private void append(Committee committee, List<byte[]> entries) throws IOException {
-    files.append(entries, files.document().withLedger(committee.genesisDigest()));
+    files.append(entries, files.document().withLedger(committee.ledgerId()));
   }
 
   /** Records that a quorum has acknowledged a received certificate. */

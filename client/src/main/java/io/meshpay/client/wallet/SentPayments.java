@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
 import org.agrona.collections.LongHashSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Persists a wallet's outgoing payments. It stores the pending order from the moment it is signed
@@ -35,9 +36,9 @@ final class SentPayments {
     long next = Math.max(document().nextSequenceNumber(), order.sequenceNumber() + 1);
     files.replace(
         document()
-            .withLedger(committee.genesisDigest())
+            .withLedger(committee.ledgerId())
             .withNextSequenceNumber(next)
-            .withPending(new PendingOrder(committee.id(), order, null)));
+            .withPending(new PendingOrder(committee.genesisId(), order, null)));
   }
 
   void requireNonePending() {
@@ -125,7 +126,7 @@ final class SentPayments {
   }
 
   /** Persists the open withdrawal's receipt. The change is durable when this method returns. */
-  void receipted(Settlement receipt) throws IOException {
+  void receipted(@Nullable Settlement receipt) throws IOException {
     OpenWithdrawal open = requireOpen();
     files.replace(document().withWithdrawal(new OpenWithdrawal(open.certificate(), receipt)));
   }
@@ -191,7 +192,7 @@ final class SentPayments {
       files.append(
           missing.stream().map(sent -> HistoryFormat.encode(new HistoryEntry.Sent(sent))).toList(),
           updated
-              .withLedger(committee.genesisDigest())
+              .withLedger(committee.ledgerId())
               .withNextSequenceNumber(next)
               .withUnconfirmedFrom(unconfirmed));
     }

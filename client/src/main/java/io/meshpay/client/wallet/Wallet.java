@@ -121,6 +121,11 @@ public final class Wallet implements AutoCloseable {
     return files.document().pending();
   }
 
+  /** Returns the operations that persist an unfreeze. See {@link WalletView#thaw} for its state. */
+  public WalletThaw thaws() {
+    return new WalletThaw(files);
+  }
+
   /** Returns the certified withdrawal that is not known to have ended, or null. */
   public @Nullable OpenWithdrawal openWithdrawal() {
     return files.document().withdrawal();
@@ -228,6 +233,11 @@ public final class Wallet implements AutoCloseable {
 
   private long nextNumber(Committee committee, long least) throws WalletException {
     checkLedger(committee);
+    if (files.document().thaw() != null) {
+      throw new WalletException(
+          Reason.UNSUITABLE,
+          "the account is being unfrozen, so nothing else can be signed; finish that with \"wallet resume\"");
+    }
     sent.requireNonePending();
     return Math.max(files.document().nextSequenceNumber(), least);
   }
@@ -286,6 +296,11 @@ public final class Wallet implements AutoCloseable {
    */
   public void receipted(Settlement receipt) throws IOException {
     sent.receipted(receipt);
+  }
+
+  /** Discards the open withdrawal's receipt, so that another gateway can end the withdrawal. */
+  public void discardReceipt() throws IOException {
+    sent.receipted(null);
   }
 
   /**
@@ -429,6 +444,12 @@ public final class Wallet implements AutoCloseable {
     }
     checkLedger(committee);
     return received.redeem(committee, certificate, sale, nowMicros);
+  }
+
+  /** Returns the state that a receipt would have if it were presented now, and records nothing. */
+  public Reception reception(Certificate certificate, String sale)
+      throws IOException, WalletException {
+    return files.history().search(certificate).reception(sale);
   }
 
   /**

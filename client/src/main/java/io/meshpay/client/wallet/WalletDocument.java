@@ -5,6 +5,7 @@ import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.buffer.Buffers;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.certificate.Receipt;
+import io.meshpay.protocol.certificate.ThawCertificate;
 import io.meshpay.protocol.certificate.WithdrawalCertificate;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.KeyDocument;
@@ -12,6 +13,7 @@ import io.meshpay.protocol.crypto.KeyDocumentException;
 import io.meshpay.protocol.layout.MalformedMessageException;
 import io.meshpay.protocol.message.Settlement;
 import io.meshpay.protocol.order.Order;
+import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.protocol.sbe.OrderKind;
 import io.meshpay.protocol.value.Digest;
@@ -44,12 +46,15 @@ import tools.jackson.databind.node.ObjectNode;
  * "pending": {"committee": id, "order": base64url, "certificate": receipt text, optional}
  * "withdrawal": {"certificate": receipt text, "receipt": base64url, optional}, for the
  *               certified withdrawal that has not ended; absent for none
- * "cancellation": {"order": digest, "signature": hex}, while a cancelled withdrawal has no receipt
+ * "cancellation": {"order": digest, "signature": hex}, until a cancelled withdrawal has ended
+ * "thaw": {"order": base64url, "certificate": receipt text, optional}, while the account is
+ *         being unfrozen
  * </pre>
  *
  * <p>A wallet with an unfinished withdrawal has version 2, because earlier releases would lose the
  * withdrawal. A wallet with a cancellation has version 3, because earlier releases would have the
- * withdrawal paid out.
+ * withdrawal paid out. A wallet with a thaw has version 4, because earlier releases would sign
+ * another order with its sequence number.
  *
  * @param keyDocument the text of the key document
  * @param account the public key in the key document
@@ -64,11 +69,13 @@ record WalletDocument(
     HistoryLoss loss,
     @Nullable PendingOrder pending,
     @Nullable OpenWithdrawal withdrawal,
-    @Nullable Cancellation cancellation) {
+    @Nullable Cancellation cancellation,
+    @Nullable PendingThaw thaw) {
   private static final String FORMAT = "meshpay-wallet";
   private static final int VERSION = 1;
   private static final int VERSION_WITH_WITHDRAWAL = 2;
   private static final int VERSION_WITH_CANCELLATION = 3;
+  private static final int VERSION_WITH_THAW = 4;
   private static final List<OrderKind> KINDS = List.of(OrderKind.TRANSFER, OrderKind.WITHDRAWAL);
   private static final JsonMapper JSON =
       JsonMapper.builder().enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build();
@@ -83,6 +90,7 @@ record WalletDocument(
         null,
         0,
         HistoryLoss.NONE,
+        null,
         null,
         null,
         null);
@@ -100,7 +108,8 @@ record WalletDocument(
         loss,
         pending,
         withdrawal,
-        cancellation);
+        cancellation,
+        thaw);
   }
 
   /** Returns a copy with another next sequence number. */
@@ -115,7 +124,8 @@ record WalletDocument(
         loss,
         pending,
         withdrawal,
-        cancellation);
+        cancellation,
+        thaw);
   }
 
   /** Returns a copy with another first unconfirmed sequence number. */
@@ -130,7 +140,8 @@ record WalletDocument(
         loss,
         pending,
         withdrawal,
-        cancellation);
+        cancellation,
+        thaw);
   }
 
   /** Returns a copy with another history length. */
@@ -145,7 +156,8 @@ record WalletDocument(
         loss,
         pending,
         withdrawal,
-        cancellation);
+        cancellation,
+        thaw);
   }
 
   /** Returns a copy with another record of history loss. */
@@ -160,7 +172,8 @@ record WalletDocument(
         other,
         pending,
         withdrawal,
-        cancellation);
+        cancellation,
+        thaw);
   }
 
   /** Returns a copy with another pending order. */
@@ -175,7 +188,8 @@ record WalletDocument(
         loss,
         other,
         withdrawal,
-        cancellation);
+        cancellation,
+        thaw);
   }
 
   /** Returns a copy with another open withdrawal. */
@@ -190,7 +204,8 @@ record WalletDocument(
         loss,
         pending,
         other,
-        cancellation);
+        cancellation,
+        thaw);
   }
 
   /** Returns a copy with a cancellation. */
@@ -205,6 +220,23 @@ record WalletDocument(
         loss,
         pending,
         withdrawal,
+        other,
+        thaw);
+  }
+
+  /** Returns a copy with another unfinished thaw. */
+  WalletDocument withThaw(@Nullable PendingThaw other) {
+    return new WalletDocument(
+        keyDocument,
+        account,
+        ledger,
+        nextSequenceNumber,
+        unconfirmedFrom,
+        historyBytes,
+        loss,
+        pending,
+        withdrawal,
+        cancellation,
         other);
   }
 
@@ -219,9 +251,11 @@ record WalletDocument(
   /** Returns the cancellation of the undecided withdrawal, or null. */
   @Nullable Cancellation activeCancellation() {
     WithdrawalOrder order = undecidedWithdrawal();
-    return cancellation != null && order != null && order.digest().equals(cancellation.order())
-        ? cancellation
-        : null;
+    return order != null && isCancelled(order) ? cancellation : null;
+  }
+
+  private boolean isCancelled(WithdrawalOrder order) {
+    return cancellation != null && order.digest().equals(cancellation.order());
   }
 
   /**
@@ -230,7 +264,7 @@ record WalletDocument(
    * @param name the wallet's name in messages
    */
   void checkLedger(Committee committee, String name) throws WalletException {
-    if (ledger != null && !ledger.equals(committee.genesisDigest())) {
+    if (ledger != null && !ledger.equals(committee.ledgerId())) {
       throw new WalletException(
           Reason.UNSUITABLE,
           "the wallet "
@@ -238,7 +272,7 @@ record WalletDocument(
               + " belongs to a different ledger than this committee; use the committee file"
               + " that you used with this wallet before, or create a new wallet");
     }
-    if (pending != null && !pending.committeeId().equals(committee.id())) {
+    if (pending != null && !pending.committeeId().equals(committee.genesisId())) {
       throw new WalletException(
           Reason.UNSUITABLE,
           "the wallet's pending payment was signed for another committee; use the committee file"
@@ -281,17 +315,32 @@ record WalletDocument(
         node.put("receipt", Base64.getUrlEncoder().encodeToString(receipt.block()));
       }
     }
-    Cancellation active = activeCancellation();
+    // Kept after a receipt too, because a revoked gateway's receipt may have to be discarded.
+    Cancellation active =
+        withdrawal != null && isCancelled(withdrawal.certificate().order())
+            ? cancellation
+            : activeCancellation();
     if (active != null) {
       root.putObject("cancellation")
           .put("order", active.order().toHex())
           .put("signature", active.signature().toHex());
+    }
+    if (thaw != null) {
+      ObjectNode node = root.putObject("thaw");
+      node.put("order", Base64.getUrlEncoder().encodeToString(thaw.order().toBytes()));
+      Certificate certificate = thaw.certificate();
+      if (certificate != null) {
+        node.put("certificate", new Receipt(certificate).text());
+      }
     }
     String text = JSON.writerWithDefaultPrettyPrinter().writeValueAsString(root) + "\n";
     return text.getBytes(StandardCharsets.UTF_8);
   }
 
   private int version() {
+    if (thaw != null) {
+      return VERSION_WITH_THAW;
+    }
     if (activeCancellation() != null) {
       return VERSION_WITH_CANCELLATION;
     }
@@ -312,7 +361,7 @@ record WalletDocument(
         throw new WalletException(Reason.DAMAGED, "it is not a MeshPay wallet");
       }
       int version = root.path("version").asInt(0);
-      if (version > VERSION_WITH_CANCELLATION) {
+      if (version > VERSION_WITH_THAW) {
         throw new WalletException(
             Reason.DAMAGED, "it was written by a newer version of MeshPay; upgrade to open it");
       }
@@ -351,12 +400,34 @@ record WalletDocument(
         root.has("historyLoss") ? loss(root.path("historyLoss")) : HistoryLoss.NONE,
         root.has("pending") ? pending(root.path("pending")) : null,
         root.has("withdrawal") ? withdrawal(root.path("withdrawal")) : null,
-        root.has("cancellation") ? cancellation(root.path("cancellation")) : null);
+        root.has("cancellation") ? cancellation(root.path("cancellation")) : null,
+        root.has("thaw") ? thaw(root.path("thaw"), account) : null);
   }
 
   private static Cancellation cancellation(JsonNode node) {
     return new Cancellation(
         Digest.fromHex(text(node, "order")), Signature.fromHex(text(node, "signature")));
+  }
+
+  private static PendingThaw thaw(JsonNode node, PublicKey account)
+      throws MalformedMessageException {
+    byte[] bytes = Base64.getUrlDecoder().decode(text(node, "order"));
+    if (bytes.length != ThawOrder.BYTES) {
+      throw new IllegalArgumentException(
+          "the thaw has an invalid length of " + bytes.length + " bytes");
+    }
+    ThawOrder order = ThawOrder.read(Buffers.of(bytes), 0);
+    if (!order.payer().equals(account)) {
+      throw new IllegalArgumentException("the thaw belongs to another account");
+    }
+    if (!node.has("certificate")) {
+      return new PendingThaw(order, null);
+    }
+    if (certificate(text(node, "certificate")) instanceof ThawCertificate certificate
+        && certificate.order().equals(order)) {
+      return new PendingThaw(order, certificate);
+    }
+    throw new IllegalArgumentException("the thaw's certificate is for another order");
   }
 
   private static HistoryLoss loss(JsonNode node) {

@@ -44,7 +44,7 @@ final class WalletFiles implements AutoCloseable {
       WalletFiles files = new WalletFiles(storage, read(storage));
       files.findHistoryEnd();
       files.detectLoss();
-      if (files.document.pending() != null) {
+      if (files.document.pending() != null || files.document.thaw() != null) {
         // The order is about to be sent, so its sequence number must be durable.
         files.replace(files.document);
       }

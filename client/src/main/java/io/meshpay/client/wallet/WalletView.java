@@ -38,6 +38,11 @@ public final class WalletView {
     return document.pending();
   }
 
+  /** Returns the unfinished thaw that unfreezes the account, or null. */
+  public @Nullable PendingThaw thaw() {
+    return document.thaw();
+  }
+
   /** Returns the signed withdrawal that has no gateway receipt yet, or null. */
   public @Nullable WithdrawalOrder undecidedWithdrawal() {
     return document.undecidedWithdrawal();

@@ -74,7 +74,7 @@ final class CreditSession implements AutoCloseable {
     guard =
         new LedgerGuard(
             ledger,
-            new MeshAccountReader(committee, connection.calls()),
+            new MeshAccountReader(connection.calls()),
             RollbackMarker.beside(ledgerOptions.wallet),
             address);
   }
@@ -83,6 +83,8 @@ final class CreditSession implements AutoCloseable {
   static CreditSession open(
       LedgerOptions ledgerOptions, GatewayMeshOptions mesh, Committee committee, PrintWriter err)
       throws CommandFailure, IOException, WalletException, LedgerException {
+    GatewayMeshOptions.requireActive(
+        committee, GatewayMeshOptions.gatewayAccount(committee, ledgerOptions.wallet));
     MeshPay wallet = mesh.openIfFree(ledgerOptions.wallet, committee);
     CreditSession session = null;
     boolean isOpen = false;
@@ -126,7 +128,7 @@ final class CreditSession implements AutoCloseable {
       return paid;
     }
     DepositProcessor depositor =
-        new DepositProcessor(ledger, IssuerAccount.of(own), committee, guard);
+        new DepositProcessor(ledger, IssuerAccount.of(own), own::committee, guard);
     return paid + new CreditPaymentRunner(ledgerOptions, mesh, progress).run(depositor, isRequired);
   }
 

@@ -71,7 +71,7 @@ final class GatewayCredit extends GatewaySubcommand {
 
   @Override
   int run(Output output) throws CommandFailure, IOException, WalletException, LedgerException {
-    Committee committee = mesh.committee.read();
+    Committee committee = mesh.newestCommittee();
     CreditInput incoming = list.read(committee, tokenOption);
     if (incoming.isStatement()) {
       requireNoListOptions();

@@ -12,6 +12,7 @@ import io.meshpay.client.session.ClientCalls;
 import io.meshpay.client.wallet.DiskWalletStorage;
 import io.meshpay.client.wallet.Wallet;
 import io.meshpay.client.wallet.WalletException;
+import io.meshpay.gateway.service.RunningGateway;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.protocol.value.PublicKey;
@@ -90,11 +91,38 @@ final class GatewayMeshOptions {
   /** Returns the account of a gateway's wallet, even if the wallet is encrypted or in use. */
   static PublicKey gatewayAccount(Committee members, Path wallet)
       throws IOException, CommandFailure, WalletException {
+    PublicKey account = account(wallet);
+    requireGateway(members, account, wallet);
+    return account;
+  }
+
+  static PublicKey account(Path wallet) throws IOException, WalletException {
     try (DiskWalletStorage storage = new DiskWalletStorage(wallet)) {
-      PublicKey account = Wallet.view(storage).account();
-      requireGateway(members, account, wallet);
-      return account;
+      return Wallet.view(storage).account();
     }
+  }
+
+  /** Rejects a gateway that the committee has revoked. */
+  static void requireActive(Committee members, PublicKey gateway) throws CommandFailure {
+    int index = members.issuers().indexOf(gateway);
+    if (members.isRetired(index)) {
+      throw revoked(RunningGateway.revocation(members, index));
+    }
+  }
+
+  /**
+   * Returns the failure of a revoked gateway. Its exit code tells a supervisor not to restart it.
+   */
+  static CommandFailure revoked(String message) {
+    return CommandFailure.input("GATEWAY_REVOKED", message);
+  }
+
+  /**
+   * Returns the newest committee. Gateway commands ask for it first, because a change may have
+   * added tokens and gateways that the ledger mentions, or revoked this gateway.
+   */
+  Committee newestCommittee() throws CommandFailure, IOException {
+    return committee.read(network, _ -> false);
   }
 
   /** Rejects an account that is not a gateway of the committee. */

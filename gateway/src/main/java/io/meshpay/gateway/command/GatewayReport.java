@@ -7,6 +7,7 @@ import io.meshpay.client.command.CommitteePages;
 import io.meshpay.client.command.Connection;
 import io.meshpay.client.command.DayOption;
 import io.meshpay.client.command.Output;
+import io.meshpay.client.flow.HistoryOutcome;
 import io.meshpay.client.wallet.WalletException;
 import io.meshpay.client.wallet.WalletException.Reason;
 import io.meshpay.gateway.deposit.DepositProcessor;
@@ -80,7 +81,7 @@ final class GatewayReport extends GatewaySubcommand {
 
   @Override
   int run(Output output) throws CommandFailure, IOException, WalletException, LedgerException {
-    Committee committee = mesh.committee.read();
+    Committee committee = mesh.newestCommittee();
     LocalDate date = day.dateOrToday();
     List<String> problems = new ArrayList<>();
     List<Payee> payees = payees(output, committee, problems);
@@ -154,11 +155,21 @@ final class GatewayReport extends GatewaySubcommand {
         TakingsQuery query =
             new TakingsQuery(
                 committee,
-                (request, isWanted) -> CommitteePages.ask(connection.calls(), request, isWanted),
+                (request, isWanted) -> {
+                  HistoryOutcome page = CommitteePages.ask(connection.calls(), request, isWanted);
+                  // Authority indexes of another epoch would mislead the query.
+                  return connection.committee().epoch() == committee.epoch()
+                      ? page
+                      : new HistoryOutcome.NoAnswer(List.of());
+                },
                 TimeUnit.MILLISECONDS.toMicros(millis(date)),
                 TimeUnit.MILLISECONDS.toMicros(millis(date.plusDays(1))));
         for (Payee each : payees) {
           takings.add(query.query(each));
+          if (connection.committee().epoch() != committee.epoch()) {
+            throw CommandFailure.noQuorum(
+                "the committee changed while the takings were queried; run the report again");
+          }
         }
       }
     }
@@ -177,7 +188,7 @@ final class GatewayReport extends GatewaySubcommand {
       throws CommandFailure, IOException, WalletException, LedgerException {
     List<String> problems = new ArrayList<>();
     try (MeshPay meshpay = mesh.open(ledgerOptions.wallet, committee)) {
-      new DepositProcessor(ledger, IssuerAccount.of(meshpay), committee).recordRefunds();
+      new DepositProcessor(ledger, IssuerAccount.of(meshpay), meshpay::committee).recordRefunds();
       if (date.equals(LocalDate.now(day.zoneOfDay()))) {
         DiscrepancyChecker findings = new DiscrepancyChecker(committee);
         List<Turnover> booked = ledger.turnoverOf(meshpay.address());

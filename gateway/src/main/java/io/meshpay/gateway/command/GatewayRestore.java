@@ -102,7 +102,7 @@ final class GatewayRestore extends GatewaySubcommand {
     if (isFinishing) {
       return finish(output);
     }
-    Committee committee = mesh.committee.read();
+    Committee committee = mesh.newestCommittee();
     List<String> gateways = named(committee);
     PublicKey self = GatewayMeshOptions.gatewayAccount(committee, ledgerOptions.wallet);
     List<PublicKey> payerAccounts = payerAccounts();
@@ -111,7 +111,7 @@ final class GatewayRestore extends GatewaySubcommand {
     try (MeshPay wallet = mesh.open(ledgerOptions.wallet, committee);
         Connection connection =
             Connection.open(committee, mesh.network, spec.commandLine().getErr())) {
-      MeshAccountReader accounts = new MeshAccountReader(committee, connection.calls());
+      MeshAccountReader accounts = new MeshAccountReader(connection.calls());
       var _ = accounts.query(self); // Without a quorum, change nothing.
       gateways.add(wallet.address());
       gateways.addAll(marker.gateways());
@@ -123,10 +123,12 @@ final class GatewayRestore extends GatewaySubcommand {
         for (String gateway : gateways) {
           recovery.register(gateway);
         }
-        var _ = wallet.resume();
+        if (!committee.isRetired(committee.issuers().indexOf(self))) {
+          var _ = wallet.resume(); // A revoked gateway's pending order gets no more votes.
+        }
         List<Payment> history = wallet.history(Integer.MAX_VALUE);
         report.payments(LedgerRebuild.run(ledger, accounts, history, isGapAccepted));
-        new DepositProcessor(ledger, IssuerAccount.of(wallet), committee).recordRefunds();
+        new DepositProcessor(ledger, IssuerAccount.of(wallet), wallet::committee).recordRefunds();
         report.withdrawals(WithdrawalRebuild.run(ledger, accounts, self, payerAccounts));
         report.unmatched(recovery.unmatched());
         marker.reset(ledger);

@@ -24,7 +24,7 @@ final class GatewayResume extends GatewaySubcommand {
 
   @Override
   int run(Output output) throws CommandFailure, IOException, WalletException, LedgerException {
-    Committee committee = mesh.committee.read();
+    Committee committee = mesh.newestCommittee();
     int paid;
     try (CreditSession session =
         CreditSession.open(ledgerOptions, mesh, committee, spec.commandLine().getErr())) {

@@ -4,6 +4,7 @@ import io.meshpay.client.command.CommandFailure;
 import io.meshpay.client.command.NetworkOptions;
 import io.meshpay.client.command.Output;
 import io.meshpay.client.command.PassphraseOption;
+import io.meshpay.client.committee.CommitteeStore;
 import io.meshpay.client.net.ClientMetrics;
 import io.meshpay.client.net.ClientOptions;
 import io.meshpay.client.wallet.DiskWalletStorage;
@@ -22,7 +23,9 @@ import io.meshpay.node.config.CommitteeFiles;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Endpoint;
+import io.meshpay.protocol.committee.InvalidCommitteeException;
 import io.meshpay.protocol.error.ExitCode;
+import io.meshpay.protocol.file.FailureText;
 import io.meshpay.protocol.file.FilePermissions;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -30,6 +33,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +55,8 @@ import tools.jackson.databind.node.ObjectNode;
     description = {
       "Run the gateway until SIGTERM or Ctrl-C: accept credits from your own systems"
           + " over HTTP and pay them, and accept withdrawals from the mesh.",
-      "Also pays credits that other processes book in the same ledger."
+      "Also pays credits that other processes book in the same ledger.",
+      "The gateway follows committee changes by itself. A new gateway waits for the change that adds it, and a revoked one stops with exit code 2."
     },
     mixinStandardHelpOptions = true,
     footer = {
@@ -173,7 +178,8 @@ final class GatewayRun extends GatewaySubcommand {
 
   private int run(GatewayConfig config, Output output)
       throws CommandFailure, IOException, WalletException, LedgerException, OperatorException {
-    Committee committee = CommitteeFiles.readCommittee(config.committee());
+    CommitteeStore store = new CommitteeStore(config.committee(), config.wallet());
+    Committee stored = merge(store, CommitteeFiles.readCommittee(config.committee()));
     String token = token(config.http().tokenFile(), output);
     PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     ClientOptions options =
@@ -188,29 +194,45 @@ final class GatewayRun extends GatewaySubcommand {
     CountDownLatch hasStopped = new CountDownLatch(1);
     Thread onSignal = new Thread(() -> stop(stopRequested, hasStopped), "stop-on-signal");
     Runtime.getRuntime().addShutdownHook(onSignal);
-    try (OpenGateway opened =
-            GatewayMeshOptions.open(
-                config.wallet(), passphrase(config), committee, config.committee(), options);
-        PrimaryLedger ledger =
-            LedgerDatabaseOptions.open(config.wallet(), config.books(), registry);
-        RunningGateway gateway =
-            RunningGateway.start(
-                new Dependencies(
-                    committee,
-                    opened.meshpay(),
-                    opened.key(),
-                    ledger,
-                    RollbackMarker.beside(config.wallet()),
-                    options,
-                    registry),
-                new Listeners(http, token, place(config, committee, opened).endpoint()))) {
-      printStartup(
-          output,
-          gateway,
-          http,
-          !token.isEmpty(),
-          place(config, committee, opened).disabledReason());
-      stopRequested.await();
+    try {
+      Committee committee =
+          GatewayAdmission.await(stored, config.wallet(), store, options, output, stopRequested);
+      if (committee == null) {
+        return ExitCode.DONE;
+      }
+      GatewayMeshOptions.requireActive(
+          committee, GatewayMeshOptions.gatewayAccount(committee, config.wallet()));
+      try (OpenGateway opened =
+              GatewayMeshOptions.open(
+                  config.wallet(), passphrase(config), committee, config.committee(), options);
+          PrimaryLedger ledger =
+              LedgerDatabaseOptions.open(config.wallet(), config.books(), registry);
+          RunningGateway gateway =
+              RunningGateway.start(
+                  new Dependencies(
+                      committee,
+                      store,
+                      opened.meshpay(),
+                      opened.key(),
+                      ledger,
+                      RollbackMarker.beside(config.wallet()),
+                      options,
+                      registry),
+                  new Listeners(
+                      http, token, current -> place(config, current, opened).endpoint()))) {
+        printStartup(
+            output,
+            gateway,
+            http,
+            !token.isEmpty(),
+            place(config, committee, opened).disabledReason());
+        CompletableFuture<String> revoked = gateway.revoked().toCompletableFuture();
+        var _ = revoked.thenRun(stopRequested::countDown);
+        stopRequested.await();
+        if (revoked.isDone()) {
+          throw GatewayMeshOptions.revoked(revoked.join());
+        }
+      }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {
@@ -227,6 +249,15 @@ final class GatewayRun extends GatewaySubcommand {
    */
   private boolean isHttpWanted(GatewayConfig config) {
     return configFile != null || host != null || port != null || config.http().tokenFile() != null;
+  }
+
+  private static Committee merge(CommitteeStore store, Committee given)
+      throws CommandFailure, IOException {
+    try {
+      return store.merge(given);
+    } catch (InvalidCommitteeException e) {
+      throw CommandFailure.input("BAD_FILE", FailureText.describe(e));
+    }
   }
 
   private static WithdrawalEndpoint place(

@@ -12,6 +12,7 @@ import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.RecoveryRepository;
 import io.meshpay.gateway.ledger.RollbackMarker;
 import io.meshpay.gateway.ledger.Turnover;
+import io.meshpay.gateway.service.RunningGateway;
 import io.meshpay.gateway.withdrawal.MeshReceipts;
 import io.meshpay.gateway.withdrawal.WithdrawalReconciler;
 import io.meshpay.protocol.address.Address;
@@ -51,7 +52,7 @@ final class GatewayStatus extends GatewaySubcommand {
 
   @Override
   int run(Output output) throws CommandFailure, IOException, WalletException, LedgerException {
-    Committee committee = mesh.committee.read();
+    Committee committee = mesh.newestCommittee();
     PublicKey account = GatewayMeshOptions.gatewayAccount(committee, ledgerOptions.wallet);
     QueryOutcome.Answered known = mesh.queryAccount(committee, account);
     ObjectNode json = Output.object();
@@ -133,6 +134,11 @@ final class GatewayStatus extends GatewaySubcommand {
     json.put("status", isConsistent ? "right" : "wrong");
     lines.addFirst(
         isConsistent ? "The ledger and the mesh agree." : "The ledger and the mesh do not agree.");
+    int index = committee.issuers().indexOf(account);
+    if (committee.isRetired(index)) {
+      json.put("revoked", true);
+      lines.add("Note: " + RunningGateway.revocation(committee, index) + ".");
+    }
     lines.add("This gateway's address, for refunds: " + Address.format(account));
     output.result(json, lines.toArray(String[]::new));
     return isConsistent ? ExitCode.DONE : ExitCode.REFUSED;
@@ -150,8 +156,7 @@ final class GatewayStatus extends GatewaySubcommand {
     }
     try (Connection connection =
         Connection.open(committee, mesh.network, spec.commandLine().getErr())) {
-      BigInteger refunds =
-          new MeshAccountReader(committee, connection.calls()).received(account, token.id());
+      BigInteger refunds = new MeshAccountReader(connection.calls()).received(account, token.id());
       return refunds == null
           ? BigInteger.ZERO
           : surplus.subtract(refunds.subtract(recorded.returned()).max(BigInteger.ZERO));
@@ -163,7 +168,7 @@ final class GatewayStatus extends GatewaySubcommand {
     try (Connection connection =
         Connection.open(committee, mesh.network, spec.commandLine().getErr())) {
       return new WithdrawalReconciler(
-              committee, ledger.withdrawals(), MeshReceipts.of(connection.calls()))
+              connection::committee, ledger.withdrawals(), MeshReceipts.of(connection.calls()))
           .compare();
     }
   }

@@ -97,7 +97,7 @@ final class GatewayWithdrawals extends GatewaySubcommand {
           "--reference requires --paid and can have at most " + Credit.TEXT_MAX + " characters");
     }
     order.check();
-    Committee members = committee.read();
+    Committee members = committee.read(holds.network, _ -> false);
     try (PrimaryLedger ledger = ledgerOptions.open()) {
       if ((paid == null || order.file != null || sheet != null)
           && !ledger.withdrawals().unpaid(1).isEmpty()) {
@@ -143,7 +143,7 @@ final class GatewayWithdrawals extends GatewaySubcommand {
     String self = Address.format(GatewayMeshOptions.gatewayAccount(members, ledgerOptions.wallet));
     try (Connection connection =
         Connection.open(members, holds.network, spec.commandLine().getErr())) {
-      MeshAccountReader accounts = new MeshAccountReader(members, connection.calls());
+      MeshAccountReader accounts = new MeshAccountReader(connection.calls());
       new LedgerGuard(ledger, accounts, RollbackMarker.beside(ledgerOptions.wallet), self)
           .checkIfReachable();
     }

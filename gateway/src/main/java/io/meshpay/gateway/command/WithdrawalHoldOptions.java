@@ -100,7 +100,7 @@ final class WithdrawalHoldOptions {
     }
     try (CommitteeClient client = CommitteeClient.open(committee, network.clientOptions())) {
       try {
-        return reconciler(committee, withdrawals, client).resolve(found.getFirst());
+        return reconciler(withdrawals, client).resolve(found.getFirst());
       } catch (IOException e) {
         throw CommandFailure.noQuorum(FailureText.describe(e));
       }
@@ -118,7 +118,7 @@ final class WithdrawalHoldOptions {
       return;
     }
     try (CommitteeClient client = CommitteeClient.open(committee, network.clientOptions())) {
-      WithdrawalReconciler reconciler = reconciler(committee, withdrawals, client);
+      WithdrawalReconciler reconciler = reconciler(withdrawals, client);
       for (BookedWithdrawal each : pending) {
         reconciler.confirm(each);
       }
@@ -127,8 +127,7 @@ final class WithdrawalHoldOptions {
     }
   }
 
-  private WithdrawalReconciler reconciler(
-      Committee committee, WithdrawalRepository withdrawals, CommitteeClient client)
+  private WithdrawalReconciler reconciler(WithdrawalRepository withdrawals, CommitteeClient client)
       throws CommandFailure {
     ClientCalls calls =
         new ClientCalls(
@@ -136,6 +135,6 @@ final class WithdrawalHoldOptions {
             network.flowSettings(),
             network.clientOptions().microClock(),
             ClientCalls.ProgressDisplay.NONE);
-    return new WithdrawalReconciler(committee, withdrawals, MeshReceipts.of(calls));
+    return new WithdrawalReconciler(client::committee, withdrawals, MeshReceipts.of(calls));
   }
 }

@@ -18,6 +18,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * Pays the credits booked in the gateway's ledger on the mesh, one at a time. It can be interrupted
@@ -28,7 +29,7 @@ public final class DepositProcessor {
 
   private final PrimaryLedger ledger;
   private final IssuerAccount issuance;
-  private final Committee committee;
+  private final Supplier<Committee> committee;
   private final Guard guard;
 
   /** Whether the wallet may hold refunds that are not in the ledger, as after a failure. */
@@ -59,12 +60,13 @@ public final class DepositProcessor {
   }
 
   /** Creates a processor that assumes the ledger is complete. */
-  public DepositProcessor(PrimaryLedger ledger, IssuerAccount issuance, Committee committee) {
+  public DepositProcessor(
+      PrimaryLedger ledger, IssuerAccount issuance, Supplier<Committee> committee) {
     this(ledger, issuance, committee, _ -> {});
   }
 
   public DepositProcessor(
-      PrimaryLedger ledger, IssuerAccount issuance, Committee committee, Guard guard) {
+      PrimaryLedger ledger, IssuerAccount issuance, Supplier<Committee> committee, Guard guard) {
     this.ledger = ledger;
     this.issuance = issuance;
     this.committee = committee;
@@ -156,7 +158,7 @@ public final class DepositProcessor {
 
   private String amount(OwedCredit owed) {
     String symbol = owed.credit().token();
-    Token token = committee.tokenBySymbol(symbol);
+    Token token = committee.get().tokenBySymbol(symbol);
     if (token == null) {
       throw new IllegalStateException(
           "the ledger contains the token " + symbol + ", which the committee does not have");

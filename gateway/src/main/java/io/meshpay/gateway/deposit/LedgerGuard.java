@@ -7,6 +7,7 @@ import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.RecoveryRepository;
 import io.meshpay.gateway.ledger.RollbackMarker;
 import io.meshpay.protocol.address.Address;
+import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.GatewayMember;
 import java.io.IOException;
 import java.util.HashMap;
@@ -93,6 +94,16 @@ public final class LedgerGuard implements DepositProcessor.Guard {
         requireKnown(gateway, usedBelow(mesh.query(gateway.key())));
       }
     }
+    for (GatewayMember gateway : mesh.committee().gateways()) {
+      if (isRevoked(gateway) && gateways.contains(Address.format(gateway.key()))) {
+        StrandedCredits.recover(ledger, mesh, gateway);
+      }
+    }
+  }
+
+  private boolean isRevoked(GatewayMember gateway) {
+    Committee committee = mesh.committee();
+    return committee.isRetired(committee.issuers().indexOf(gateway.key()));
   }
 
   /** Another gateway can finish an order that has votes at any time, so it counts as used. */
@@ -115,9 +126,13 @@ public final class LedgerGuard implements DepositProcessor.Guard {
           LEDGER_BEHIND,
           ("the ledger is missing %d of the payments that %s has made on the mesh, so"
                   + " money could be paid twice. The ledger was lost or restored from a backup,"
-                  + " or that wallet was used manually. Stop that gateway and run \"meshpay"
-                  + " gateway restore\" with its wallet")
-              .formatted(unknown, gateway.name()));
+                  + " or that wallet was used manually. %s")
+              .formatted(
+                  unknown,
+                  gateway.name(),
+                  isRevoked(gateway)
+                      ? "That gateway is revoked, so stop this one and run \"meshpay gateway restore\" with its wallet"
+                      : "Stop that gateway and run \"meshpay gateway restore\" with its wallet"));
     }
     checkedBelow.put(address, end);
   }

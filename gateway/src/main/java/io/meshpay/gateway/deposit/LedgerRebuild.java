@@ -9,6 +9,8 @@ import io.meshpay.gateway.ledger.RecoveryRepository;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.certificate.Receipt;
+import io.meshpay.protocol.certificate.ThawCertificate;
+import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.GatewayMember;
 import io.meshpay.protocol.order.TransferOrder;
 import java.io.IOException;
@@ -87,23 +89,27 @@ public final class LedgerRebuild {
     certificates.putAll(mesh.sent(gateway.key(), remote));
     for (long number : numbers) {
       Certificate certificate = certificates.get(number);
-      if (certificate == null) {
+      // The ledger has one payment per number, so it cannot record the payments of a thaw.
+      boolean isThawed =
+          certificate instanceof ThawCertificate
+              || certificates.get(number + 1) instanceof ThawCertificate;
+      if (certificate == null || isThawed) {
         unavailable.add(new OrderNumber(address, number));
       } else if (certificate.order() instanceof TransferOrder transfer) {
-        payments.add(payment(transfer, certificate));
+        payments.add(payment(mesh.committee(), transfer, certificate));
       } else {
         withdrawals.add(new OrderNumber(address, number));
       }
     }
   }
 
-  private MeshPayment payment(TransferOrder transfer, Certificate certificate) {
+  static MeshPayment payment(Committee committee, TransferOrder transfer, Certificate certificate) {
     return new MeshPayment(
         Address.format(transfer.payer()),
         transfer.sequenceNumber(),
         transfer.orderId(),
         Address.format(transfer.recipient()),
-        Objects.requireNonNull(mesh.committee().token(transfer.token())).symbol(),
+        Objects.requireNonNull(committee.token(transfer.token())).symbol(),
         transfer.amount(),
         TimeUnit.MICROSECONDS.toMillis(transfer.timestampMicros()),
         new Receipt(certificate).text());
@@ -116,7 +122,7 @@ public final class LedgerRebuild {
           ("neither the wallet nor any authority supplied %d of the payments missing"
                   + " from the ledger, so the restore is not complete. Try again when all"
                   + " authorities and their archives are available, use a newer backup, or see"
-                  + " --accept-gaps")
+                  + " --accept-gaps, which is also needed after a gateway's account was unfrozen")
               .formatted(unavailable.size()));
     }
     recovery.adopt(payments);

@@ -25,7 +25,12 @@ import org.jspecify.annotations.Nullable;
  * Queries the authorities for account state and payment history, to verify or rebuild a gateway's
  * ledger.
  */
-public record MeshAccountReader(Committee committee, ClientCalls calls) {
+public record MeshAccountReader(ClientCalls calls) {
+  /** Returns the newest known committee. It may change during any query. */
+  public Committee committee() {
+    return calls.committee();
+  }
+
   /** Returns the state of an account according to a quorum. */
   public QueryOutcome.Answered query(PublicKey account) throws IOException, NotPaidException {
     return switch (calls.query(account)) {
@@ -45,7 +50,7 @@ public record MeshAccountReader(Committee committee, ClientCalls calls) {
   Map<Long, Certificate> sent(PublicKey account, Set<Long> numbers) throws IOException {
     Map<Long, Certificate> found = new HashMap<>();
     for (int authority = 0;
-        authority < committee.members().size() && found.size() < numbers.size();
+        authority < committee().members().size() && found.size() < numbers.size();
         authority++) {
       var _ =
           readSent(
@@ -78,6 +83,7 @@ public record MeshAccountReader(Committee committee, ClientCalls calls) {
    * @return null unless a quorum has the account's whole history
    */
   public @Nullable BigInteger received(PublicKey account, int token) throws IOException {
+    Committee committee = committee();
     Map<Digest, Long> amounts = new HashMap<>();
     long completePower = 0;
     for (int authority = 0;
@@ -94,6 +100,9 @@ public record MeshAccountReader(Committee committee, ClientCalls calls) {
                 }
                 return true;
               });
+      if (committee().epoch() != committee.epoch()) {
+        return received(account, token); // The quorum must be one of a single epoch.
+      }
       completePower +=
           reading == ReadResult.COMPLETE ? committee.members().get(authority).votingPower() : 0;
     }

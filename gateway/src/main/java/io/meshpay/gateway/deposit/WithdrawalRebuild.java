@@ -57,7 +57,7 @@ public final class WithdrawalRebuild {
     this.self = self;
     reconciler =
         new WithdrawalReconciler(
-            mesh.committee(), ledger.withdrawals(), MeshReceipts.of(mesh.calls()));
+            mesh::committee, ledger.withdrawals(), MeshReceipts.of(mesh.calls()));
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.meshpay.gateway.http;
 
+import io.meshpay.client.committee.DefaultToken;
 import io.meshpay.gateway.ledger.BookedCredit;
 import io.meshpay.gateway.ledger.Credit;
 import io.meshpay.gateway.ledger.CreditLimits;
@@ -11,6 +12,7 @@ import io.meshpay.protocol.crypto.AccountKeys;
 import io.meshpay.protocol.value.PublicKey;
 import java.time.Instant;
 import java.util.Set;
+import java.util.function.Supplier;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -21,9 +23,9 @@ final class CreditJson {
   private static final JsonMapper JSON = JsonMapper.shared();
   private static final Set<String> FIELDS = Set.of("id", "address", "amount", "token", "name");
 
-  private final Committee committee;
+  private final Supplier<Committee> committee;
 
-  CreditJson(Committee committee) {
+  CreditJson(Supplier<Committee> committee) {
     this.committee = committee;
   }
 
@@ -56,7 +58,7 @@ final class CreditJson {
             token.symbol(),
             token.parseAmount(text(json, "amount")),
             json.has("name") ? text(json, "name") : "");
-    String violation = CreditLimits.violation(committee, credit);
+    String violation = CreditLimits.violation(committee.get(), credit);
     if (violation != null) {
       throw new IllegalArgumentException(violation);
     }
@@ -72,11 +74,12 @@ final class CreditJson {
   }
 
   private Token token(JsonNode json) {
-    if (!json.has("token") && committee.tokens().size() == 1) {
-      return committee.tokens().getFirst();
+    Token byDefault = DefaultToken.of(committee.get());
+    if (!json.has("token") && byDefault != null) {
+      return byDefault;
     }
     String symbol = text(json, "token");
-    Token token = committee.tokenBySymbol(symbol);
+    Token token = committee.get().tokenBySymbol(symbol);
     if (token == null) {
       throw new IllegalArgumentException("the committee has no token " + symbol);
     }
@@ -100,7 +103,7 @@ final class CreditJson {
   /** Returns the JSON representation of a booked credit. */
   ObjectNode write(BookedCredit booked) {
     Credit credit = booked.credit();
-    Token token = committee.tokenBySymbol(credit.token());
+    Token token = committee.get().tokenBySymbol(credit.token());
     ObjectNode json = JSON.createObjectNode();
     json.put("number", Long.toString(booked.id()));
     json.put("id", credit.requestId());

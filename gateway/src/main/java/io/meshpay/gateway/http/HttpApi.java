@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -65,7 +66,7 @@ public final class HttpApi implements AutoCloseable {
    */
   public HttpApi(
       Vertx vertx,
-      Committee committee,
+      Supplier<Committee> committee,
       PrimaryLedger ledger,
       DepositWorker worker,
       StatusPages pages,

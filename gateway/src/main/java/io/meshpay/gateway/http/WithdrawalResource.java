@@ -10,6 +10,7 @@ import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Token;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -25,10 +26,11 @@ final class WithdrawalResource implements LedgerResource {
   private static final String CLAIM = "/claim";
 
   private final WithdrawalRepository withdrawals;
-  private final Committee committee;
+  private final Supplier<Committee> committee;
   private final DepositWorker worker;
 
-  WithdrawalResource(WithdrawalRepository withdrawals, Committee committee, DepositWorker worker) {
+  WithdrawalResource(
+      WithdrawalRepository withdrawals, Supplier<Committee> committee, DepositWorker worker) {
     this.withdrawals = withdrawals;
     this.committee = committee;
     this.worker = worker;
@@ -152,7 +154,7 @@ final class WithdrawalResource implements LedgerResource {
 
   private ObjectNode write(BookedWithdrawal booked) {
     Withdrawal withdrawal = booked.withdrawal();
-    Token token = committee.tokenBySymbol(withdrawal.token());
+    Token token = committee.get().tokenBySymbol(withdrawal.token());
     ObjectNode json = ApiResponse.object();
     json.put("number", Long.toString(booked.id()));
     json.put("address", withdrawal.account());

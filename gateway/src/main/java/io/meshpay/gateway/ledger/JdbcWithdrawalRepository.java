@@ -343,6 +343,20 @@ final class JdbcWithdrawalRepository implements WithdrawalRepository {
   }
 
   @Override
+  public boolean replaceUnacknowledged(BookedWithdrawal booked, Withdrawal replacement)
+      throws LedgerException {
+    return change(
+            "gateway = ?, receipt = ?",
+            "id = ? AND receipt = ? AND outcome = ? AND told_millis IS NULL AND hold <> 'CONTRADICTED'",
+            replacement.gateway(),
+            replacement.receipt(),
+            booked.id(),
+            booked.withdrawal().receipt(),
+            outcome(replacement))
+        > 0;
+  }
+
+  @Override
   public void claim() throws LedgerException {
     var _ = transactions.commit(WithdrawalClaim::write);
   }

@@ -128,6 +128,14 @@ public interface WithdrawalRepository {
   boolean resolve(long id, Withdrawal prevailing) throws LedgerException;
 
   /**
+   * Replaces a receipt that can never be acknowledged with another gateway's for the same outcome.
+   *
+   * @return false if the booked receipt was acknowledged, contradicted or replaced meanwhile
+   */
+  boolean replaceUnacknowledged(BookedWithdrawal booked, Withdrawal replacement)
+      throws LedgerException;
+
+  /**
    * Records that the committee's first gateway settles withdrawals in this exact file or database.
    */
   void claim() throws LedgerException;

@@ -9,6 +9,7 @@ import io.meshpay.protocol.address.InvalidAddressException;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.message.ExecutedPayment;
 import io.meshpay.protocol.order.Order;
+import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.sbe.HistoryRoles;
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.protocol.value.PublicKey;
@@ -129,7 +130,10 @@ public final class TakingsQuery {
           history.authority = answered.authority();
           for (ExecutedPayment payment : answered.payments()) {
             Order order = payment.certificate().order();
-            history.payments.put(order.digest(), order);
+            // A thaw stands for its payments, which may have no certificates of their own.
+            List<? extends Order> paid =
+                order instanceof ThawOrder thaw ? thaw.orders() : List.of(order);
+            paid.forEach(each -> history.payments.put(each.digest(), each));
           }
           long next = answered.nextBeforePosition();
           history.isComplete = day.isOver() || (next == 0 && !answered.lacksOlder());

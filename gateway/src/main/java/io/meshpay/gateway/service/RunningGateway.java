@@ -1,6 +1,7 @@
 package io.meshpay.gateway.service;
 
 import io.meshpay.client.MeshPay;
+import io.meshpay.client.committee.CommitteeStore;
 import io.meshpay.client.flow.FlowSettings;
 import io.meshpay.client.flow.QueryOutcome;
 import io.meshpay.client.net.ClientOptions;
@@ -22,12 +23,7 @@ import io.meshpay.gateway.status.GatewayMetrics;
 import io.meshpay.gateway.status.GatewayState;
 import io.meshpay.gateway.status.GatewayTelemetry;
 import io.meshpay.gateway.withdrawal.MeshReceipts;
-import io.meshpay.gateway.withdrawal.SettlementNotifier;
-import io.meshpay.gateway.withdrawal.WithdrawalReconciler;
 import io.meshpay.gateway.withdrawal.WithdrawalSubsystem;
-import io.meshpay.mesh.discovery.AnnouncementSigner;
-import io.meshpay.mesh.discovery.MeshDiscovery;
-import io.meshpay.mesh.security.MeshSecurity;
 import io.meshpay.mesh.transport.MeshVertx;
 import io.meshpay.mesh.transport.TransportUnavailableException;
 import io.meshpay.node.run.BuildVersion;
@@ -42,7 +38,9 @@ import io.meshpay.protocol.committee.GatewayMember;
 import io.meshpay.protocol.crypto.SigningKey;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -60,11 +58,14 @@ public final class RunningGateway implements AutoCloseable {
   /**
    * The resources that a gateway uses. The caller remains responsible for closing them.
    *
+   * @param committee the committee at the start
+   * @param store receives later committees
    * @param key the wallet's key
    * @param options the client options for reaching the committee
    */
   public record Dependencies(
       Committee committee,
+      CommitteeStore store,
       MeshPay wallet,
       SigningKey key,
       PrimaryLedger ledger,
@@ -75,12 +76,8 @@ public final class RunningGateway implements AutoCloseable {
       return committee.gateways().get(index());
     }
 
-    /** Returns the node index; gateways are numbered after the authorities. */
-    int node() {
-      return committee.members().size() + index();
-    }
-
-    private int index() {
+    /** Returns the position among the gateways, which is the same in every epoch. */
+    int index() {
       return committee.issuers().indexOf(key.publicKey());
     }
   }
@@ -90,14 +87,18 @@ public final class RunningGateway implements AutoCloseable {
    *
    * @param http null to disable HTTP
    * @param token the API token that callers must present; empty to disable the API
-   * @param withdrawals null to accept no withdrawals
+   * @param withdrawals gives the address for withdrawals in an epoch, or null to accept none
    */
-  public record Listeners(@Nullable Http http, String token, @Nullable Endpoint withdrawals) {}
+  public record Listeners(
+      @Nullable Http http, String token, Function<Committee, @Nullable Endpoint> withdrawals) {}
 
   private final Dependencies dependencies;
   private final ShutdownSteps shutdown = new ShutdownSteps();
   private int httpPort;
-  private @Nullable Endpoint withdrawals;
+  private @Nullable EpochListener listener;
+
+  /** Completes with a message for the operator. */
+  private final CompletableFuture<String> revoked = new CompletableFuture<>();
 
   private RunningGateway(Dependencies dependencies) {
     this.dependencies = dependencies;
@@ -135,26 +136,25 @@ public final class RunningGateway implements AutoCloseable {
     shutdown.add("Vert.x", millis -> VertxFutures.await(mesh.close(), millis));
     CommitteeClient client = CommitteeClient.open(committee, dependencies.options());
     shutdown.add("client", _ -> client.close());
+    client.onCommitteeChange(dependencies.store()::save);
+    client.onCommitteeChange(metrics::addTokens);
     MeshReceipts receipts = MeshReceipts.of(calls(client));
     WithdrawalSubsystem withdrawalModule =
         new WithdrawalSubsystem(
-            mesh, committee, dependencies.key(), ledger.withdrawals(), receipts, metrics);
+            mesh, client::committee, dependencies.key(), ledger.withdrawals(), receipts, metrics);
     shutdown.add("withdrawals", _ -> withdrawalModule.close());
-    SettlementNotifier notifier =
-        new SettlementNotifier(
-            ledger.withdrawals(),
-            new WithdrawalReconciler(committee, ledger.withdrawals(), receipts),
-            System::currentTimeMillis);
+
     LedgerGuard guard =
         new LedgerGuard(
             ledger,
-            new MeshAccountReader(committee, calls(client)),
+            new MeshAccountReader(calls(client)),
             dependencies.marker(),
             dependencies.wallet().address());
     DepositWorker worker =
         DepositWorker.start(
-            new DepositProcessor(ledger, IssuerAccount.of(dependencies.wallet()), committee, guard),
-            notifier::runRound,
+            new DepositProcessor(
+                ledger, IssuerAccount.of(dependencies.wallet()), client::committee, guard),
+            withdrawalModule::deliverReceipts,
             metrics);
     shutdown.add("payouts", _ -> worker.close());
     ClientCalls probeCalls = calls(client);
@@ -171,31 +171,30 @@ public final class RunningGateway implements AutoCloseable {
     Supplier<GatewayHealthMonitor.Health> view = () -> view(monitor, worker);
     metrics.add(dependencies.self().name(), view);
 
-    Endpoint endpoint = listeners.withdrawals();
-    if (endpoint != null) {
-      MeshSecurity security = MeshSecurity.of(committee, dependencies.options().meshKeys());
-      int port = withdrawalModule.listen(committee, endpoint, security, dependencies.node());
-      withdrawals = new Endpoint(endpoint.host(), port);
-      MeshDiscovery discovery = announce(security, port);
-      shutdown.add("discovery", _ -> discovery.close());
-    }
+    EpochListener opened =
+        new EpochListener(dependencies, withdrawalModule, listeners.withdrawals(), revoked);
+    listener = opened;
+    shutdown.add("listener", _ -> opened.close());
+    opened.start(client);
+
     Http http = listeners.http();
     if (http != null) {
       GatewayTelemetry telemetry =
           new GatewayTelemetry(
               mesh.vertx(),
               registry,
-              new GatewayTelemetry.Identity(
-                  dependencies.self().name(),
-                  committee,
-                  dependencies.wallet().address(),
-                  withdrawals),
+              () ->
+                  new GatewayTelemetry.Identity(
+                      dependencies.self().name(),
+                      client.committee(),
+                      dependencies.wallet().address(),
+                      opened.endpoint()),
               view,
               worker::problem);
       HttpApi api =
           new HttpApi(
               mesh.vertx(),
-              committee,
+              client::committee,
               ledger,
               worker,
               telemetry.pages(),
@@ -214,21 +213,6 @@ public final class RunningGateway implements AutoCloseable {
         ? new GatewayHealthMonitor.Health(
             GatewayState.LEDGER_BEHIND, worker.problem(), seen.backlog())
         : seen;
-  }
-
-  /** Announces the gateway's address on the mesh. */
-  private MeshDiscovery announce(MeshSecurity security, int port) {
-    Committee committee = dependencies.committee();
-    MeshDiscovery discovery = MeshDiscovery.of(security, dependencies.options().interfaceName());
-    discovery.start(
-        new AnnouncementSigner(
-            committee,
-            dependencies.node(),
-            dependencies.key(),
-            port,
-            () -> TimeUnit.MILLISECONDS.toMicros(System.currentTimeMillis())),
-        _ -> {});
-    return discovery;
   }
 
   private MeshVertx openVertx() throws NoTransportException {
@@ -272,7 +256,12 @@ public final class RunningGateway implements AutoCloseable {
 
   /** Returns the listen address for withdrawals; null if the gateway accepts none. */
   public @Nullable Endpoint withdrawals() {
-    return withdrawals;
+    return listener == null ? null : listener.endpoint();
+  }
+
+  /** Completes, with a message for the operator, if the committee revokes this gateway. */
+  public CompletionStage<String> revoked() {
+    return revoked;
   }
 
   @Override
@@ -281,5 +270,11 @@ public final class RunningGateway implements AutoCloseable {
     if (shutdown.close(CLOSE_MILLIS)) {
       LOG.info("{} has stopped", dependencies.self().name());
     }
+  }
+
+  /** Explains that a gateway was revoked, and what its operator can still do. */
+  public static String revocation(Committee committee, int gateway) {
+    return ("the committee has revoked %s, so it can no longer issue money or end withdrawals. Keep its ledger: pay the withdrawals that \"gateway withdrawals\" still lists. Other gateways end its open withdrawals and, if they share the ledger, pay its booked credits")
+        .formatted(committee.gateways().get(gateway).name());
   }
 }

@@ -15,9 +15,9 @@ import io.micrometer.core.instrument.Timer;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.EnumMap;
-import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -46,7 +46,7 @@ public final class GatewayMetrics {
   private final MeterRegistry registry;
   private final Map<CreditResult, Counter> credits = new EnumMap<>(CreditResult.class);
   private final Map<ErrorCode, Counter> refusals = new EnumMap<>(ErrorCode.class);
-  private final Map<String, AmountCounters> money = new HashMap<>();
+  private final Map<String, AmountCounters> money = new ConcurrentHashMap<>();
   private final Counter payoutFailures;
   private final Counter paidOut;
   private final Counter settled;
@@ -74,11 +74,7 @@ public final class GatewayMetrics {
               .tag("code", code.name())
               .register(registry));
     }
-    for (Token token : committee.tokens()) {
-      money.put(
-          token.symbol(),
-          new AmountCounters(token.decimals(), money(token, "in"), money(token, "out")));
-    }
+    addTokens(committee);
     paidOut =
         Counter.builder("meshpay.gateway.paid.out")
             .description("Credits that this gateway has paid on the mesh.")
@@ -95,6 +91,15 @@ public final class GatewayMetrics {
             .description("Time from a withdrawal's arrival to its receipt.")
             .serviceLevelObjectives(BOUNDS)
             .register(registry);
+  }
+
+  /** Registers the counters of the tokens that have none yet. */
+  public void addTokens(Committee committee) {
+    for (Token token : committee.tokens()) {
+      money.computeIfAbsent(
+          token.symbol(),
+          _ -> new AmountCounters(token.decimals(), money(token, "in"), money(token, "out")));
+    }
   }
 
   private Counter counter(String name, String help, String label, Enum<?> value) {

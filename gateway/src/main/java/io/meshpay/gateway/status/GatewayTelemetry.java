@@ -19,14 +19,14 @@ import org.jspecify.annotations.Nullable;
 /** Supplies the gateway's health, readiness, status and Prometheus metrics pages. */
 public final class GatewayTelemetry {
   private final PrometheusMeterRegistry registry;
-  private final Identity identity;
+  private final Supplier<Identity> identity;
   private final Supplier<GatewayHealthMonitor.Health> view;
   private final Supplier<String> payoutProblem;
   private final WorkerExecutor scrapes;
   private final long startedNanos = System.nanoTime();
 
   /**
-   * The gateway's constant properties.
+   * The gateway's properties in one epoch.
    *
    * @param address the address of its account
    * @param withdrawals its listen address for withdrawals; null if it accepts none
@@ -40,7 +40,7 @@ public final class GatewayTelemetry {
   public GatewayTelemetry(
       Vertx vertx,
       PrometheusMeterRegistry registry,
-      Identity identity,
+      Supplier<Identity> identity,
       Supplier<GatewayHealthMonitor.Health> view,
       Supplier<String> payoutProblem) {
     this.registry = registry;
@@ -60,7 +60,7 @@ public final class GatewayTelemetry {
     GatewayHealthMonitor.Health now = view.get();
     boolean isReady = now.state() == GatewayState.SERVING;
     JsonObject details = new JsonObject();
-    addWithdrawals(details, identity);
+    addWithdrawals(details, identity.get());
     return new NodeHealth(true, isReady, now.state().name(), now.reason(), details);
   }
 
@@ -73,7 +73,8 @@ public final class GatewayTelemetry {
 
   private Future<JsonObject> status() {
     long uptimeSeconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startedNanos);
-    return Future.succeededFuture(status(identity, view.get(), payoutProblem.get(), uptimeSeconds));
+    return Future.succeededFuture(
+        status(identity.get(), view.get(), payoutProblem.get(), uptimeSeconds));
   }
 
   static JsonObject status(

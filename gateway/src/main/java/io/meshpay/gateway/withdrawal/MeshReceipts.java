@@ -1,6 +1,7 @@
 package io.meshpay.gateway.withdrawal;
 
 import io.meshpay.client.flow.PaymentOutcome;
+import io.meshpay.client.flow.QueryOutcome;
 import io.meshpay.client.flow.ReceiptConfirmation;
 import io.meshpay.client.flow.ReceiptLookup;
 import io.meshpay.client.flow.ReceiptQuery;
@@ -9,6 +10,7 @@ import io.meshpay.protocol.certificate.WithdrawalCertificate;
 import io.meshpay.protocol.message.Settlement;
 import io.meshpay.protocol.order.WithdrawalOrder;
 import java.io.IOException;
+import java.math.BigInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +36,13 @@ public interface MeshReceipts {
   /** Delivers a certificate and its receipt, and reports whether a quorum accepted that receipt. */
   ReceiptConfirmation deliver(WithdrawalCertificate certificate, Settlement receipt)
       throws IOException;
+
+  /**
+   * Returns whether the current committee has locked the amount of a withdrawal that was certified
+   * in an earlier epoch. This keeps forgeries out of the ledger; only the acknowledgement of the
+   * receipt makes a withdrawal payable.
+   */
+  boolean isOpen(WithdrawalCertificate certificate) throws IOException;
 
   /** Returns an implementation that makes blocking calls to the committee. */
   static MeshReceipts of(ClientCalls calls) {
@@ -61,10 +70,40 @@ public interface MeshReceipts {
       @Override
       public ReceiptConfirmation deliver(WithdrawalCertificate certificate, Settlement receipt)
           throws IOException {
-        if (!(calls.deliver(certificate) instanceof PaymentOutcome.Confirmed)) {
+        // A withdrawal that was executed in an earlier epoch needs no history: authorities compare
+        // the receipt with the withdrawal that they hold open.
+        boolean isExecuted =
+            certificate.epoch() < calls.committee().epoch()
+                && account(certificate).nextSequenceNumber() > certificate.order().sequenceNumber();
+        if (!isExecuted && !(calls.deliver(certificate) instanceof PaymentOutcome.Confirmed)) {
           throw noQuorum("acknowledged the withdrawal's certificate");
         }
         return calls.confirm(receipt);
+      }
+
+      @Override
+      public boolean isOpen(WithdrawalCertificate certificate) throws IOException {
+        WithdrawalOrder order = certificate.order();
+        QueryOutcome.Answered account = account(certificate);
+        if (account.nextSequenceNumber() > order.sequenceNumber()) {
+          BigInteger amount = BigInteger.valueOf(order.amount());
+          return account.balances().stream()
+              .anyMatch(
+                  each -> each.token() == order.token() && each.locked().compareTo(amount) >= 0);
+        }
+        return switch (calls.deliver(certificate)) {
+          case PaymentOutcome.Confirmed _ -> true;
+          case PaymentOutcome.Refused _ -> false;
+          case PaymentOutcome.Certified _, PaymentOutcome.NoQuorum _ ->
+              throw noQuorum("certified the withdrawal in the current epoch");
+        };
+      }
+
+      private QueryOutcome.Answered account(WithdrawalCertificate certificate) throws IOException {
+        if (calls.query(certificate.order().payer()) instanceof QueryOutcome.Answered account) {
+          return account;
+        }
+        throw noQuorum("reported the payer's account");
       }
 
       private static IOException noQuorum(String what) {

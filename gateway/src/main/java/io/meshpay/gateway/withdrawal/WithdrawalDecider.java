@@ -27,6 +27,7 @@ import io.meshpay.protocol.sbe.Outcome;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,14 +43,19 @@ import org.slf4j.LoggerFactory;
 public final class WithdrawalDecider {
   private static final Logger LOG = LoggerFactory.getLogger(WithdrawalDecider.class);
 
-  private final Committee committee;
+  private final Supplier<Committee> committees;
   private final int gateway;
   private final Signer signer;
-  private final CertificateCheck certificates;
-  private final SettlementCheck settlementCheck;
+  private final SignatureVerifier verifier;
   private final WithdrawalRepository withdrawals;
   private final LongSupplier epochMicros;
   private final Consumer<Withdrawal> onOutcome;
+
+  /** The committee of the current request, and its checks. */
+  private Committee committee;
+
+  private CertificateCheck certificates;
+  private SettlementCheck settlementCheck;
 
   /**
    * @param signer signs with the key of one of the committee's gateways
@@ -61,23 +67,26 @@ public final class WithdrawalDecider {
       SignatureVerifier verifier,
       WithdrawalRepository withdrawals,
       LongSupplier epochMicros) {
-    this(committee, signer, verifier, withdrawals, epochMicros, _ -> {});
+    this(() -> committee, signer, verifier, withdrawals, epochMicros, _ -> {});
   }
 
   /**
-   * Creates a decider that reports each withdrawal that it settles or voids.
+   * Creates a decider that follows committee changes, and reports each withdrawal that it settles
+   * or voids.
    *
    * @param onOutcome called once per withdrawal, unless the process dies right after booking it
    */
   public WithdrawalDecider(
-      Committee committee,
+      Supplier<Committee> committees,
       Signer signer,
       SignatureVerifier verifier,
       WithdrawalRepository withdrawals,
       LongSupplier epochMicros,
       Consumer<Withdrawal> onOutcome) {
     this.onOutcome = onOutcome;
-    this.committee = committee;
+    this.committees = committees;
+    this.verifier = verifier;
+    committee = committees.get();
     this.signer = signer;
     this.withdrawals = withdrawals;
     this.epochMicros = epochMicros;
@@ -88,6 +97,46 @@ public final class WithdrawalDecider {
     }
     certificates = new CertificateCheck(committee, verifier);
     settlementCheck = new SettlementCheck(committee, verifier);
+  }
+
+  /** Returns the newest committee, and uses it from now on. */
+  Committee committee() {
+    Committee newest = committees.get();
+    if (newest.epoch() != committee.epoch()) {
+      committee = newest;
+      certificates = new CertificateCheck(newest, verifier);
+      settlementCheck = new SettlementCheck(newest, verifier);
+    }
+    return committee;
+  }
+
+  /**
+   * Replaces a revoked gateway's receipt with one of this gateway, with the same outcome. The
+   * caller must know that a quorum of a committee that has revoked that gateway has no receipt: the
+   * old one can then never be acknowledged.
+   */
+  void takeOver(BookedWithdrawal booked) throws LedgerException {
+    if (committee().isRetired(gateway)) {
+      return;
+    }
+    WithdrawalCertificate certificate = WithdrawalEntryMapper.certificate(booked);
+    Settlement old = WithdrawalEntryMapper.receipt(booked);
+    // The time of the decision shows whether a voided withdrawal had expired or was cancelled.
+    Settlement receipt =
+        Settlement.sign(
+            signer,
+            committee.signingContext(),
+            gateway,
+            old.outcome(),
+            certificate,
+            old.timestampMicros());
+    if (withdrawals.replaceUnacknowledged(
+        booked, WithdrawalEntryMapper.of(committee, certificate, receipt))) {
+      LOG.info(
+          "took over withdrawal {} from the revoked gateway {}",
+          booked.id(),
+          committee.gateways().get(old.gateway()).name());
+    }
   }
 
   /** Answers a request about a withdrawal for which the authorities have no receipt. */
@@ -101,6 +150,9 @@ public final class WithdrawalDecider {
    * @return null if the request is valid and the ledger does not have the withdrawal
    */
   public Message.@Nullable Response answerFromLedger(Message.Request request) {
+    if (committee().isRetired(gateway)) {
+      return refused(request, ErrorCode.UNKNOWN_GATEWAY, gateway);
+    }
     try {
       return switch (request) {
         case ConfirmationRequest received -> stored(received, received.certificate());
@@ -159,7 +211,7 @@ public final class WithdrawalDecider {
     if (!(certificate instanceof WithdrawalCertificate withdrawal)) {
       return refused(request, ErrorCode.UNSUPPORTED, 0);
     }
-    if (certificates.check(withdrawal) instanceof Verdict.Refused bad) {
+    if (certificates.checkAnyEpoch(withdrawal) instanceof Verdict.Refused bad) {
       return refused(request, bad.code(), bad.detail());
     }
     WithdrawalOrder order = withdrawal.order();

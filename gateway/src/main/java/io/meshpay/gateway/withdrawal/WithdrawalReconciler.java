@@ -11,6 +11,7 @@ import io.meshpay.protocol.message.Settlement;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,12 +35,21 @@ public final class WithdrawalReconciler {
    */
   public record Report(long compared, List<BookedWithdrawal> contradicted, long unanswered) {}
 
-  private final Committee committee;
+  private final Supplier<Committee> committee;
   private final WithdrawalRepository withdrawals;
   private final MeshReceipts mesh;
 
+  /** Creates a reconciler for a committee that does not change. */
   public WithdrawalReconciler(
       Committee committee, WithdrawalRepository withdrawals, MeshReceipts mesh) {
+    this(() -> committee, withdrawals, mesh);
+  }
+
+  /**
+   * @param committee supplies the newest committee that {@code mesh} knows
+   */
+  public WithdrawalReconciler(
+      Supplier<Committee> committee, WithdrawalRepository withdrawals, MeshReceipts mesh) {
     this.committee = committee;
     this.withdrawals = withdrawals;
     this.mesh = mesh;
@@ -52,6 +62,24 @@ public final class WithdrawalReconciler {
    */
   public void confirm(BookedWithdrawal booked) throws LedgerException, IOException {
     Settlement own = WithdrawalEntryMapper.receipt(booked);
+    if (isOfRevokedGateway(booked)) {
+      // Authorities refuse such a receipt unless they had it before the gateway was revoked.
+      Settlement found = mesh.find(WithdrawalEntryMapper.certificate(booked));
+      if (found == null) {
+        throw new IOException(
+            "withdrawal "
+                + booked.id()
+                + " has the receipt of a revoked gateway; run another gateway on this ledger to end it");
+      }
+      if (found.contradicts(own)) {
+        if (withdrawals
+            .after(booked.id() - 1, 1)
+            .contains(booked)) { // Otherwise it was just taken over.
+          markContradicted(booked, own, found);
+        }
+        return;
+      }
+    }
     switch (mesh.deliver(WithdrawalEntryMapper.certificate(booked), own)) {
       case ReceiptConfirmation.Acknowledged _ -> withdrawals.markAcknowledged(booked.id());
       case ReceiptConfirmation.Contradicted other ->
@@ -62,6 +90,15 @@ public final class WithdrawalReconciler {
     }
   }
 
+  /**
+   * Returns whether a revoked gateway signed the booked receipt, and no quorum has acknowledged it.
+   */
+  boolean isOfRevokedGateway(BookedWithdrawal booked) {
+    return !booked.isAcknowledged()
+        && booked.hold() != BookedWithdrawal.Hold.CONTRADICTED
+        && committee.get().isRetired(WithdrawalEntryMapper.receipt(booked).gateway());
+  }
+
   private void markContradicted(BookedWithdrawal booked, Settlement own, Settlement prevailing)
       throws LedgerException {
     if (withdrawals.contradicted(booked.id())) {
@@ -70,9 +107,9 @@ public final class WithdrawalReconciler {
               + " receipt, and {} by {} prevails. Do not pay it; run \"gateway withdrawals --resolve {}\"",
           booked.id(),
           own.outcome(),
-          committee.gateways().get(own.gateway()).name(),
+          committee.get().gateways().get(own.gateway()).name(),
           prevailing.outcome(),
-          committee.gateways().get(prevailing.gateway()).name(),
+          committee.get().gateways().get(prevailing.gateway()).name(),
           booked.id());
     }
   }
@@ -141,7 +178,7 @@ public final class WithdrawalReconciler {
     Settlement found = mesh.find(certificate);
     return found == null
         ? null
-        : withdrawals.adopt(WithdrawalEntryMapper.of(committee, certificate, found));
+        : withdrawals.adopt(WithdrawalEntryMapper.of(committee.get(), certificate, found));
   }
 
   /**
@@ -163,6 +200,6 @@ public final class WithdrawalReconciler {
       throw new IOException("the authorities that responded have no receipt yet; try again later");
     }
     return withdrawals.resolve(
-        booked.id(), WithdrawalEntryMapper.of(committee, certificate, found));
+        booked.id(), WithdrawalEntryMapper.of(committee.get(), certificate, found));
   }
 }

@@ -8,10 +8,13 @@ import io.meshpay.mesh.fair.Sender;
 import io.meshpay.mesh.security.MeshSecurity;
 import io.meshpay.protocol.buffer.Buffers;
 import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.committee.CommitteeChain;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.layout.MalformedMessageException;
 import io.meshpay.protocol.message.ConfirmationRequest;
 import io.meshpay.protocol.message.ErrorMessage;
+import io.meshpay.protocol.message.LinkRequest;
+import io.meshpay.protocol.message.LinkResponse;
 import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.message.MessageCodec;
 import io.meshpay.protocol.message.MessageLimits;
@@ -28,6 +31,7 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The gateway's TCP server for withdrawal requests from the mesh. Requests wait in a fair queue for
@@ -41,6 +45,9 @@ public final class WithdrawalServer implements FrameReceiver, AutoCloseable {
 
   private final Function<Message.Request, Message.Response> service;
   private final GatewayMetrics metrics;
+
+  /** Null until the server listens. */
+  private volatile @Nullable CommitteeChain chain;
 
   /** Guarded by itself. Authorities send nothing to a gateway, so members have no reserve. */
   private final FairQueue<Runnable> waiting = new FairQueue<>(WAITING_MAX, 0);
@@ -76,6 +83,7 @@ public final class WithdrawalServer implements FrameReceiver, AutoCloseable {
       InetSocketAddress address,
       Committee committee,
       UnaryOperator<FrameReceiver> security) {
+    chain = committee.chain();
     int bytesMax = MessageLimits.of(committee).messageBytesMax();
     MeshLimits limits =
         MeshSecurity.withEncryptionOverhead(
@@ -98,6 +106,13 @@ public final class WithdrawalServer implements FrameReceiver, AutoCloseable {
     }
     if (!(message instanceof Message.Request request)) {
       link.completed(1); // Not a request, so it needs no response.
+      return;
+    }
+    CommitteeChain served = chain;
+    if (served != null && request instanceof LinkRequest wanted) {
+      synchronized (link) {
+        answer(link, LinkResponse.of(served, wanted));
+      }
       return;
     }
     if (!offer(Sender.ofLink(link), () -> serve(link, request, arrivedNanos))) {

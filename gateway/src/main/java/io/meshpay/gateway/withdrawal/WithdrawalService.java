@@ -5,6 +5,7 @@ import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.WithdrawalRepository;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.certificate.WithdrawalCertificate;
+import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.file.FailureText;
 import io.meshpay.protocol.message.Message;
@@ -13,6 +14,7 @@ import io.meshpay.protocol.message.SettlementResponse;
 import io.meshpay.protocol.order.WithdrawalOrder;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,11 +27,13 @@ import org.slf4j.LoggerFactory;
 public final class WithdrawalService {
   private static final Logger LOG = LoggerFactory.getLogger(WithdrawalService.class);
 
+  private static final int TAKEOVERS_LISTED_MAX = 10_000;
+
   private final WithdrawalDecider decider;
   private final WithdrawalRepository withdrawals;
   private final MeshReceipts mesh;
   private final WithdrawalReconciler reconciler;
-  private final boolean isFirstGateway;
+  private final BooleanSupplier isFirstGateway;
   private final AtomicBoolean isRefusing = new AtomicBoolean();
 
   /**
@@ -42,6 +46,16 @@ public final class WithdrawalService {
       MeshReceipts mesh,
       WithdrawalReconciler reconciler,
       boolean isFirstGateway) {
+    this(decider, withdrawals, mesh, reconciler, () -> isFirstGateway);
+  }
+
+  /** Creates a service for a gateway that becomes the first if those before it are revoked. */
+  public WithdrawalService(
+      WithdrawalDecider decider,
+      WithdrawalRepository withdrawals,
+      MeshReceipts mesh,
+      WithdrawalReconciler reconciler,
+      BooleanSupplier isFirstGateway) {
     this.decider = decider;
     this.withdrawals = withdrawals;
     this.mesh = mesh;
@@ -50,11 +64,11 @@ public final class WithdrawalService {
   }
 
   /**
-   * Called at start: the first gateway claims its ledger, and any other logs if that claim is
-   * missing.
+   * Called at start and after a committee change: the first gateway claims its ledger, and any
+   * other logs if that claim is missing.
    */
   public void start() throws LedgerException {
-    if (isFirstGateway) {
+    if (isFirstGateway.getAsBoolean()) {
       withdrawals.claim();
     }
     var _ = mayDecide();
@@ -66,10 +80,14 @@ public final class WithdrawalService {
     synchronized (decider) {
       known = decider.answerFromLedger(request);
     }
-    if (known != null) {
-      return known;
-    }
     try {
+      if (known instanceof SettlementResponse(Settlement receipt)
+          && committee().isRetired(receipt.gateway())) {
+        return answerForRevoked(request, receipt);
+      }
+      if (known != null) {
+        return known;
+      }
       return mayDecide()
           ? decide(request)
           : WithdrawalDecider.refused(request, ErrorCode.NOT_VOTING, 0);
@@ -79,8 +97,57 @@ public final class WithdrawalService {
     }
   }
 
+  /** A revoked gateway's receipt is useless to the payer unless the authorities have it. */
+  private Message.Response answerForRevoked(Message.Request request, Settlement receipt)
+      throws LedgerException, IOException {
+    BookedWithdrawal booked =
+        withdrawals.find(Address.format(receipt.account()), receipt.sequenceNumber());
+    if (booked != null && reconciler.isOfRevokedGateway(booked)) {
+      if (!mayDecide()) {
+        return WithdrawalDecider.refused(request, ErrorCode.NOT_VOTING, 0);
+      }
+      takeOver(booked);
+    }
+    synchronized (decider) {
+      return decider.answer(request);
+    }
+  }
+
+  /**
+   * Ends the withdrawals that a revoked gateway booked in this ledger, and whose receipts never
+   * reached the authorities. Call it periodically, because their payers may not ask again.
+   *
+   * @throws IOException if too few authorities responded
+   */
+  public void takeOverFromRevoked() throws LedgerException, IOException {
+    if (committee().retiredGateways().isEmpty()) {
+      return;
+    }
+    for (BookedWithdrawal each : withdrawals.unacknowledged(Long.MAX_VALUE, TAKEOVERS_LISTED_MAX)) {
+      if (reconciler.isOfRevokedGateway(each) && mayDecide()) {
+        takeOver(each);
+      }
+    }
+  }
+
+  private void takeOver(BookedWithdrawal booked) throws LedgerException, IOException {
+    WithdrawalCertificate certificate = WithdrawalEntryMapper.certificate(booked);
+    if (mesh.find(certificate) == null) {
+      synchronized (decider) {
+        decider.takeOver(booked);
+      }
+    }
+    confirm(certificate.order());
+  }
+
+  private Committee committee() {
+    synchronized (decider) {
+      return decider.committee();
+    }
+  }
+
   private boolean mayDecide() throws LedgerException {
-    boolean mayDecide = isFirstGateway || withdrawals.isClaimed();
+    boolean mayDecide = isFirstGateway.getAsBoolean() || withdrawals.isClaimed();
     if (!isRefusing.getAndSet(!mayDecide) && !mayDecide) {
       LOG.warn(
           "refusing withdrawals: the committee's first gateway has not used this"
@@ -94,6 +161,10 @@ public final class WithdrawalService {
   private Message.Response decide(Message.Request request) throws LedgerException, IOException {
     WithdrawalCertificate certificate = WithdrawalDecider.certificate(request);
     Settlement found = mesh.find(certificate);
+    if (found == null && certificate.epoch() < committee().epoch() && !mesh.isOpen(certificate)) {
+      // Retired keys may have leaked, so the certificate alone proves nothing.
+      return WithdrawalDecider.refused(request, ErrorCode.UNKNOWN_WITHDRAWAL, 0);
+    }
     Message.Response response;
     synchronized (decider) {
       response = decider.answer(request, found);

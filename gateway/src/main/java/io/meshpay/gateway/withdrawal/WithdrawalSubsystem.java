@@ -14,8 +14,13 @@ import io.meshpay.protocol.committee.GatewayMember;
 import io.meshpay.protocol.crypto.SignatureVerifiers;
 import io.meshpay.protocol.crypto.Signer;
 import io.meshpay.protocol.value.PublicKey;
+import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Assembles the gateway's withdrawal server, service and decider, and accepts withdrawal requests
@@ -24,26 +29,31 @@ import java.util.concurrent.TimeUnit;
 public final class WithdrawalSubsystem implements AutoCloseable {
   private static final long CLOSE_SECONDS = 5;
 
-  private final MeshNetwork network;
+  private final MeshVertx mesh;
   private final WithdrawalService service;
+  private final SettlementNotifier notifier;
   private final WithdrawalServer server;
   private final Signer signer;
+
+  /** Null unless the subsystem listens. */
+  private volatile @Nullable MeshNetwork network;
 
   /**
    * Creates the components. No requests are accepted before {@link #listen}.
    *
    * @param mesh the caller remains responsible for closing it
+   * @param committee supplies the newest committee that {@code receipts} knows
    * @param signer signs with the gateway's key
    */
   public WithdrawalSubsystem(
       MeshVertx mesh,
-      Committee committee,
+      Supplier<Committee> committee,
       Signer signer,
       WithdrawalRepository withdrawals,
       MeshReceipts receipts,
       GatewayMetrics metrics) {
+    this.mesh = mesh;
     this.signer = signer;
-    network = new MeshNetwork(mesh, 1);
     WithdrawalDecider decider =
         new WithdrawalDecider(
             committee,
@@ -52,22 +62,33 @@ public final class WithdrawalSubsystem implements AutoCloseable {
             withdrawals,
             WithdrawalDecider::nowMicros,
             metrics::withdrawalEnded);
+    WithdrawalReconciler reconciler = new WithdrawalReconciler(committee, withdrawals, receipts);
     service =
         new WithdrawalService(
             decider,
             withdrawals,
             receipts,
-            new WithdrawalReconciler(committee, withdrawals, receipts),
-            isFirst(committee, signer.publicKey()));
+            reconciler,
+            () -> isFirst(committee.get(), signer.publicKey()));
+    notifier = new SettlementNotifier(withdrawals, reconciler, System::currentTimeMillis);
     server = new WithdrawalServer(service::answer, metrics);
   }
 
-  /** The gateway whose ledger all others must share: the first with an endpoint, if any has one. */
+  /**
+   * The gateway whose ledger all others must share: the first with an endpoint, if any has one.
+   * Revoked gateways count only if all are revoked.
+   */
   public static GatewayMember first(Committee committee) {
-    return committee.gateways().stream()
+    List<GatewayMember> all = committee.gateways();
+    List<GatewayMember> active =
+        IntStream.range(0, all.size())
+            .filter(i -> !committee.isRetired(i))
+            .mapToObj(all::get)
+            .toList();
+    return active.stream()
         .filter(each -> each.endpoint() != null)
         .findFirst()
-        .orElse(committee.gateways().getFirst());
+        .orElse(active.isEmpty() ? all.getFirst() : active.getFirst());
   }
 
   /** Whether a key is that of the {@link #first} gateway. */
@@ -76,7 +97,8 @@ public final class WithdrawalSubsystem implements AutoCloseable {
   }
 
   /**
-   * Starts accepting withdrawals.
+   * Starts accepting withdrawals, and serving the committee's links. Encrypted sessions belong to
+   * one epoch, so after a committee change call {@link #stopListening} and then this method again.
    *
    * @param endpoint the listen address; port 0 picks a free port
    * @param security the transport security of the mesh
@@ -86,23 +108,44 @@ public final class WithdrawalSubsystem implements AutoCloseable {
   public int listen(Committee committee, Endpoint endpoint, MeshSecurity security, int node)
       throws OperatorException, InterruptedException, LedgerException {
     service.start();
-    security.expireKeysOn(network);
+    MeshNetwork opened = new MeshNetwork(mesh, 1);
+    network = opened;
+    security.expireKeysOn(opened);
     InetSocketAddress address = new InetSocketAddress(endpoint.host(), endpoint.port());
     return VertxFutures.bound(
         server.listen(
-            network, address, committee, receiver -> security.serve(node, signer, receiver)),
+            opened, address, committee, receiver -> security.serve(node, signer, receiver)),
         "TCP " + endpoint);
+  }
+
+  /** Closes the port and its connections. Wallets reconnect and repeat their requests. */
+  public void stopListening() {
+    MeshNetwork opened = network;
+    network = null;
+    if (opened != null) {
+      opened
+          .close()
+          .toCompletionStage()
+          .toCompletableFuture()
+          .completeOnTimeout(null, CLOSE_SECONDS, TimeUnit.SECONDS)
+          .handle((done, cause) -> cause)
+          .join();
+    }
+  }
+
+  /**
+   * Runs one round of receipt delivery. Only one thread may call it.
+   *
+   * @throws IOException if too few authorities responded
+   */
+  public void deliverReceipts() throws LedgerException, IOException {
+    service.takeOverFromRevoked();
+    notifier.runRound();
   }
 
   @Override
   public void close() {
     server.close();
-    network
-        .close()
-        .toCompletionStage()
-        .toCompletableFuture()
-        .completeOnTimeout(null, CLOSE_SECONDS, TimeUnit.SECONDS)
-        .handle((done, cause) -> cause)
-        .join();
+    stopListening();
   }
 }

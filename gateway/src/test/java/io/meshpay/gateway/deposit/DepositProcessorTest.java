@@ -58,7 +58,7 @@ final class DepositProcessorTest {
               LedgerDatabase.openFile(folder.resolve("desk.books"), () -> 0), issuance)) {
         ledger.book(credits());
         var _ =
-            new DepositProcessor(ledger, issuance, committee.committee())
+            new DepositProcessor(ledger, issuance, committee::committee)
                 .payOut((owed, payment) -> issuance.maybeCrash());
         isDone = true;
       } catch (KilledError killed) {
@@ -85,7 +85,7 @@ final class DepositProcessorTest {
     issuance.refusedAddresses.add("mp1guest0");
     try (PrimaryLedger ledger = LedgerDatabase.openFile(folder.resolve("desk.books"), () -> 0)) {
       ledger.book(credits());
-      DepositProcessor depositor = new DepositProcessor(ledger, issuance, committee.committee());
+      DepositProcessor depositor = new DepositProcessor(ledger, issuance, committee::committee);
       assertEquals(CREDITS - 1, depositor.payOut((_, _) -> {}));
       assertEquals(0, depositor.payOut((_, _) -> {}));
       issuance.refusedAddresses.clear();
@@ -101,7 +101,7 @@ final class DepositProcessorTest {
     try (PrimaryLedger ledger = LedgerDatabase.openFile(file, () -> 0);
         Connection other = DriverManager.getConnection("jdbc:sqlite:" + file);
         Statement statement = other.createStatement()) {
-      DepositProcessor depositor = new DepositProcessor(ledger, issuance, committee.committee());
+      DepositProcessor depositor = new DepositProcessor(ledger, issuance, committee::committee);
       statement.execute("ALTER TABLE refund RENAME TO away");
       assertThrows(LedgerException.class, depositor::recordRefunds);
       statement.execute("ALTER TABLE away RENAME TO refund");

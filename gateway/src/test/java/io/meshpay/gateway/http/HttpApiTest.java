@@ -74,7 +74,7 @@ final class HttpApiTest {
         LedgerDatabase.openFile(folder.resolve("bank.books"), System::currentTimeMillis, registry);
     payouts =
         DepositWorker.start(
-            new DepositProcessor(ledger, issuance, committee.committee(), this::guard),
+            new DepositProcessor(ledger, issuance, committee::committee, this::guard),
             () -> {},
             metrics);
     watch = GatewayHealthMonitor.start(ledger, () -> "", _ -> payouts.booked());
@@ -109,12 +109,13 @@ final class HttpApiTest {
         new GatewayTelemetry(
             vertx,
             registry,
-            new GatewayTelemetry.Identity(
-                "gateway-1", committee.committee(), issuance.address(), null),
+            () ->
+                new GatewayTelemetry.Identity(
+                    "gateway-1", committee.committee(), issuance.address(), null),
             watch::view,
             payouts::problem);
     return new HttpApi(
-        vertx, committee.committee(), ledger, payouts, telemetry.pages(), metrics, token);
+        vertx, committee::committee, ledger, payouts, telemetry.pages(), metrics, token);
   }
 
   private void awaitReady() throws Exception {

@@ -68,7 +68,7 @@ final class DatabaseOutageTest {
   private void paidOutAcrossAnOutage(BreakableTcpProxy cable, PrimaryLedger ledger)
       throws Exception {
     GatewayMetrics metrics = new GatewayMetrics(new SimpleMeterRegistry(), committee.committee());
-    DepositProcessor depositor = new DepositProcessor(ledger, issuance, committee.committee());
+    DepositProcessor depositor = new DepositProcessor(ledger, issuance, committee::committee);
     List<CreditBooking> _ = ledger.book(credits());
     try (DepositWorker payouts = DepositWorker.start(depositor, () -> {}, metrics);
         GatewayHealthMonitor watch =

@@ -52,7 +52,14 @@ final class WithdrawalServiceTest {
     final Map<Digest, Settlement> receipts = new HashMap<>();
     final Set<Digest> undeliverable = new HashSet<>();
     final Set<Digest> pruned = new HashSet<>();
+    final Set<Digest> forged = new HashSet<>();
+    final Set<Integer> revoked = new HashSet<>();
     boolean isDown;
+
+    @Override
+    public boolean isOpen(WithdrawalCertificate certificate) {
+      return !forged.contains(certificate.order().digest());
+    }
 
     @Override
     public @Nullable Settlement find(WithdrawalCertificate certificate) throws IOException {
@@ -68,7 +75,9 @@ final class WithdrawalServiceTest {
     @Override
     public ReceiptConfirmation deliver(WithdrawalCertificate certificate, Settlement receipt) {
       Digest order = receipt.orderDigest();
-      if (isDown || undeliverable.contains(order)) {
+      boolean isRefused =
+          revoked.contains(receipt.gateway()) && !receipt.equals(receipts.get(order));
+      if (isDown || undeliverable.contains(order) || isRefused) {
         return new ReceiptConfirmation.Unknown(List.of());
       }
       Settlement before = receipts.putIfAbsent(order, receipt);

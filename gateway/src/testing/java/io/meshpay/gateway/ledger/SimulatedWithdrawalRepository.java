@@ -285,6 +285,23 @@ public final class SimulatedWithdrawalRepository implements WithdrawalRepository
   }
 
   @Override
+  public synchronized boolean replaceUnacknowledged(
+      BookedWithdrawal booked, Withdrawal replacement) {
+    Row row = row(booked.id());
+    if (row == null
+        || row.isAcknowledged
+        || row.hold == Hold.CONTRADICTED
+        || !row.withdrawal.equals(booked.withdrawal())
+        || row.withdrawal.isVoided() != replacement.isVoided()) {
+      return false;
+    }
+    step();
+    row.withdrawal = replacement;
+    step();
+    return true;
+  }
+
+  @Override
   public void claim() {
     isClaimed = true;
   }
