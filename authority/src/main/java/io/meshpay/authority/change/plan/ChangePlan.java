@@ -133,7 +133,7 @@ public record ChangePlan(
       if (member.key != null) {
         requireUnusedKey(base, member.name, member.key);
       }
-      next.add(member.withKey(member.key != null ? member.key : currentKey(base, member.name)));
+      next.add(member.withKey(member.key != null ? member.key : placeholderKey(base, member.name)));
     }
     var _ = draft(base, base.id(), next);
   }
@@ -183,14 +183,18 @@ public record ChangePlan(
     }
   }
 
-  private static PublicKey currentKey(Committee base, String name) throws InvalidChangeException {
-    for (AuthorityMember member : base.members()) {
-      if (member.name().equals(name)) {
-        return member.key();
-      }
+  /** Returns a valid key that stands in for a continuing member's next key during validation. */
+  private static PublicKey placeholderKey(Committee base, String name)
+      throws InvalidChangeException {
+    if (base.members().stream().noneMatch(member -> member.name().equals(name))) {
+      throw new InvalidChangeException(
+          "the plan gives no key for " + name + ", which is not a member of the current committee");
     }
-    throw new InvalidChangeException(
-        "the plan gives no key for " + name + ", which is not a member of the current committee");
+    byte[] candidate = new FieldWriter().fixed(base.id()).text(name).toBytes();
+    do {
+      candidate = BlobId.sha256(candidate).toBytes();
+    } while (!AccountKeys.isAcceptable(candidate));
+    return PublicKey.of(candidate);
   }
 
   public static ChangePlan read(FieldReader in) {
