@@ -1,14 +1,19 @@
 package io.meshpay.authority;
 
+import io.meshpay.authority.EpochContext.StartKind;
 import io.meshpay.authority.config.AuthorityConfig;
-import io.meshpay.authority.config.AuthorityFiles;
+import io.meshpay.authority.config.KeyRing;
+import io.meshpay.authority.epoch.Membership;
 import io.meshpay.authority.state.AuthorityState;
+import io.meshpay.authority.state.ChangeProgress;
 import io.meshpay.authority.state.ServiceState;
+import io.meshpay.authority.status.VerifierSelector;
 import io.meshpay.mesh.MeshNetwork;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.node.run.ShutdownSteps;
-import io.meshpay.pipeline.Pipeline;
+import io.meshpay.pipeline.lanes.WorkSharingPool;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
@@ -21,6 +26,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Shutdown closes the network-facing components first and storage last, so that every accepted
  * request gets a response and no component uses a closed resource.
+ *
+ * <p>To move to the next epoch, the authority closes its {@link Assembly} and opens another from
+ * the files, exactly as a restart would. Only the warm JVM, the verifier and the keys carry over.
  */
 public final class Authority {
   /**
@@ -29,15 +37,34 @@ public final class Authority {
   static final Logger LOG = LoggerFactory.getLogger(Authority.class);
 
   private final AuthorityConfig config;
+  private final KeyRing keys;
+  private final boolean isReadOnly;
+  private final LongSupplier clockMicros;
+  private final long startedNanos = System.nanoTime();
   private final ServiceState serviceState = new ServiceState();
-  private final ShutdownSteps shutdownSteps = new ShutdownSteps();
+  private final ChangeProgress changeProgress = new ChangeProgress(System::nanoTime);
   private final AtomicBoolean isStopping = new AtomicBoolean();
   private final CompletableFuture<Void> terminated = new CompletableFuture<>();
-  private final AuthorityAssembly assembly;
+  private final WorkSharingPool verifierWorkers;
 
-  private Authority(AuthorityConfig config, LongSupplier clockMicros) {
+  /** Held while an epoch is opened or closed. It guards the next two fields. */
+  private final Object lifecycle = new Object();
+
+  private ShutdownSteps shutdownSteps = new ShutdownSteps();
+  private @Nullable VerifierSelector verifier;
+  private volatile @Nullable Assembly assembly;
+  private volatile int meshPort;
+  private volatile int httpPort;
+  private volatile long epoch;
+
+  private Authority(
+      AuthorityConfig config, KeyRing keys, boolean isReadOnly, LongSupplier clockMicros) {
     this.config = config;
-    assembly = new AuthorityAssembly(config, clockMicros, serviceState, shutdownSteps, this::fail);
+    this.keys = keys;
+    this.isReadOnly = isReadOnly;
+    this.clockMicros = clockMicros;
+    verifierWorkers =
+        VerifierSelector.workers(config.name(), Runtime.getRuntime().availableProcessors());
   }
 
   /**
@@ -55,30 +82,101 @@ public final class Authority {
       boolean isReadOnly,
       LongSupplier clockMicros)
       throws OperatorException, InterruptedException {
-    Authority authority = new Authority(config, clockMicros);
+    Authority authority =
+        new Authority(config, new KeyRing(config.key(), passphrase), isReadOnly, clockMicros);
     try {
-      authority.assembly.open(AuthorityFiles.read(config, passphrase), isReadOnly);
+      authority.open(config, StartKind.PROCESS);
       return authority;
     } catch (OperatorException | InterruptedException | RuntimeException failure) {
       authority.isStopping.set(true);
-      authority.shutdownSteps.close(config.limits().shutdownMillis());
+      var _ = authority.closeAll();
       throw failure;
     }
   }
 
+  private void open(AuthorityConfig settings, StartKind kind)
+      throws OperatorException, InterruptedException {
+    synchronized (lifecycle) {
+      Membership membership = Membership.read(settings, keys);
+      if (verifier == null) {
+        verifier = new VerifierSelector(config.name(), config.verifier(), verifierWorkers);
+      }
+      shutdownSteps = new ShutdownSteps();
+      EpochContext context =
+          new EpochContext(
+              settings,
+              keys,
+              clockMicros,
+              startedNanos,
+              verifier,
+              serviceState,
+              changeProgress,
+              shutdownSteps,
+              this::fail,
+              this::onEpochStored);
+      Assembly opening =
+          membership.role() == Membership.Role.MEMBER
+              ? new AuthorityAssembly(context, membership, kind, isReadOnly)
+              : new NonMemberAssembly(context, membership, isReadOnly);
+      assembly = opening;
+      epoch = membership.committee().epoch();
+      opening.open();
+      meshPort = opening.meshPort();
+      httpPort = opening.httpPort();
+    }
+  }
+
+  private void onEpochStored(StartKind kind) {
+    // Use a new thread: closing the epoch waits for the current one.
+    Thread.ofPlatform().name(config.name() + "-epoch").start(() -> moveToNextEpoch(kind));
+  }
+
+  private void moveToNextEpoch(StartKind kind) {
+    synchronized (lifecycle) {
+      if (isStopping.get()) {
+        return; // The next start finds the stored epoch.
+      }
+      long beganNanos = System.nanoTime();
+      try {
+        if (!shutdownSteps.close(config.limits().shutdownMillis())) {
+          throw OperatorException.refused(
+              "epoch %d did not close cleanly; restart the authority".formatted(epoch));
+        }
+        assembly = null;
+        long closedNanos = System.nanoTime();
+        serviceState.restart();
+        open(config.withPorts(meshPort, httpPort), kind);
+        LOG.info(
+            "{} has moved to epoch {}: closing took {} ms, opening {} ms",
+            config.name(),
+            epoch,
+            TimeUnit.NANOSECONDS.toMillis(closedNanos - beganNanos),
+            TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - closedNanos));
+      } catch (OperatorException | InterruptedException | RuntimeException | Error failure) {
+        fail(failure);
+      }
+    }
+  }
+
+  /** Returns the epoch that the authority runs in, or is opening. */
+  public long epoch() {
+    return epoch;
+  }
+
   /** Returns the bound TCP and UDP port. */
   public int meshPort() {
-    return assembly.meshPort();
+    return meshPort;
   }
 
   /** Returns the bound HTTP port. */
   public int httpPort() {
-    return assembly.httpPort();
+    return httpPort;
   }
 
   /** Returns the number of TCP messages passed to the pipeline. */
   long tcpFramesAccepted() {
-    MeshNetwork opened = assembly.network();
+    Assembly current = assembly;
+    MeshNetwork opened = current == null ? null : current.network();
     return opened == null ? 0 : opened.tcpCounters().framesIn();
   }
 
@@ -115,20 +213,34 @@ public final class Authority {
    */
   private void fail(Throwable failure) {
     if (isStopping.compareAndSet(false, true)) {
-      serviceState.set(AuthorityState.FAILED, "stopped by a bug or a hardware failure: " + failure);
-      LOG.error("{} is stopping after a fatal error", config.name(), failure);
-      Pipeline failed = assembly.pipeline();
+      if (failure instanceof OperatorException) {
+        serviceState.set(AuthorityState.FAILED, String.valueOf(failure.getMessage()));
+        LOG.error("{} cannot continue: {}", config.name(), failure.getMessage());
+      } else {
+        serviceState.set(
+            AuthorityState.FAILED, "stopped by a bug or a hardware failure: " + failure);
+        LOG.error("{} is stopping after a fatal error", config.name(), failure);
+      }
+      Assembly failed = assembly;
       if (failed != null) {
-        failed.setVoting(false);
-        failed.close();
+        failed.halt();
       }
       // Use a new thread: the shutdown may have to wait for the current one.
       Thread.ofPlatform().name(config.name() + "-stop").start(() -> shutDown(failure));
     }
   }
 
+  private boolean closeAll() {
+    synchronized (lifecycle) {
+      boolean isClean = shutdownSteps.close(config.limits().shutdownMillis());
+      verifierWorkers.close();
+      keys.close();
+      return isClean;
+    }
+  }
+
   private void shutDown(@Nullable Throwable failure) {
-    boolean isClean = shutdownSteps.close(config.limits().shutdownMillis());
+    boolean isClean = closeAll();
     if (failure != null) {
       terminated.completeExceptionally(failure);
     } else if (!isClean) {

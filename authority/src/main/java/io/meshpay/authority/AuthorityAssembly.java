@@ -1,10 +1,17 @@
 package io.meshpay.authority;
 
+import io.meshpay.authority.EpochContext.StartKind;
 import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.authority.config.AuthorityFiles;
+import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.authority.data.LedgerStats;
 import io.meshpay.authority.data.OpenedStorage;
+import io.meshpay.authority.epoch.EpochStore;
+import io.meshpay.authority.epoch.Membership;
+import io.meshpay.authority.epoch.StandbyReceiver;
+import io.meshpay.authority.history.EarlierEpochs;
 import io.meshpay.authority.history.HistoryService;
+import io.meshpay.authority.history.StoredEpochs;
 import io.meshpay.authority.history.TreeHeadSigner;
 import io.meshpay.authority.maintenance.JournalScrubber;
 import io.meshpay.authority.maintenance.LedgerStatsCache;
@@ -17,7 +24,6 @@ import io.meshpay.authority.state.ServiceState;
 import io.meshpay.authority.status.AuthorityInfo;
 import io.meshpay.authority.status.MeshMetrics;
 import io.meshpay.authority.status.Telemetry;
-import io.meshpay.authority.status.VerifierSelector;
 import io.meshpay.mesh.MeshNetwork;
 import io.meshpay.mesh.MeshServer;
 import io.meshpay.mesh.discovery.MeshDiscovery;
@@ -25,33 +31,43 @@ import io.meshpay.mesh.dtn.DtnSocketConfig;
 import io.meshpay.mesh.link.NodeConnector;
 import io.meshpay.mesh.security.MeshSecurity;
 import io.meshpay.mesh.transport.MeshVertx;
+import io.meshpay.node.file.DirectoryLock;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.node.run.ShutdownSteps;
 import io.meshpay.node.run.VertxFutures;
 import io.meshpay.node.run.VertxSettings;
 import io.meshpay.pipeline.Pipeline;
-import io.meshpay.pipeline.lanes.WorkSharingPool;
+import io.meshpay.pipeline.admission.MessageHandler;
 import io.meshpay.pipeline.request.AuxiliaryService;
 import io.meshpay.protocol.address.Address;
+import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.message.MessageLimits;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.transport.FrameReceiver;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.util.EnumMap;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Wires an authority's components together in dependency order: data directory, HTTP, ledger,
- * pipeline, network. They are closed in reverse order. This class defines only the order; the
- * details are in {@link StorageComponent}, {@link HttpComponent}, {@link PipelineComponent}, {@link
- * NetworkComponent} and {@link MaintenanceComponent}.
+ * Wires a member's components together in dependency order: data directory, HTTP, ledger, pipeline,
+ * network. They are closed in reverse order. This class defines only the order; the details are in
+ * {@link StorageComponent}, {@link HttpComponent}, {@link PipelineComponent}, {@link
+ * NetworkComponent}, {@link MaintenanceComponent} and {@link ChangeComponent}.
  */
-final class AuthorityAssembly {
+final class AuthorityAssembly implements Assembly {
   private final int cores = Runtime.getRuntime().availableProcessors();
+  private final EpochContext context;
+  private final Membership membership;
+  private final StartKind startKind;
+  private final boolean isReadOnly;
+
+  /** The configuration with the directories of this epoch. */
   private final AuthorityConfig config;
+
   private final LongSupplier clockMicros;
   private final ServiceState serviceState;
   private final ShutdownSteps shutdownSteps;
@@ -61,70 +77,76 @@ final class AuthorityAssembly {
   private volatile @Nullable MeshNetwork network;
   private volatile @Nullable Pipeline pipeline;
 
-  /**
-   * @param shutdownSteps receives a shutdown step for each opened resource
-   * @param onFailure called from any thread after a bug or a hardware failure
-   */
   AuthorityAssembly(
-      AuthorityConfig config,
-      LongSupplier clockMicros,
-      ServiceState serviceState,
-      ShutdownSteps shutdownSteps,
-      Consumer<Throwable> onFailure) {
-    this.config = config;
-    this.clockMicros = clockMicros;
-    this.serviceState = serviceState;
-    this.shutdownSteps = shutdownSteps;
-    this.onFailure = onFailure;
+      EpochContext context, Membership membership, StartKind startKind, boolean isReadOnly) {
+    this.context = context;
+    this.membership = membership;
+    this.startKind = startKind;
+    this.isReadOnly = isReadOnly;
+    config = membership.inEpoch(context.config());
+    clockMicros = context.clockMicros();
+    serviceState = context.serviceState();
+    shutdownSteps = context.shutdownSteps();
+    onFailure = context.onFailure();
   }
 
-  /** Returns the bound TCP and UDP port, or 0 before binding. */
-  int meshPort() {
+  @Override
+  public int meshPort() {
     return meshPort;
   }
 
-  /** Returns the bound HTTP port, or 0 before binding. */
-  int httpPort() {
+  @Override
+  public int httpPort() {
     return httpPort;
   }
 
-  /** Returns the network, or null until it is open. */
-  @Nullable MeshNetwork network() {
+  @Override
+  public @Nullable MeshNetwork network() {
     return network;
   }
 
-  /** Returns the pipeline, or null until it is open. */
-  @Nullable Pipeline pipeline() {
-    return pipeline;
+  @Override
+  public void halt() {
+    Pipeline failed = pipeline;
+    if (failed != null) {
+      failed.setVoting(false);
+      failed.close();
+    }
   }
 
-  /**
-   * Opens all components. The authority is serving requests when this method returns.
-   *
-   * @throws OperatorException if a component cannot be opened; the caller must close those already
-   *     opened
-   */
-  void open(AuthorityFiles files, boolean isReadOnly)
-      throws OperatorException, InterruptedException {
-    StorageComponent storage = StorageComponent.openDirectory(config, files, isReadOnly);
-    shutdownSteps.add("data directory", _ -> storage.closeDirectory());
-    storage.lockKey();
-    shutdownSteps.add("key", _ -> storage.unlockKey());
+  @Override
+  public void open() throws OperatorException, InterruptedException {
+    AuthorityFiles files =
+        AuthorityFiles.of(config, membership.committee(), context.keys().load(membership.key()));
+    StorageComponent storage = openStorage(files);
 
     PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     MeshVertx mesh = NetworkComponent.openVertx(config.mesh(), registry, cores);
     shutdownSteps.add("Vert.x", millis -> VertxFutures.await(mesh.close(), millis));
-    WorkSharingPool verifierWorkers = VerifierSelector.workers(config.name(), cores);
-    shutdownSteps.add("verifier", _ -> verifierWorkers.close());
-    VerifierSelector verifier =
-        new VerifierSelector(config.name(), config.verifier(), verifierWorkers);
     Telemetry telemetry =
-        HttpComponent.telemetry(config, files, serviceState, mesh, registry, verifier);
+        HttpComponent.telemetry(
+            context, files.committee(), files.index(), files.key().publicKey(), mesh, registry);
     shutdownSteps.add("metrics", _ -> telemetry.close());
     storage.checkArchive(telemetry.segments());
-    httpPort =
-        HttpComponent.open(
-            config.http(), mesh, telemetry); // The HTTP server is closed with Vert.x.
+    // The HTTP server is closed with Vert.x.
+    httpPort = HttpComponent.open(config.http(), mesh, telemetry);
+
+    MeshNetwork network = new MeshNetwork(mesh, VertxSettings.meshLoops(cores));
+    this.network = network;
+    ChangeComponent change = new ChangeComponent(context, membership, network);
+    MeshSecurity security = NetworkComponent.security(config, files.committee());
+    int messageBytesMax = MessageLimits.of(files.committee()).messageBytesMax();
+    Map<AuxiliaryService, MessageHandler> services =
+        new EnumMap<>(change.services(storage.isReadOnly()));
+    StandbyReceiver front =
+        new StandbyReceiver(services, ErrorCode.NOT_VOTING, files.committee().epoch());
+    FrameReceiver decrypting = security.serve(files.index(), files.key(), front);
+    // Clients that wait for the new epoch get its link while it loads, and need not back off. In
+    // any other start, the evidence that a peer sends on connecting must not be dropped.
+    MeshServer early =
+        startKind == StartKind.WITNESSED
+            ? NetworkComponent.listen(network, config.mesh(), decrypting, messageBytesMax)
+            : null;
 
     PipelineComponent stages =
         new PipelineComponent(config, clockMicros, serviceState, onFailure, cores);
@@ -134,33 +156,34 @@ final class AuthorityAssembly {
         "state",
         _ -> {
           stages.requireStopped();
-          storage.closeState(state, serviceState.now().state() == AuthorityState.FAILED);
+          storage.closeState(
+              state, serviceState.now().state() == AuthorityState.FAILED, change.hasEnded());
         });
-    Pipeline pipeline = stages.open(files, verifier.verifier(), state);
+    Pipeline pipeline = stages.open(files, context.verifier().verifier(), state);
     this.pipeline = pipeline;
-    MeshNetwork network = new MeshNetwork(mesh, VertxSettings.meshLoops(cores));
-    this.network = network;
     shutdownSteps.add("network", millis -> VertxFutures.await(network.close(), millis));
     shutdownSteps.add("pipeline", millis -> stages.drain(pipeline, millis));
+    LedgerStatsCache ledger = new LedgerStatsCache(pipeline, opened);
     telemetry.add(
         pipeline,
         config.limits().ringSlots(),
         network,
-        new LedgerStatsCache(pipeline, opened),
+        ledger,
         new TreeHeadSigner(pipeline::treeHead, files.key(), files.committee(), System::nanoTime));
-    if (!storage.isReadOnly()) {
-      stages.expectSigners(pipeline, state);
+    if (change.isStopped()) {
+      var _ = pipeline.stopEpoch(() -> {});
+    } else if (!storage.isReadOnly() && startKind == StartKind.PROCESS) {
+      stages.expectSigners(pipeline, state); // In a later start, the verifier still has its tables.
     }
     pipeline.start();
     Runnable commits = stages.commitWhenIdle(pipeline, mesh.vertx());
     shutdownSteps.add("timer", _ -> commits.run());
 
-    int messageBytesMax = MessageLimits.of(files.committee()).messageBytesMax();
-    HistoryService history = storage.openHistory(state, pipeline, messageBytesMax);
+    HistoryService history =
+        storage.openHistory(state, pipeline, earlierEpochs(storage), messageBytesMax);
     shutdownSteps.add("history", history::close);
     history.start();
     VotingGuard votingGuard = new VotingGuard(config.name(), storage, pipeline, serviceState);
-    MeshSecurity security = NetworkComponent.security(config, files.committee());
     PeerComponent peers =
         new PeerComponent(
             config,
@@ -181,23 +204,24 @@ final class AuthorityAssembly {
             votingGuard::revoke);
     shutdownSteps.add("peer links", millis -> VertxFutures.await(peers.close(), millis));
     history.reserveFor(peers.inbox()::memberOf);
-    QueueMetrics.register(registry, peers.inbox(), history);
-    FrameReceiver requests =
-        pipeline.receiver(
-            Map.of(
-                AuxiliaryService.HISTORY,
-                history,
-                AuxiliaryService.PEERS,
-                peers.messages(),
-                AuxiliaryService.CHAINS,
-                peers.chainMessages()));
+    QueueMetrics.register(registry, peers.inbox(), history, change.service());
+    services.put(AuxiliaryService.HISTORY, history);
+    services.put(AuxiliaryService.PEERS, peers.messages());
+    services.put(AuxiliaryService.CHAINS, peers.chainMessages());
+    FrameReceiver requests = pipeline.receiver(services);
+    if (early != null) {
+      votingGuard.finishStartup();
+    }
+    front.attach(requests);
     MeshServer tcp =
-        NetworkComponent.listen(
-            network,
-            config.mesh(),
-            security.serve(files.index(), files.key(), requests),
-            messageBytesMax);
-    shutdownSteps.add("TCP server", millis -> VertxFutures.await(tcp.close(), millis));
+        early != null
+            ? early
+            : NetworkComponent.listen(network, config.mesh(), decrypting, messageBytesMax);
+    // At the end of an epoch, one client that does not close its connection must not delay the
+    // next.
+    shutdownSteps.add(
+        "TCP server",
+        millis -> VertxFutures.await(change.hasEnded() ? tcp.abort() : tcp.close(), millis));
     meshPort = tcp.port();
     telemetry.setBoundEndpoint(NetworkComponent.text(config.mesh(), meshPort));
     telemetry.add(state, storage.directory(), history);
@@ -213,13 +237,12 @@ final class AuthorityAssembly {
       SnapshotScheduler snapshots = upkeep.snapshots(segments);
       shutdownSteps.add("snapshots", snapshots::close);
       snapshots.start();
-    }
-    if (!storage.isReadOnly()) {
       telemetry.add(peers::view, peers::equivocators);
-      peers.start(
-          meshPort); // Not in read-only mode: another process may be running as this authority.
-      upkeep.watchCommitteeFile(mesh.vertx(), files.committee(), peers::moveTo);
-      peers.awaitPeerEvidence();
+      // Not in read-only mode: another process may be running as this authority.
+      peers.start(meshPort);
+      if (early == null && !membership.isSuperseded()) {
+        peers.awaitPeerEvidence();
+      }
     }
     String interfaceName = config.mesh().networkInterface();
     if (interfaceName != null) {
@@ -237,10 +260,10 @@ final class AuthorityAssembly {
         dtn.registerMetrics(new MeshMetrics(registry), peers.discovery());
       }
     }
-    votingGuard
-        .finishStartup(); // Done last, so that a failed first start leaves the data directory
-    // marked as
-    // new.
+    if (early == null) {
+      // Done last, so that a failed first start leaves the data directory marked as new.
+      votingGuard.finishStartup();
+    }
     NodeConnector connector =
         new NodeConnector(
             network,
@@ -251,6 +274,37 @@ final class AuthorityAssembly {
     shutdownSteps.add("endpoint monitor", _ -> endpoint.close());
     telemetry.add(endpoint);
     log(mesh, telemetry.info(), files, opened);
+    if (!storage.isReadOnly()) {
+      ChangingMember member = new ChangingMember(context, storage, pipeline, peers, ledger);
+      change.start(member, files.key(), pipeline, security, peers.discovery());
+      MaintenanceComponent.watchCommitteeFile(
+          mesh.vertx(), config, files.committee(), peers::moveTo, change::adopt);
+    }
+  }
+
+  /** Locks the directories and the key, and completes an interrupted move to this epoch. */
+  private StorageComponent openStorage(AuthorityFiles files) throws OperatorException {
+    if (!files.isGenesis()) {
+      DirectoryLock root = DataDirectory.lockRoot(context.config().data());
+      shutdownSteps.add("data directory of all epochs", _ -> root.close());
+    }
+    StorageComponent storage = StorageComponent.openDirectory(config, files, isReadOnly);
+    shutdownSteps.add("data directory", _ -> storage.closeDirectory());
+    storage.lockKey();
+    shutdownSteps.add("key", _ -> storage.unlockKey());
+    if (!storage.isReadOnly()) {
+      EpochStore.finish(context.config(), membership, context.keys());
+    }
+    files.outdatedExclusions(config).forEach(Authority.LOG::warn);
+    return storage;
+  }
+
+  private EarlierEpochs earlierEpochs(StorageComponent storage) {
+    return new StoredEpochs(
+        membership.committee(),
+        membership.directories(context.config()),
+        context.config().journal().segments().archive(),
+        storage.isReadOnly());
   }
 
   private static String describe(Order lost) {

@@ -4,12 +4,14 @@ import io.meshpay.authority.check.Findings;
 import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.authority.config.AuthorityFiles;
 import io.meshpay.authority.config.KeyFile;
+import io.meshpay.authority.config.KeyRing;
 import io.meshpay.authority.data.DataDirectory;
+import io.meshpay.authority.data.StoragePreflight;
+import io.meshpay.authority.epoch.Membership;
 import io.meshpay.authority.status.ClockSkewMonitor;
 import io.meshpay.authority.status.VerifierSelector;
 import io.meshpay.mesh.security.MeshKeys;
 import io.meshpay.mesh.security.MeshSecurity;
-import io.meshpay.node.config.CommitteeFiles;
 import io.meshpay.node.run.MemoryLimitCheck;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.pipeline.lanes.WorkSharingPool;
@@ -61,32 +63,51 @@ public final class AuthorityCheck {
       LongSupplier clockMicros,
       Findings findings)
       throws InterruptedException {
-    new AuthorityCheck(config, clockMicros, findings).run(passphrase);
+    try (KeyRing keys = new KeyRing(config.key(), passphrase)) {
+      new AuthorityCheck(config, clockMicros, findings).run(keys);
+    }
   }
 
-  private void run(char @Nullable [] passphrase) throws InterruptedException {
-    Committee committee =
-        findings.require(
-            "committee",
-            () -> CommitteeFiles.readCommittee(config.committee()),
-            read ->
-                "%d authorities, quorum %d, id %s"
-                    .formatted(read.members().size(), read.quorum(), read.id().toHex()));
-    if (committee == null) {
+  private void run(KeyRing keys) throws InterruptedException {
+    Membership membership =
+        findings.require("committee", () -> Membership.read(config, keys), this::describe);
+    if (membership == null) {
       findings.skipped("key", "committee");
       findings.skipped("data", "committee");
       findings.skipped("network", "committee");
       return;
     }
-    AuthorityFiles files = checkKey(passphrase);
+    AuthorityFiles files = checkKey(membership, keys);
     checkOwner();
-    String user = checkData(files);
+    String user = checkData(membership, files);
     checkMachine();
-    checkNetwork(committee, files == null ? null : files.key(), user);
+    checkNetwork(membership, files == null ? null : files.key(), user);
   }
 
-  private void checkNetwork(Committee committee, @Nullable Signer key, @Nullable String user)
+  private String describe(Membership membership) {
+    Committee newest = membership.newest();
+    String text =
+        "%d authorities, quorum %d, id %s"
+            .formatted(newest.members().size(), newest.quorum(), newest.id().toHex());
+    if (newest.epoch() != newest.genesisEpoch()) {
+      text += ", epoch " + newest.epoch();
+    }
+    return switch (membership.role()) {
+      case MEMBER ->
+          membership.isSuperseded()
+              ? "%s; %s is still in epoch %d, and follows when it runs"
+                  .formatted(text, config.name(), membership.committee().epoch())
+              : text;
+      case STANDBY ->
+          "%s; %s waits for epoch %d"
+              .formatted(text, config.name(), membership.committee().epoch() + 1);
+      case RETIRED -> "%s; %s has retired".formatted(text, config.name());
+    };
+  }
+
+  private void checkNetwork(Membership membership, @Nullable Signer key, @Nullable String user)
       throws InterruptedException {
+    Committee committee = membership.committee();
     MeshSecurity security;
     try {
       security = NetworkComponent.security(config, committee);
@@ -99,19 +120,30 @@ public final class AuthorityCheck {
     if (keys != null) {
       findings.ok("mesh key", "required for all mesh traffic; key id " + keys.primaryId());
     }
-    new NetworkCheck(config, committee, security, key, findings).run(user);
+    boolean isMember = membership.role() == Membership.Role.MEMBER;
+    new NetworkCheck(config, committee, isMember, security, key, findings).run(user);
   }
 
-  private @Nullable AuthorityFiles checkKey(char @Nullable [] passphrase)
+  /** Returns the files of a member, or null. */
+  private @Nullable AuthorityFiles checkKey(Membership membership, KeyRing keys)
       throws InterruptedException {
+    if (membership.role() == Membership.Role.RETIRED) {
+      findings.ok("key", "a retired authority needs no key");
+      return null;
+    }
     if (findings.hasFailed(PASSPHRASE) && KeyFile.isEncrypted(config.key())) {
       findings.skipped("key", PASSPHRASE);
       return null;
     }
+    String text = "%s belongs to %s".formatted(config.key(), config.name());
+    if (membership.role() == Membership.Role.STANDBY) {
+      findings.require("key", () -> keys.load(membership.key()), _ -> text);
+      return null;
+    }
     return findings.require(
         "key",
-        () -> AuthorityFiles.read(config, passphrase),
-        read -> "%s belongs to %s".formatted(config.key(), config.name()));
+        () -> AuthorityFiles.of(config, membership.committee(), keys.load(membership.key())),
+        _ -> text);
   }
 
   /**
@@ -138,7 +170,8 @@ public final class AuthorityCheck {
    * Checks the data directory and returns the process that has locked it, for {@link NetworkCheck}
    * to report.
    */
-  private @Nullable String checkData(@Nullable AuthorityFiles files) throws InterruptedException {
+  private @Nullable String checkData(Membership membership, @Nullable AuthorityFiles files)
+      throws InterruptedException {
     String user;
     try {
       user = DataDirectory.lockHolder(config.data());
@@ -146,15 +179,27 @@ public final class AuthorityCheck {
       findings.error("data", String.valueOf(e.getMessage()));
       return null;
     }
-    if (files == null) {
+    if (membership.role() == Membership.Role.STANDBY && user == null) {
+      findings.require("data", this::checkRoom, text -> text);
+    } else if (membership.role() == Membership.Role.MEMBER && files == null) {
       findings.skipped("data", "key");
-    } else if (user == null) {
-      findings.require(
-          "data",
-          () -> StorageComponent.preflight(config, files, doubt -> findings.warning("data", doubt)),
-          text -> text);
+    } else if (files != null) {
+      files.outdatedExclusions(config).forEach(text -> findings.warning("settings", text));
+      if (user == null) {
+        findings.require(
+            "data",
+            () ->
+                StorageComponent.preflight(
+                    membership.inEpoch(config), files, doubt -> findings.warning("data", doubt)),
+            text -> text);
+      }
     }
     return user;
+  }
+
+  private String checkRoom() throws OperatorException {
+    StoragePreflight.checkRoom(config);
+    return "%s has room for the next epoch".formatted(config.data());
   }
 
   private void checkMachine() throws InterruptedException {

@@ -1,12 +1,9 @@
 package io.meshpay.authority;
 
 import io.meshpay.authority.config.AuthorityConfig;
-import io.meshpay.authority.config.AuthorityFiles;
-import io.meshpay.authority.state.ServiceState;
 import io.meshpay.authority.status.AuthorityInfo;
 import io.meshpay.authority.status.PerformanceFallbacks;
 import io.meshpay.authority.status.Telemetry;
-import io.meshpay.authority.status.VerifierSelector;
 import io.meshpay.mesh.transport.MeshVertx;
 import io.meshpay.node.http.NodeHttpServer;
 import io.meshpay.node.http.StatusPages;
@@ -14,9 +11,11 @@ import io.meshpay.node.run.BuildVersion;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.SigningKey;
+import io.meshpay.protocol.value.PublicKey;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Starts an authority's HTTP server for health, status and metrics. It starts before the ledger
@@ -25,41 +24,53 @@ import java.util.function.LongSupplier;
 final class HttpComponent {
   private HttpComponent() {}
 
-  /** Creates the telemetry. Components that are opened later register with it. */
+  /**
+   * Creates the telemetry. Components that are opened later register with it.
+   *
+   * @param index the authority's index in the committee, or -1 if it is standby or retired
+   * @param key null if it is retired
+   */
   static Telemetry telemetry(
-      AuthorityConfig config,
-      AuthorityFiles files,
-      ServiceState serviceState,
+      EpochContext context,
+      Committee committee,
+      int index,
+      @Nullable PublicKey key,
       MeshVertx mesh,
-      PrometheusMeterRegistry registry,
-      VerifierSelector verifier) {
+      PrometheusMeterRegistry registry) {
+    AuthorityConfig config = context.config();
     AuthorityInfo facts =
         new AuthorityInfo(
             config.name(),
             BuildVersion.number(),
-            files.committee().epoch(),
-            files.committee().id(),
-            files.index(),
-            files.key().publicKey(),
+            committee.epoch(),
+            committee.id(),
+            index,
+            key,
             mesh.transport().transport().text(),
-            verifier,
+            context.verifier(),
             SigningKey.implementation(),
             config.journal().sync(),
             config.limits().accountsMax(),
-            power(files),
+            power(committee, index),
             PerformanceFallbacks.of(config, mesh.transport()));
     facts.fallbacks().forEach(Authority.LOG::warn);
     String endpoint = NetworkComponent.text(config.mesh(), config.mesh().port());
-    long startedNanos = System.nanoTime();
+    long startedNanos = context.startedNanos();
     LongSupplier uptimeSeconds =
         () -> TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startedNanos);
-    return new Telemetry(mesh.vertx(), registry, serviceState, facts, endpoint, uptimeSeconds);
+    return new Telemetry(
+        mesh.vertx(),
+        registry,
+        context.serviceState(),
+        context.changeProgress(),
+        facts,
+        endpoint,
+        uptimeSeconds);
   }
 
-  private static AuthorityInfo.VotingPower power(AuthorityFiles files) {
-    Committee committee = files.committee();
+  private static AuthorityInfo.VotingPower power(Committee committee, int index) {
     return new AuthorityInfo.VotingPower(
-        committee.members().get(files.index()).votingPower(),
+        index < 0 ? 0 : committee.members().get(index).votingPower(),
         committee.totalPower(),
         committee.quorum());
   }

@@ -93,14 +93,19 @@ final class MaintenanceComponent {
         signingTimes);
   }
 
-  /** Reloads the members' endpoints from the committee file until the Vert.x is closed. */
-  void watchCommitteeFile(Vertx vertx, Committee committee, Consumer<Committee> onMoved) {
-    CommitteeFileWatcher startMonitors =
-        new CommitteeFileWatcher(config.committee(), committee, onMoved);
+  /** Watches the committee file for new endpoints and later epochs until Vert.x is closed. */
+  static void watchCommitteeFile(
+      Vertx vertx,
+      AuthorityConfig config,
+      Committee committee,
+      Consumer<Committee> onMoved,
+      Consumer<Committee> onLaterEpoch) {
+    CommitteeFileWatcher watcher =
+        new CommitteeFileWatcher(config.committee(), committee, onMoved, onLaterEpoch);
     vertx.setPeriodic(
         CommitteeFileWatcher.PERIOD_MILLIS,
         _ -> {
-          var _ = vertx.executeBlocking(Executors.callable(startMonitors::reload));
+          var _ = vertx.executeBlocking(Executors.callable(watcher::reload));
         });
   }
 

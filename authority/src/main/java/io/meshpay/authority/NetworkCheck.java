@@ -57,12 +57,14 @@ final class NetworkCheck {
 
   /**
    * @param committee the committee to which the authority should belong
+   * @param isMember false for a standby or retired authority, whose name a member may have too
    * @param security encrypts and authenticates mesh traffic
    * @param signer the authority's key, or null if it cannot be read
    */
   NetworkCheck(
       AuthorityConfig config,
       Committee committee,
+      boolean isMember,
       MeshSecurity security,
       @Nullable Signer signer,
       Findings findings) {
@@ -71,7 +73,13 @@ final class NetworkCheck {
     this.security = security;
     this.signer = signer;
     this.findings = findings;
-    self = committee.members().stream().map(AuthorityMember::name).toList().indexOf(config.name());
+    self =
+        !isMember
+            ? -1
+            : committee.members().stream()
+                .map(AuthorityMember::name)
+                .toList()
+                .indexOf(config.name());
   }
 
   /**

@@ -74,6 +74,7 @@ final class PeerComponent {
 
   private volatile CommitteeView view = CommitteeView.NONE;
   private volatile EquivocationView equivocators = EquivocationView.NONE;
+  private volatile boolean hasHeardOfLaterEpoch;
   private final AtomicBoolean isDeliveryScheduled = new AtomicBoolean();
   private final AtomicLong gossipDropped = new AtomicLong();
   private final CountDownLatch isInformed = new CountDownLatch(1);
@@ -214,6 +215,11 @@ final class PeerComponent {
   /** Returns the latest view of the peers. Thread-safe. */
   CommitteeView view() {
     return view;
+  }
+
+  /** Returns whether a peer has claimed, unverifiably, to be in a later epoch. Thread-safe. */
+  boolean hasHeardOfLaterEpoch() {
+    return hasHeardOfLaterEpoch;
   }
 
   /** Returns the known equivocations. Thread-safe. */
@@ -395,6 +401,11 @@ final class PeerComponent {
           config.name(),
           certificates,
           files.committee().members().get(authority).name());
+    }
+
+    @Override
+    public void onLaterEpoch() {
+      hasHeardOfLaterEpoch = true;
     }
 
     @Override

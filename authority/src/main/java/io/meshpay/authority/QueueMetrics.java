@@ -1,5 +1,6 @@
 package io.meshpay.authority;
 
+import io.meshpay.authority.epoch.ChangeService;
 import io.meshpay.authority.history.HistoryService;
 import io.meshpay.authority.peer.PeerInbox;
 import io.micrometer.core.instrument.FunctionCounter;
@@ -11,12 +12,14 @@ import java.util.function.ToDoubleFunction;
 final class QueueMetrics {
   private QueueMetrics() {}
 
-  static void register(MeterRegistry registry, PeerInbox inbox, HistoryService history) {
+  static void register(
+      MeterRegistry registry, PeerInbox inbox, HistoryService history, ChangeService change) {
     for (PeerInbox.Lane lane : PeerInbox.Lane.values()) {
       register(registry, lane.name().toLowerCase(Locale.ROOT), inbox, each -> each.dropped(lane));
     }
     register(registry, "history", history, HistoryService::refusedRequests);
     register(registry, "long_polls", history, HistoryService::refusedLongPolls);
+    register(registry, "change", change, ChangeService::refusedRequests);
   }
 
   private static <T> void register(

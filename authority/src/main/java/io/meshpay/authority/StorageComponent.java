@@ -57,7 +57,7 @@ final class StorageComponent {
     DataDirectory directory =
         isReadOnly
             ? DataDirectory.openToRead(config.data(), identity)
-            : openToVote(config, identity, dataLossGuard);
+            : openToVote(config, files, identity, dataLossGuard);
     return new StorageComponent(config, files, identity, dataLossGuard, directory);
   }
 
@@ -71,7 +71,7 @@ final class StorageComponent {
       throws OperatorException {
     DataLossGuard dataLossGuard = new DataLossGuard(config.key(), files.key().publicKey());
     StoragePreflight storagePreflight = new StoragePreflight(config, files, warnings);
-    return isVacant(config, dataLossGuard)
+    return isVacant(config, files, dataLossGuard)
         ? storagePreflight.checkFirstStart()
         : storagePreflight.checkExistingData(identity(config, files), dataLossGuard);
   }
@@ -81,19 +81,23 @@ final class StorageComponent {
   }
 
   private static DataDirectory openToVote(
-      AuthorityConfig config, DataIdentity identity, DataLossGuard dataLossGuard)
+      AuthorityConfig config,
+      AuthorityFiles files,
+      DataIdentity identity,
+      DataLossGuard dataLossGuard)
       throws OperatorException {
     // Check before creating anything, because new files would obstruct a restore.
-    var _ = isVacant(config, dataLossGuard);
+    var _ = isVacant(config, files, dataLossGuard);
     return DataDirectory.open(config.data(), identity);
   }
 
   /** Returns whether this is a first start, and if so checks its preconditions. */
-  private static boolean isVacant(AuthorityConfig config, DataLossGuard dataLossGuard)
+  private static boolean isVacant(
+      AuthorityConfig config, AuthorityFiles files, DataLossGuard dataLossGuard)
       throws OperatorException {
     boolean isVacant = DataDirectory.isUninitialised(config.data());
     dataLossGuard.requireDataIfVoted(isVacant, config.data());
-    if (isVacant && !Files.exists(config.genesis())) {
+    if (isVacant && files.isGenesis() && !Files.exists(config.genesis())) {
       throw OperatorException.configuration(
           "genesis " + config.genesis() + " does not exist; it is required for the first start");
     }
@@ -150,14 +154,22 @@ final class StorageComponent {
    *
    * @param hasFailed whether a bug or a hardware failure caused the shutdown; if so, the next start
    *     trusts only the journal
+   * @param hasEnded whether the epoch is over, so that the account map is not needed again
    */
-  void closeState(OpenedStorage state, boolean hasFailed) throws IOException, OperatorException {
+  void closeState(OpenedStorage state, boolean hasFailed, boolean hasEnded)
+      throws IOException, OperatorException {
     boolean isConsistent = !isReadOnly() && !hasFailed && state.isConsistent();
-    CleanStop stop = CleanStop.of(state.ledger(), state.store());
+    CleanStop stop =
+        hasEnded
+            ? CleanStop.withoutMap(state.ledger())
+            : CleanStop.of(state.ledger(), state.store());
     state.journal().close();
     state.store().close();
+    if (hasEnded) {
+      directory.deleteMap(directory.accounts());
+    }
     if (isConsistent) {
-      if (!directory.isNew()) {
+      if (!directory.isNew() && !hasEnded) {
         dataLossGuard.recordNextId(directory);
       }
       directory.markCleanStop(stop);
@@ -167,13 +179,14 @@ final class StorageComponent {
   /**
    * Creates the history service, which responds on the pipeline's threads. The caller starts it.
    */
-  HistoryService openHistory(OpenedStorage state, Pipeline pipeline, int messageBytesMax)
+  HistoryService openHistory(
+      OpenedStorage state, Pipeline pipeline, EarlierEpochs earlier, int messageBytesMax)
       throws OperatorException {
     try {
       return new HistoryService(
           config.name(),
           () -> openHistory(state),
-          EarlierEpochs.NONE,
+          earlier,
           pipeline::read,
           pipeline::isStopped,
           state.tokens(),
@@ -203,6 +216,15 @@ final class StorageComponent {
       dataLossGuard.recordNextId(directory);
     } catch (IOException e) {
       throw unusable(e);
+    }
+  }
+
+  /**
+   * Gives the data a new id, so that no earlier copy of it can start; see {@link DataLossGuard}.
+   */
+  void renewDataId() throws OperatorException {
+    if (!directory.isNew()) {
+      dataLossGuard.recordNextId(directory);
     }
   }
 

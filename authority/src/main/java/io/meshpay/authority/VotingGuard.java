@@ -9,6 +9,7 @@ import io.meshpay.pipeline.Pipeline;
 import io.meshpay.protocol.file.FailureText;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 
 /**
  * Decides whether an authority may vote with its current data. If the data is a backup or an older
@@ -44,7 +45,7 @@ final class VotingGuard {
         : "it was started with --read-only";
   }
 
-  /** Completes startup by enabling either voting or read-only service. */
+  /** Completes startup by enabling voting, unless the data is read-only or the epoch is ending. */
   synchronized void finishStartup() throws OperatorException {
     if (!disabledReason.isEmpty()) {
       serviceState.leaveStarting(AuthorityState.RECOVERING, disabledReason);
@@ -53,7 +54,11 @@ final class VotingGuard {
     }
     storage.beginVoting();
     pipeline.setVoting(true);
-    serviceState.leaveStarting(AuthorityState.VOTING, "");
+    if (pipeline.isStopped()) {
+      serviceState.leaveStarting(AuthorityState.CHANGING, ServiceState.CHANGING_REASON);
+    } else {
+      serviceState.leaveStarting(AuthorityState.VOTING, "");
+    }
   }
 
   /**
@@ -67,8 +72,9 @@ final class VotingGuard {
     }
     disabledReason = reason;
     pipeline.setVoting(false);
-    if (!serviceState.change(AuthorityState.VOTING, AuthorityState.RECOVERING, reason)) {
-      serviceState.change(AuthorityState.DISK_FULL, AuthorityState.RECOVERING, reason);
+    for (AuthorityState from :
+        List.of(AuthorityState.VOTING, AuthorityState.DISK_FULL, AuthorityState.CHANGING)) {
+      serviceState.change(from, AuthorityState.RECOVERING, reason);
     }
     Authority.LOG.error(
         "{} must not vote: {}. See \"When an authority's data is lost\" in" + " docs/recovery.md",

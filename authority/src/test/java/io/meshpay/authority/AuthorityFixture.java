@@ -44,7 +44,7 @@ public final class AuthorityFixture {
   public final SigningKey payer = TestCommittee.key(2);
   final Path path;
   public final Genesis genesis;
-  private final TestCommittee members;
+  public final TestCommittee members;
   public final Committee committee;
   public final SigningKey authorityKey;
   public final AuthorityConfig config;

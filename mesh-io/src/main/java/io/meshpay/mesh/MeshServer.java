@@ -152,6 +152,16 @@ public final class MeshServer {
     return Future.join(closing).transform(closed -> linksGone());
   }
 
+  /** Closes like {@link #close}, but waits neither for frames in flight nor for the peers. */
+  public Future<Void> abort() {
+    Future<Void> closing = close();
+    links.forEach(
+        link -> {
+          var _ = link.close();
+        });
+    return closing;
+  }
+
   private Future<Void> linksGone() {
     List<Future<Void>> going = new ArrayList<>();
     links.forEach(link -> going.add(link.closeFuture()));

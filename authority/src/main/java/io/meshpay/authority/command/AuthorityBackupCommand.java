@@ -3,7 +3,7 @@ package io.meshpay.authority.command;
 import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.authority.data.DataBackup;
 import io.meshpay.authority.data.DataDirectory;
-import io.meshpay.node.config.CommitteeFiles;
+import io.meshpay.authority.epoch.EpochStore;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.protocol.file.FailureText;
@@ -61,18 +61,19 @@ public final class AuthorityBackupCommand implements Callable<Integer> {
       AuthorityConfig parsed = config.read();
       // Normalise, because "missing/../data" does not resolve until "missing" is created.
       Path folder = to.toAbsolutePath().normalize();
-      DataBackup backup =
-          DataBackup.update(
-              parsed.data(), folder, CommitteeFiles.readCommittee(parsed.committee()));
+      EpochStore store = EpochStore.read(parsed);
+      DataBackup backup = DataBackup.update(parsed.data(), folder, store.newest());
+      boolean isGenesis = backup.epoch() == store.newest().genesisEpoch();
       spec.commandLine()
           .getOut()
           .printf(
-              DataDirectory.isBackup(parsed.data())
-                  ? "%s is a copy of a backup of %s, up to position %d%n"
-                  : "%s is a complete backup of %s up to position %d%n",
+              DataDirectory.isBackup(store.directories().folder(backup.epoch()))
+                  ? "%s is a copy of a backup of %s, up to position %d%s%n"
+                  : "%s is a complete backup of %s up to position %d%s%n",
               backup.folder(),
               parsed.name(),
-              backup.journalPosition());
+              backup.journalPosition(),
+              isGenesis ? "" : " of epoch " + backup.epoch());
       return ExitCode.DONE;
     } catch (OperatorException e) {
       return failed(e, e.isConfiguration() ? ExitCode.USAGE : ExitCode.REFUSED);

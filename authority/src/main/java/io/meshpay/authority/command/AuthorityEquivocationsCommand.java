@@ -3,8 +3,8 @@ package io.meshpay.authority.command;
 import io.meshpay.authority.audit.OrderFormatter;
 import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.authority.data.EquivocationFile;
+import io.meshpay.authority.epoch.EpochStore;
 import io.meshpay.authority.peer.equivocation.Equivocation;
-import io.meshpay.node.config.CommitteeFiles;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.certificate.CertificateCheck;
 import io.meshpay.protocol.committee.Committee;
@@ -12,6 +12,7 @@ import io.meshpay.protocol.crypto.SignatureVerifiers;
 import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.protocol.file.FailureText;
 import io.meshpay.protocol.order.Order;
+import io.meshpay.protocol.value.PublicKey;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -19,7 +20,9 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -53,17 +56,15 @@ public final class AuthorityEquivocationsCommand implements Callable<Integer> {
   public Integer call() {
     try {
       AuthorityConfig parsed = config.read();
-      Committee committee = CommitteeFiles.readCommittee(parsed.committee());
+      EpochStore store = EpochStore.read(parsed);
+      Committee committee = store.newest();
       if (!Files.isDirectory(parsed.data())) {
         throw OperatorException.configuration(
             ("data directory %s does not exist: %s has never been started, or its disk"
                     + " is not mounted")
                 .formatted(parsed.data(), parsed.name()));
       }
-      CertificateCheck check = new CertificateCheck(committee, SignatureVerifiers.best());
-      List<Equivocation> proofs =
-          new EquivocationFile(parsed.data())
-              .read().stream().filter(proof -> proof.orders().isProof(check)).toList();
+      List<Equivocation> proofs = proofs(store);
       if (isJson) {
         out().println(json(committee, proofs).encode());
       } else {
@@ -76,6 +77,22 @@ public final class AuthorityEquivocationsCommand implements Callable<Integer> {
     } catch (IOException e) {
       return failed("IO", e);
     }
+  }
+
+  /** Returns each account's newest proof. Orders are signed alike in all epochs. */
+  private static List<Equivocation> proofs(EpochStore store) throws IOException {
+    CertificateCheck check = new CertificateCheck(store.newest(), SignatureVerifiers.best());
+    Map<PublicKey, Equivocation> newest = new LinkedHashMap<>();
+    for (Committee each : store.newest().chain().committees()) {
+      for (Equivocation proof :
+          new EquivocationFile(store.directories().folder(each.epoch())).read()) {
+        if (proof.orders().isProof(check)) {
+          newest.remove(proof.payer());
+          newest.put(proof.payer(), proof);
+        }
+      }
+    }
+    return List.copyOf(newest.values());
   }
 
   private int failed(String code, Exception failure) {

@@ -62,7 +62,8 @@ public final class AuthorityRunCommand implements Callable<Integer> {
       started.completeExceptionally(e);
       return exitCode(e);
     } catch (ExecutionException failure) {
-      return ExitCode.REFUSED; // The failure was already logged.
+      // The failure was already logged.
+      return failure.getCause() instanceof OperatorException e ? exitCode(e) : ExitCode.REFUSED;
     } finally {
       removeHook(onSignal);
     }

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import picocli.CommandLine.Option;
 
 /** The {@code --config} option, which selects the authority that a command operates on. */
-final class ConfigOption {
+public final class ConfigOption {
   @Option(
       names = "--config",
       required = true,
@@ -14,7 +14,7 @@ final class ConfigOption {
       description = "The authority's configuration file, authority.toml.")
   private Path file = Path.of("");
 
-  AuthorityConfig read() throws OperatorException {
+  public AuthorityConfig read() throws OperatorException {
     return AuthorityConfig.read(file);
   }
 

@@ -10,7 +10,7 @@ import picocli.CommandLine.Option;
  * The {@code --passphrase-file} option for an encrypted authority key, with an environment variable
  * as fallback.
  */
-final class PassphraseOption {
+public final class PassphraseOption {
   @Option(
       names = "--passphrase-file",
       paramLabel = "FILE",
@@ -22,7 +22,7 @@ final class PassphraseOption {
   private @Nullable Path file;
 
   /** Returns the passphrase, or null if none is given. The caller must wipe it. */
-  char @Nullable [] read() throws OperatorException {
+  public char @Nullable [] read() throws OperatorException {
     return KeyFile.passphrase(file, System.getenv(KeyFile.PASSPHRASE_VARIABLE));
   }
 }

@@ -194,6 +194,42 @@ public record AuthorityConfig(
   }
 
   /**
+   * Returns this configuration with other storage locations.
+   *
+   * @param archive null if and only if segments are not archived
+   */
+  public AuthorityConfig withStorage(Path folder, @Nullable Path archive) {
+    SegmentPolicy old = journal.segments();
+    SegmentPolicy moved =
+        new SegmentPolicy(old.segments(), archive, old.segmentsKept(), old.deleteWithout());
+    return new AuthorityConfig(
+        name, committee, genesis, key, folder, mesh, http, journal.with(moved), limits, verifier);
+  }
+
+  /** Returns this configuration with other ports. */
+  public AuthorityConfig withPorts(int meshPort, int httpPort) {
+    return new AuthorityConfig(
+        name,
+        committee,
+        genesis,
+        key,
+        data,
+        new Mesh(
+            mesh.host(),
+            mesh.networkInterface(),
+            meshPort,
+            mesh.transport(),
+            mesh.datagramBytesMax(),
+            mesh.connectionsMax(),
+            mesh.idleSeconds(),
+            mesh.heartbeatMillis()),
+        new Http(http.host(), httpPort, http.timings()),
+        journal,
+        limits,
+        verifier);
+  }
+
+  /**
    * Reads a configuration file.
    *
    * @throws OperatorException if the file is unreadable or invalid

@@ -29,8 +29,46 @@ public record AuthorityFiles(Committee committee, int index, SigningKey key) {
   public static AuthorityFiles read(AuthorityConfig config, char @Nullable [] passphrase)
       throws OperatorException {
     Committee committee = CommitteeFiles.readCommittee(config.committee());
-    SigningKey key = KeyFile.read(config.key(), passphrase);
+    return of(config, committee, KeyFile.read(config.key(), passphrase));
+  }
+
+  /**
+   * Checks that a key and the configuration belong to a member of the committee.
+   *
+   * @throws OperatorException with the name of the invalid file and the reason
+   */
+  public static AuthorityFiles of(AuthorityConfig config, Committee committee, SigningKey key)
+      throws OperatorException {
     return new AuthorityFiles(committee, index(config, committee, key), key);
+  }
+
+  /** Returns whether the committee is in its genesis epoch. */
+  public boolean isGenesis() {
+    return committee.epoch() == committee.genesisEpoch();
+  }
+
+  /**
+   * Returns a warning for each name in {@code journal.deleteWithout} that a committee change has
+   * removed or given to another key.
+   */
+  public List<String> outdatedExclusions(AuthorityConfig config) {
+    if (isGenesis()) {
+      return List.of();
+    }
+    return config.journal().segments().deleteWithout().stream()
+        .map(
+            name ->
+                hasMember(committee, name)
+                    ? ("journal.deleteWithout names %s. If a committee change has replaced that"
+                            + " member, remove the name, or its successor may miss payments")
+                        .formatted(name)
+                    : "journal.deleteWithout names %s, which has left the committee: remove the name"
+                        .formatted(name))
+        .toList();
+  }
+
+  private static boolean hasMember(Committee committee, String name) {
+    return committee.members().stream().anyMatch(member -> member.name().equals(name));
   }
 
   private static int index(AuthorityConfig config, Committee committee, SigningKey key)
@@ -43,7 +81,8 @@ public record AuthorityFiles(Committee committee, int index, SigningKey key) {
               .formatted(config.committee(), config.name(), String.join(", ", names)));
     }
     for (String excluded : config.journal().segments().deleteWithout()) {
-      if (!names.contains(excluded)) {
+      // A member that a change has removed must not keep the next epoch from starting.
+      if (committee.chain().committees().stream().noneMatch(each -> hasMember(each, excluded))) {
         throw OperatorException.configuration(
             "journal.deleteWithout names %s, which is not in committee file %s; use one of %s"
                 .formatted(excluded, config.committee(), String.join(", ", names)));

@@ -6,12 +6,16 @@ import io.meshpay.state.store.ChronicleAccountStore;
 import io.meshpay.state.store.WriteBackAccountStore;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Opens the Chronicle Map that stores accounts, for the live ledger or for a snapshot under
  * construction.
  */
 public final class AccountMap {
+  private static final Logger LOG = LoggerFactory.getLogger(AccountMap.class);
+
   /**
    * The disk space per entry in Chronicle Map, with the layout of {@link ChronicleAccountStore}.
    */
@@ -35,6 +39,18 @@ public final class AccountMap {
             ? ChronicleAccountStore.open(file.toFile(), limits.accountsMax())
             : ChronicleAccountStore.inMemory(limits.accountsMax());
     return new WriteBackAccountStore(map, limits.accountsCached());
+  }
+
+  /**
+   * Loads and initialises the map's library, which takes about a second, so that a standby need not
+   * do it while payments wait.
+   */
+  public static void warmUp(AuthorityConfig.Limits limits) {
+    try (AccountStore _ = ChronicleAccountStore.inMemory(Math.min(limits.accountsMax(), 64))) {
+      LOG.debug("the account map's library is loaded");
+    } catch (IOException e) {
+      LOG.warn("cannot create an account map: {}", e.getMessage());
+    }
   }
 
   /** Opens an empty map, replacing any existing one. */

@@ -51,6 +51,9 @@ public final class ArchiveDirectory implements AutoCloseable {
   public static ArchiveDirectory open(Path wanted, DataDirectory data, DataIdentity owner)
       throws OperatorException, IOException {
     try {
+      if (isStillToCreate(wanted, data)) {
+        DurableFiles.createFolders(wanted);
+      }
       Path folder = realPath(wanted, data);
       var _ = find(folder, data.markers().archive(), owner);
       return DirectoryLock.exclusive(folder, WHAT)
@@ -86,6 +89,9 @@ public final class ArchiveDirectory implements AutoCloseable {
    */
   static void preflight(Path wanted, DataDirectory data, DataIdentity owner)
       throws OperatorException, IOException {
+    if (isStillToCreate(wanted, data)) {
+      return;
+    }
     Path folder = realPath(wanted, data);
     var _ = find(folder, data.markers().archive(), owner);
     String lockHolder = DirectoryLock.holder(folder);
@@ -93,6 +99,34 @@ public final class ArchiveDirectory implements AutoCloseable {
       throw OperatorException.refused(
           "%s %s is in use by process %s".formatted(WHAT, folder, lockHolder));
     }
+  }
+
+  /**
+   * Returns whether this is the directory of a later epoch that has not used the archive yet. No
+   * operator is present when an epoch starts, so the authority creates it.
+   *
+   * @throws ArchiveUnavailableException if the configured archive is missing, or is an empty mount
+   *     point
+   */
+  private static boolean isStillToCreate(Path wanted, DataDirectory data)
+      throws OperatorException, IOException {
+    if (Files.isDirectory(wanted)
+        || !Files.exists(data.folder().resolve(EpochDirectories.OPENING))
+        || data.markers().archive() != null) {
+      return false;
+    }
+    Path archive = EpochDirectories.rootOf(wanted);
+    if (!Files.isDirectory(archive)
+        || (hasIdentity(EpochDirectories.rootOf(data.folder())) && !hasIdentity(archive))) {
+      throw new ArchiveUnavailableException("archive " + archive + " is missing: is it mounted?");
+    }
+    return true;
+  }
+
+  /** Returns whether any epoch in a data directory or an archive has an archive identity. */
+  private static boolean hasIdentity(Path root) throws IOException {
+    return Stream.concat(Stream.of(root), EpochDirectories.laterFolders(root).stream())
+        .anyMatch(folder -> Files.exists(folder.resolve(ArchiveIdentity.FILE)));
   }
 
   private static Path realPath(Path wanted, DataDirectory data)

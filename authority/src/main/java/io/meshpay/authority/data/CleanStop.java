@@ -28,6 +28,11 @@ public record CleanStop(long journalPosition, Digest stateDigest, long records) 
         ledger.journalPosition(), StateRebuilder.digestOf(ledger), AccountStoreChecksum.of(store));
   }
 
+  /** Describes the end of an epoch. Its map is not reused, so computing a checksum is needless. */
+  public static CleanStop withoutMap(Ledger ledger) {
+    return new CleanStop(ledger.journalPosition(), StateRebuilder.digestOf(ledger), 0);
+  }
+
   String toToml() {
     return """
     # Marks a clean shutdown. Removed at the next start.

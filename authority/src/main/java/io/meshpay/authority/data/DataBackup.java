@@ -1,6 +1,7 @@
 package io.meshpay.authority.data;
 
 import io.meshpay.node.file.DirectoryLock;
+import io.meshpay.node.file.FileOwnership;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.file.DurableFiles;
@@ -14,8 +15,10 @@ import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFileAttributeView;
-import java.nio.file.attribute.PosixFileAttributes;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -28,9 +31,10 @@ import org.slf4j.LoggerFactory;
  * after it was taken, and nothing else in the directory shows this.
  *
  * @param folder the backup directory
- * @param journalPosition the journal position of the last change in the backup
+ * @param epoch the newest epoch in the backup
+ * @param journalPosition the journal position of the last change in that epoch
  */
-public record DataBackup(Path folder, long journalPosition) {
+public record DataBackup(Path folder, long epoch, long journalPosition) {
   private static final Logger LOG = LoggerFactory.getLogger(DataBackup.class);
   private static final int SNAPSHOTS_KEPT = 2;
   private static final String MARKER_TEXT =
@@ -47,10 +51,11 @@ public record DataBackup(Path folder, long journalPosition) {
           DataDirectory.BACKUP + DurableFiles.DRAFT_SUFFIX);
 
   /**
-   * Creates or updates a backup.
+   * Creates or updates a backup of all epochs.
    *
    * @param data the authority's data directory, which is not modified
    * @param to the backup directory; created if missing
+   * @param committee the newest committee that the authority knows
    * @throws OperatorException if either directory belongs to another authority, or {@code to} is
    *     not a backup
    * @throws IOException if the data is corrupt or diverges from the backup, or a disk fails; the
@@ -58,24 +63,86 @@ public record DataBackup(Path folder, long journalPosition) {
    */
   public static DataBackup update(Path data, Path to, Committee committee)
       throws OperatorException, IOException {
-    DataIdentity owner = OfflineDataDirectory.identity(data, committee);
+    EpochDirectories source = new EpochDirectories(data, committee.genesisEpoch());
+    SequencedMap<Committee, DataIdentity> owners = owners(source, committee);
     requireBackup(to);
     requireOutside(data, to);
     DurableFiles.createFolders(to);
     Path folder = to.toRealPath();
     try (DirectoryLock _ = DirectoryLock.exclusive(folder, "backup")) {
-      mark(folder, owner);
-      deleteCleanStop(folder);
-      JournalIdentity identity =
-          new JournalIdentity(committee.epoch(), committee.id(), owner.key());
-      FileDisk journal = FileDisk.open(folder.resolve(DataDirectory.JOURNAL));
-      FileDisk original = FileDisk.existing(data.resolve(DataDirectory.JOURNAL));
-      long position = new JournalBackup(original, journal, identity).update();
-      SnapshotStore snapshots = snapshots(folder, identity);
-      snapshots(data, identity).copyTo(snapshots, position, SNAPSHOTS_KEPT);
-      requireRecoverable(journal, snapshots, identity);
+      mark(folder);
+      EpochDirectories target = new EpochDirectories(folder, committee.genesisEpoch());
+      long position = 0;
+      for (Map.Entry<Committee, DataIdentity> each : owners.entrySet()) {
+        long epoch = each.getKey().epoch();
+        position = updateEpoch(source.folder(epoch), target.folder(epoch), epoch, each.getValue());
+      }
+      long last = owners.lastEntry().getKey().epoch();
+      for (long epoch : EpochDirectories.laterEpochs(data)) {
+        if (epoch > last && !Files.exists(source.opening(epoch))) {
+          // The member has retired, which a start without its key must be able to tell.
+          DurableFiles.createFolders(target.folder(epoch));
+          copyIfMissing(source.committee(epoch), target.committee(epoch));
+        }
+      }
       copyOwnership(data, folder);
-      return new DataBackup(folder, position);
+      return new DataBackup(folder, last, position);
+    }
+  }
+
+  /** Returns the owner of each epoch's data, oldest first. */
+  private static SequencedMap<Committee, DataIdentity> owners(
+      EpochDirectories source, Committee newest) throws OperatorException, IOException {
+    SequencedMap<Committee, DataIdentity> owners = new LinkedHashMap<>();
+    for (Committee each : newest.chain().committees()) {
+      Path folder = source.folder(each.epoch());
+      boolean isLoading =
+          each.epoch() != newest.genesisEpoch() && DataMarkerFiles.readOnly(folder).isNew();
+      if (source.hasData(each.epoch()) && !isLoading) {
+        owners.put(each, OfflineDataDirectory.identity(folder, each));
+      }
+    }
+    if (owners.isEmpty()) {
+      // This reports what is wrong with the directory.
+      owners.put(newest, OfflineDataDirectory.identity(source.data(), newest));
+    }
+    return owners;
+  }
+
+  /** Updates the backup of one epoch, and returns its last journal position. */
+  private static long updateEpoch(Path data, Path folder, long epoch, DataIdentity owner)
+      throws OperatorException, IOException {
+    // Read first: the journal of an epoch that is complete no longer grows.
+    boolean isComplete = Files.exists(data.resolve(EpochDirectories.COMPLETE));
+    DurableFiles.createFolders(folder);
+    mark(folder, owner);
+    deleteCleanStop(folder);
+    JournalIdentity identity = new JournalIdentity(epoch, owner.committeeId(), owner.key());
+    FileDisk journal = FileDisk.open(folder.resolve(DataDirectory.JOURNAL));
+    FileDisk original = FileDisk.existing(data.resolve(DataDirectory.JOURNAL));
+    long position = new JournalBackup(original, journal, identity).update();
+    SnapshotStore snapshots = snapshots(folder, identity);
+    snapshots(data, identity).copyTo(snapshots, position, SNAPSHOTS_KEPT);
+    requireRecoverable(journal, snapshots, identity);
+    // The committee file is last, because it tells a start that the epoch is stored.
+    for (String name : List.of(EpochDirectories.STATE, EpochDirectories.OPENING)) {
+      copyIfMissing(data.resolve(name), folder.resolve(name));
+    }
+    if (Files.exists(folder.resolve(EpochDirectories.OPENING))) {
+      copyIfMissing(
+          data.resolve(EpochDirectories.COMMITTEE), folder.resolve(EpochDirectories.COMMITTEE));
+    }
+    if (isComplete) {
+      copyIfMissing(
+          data.resolve(EpochDirectories.COMPLETE), folder.resolve(EpochDirectories.COMPLETE));
+    }
+    return position;
+  }
+
+  /** Copies a file that never changes, if there is one. */
+  private static void copyIfMissing(Path from, Path to) throws IOException {
+    if (Files.exists(from) && !Files.exists(to)) {
+      DurableFiles.replace(to, Files.readAllBytes(from));
     }
   }
 
@@ -84,22 +151,12 @@ public record DataBackup(Path folder, long journalPosition) {
    * takes the backup, and only root can change ownership.
    */
   private static void copyOwnership(Path data, Path folder) throws IOException {
-    PosixFileAttributeView view = Files.getFileAttributeView(data, PosixFileAttributeView.class);
-    if (view == null) {
-      return;
-    }
-    PosixFileAttributes wanted = view.readAttributes();
-    try (Stream<Path> files = Files.walk(folder)) {
-      for (Path file : files.toList()) {
-        if (!Files.getOwner(file).equals(wanted.owner())) {
-          Files.setOwner(file, wanted.owner());
-          Files.getFileAttributeView(file, PosixFileAttributeView.class).setGroup(wanted.group());
-        }
-      }
+    try {
+      FileOwnership.copy(data, folder);
     } catch (FileSystemException notAllowed) {
       LOG.warn(
           "cannot transfer ownership of the backup to {}, the owner of the data: {}",
-          wanted.owner().getName(),
+          Files.getOwner(data).getName(),
           FailureText.describe(notAllowed));
     }
   }

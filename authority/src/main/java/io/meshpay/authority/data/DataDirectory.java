@@ -47,10 +47,13 @@ import org.slf4j.LoggerFactory;
  *   <li>{@code read-only/}: holds the derived files in read-only mode. The data itself stays
  *       unchanged, so a later start trusts it no more than before.
  * </ul>
+ *
+ * <p>Each epoch has such a directory; see {@link EpochDirectories}.
  */
 public final class DataDirectory implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(DataDirectory.class);
   static final String ACCOUNTS = "accounts.map";
+  private static final String SNAPSHOT_MAP = "snapshot.map";
   public static final String JOURNAL = "journal";
   static final String SNAPSHOTS = "snapshots";
   public static final String IDENTITY = "identity.toml";
@@ -163,6 +166,21 @@ public final class DataDirectory implements AutoCloseable {
                 directory.checkIdentity(identity);
                 return directory;
               });
+    } catch (IOException e) {
+      throw unusable(wanted, e);
+    }
+  }
+
+  /**
+   * Locks the configured data directory, creating it if necessary, for a process that does not use
+   * the genesis epoch's data.
+   *
+   * @throws OperatorException if the directory is in use or is not writable
+   */
+  public static DirectoryLock lockRoot(Path wanted) throws OperatorException {
+    try {
+      DurableFiles.createFolders(wanted);
+      return DirectoryLock.exclusive(wanted.toRealPath(), "data directory");
     } catch (IOException e) {
       throw unusable(wanted, e);
     }
@@ -330,7 +348,7 @@ public final class DataDirectory implements AutoCloseable {
 
   /** Returns the temporary account map in which a snapshot is built. */
   public Path draft() {
-    return derived.resolve("snapshot.map");
+    return derived.resolve(SNAPSHOT_MAP);
   }
 
   /** Returns the path of the data directory. */
@@ -345,8 +363,17 @@ public final class DataDirectory implements AutoCloseable {
 
   /** Deletes a map, if it exists, with Chronicle Map's auxiliary files. */
   public void deleteMap(Path map) throws IOException {
-    String name = String.valueOf(map.getFileName());
-    for (Path file : files(derived)) {
+    deleteMap(derived, String.valueOf(map.getFileName()));
+  }
+
+  /** Deletes the account maps of an ended epoch, which nothing reads again. */
+  public static void deleteMaps(Path folder) throws IOException {
+    deleteMap(folder, ACCOUNTS);
+    deleteMap(folder, SNAPSHOT_MAP);
+  }
+
+  private static void deleteMap(Path folder, String name) throws IOException {
+    for (Path file : files(folder)) {
       if (String.valueOf(file.getFileName()).startsWith(name)) {
         Files.delete(file);
       }

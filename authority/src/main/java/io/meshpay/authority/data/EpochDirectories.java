@@ -15,7 +15,6 @@ import java.util.stream.Stream;
  * <ul>
  *   <li>{@code committee.json}: the committee of a later epoch, with its chain of links;
  *   <li>{@code opening} and {@code state}: what a later epoch starts from, in place of genesis;
- *   <li>{@code change/}: approvals, and the progress of the change that ends the epoch;
  *   <li>{@code complete}: present if this member ended the epoch with exactly the accounts of the
  *       next opening, so that its journal has the epoch's whole history.
  * </ul>
@@ -57,9 +56,14 @@ public record EpochDirectories(Path data, long genesisEpoch) {
     return folder(epoch).resolve(STATE);
   }
 
-  /** Returns the directory for the change that ends an epoch. */
-  public Path change(long epoch) {
-    return folder(epoch).resolve(CHANGE);
+  /** Returns the file with the committee of a later epoch. */
+  public Path committee(long epoch) {
+    return folder(epoch).resolve(COMMITTEE);
+  }
+
+  /** Returns the directory for approvals and the progress of changes, which all epochs share. */
+  public Path change() {
+    return data.resolve(CHANGE);
   }
 
   /** Returns whether this authority has started the epoch as a member. */
@@ -87,6 +91,18 @@ public record EpochDirectories(Path data, long genesisEpoch) {
     return Stream.concat(Stream.of(genesisEpoch), laterEpochs(data).stream())
         .distinct()
         .filter(this::hasData)
+        .toList();
+  }
+
+  /** Returns the data directory or archive that contains a later epoch's directory. */
+  static Path rootOf(Path folder) {
+    return folder.resolve("../..").normalize();
+  }
+
+  /** Returns the directories of the epochs after genesis, even without data, oldest first. */
+  public static List<Path> laterFolders(Path root) throws IOException {
+    return laterEpochs(root).stream()
+        .map(epoch -> root.resolve(EPOCHS).resolve(Long.toString(epoch)))
         .toList();
   }
 

@@ -22,7 +22,6 @@ import io.meshpay.state.recovery.ReceiptMigration;
 import io.meshpay.state.recovery.ReplayException;
 import io.meshpay.state.recovery.StateRebuilder;
 import io.meshpay.state.recovery.StoreTooSmallException;
-import io.meshpay.state.rules.Issuers;
 import io.meshpay.state.rules.Ledger;
 import io.meshpay.state.rules.TokenSet;
 import io.meshpay.state.snapshot.SnapshotStore;
@@ -30,6 +29,7 @@ import io.meshpay.state.store.AccountStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.security.SecureRandom;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -52,6 +52,9 @@ public final class StateLoader {
   private final JournalIdentity identity;
   private final int certificateBytesMax;
 
+  /** Null in the genesis epoch. */
+  private final @Nullable EpochOpening opening;
+
   /** Defers preallocation of the next journal segment until the account map has its disk space. */
   private final DeferredExecutor segments;
 
@@ -59,7 +62,9 @@ public final class StateLoader {
       DataDirectory directory,
       AuthorityFiles files,
       AuthorityConfig config,
-      DataLossGuard dataLossGuard) {
+      DataLossGuard dataLossGuard)
+      throws OperatorException {
+    opening = files.isGenesis() ? null : EpochOpening.read(config.data(), files.committee());
     this.directory = directory;
     this.files = files;
     this.config = config;
@@ -155,7 +160,9 @@ public final class StateLoader {
             identity,
             snapshots,
             this::ledger,
-            new OpeningBalances(config.genesis(), files.committee(), tokens, accountsMax()));
+            opening != null
+                ? opening
+                : new OpeningBalances(config.genesis(), files.committee(), tokens, accountsMax()));
     return directory.isReadOnly() ? openToRead(checks, rebuild) : openToVote(checks, rebuild);
   }
 
@@ -237,7 +244,8 @@ public final class StateLoader {
           }
           directory.markers().removeCleanStop();
           StateRebuilder.RebuiltState built = state(wasClean ? cleanStop : null, journal, rebuild);
-          if (directory.isNew()) {
+          // A later epoch's state file loads as fast as a snapshot, and payments are waiting.
+          if (directory.isNew() && opening == null) {
             snapshotGenesis(rebuild.snapshots(), built);
           }
           return built;
@@ -354,7 +362,7 @@ public final class StateLoader {
     LOG.info(
         "built the account map from {} and the journal up to position {} in {} ms",
         built.snapshotPosition() == StateRebuilder.RebuiltState.FROM_GENESIS
-            ? "genesis"
+            ? opening == null ? "genesis" : "the opening"
             : "the snapshot at position " + built.snapshotPosition(),
         journal.position(),
         TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startedNanos));
@@ -394,7 +402,11 @@ public final class StateLoader {
   }
 
   private Ledger ledger(AccountStore store) {
-    return new Ledger(
-        store, tokens, Issuers.of(files.committee().issuers()), AccountKeys::isAcceptable);
+    return Ledger.open(
+        store,
+        files.committee(),
+        opening == null ? List.of() : opening.carried(),
+        AccountKeys::isAcceptable,
+        new SecureRandom()::nextLong);
   }
 }

@@ -7,6 +7,7 @@ import io.meshpay.node.file.DirectoryLock;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.file.FailureText;
+import io.meshpay.state.recovery.StateRebuilder;
 import io.meshpay.state.rules.TokenSet;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -51,18 +52,32 @@ public final class StoragePreflight {
    * @throws OperatorException if the start would fail
    */
   public String checkFirstStart() throws OperatorException {
-    requireWritable(existingAncestor);
     checkFileSystem();
+    checkRoom(config);
+    requireGenesis();
+    return "%s has no data yet: the first start will load %s".formatted(config.data(), origin());
+  }
+
+  /**
+   * Checks that a standby will be able to create its data.
+   *
+   * @throws OperatorException if it could not
+   */
+  public static void checkRoom(AuthorityConfig config) throws OperatorException {
+    Path ancestor = existingAncestor(config.data());
+    requireWritable(ancestor);
     try {
-      String shortage = shortage();
+      String shortage = shortage(config, ancestor);
       if (shortage != null) {
         throw OperatorException.refused(shortage);
       }
     } catch (IOException e) {
       throw DataDirectory.unusable(config.data(), e);
     }
-    requireGenesis();
-    return "%s has no data yet: the first start will load genesis".formatted(config.data());
+  }
+
+  private String origin() {
+    return files.isGenesis() ? "genesis" : "the opening";
   }
 
   /**
@@ -88,12 +103,12 @@ public final class StoragePreflight {
       }
       requireArchive(directory, identity);
       checkFileSystem();
-      String shortage = shortage();
+      String shortage = shortage(config, existingAncestor);
       if (shortage != null) {
         warnings.accept(shortage + ". Voting is paused until there is enough space");
       }
       return directory.isNew()
-          ? "%s has no votes yet: the next start will load genesis".formatted(config.data())
+          ? "%s has no votes yet: the next start will load %s".formatted(config.data(), origin())
           : "%s is %s's %s, valid up to position %d"
               .formatted(
                   config.data(),
@@ -115,10 +130,12 @@ public final class StoragePreflight {
     TokenSet tokens =
         TokenSet.of(files.committee().tokens().stream().mapToInt(Token::id).toArray());
     try {
-      var _ =
-          new OpeningBalances(
+      StateRebuilder.Genesis origin =
+          files.isGenesis()
+              ? new OpeningBalances(
                   config.genesis(), files.committee(), tokens, config.limits().accountsMax())
-              .read();
+              : EpochOpening.read(config.data(), files.committee());
+      var _ = origin.read();
     } catch (IOException e) {
       throw e.getCause() instanceof OperatorException genesis
           ? genesis
@@ -149,9 +166,10 @@ public final class StoragePreflight {
   }
 
   /** Describes the shortage of disk space for startup, or returns null if there is enough. */
-  private @Nullable String shortage() throws IOException {
+  private static @Nullable String shortage(AuthorityConfig config, Path existingAncestor)
+      throws IOException {
     long free = existingAncestor.toFile().getUsableSpace();
-    long needed = bytesToAllocate();
+    long needed = bytesToAllocate(config);
     return free < needed && existingAncestor.toFile().getTotalSpace() > 0
         ? ("only %d MB are free at %s, but the account map and journal need %d MB: free"
                 + " some disk space")
@@ -160,7 +178,7 @@ public final class StoragePreflight {
   }
 
   /** Returns the number of bytes that startup would allocate. */
-  private long bytesToAllocate() throws IOException {
+  private static long bytesToAllocate(AuthorityConfig config) throws IOException {
     Path map = config.data().resolve(DataDirectory.ACCOUNTS);
     long mapBytes = config.limits().accountsOnDisk() ? AccountMap.fileBytes(config.limits()) : 0;
     long existingBytes = Files.exists(map) ? Files.size(map) : 0;

@@ -4,15 +4,22 @@ import io.meshpay.node.config.CommitteeFiles;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.AuthorityMember;
 import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.committee.InvalidCommitteeException;
+import io.meshpay.protocol.committee.InvalidLinkException;
+import io.meshpay.protocol.file.CommitteeUpdater;
+import io.meshpay.protocol.file.FailureText;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reloads the members' endpoints from the committee file while the authority runs. The file is
- * accepted only if the committee id is unchanged. The id does not cover endpoints, so they can
- * change without affecting anything that is signed.
+ * Reloads the members' endpoints from the committee file while the authority runs. The committee id
+ * does not cover endpoints, so they can change without affecting anything that is signed.
+ *
+ * <p>A file of a later epoch is reported, so that the authority follows it. A file of an earlier
+ * epoch is brought up to date, and any other committee is ignored.
  */
 public final class CommitteeFileWatcher {
   public static final long PERIOD_MILLIS = 2_000;
@@ -21,13 +28,19 @@ public final class CommitteeFileWatcher {
 
   private final Path file;
   private final Consumer<Committee> onMoved;
+  private final Consumer<Committee> onLaterEpoch;
   private Committee current;
+  private long reportedEpoch;
   private String loggedFailure = "";
 
   /**
    * @param onMoved receives the committee whenever an endpoint has changed
+   * @param onLaterEpoch receives each verified successor of the committee, once
    */
-  public CommitteeFileWatcher(Path file, Committee current, Consumer<Committee> onMoved) {
+  public CommitteeFileWatcher(
+      Path file, Committee current, Consumer<Committee> onMoved, Consumer<Committee> onLaterEpoch) {
+    this.onLaterEpoch = onLaterEpoch;
+    reportedEpoch = current.epoch();
     this.file = file;
     this.current = current;
     this.onMoved = onMoved;
@@ -43,7 +56,7 @@ public final class CommitteeFileWatcher {
       return;
     }
     if (!read.id().equals(current.id())) {
-      logFailure(file + " now describes another committee");
+      onOtherCommittee(read);
       return;
     }
     loggedFailure = "";
@@ -58,6 +71,26 @@ public final class CommitteeFileWatcher {
     current = read;
     if (hasMoved) {
       onMoved.accept(read);
+    }
+  }
+
+  private void onOtherCommittee(Committee read) {
+    try {
+      var _ = current.chain().merge(read.chain());
+      if (read.epoch() > reportedEpoch) {
+        reportedEpoch = read.epoch();
+        LOG.info("{} now describes the later epoch {}", file, read.epoch());
+        onLaterEpoch.accept(read);
+      } else if (read.epoch() < current.epoch() && CommitteeUpdater.update(file, current)) {
+        LOG.warn(
+            "{} was replaced by a file of the earlier epoch {}; it is up to date again",
+            file,
+            read.epoch());
+      }
+    } catch (InvalidLinkException | InvalidCommitteeException e) {
+      logFailure(file + " now describes another committee");
+    } catch (IOException e) {
+      logFailure(file + " is from an earlier epoch: " + FailureText.describe(e));
     }
   }
 

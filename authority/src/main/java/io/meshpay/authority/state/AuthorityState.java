@@ -23,6 +23,6 @@ public enum AuthorityState {
   STANDBY,
   /** Not voting, because its epoch is ending. It continues when the next epoch starts. */
   CHANGING,
-  /** No longer a member. It serves links, openings and the history of its epochs. */
+  /** No longer a member. It serves links and openings, so that others can follow the change. */
   RETIRED
 }

@@ -4,6 +4,9 @@ import io.meshpay.node.http.NodeHealth;
 
 /** Holds an authority's current lifecycle state and the reason for it. Thread-safe. */
 public final class ServiceState {
+  public static final String CHANGING_REASON =
+      "a committee change has ended its epoch; see \"meshpay committee change status\"";
+
   private volatile Current now = new Current(AuthorityState.STARTING, "the authority is starting");
 
   /**
@@ -34,8 +37,24 @@ public final class ServiceState {
   public synchronized void stopVoting(String reason) {
     if (now.state() == AuthorityState.VOTING
         || now.state() == AuthorityState.DISK_FULL
+        || now.state() == AuthorityState.CHANGING
         || now.state() == AuthorityState.RECOVERING) {
       now = new Current(AuthorityState.READ_ONLY, reason);
+    }
+  }
+
+  /** Moves a voting authority to {@link AuthorityState#CHANGING}, and returns whether it was. */
+  public synchronized boolean stopForChange() {
+    return change(AuthorityState.VOTING, AuthorityState.CHANGING, CHANGING_REASON)
+        || change(AuthorityState.DISK_FULL, AuthorityState.CHANGING, CHANGING_REASON);
+  }
+
+  /**
+   * Returns to {@link AuthorityState#STARTING} for the next epoch, unless the process is ending.
+   */
+  public synchronized void restart() {
+    if (now.state() != AuthorityState.STOPPING && now.state() != AuthorityState.FAILED) {
+      now = new Current(AuthorityState.STARTING, "the authority is starting the next epoch");
     }
   }
 

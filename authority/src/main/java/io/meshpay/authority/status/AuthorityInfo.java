@@ -4,12 +4,14 @@ import io.meshpay.authority.config.JournalConfig;
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.protocol.value.PublicKey;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An authority's identity and runtime environment, for status and metrics. Only the active verifier
  * changes while it runs.
  *
- * @param index its index in the committee
+ * @param index its index in the committee, or -1 if it is standby or retired
+ * @param key null if it is retired
  * @param transport {@code io_uring}, {@code epoll} or {@code nio}
  * @param verifier the signature verifier
  * @param signer the name of the signing implementation
@@ -22,7 +24,7 @@ public record AuthorityInfo(
     long epoch,
     Digest committeeId,
     int index,
-    PublicKey key,
+    @Nullable PublicKey key,
     String transport,
     VerifierSelector verifier,
     String signer,

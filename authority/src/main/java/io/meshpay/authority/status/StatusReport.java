@@ -10,6 +10,7 @@ import io.meshpay.authority.state.ServiceState;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.treehead.SignedTreeHead;
 import io.meshpay.protocol.treehead.TreeHeadJson;
+import io.meshpay.protocol.value.PublicKey;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -86,10 +87,15 @@ public record StatusReport(
     if (treeHead != null) {
       body.put(TreeHeadJson.STATUS_FIELD, new JsonObject(TreeHeadJson.write(treeHead)));
     }
+    if (info.index() >= 0) {
+      body.put("authorityIndex", info.index());
+    }
+    PublicKey key = info.key();
+    if (key != null) {
+      body.put("publicKey", key.toHex());
+    }
     return body.put("epoch", Long.toString(info.epoch()))
         .put("committeeId", info.committeeId().toHex())
-        .put("authorityIndex", info.index())
-        .put("publicKey", info.key().toHex())
         .put("endpoint", runtimeStats.endpoint())
         .put("transport", info.transport())
         .put("verifier", info.verifier().name())

@@ -12,6 +12,7 @@ import io.meshpay.authority.maintenance.SnapshotScheduler;
 import io.meshpay.authority.peer.equivocation.EquivocationView;
 import io.meshpay.authority.peer.sync.CommitteeView;
 import io.meshpay.authority.probe.EndpointMonitor;
+import io.meshpay.authority.state.ChangeProgress;
 import io.meshpay.authority.state.ServiceState;
 import io.meshpay.mesh.MeshNetwork;
 import io.meshpay.node.http.NodeHealth;
@@ -42,6 +43,7 @@ public final class Telemetry implements AutoCloseable {
   private final HistogramMetrics histograms;
   private final ProcessMetrics process;
   private final ServiceState serviceState;
+  private final ChangeProgress change;
   private final AuthorityInfo info;
   private final LongSupplier uptimeSeconds;
   private final SegmentStats segments = new SegmentStats();
@@ -63,12 +65,14 @@ public final class Telemetry implements AutoCloseable {
       Vertx vertx,
       PrometheusMeterRegistry registry,
       ServiceState serviceState,
+      ChangeProgress change,
       AuthorityInfo info,
       String endpoint,
       LongSupplier uptimeSeconds) {
     this.vertx = vertx;
     this.registry = registry;
     this.serviceState = serviceState;
+    this.change = change;
     this.info = info;
     this.endpoint = endpoint;
     this.uptimeSeconds = uptimeSeconds;
@@ -76,6 +80,7 @@ public final class Telemetry implements AutoCloseable {
     histograms = HistogramMetrics.on(registry.getPrometheusRegistry());
     metrics.addState(serviceState);
     metrics.addInfo(info);
+    ChangeMetrics.register(registry, info.epoch(), change);
     metrics.addSegments(segments);
     metrics.addHeap();
     process = new ProcessMetrics(registry);
@@ -224,7 +229,8 @@ public final class Telemetry implements AutoCloseable {
             warnings(),
             committee(),
             equivocators.get())
-        .toJson();
+        .toJson()
+        .mergeIn(ChangeMetrics.status(change));
   }
 
   private @Nullable CommitteeView committee() {

@@ -4,9 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.authority.AuthorityFixture;
+import io.meshpay.authority.data.EpochDirectories;
 import io.meshpay.authority.data.EquivocationFile;
 import io.meshpay.authority.peer.equivocation.Equivocation;
 import io.meshpay.protocol.address.Address;
+import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.committee.CommitteeJson;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.testing.TestCommittee;
 import io.vertx.core.json.JsonObject;
@@ -62,6 +65,24 @@ final class AuthorityEquivocationsCommandTest {
     Files.createDirectories(folder.config.data());
     new EquivocationFile(folder.config.data())
         .write(List.of(new Equivocation(Equivocation.Pair.of(first, second), 1_000_000)));
+  }
+
+  @Test
+  void showsTheNewestProofOfAllEpochs() throws Exception {
+    Committee next = folder.members.next().committee();
+    Files.writeString(folder.config.committee(), CommitteeJson.write(next));
+    note(order(125), order(8000));
+    assertEquals(0, run());
+    assertTrue(out.toString().contains("80.00"), out.toString());
+
+    Path later =
+        new EpochDirectories(folder.config.data(), next.genesisEpoch()).folder(next.epoch());
+    new EquivocationFile(Files.createDirectories(later))
+        .write(List.of(new Equivocation(Equivocation.Pair.of(order(125), order(900)), 2_000_000)));
+    out.getBuffer().setLength(0);
+    assertEquals(0, run());
+    assertEquals(3, out.toString().lines().count());
+    assertTrue(out.toString().contains("9.00"), out.toString());
   }
 
   @Test

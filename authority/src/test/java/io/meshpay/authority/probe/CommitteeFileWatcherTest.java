@@ -19,7 +19,8 @@ final class CommitteeFileWatcherTest {
     TestCommittee members = TestCommittee.atPorts(1, 2);
     TestCommittee moved = members.movedTo(1, 3);
     List<Committee> reported = new ArrayList<>();
-    CommitteeFileWatcher watch = new CommitteeFileWatcher(file, members.committee(), reported::add);
+    CommitteeFileWatcher watch =
+        new CommitteeFileWatcher(file, members.committee(), reported::add, reported::add);
 
     watch.reload();
     for (String text :
@@ -38,5 +39,29 @@ final class CommitteeFileWatcherTest {
     watch.reload();
     assertEquals(1, reported.size());
     assertEquals(moved.committee().members(), reported.getFirst().members());
+  }
+
+  @Test
+  void reportsALaterEpochOnceAndRepairsAnEarlierOne(@TempDir Path folder) throws Exception {
+    Path file = folder.resolve("committee.json");
+    TestCommittee genesis = TestCommittee.atPorts(1, 2);
+    TestCommittee current = genesis.next();
+    Committee later = current.next().committee();
+    List<Committee> moved = new ArrayList<>();
+    List<Committee> followed = new ArrayList<>();
+    CommitteeFileWatcher watch =
+        new CommitteeFileWatcher(file, current.committee(), moved::add, followed::add);
+
+    Files.writeString(file, CommitteeJson.write(genesis.committee()));
+    watch.reload();
+    assertEquals(CommitteeJson.write(current.committee()), Files.readString(file));
+    assertEquals(List.of(), followed);
+
+    Files.writeString(file, CommitteeJson.write(later));
+    watch.reload();
+    watch.reload();
+    assertEquals(List.of(later.id()), followed.stream().map(Committee::id).toList());
+    assertEquals(CommitteeJson.write(later), Files.readString(file));
+    assertEquals(List.of(), moved);
   }
 }

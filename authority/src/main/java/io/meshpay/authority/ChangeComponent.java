@@ -1,0 +1,316 @@
+package io.meshpay.authority;
+
+import io.meshpay.authority.EpochContext.StartKind;
+import io.meshpay.authority.change.member.ChangeHost;
+import io.meshpay.authority.change.member.ChangeLedger;
+import io.meshpay.authority.change.member.ChangeParticipant;
+import io.meshpay.authority.change.member.ChangePorts;
+import io.meshpay.authority.change.member.PipelineLedger;
+import io.meshpay.authority.change.message.MemberHealth;
+import io.meshpay.authority.change.message.MemberPhase;
+import io.meshpay.authority.change.opening.Opening;
+import io.meshpay.authority.config.AuthorityConfig;
+import io.meshpay.authority.epoch.ChangeLinks;
+import io.meshpay.authority.epoch.ChangeService;
+import io.meshpay.authority.epoch.EpochStore;
+import io.meshpay.authority.epoch.LinkService;
+import io.meshpay.authority.epoch.Membership;
+import io.meshpay.authority.state.ChangeProgress;
+import io.meshpay.mesh.MeshNetwork;
+import io.meshpay.mesh.discovery.MeshDiscovery;
+import io.meshpay.mesh.security.MeshSecurity;
+import io.meshpay.node.run.OperatorException;
+import io.meshpay.pipeline.Pipeline;
+import io.meshpay.pipeline.admission.MessageHandler;
+import io.meshpay.pipeline.request.AuxiliaryService;
+import io.meshpay.protocol.committee.AuthorityMember;
+import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.committee.CommitteeChain;
+import io.meshpay.protocol.committee.InvalidLinkException;
+import io.meshpay.protocol.crypto.SignatureVerifiers;
+import io.meshpay.protocol.crypto.Signer;
+import io.meshpay.protocol.file.FailureText;
+import io.meshpay.protocol.message.LinkResponse;
+import io.meshpay.protocol.message.Message;
+import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.state.disk.Disk;
+import io.meshpay.state.disk.FileDisk;
+import io.meshpay.state.epoch.EpochState;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Hosts the committee change protocol during one epoch. It serves links, connects the {@link
+ * ChangeParticipant} to the network, and stores the next epoch when the participant has it.
+ */
+final class ChangeComponent implements ChangeHost, ChangeService.Listener {
+  /** The parts of a member that a change uses. */
+  interface Member {
+    MemberHealth health();
+
+    /** Updates the ledger's figures in {@link #health}. */
+    void refresh();
+
+    /** Stops voting for the rest of the epoch. */
+    void stop();
+
+    /** Makes earlier copies of the data unusable for voting. */
+    void renewDataId() throws OperatorException;
+  }
+
+  private final EpochContext context;
+  private final AuthorityConfig config;
+  private final Membership membership;
+  private final MeshNetwork network;
+  private final ChangeService service;
+
+  /** The members that have answered that the epoch has no link yet. */
+  private final Set<Integer> withoutLink = ConcurrentHashMap.newKeySet();
+
+  private volatile @Nullable ChangeParticipant participant;
+  private volatile boolean hasEnded;
+  private @Nullable Member member;
+  private @Nullable MemberPhase phase;
+  private boolean hasSeenStop;
+
+  ChangeComponent(EpochContext context, Membership membership, MeshNetwork network) {
+    this.context = context;
+    this.membership = membership;
+    this.network = network;
+    config = context.config();
+    service = new ChangeService(config.name(), network.loops(), context.onFailure());
+  }
+
+  /** Returns the handlers for links and, unless the data is only read, for changes. */
+  Map<AuxiliaryService, MessageHandler> services(boolean isReadOnly) {
+    return Map.of(
+        AuxiliaryService.LINKS,
+        new LinkService(this::chain),
+        AuxiliaryService.CHANGE,
+        isReadOnly ? ChangeService.REFUSING : service);
+  }
+
+  ChangeService service() {
+    return service;
+  }
+
+  private CommitteeChain chain() {
+    ChangeParticipant running = participant;
+    return running == null || running.chain().current().epoch() < membership.newest().epoch()
+        ? membership.newest().chain()
+        : running.chain();
+  }
+
+  /** Returns whether the next epoch is stored, so that this one is being closed for good. */
+  boolean hasEnded() {
+    return hasEnded;
+  }
+
+  /** Returns whether a member has stopped voting in its epoch, before this start. */
+  boolean isStopped() throws OperatorException {
+    try {
+      return membership.isSuperseded()
+          || ChangeParticipant.isStopped(FileDisk.forInspection(folder()), membership.committee());
+    } catch (IOException e) {
+      throw StorageComponent.unusable(e);
+    }
+  }
+
+  private Path folder() {
+    return membership.directories(config).change();
+  }
+
+  /** Takes part in changes as a member. */
+  void start(
+      Member member, Signer key, Pipeline pipeline, MeshSecurity security, MeshDiscovery discovery)
+      throws OperatorException {
+    this.member = member;
+    try {
+      ChangeLedger ledger = new PipelineLedger(pipeline, service::execute);
+      start(
+          ChangeParticipant.member(
+              membership.committee(), key, ledger, ports(security, discovery)));
+    } catch (IOException e) {
+      throw StorageComponent.unusable(e);
+    }
+  }
+
+  /** Takes part in changes as a standby or retired member. */
+  void start(MeshSecurity security, MeshDiscovery discovery) throws OperatorException {
+    PublicKey key = membership.key();
+    try {
+      ChangePorts ports = ports(security, discovery);
+      start(
+          key == null
+              ? ChangeParticipant.retired(membership.committee(), ports)
+              : ChangeParticipant.standby(membership.committee(), membership.plan(), key, ports));
+    } catch (IOException e) {
+      throw StorageComponent.unusable(e);
+    }
+  }
+
+  private ChangePorts ports(MeshSecurity security, MeshDiscovery discovery) {
+    ChangeLinks links =
+        new ChangeLinks(
+            network, security, config.mesh().networkInterface(), discovery, this::onResponse);
+    context.shutdownSteps().add("change links", _ -> links.close());
+    return new ChangePorts(
+        openDisk(), this, links, SignatureVerifiers.best(), ChangeService::nowMicros);
+  }
+
+  private Disk openDisk() {
+    try {
+      return FileDisk.open(folder());
+    } catch (IOException e) {
+      // A full disk must not prevent a start. Approving a plan creates the directory too.
+      Authority.LOG.warn("cannot create {}: {}", folder(), FailureText.describe(e));
+      return FileDisk.forInspection(folder());
+    }
+  }
+
+  private void start(ChangeParticipant created) {
+    participant = created;
+    phase = created.phase();
+    context.changeProgress().set(progress(created.phase()));
+    context.shutdownSteps().add("committee change", service::close);
+    if (membership.isSuperseded()) {
+      adopt(membership.newest());
+    }
+    service.start(created, this);
+  }
+
+  /** Follows a later committee that the committee file has revealed. Thread-safe. */
+  void adopt(Committee later) {
+    service.execute(
+        () -> {
+          try {
+            Objects.requireNonNull(participant).adopt(later.chain());
+          } catch (InvalidLinkException e) {
+            Authority.LOG.error(
+                "committee file {} contradicts the links that {} has verified, and is ignored: {}",
+                config.committee(),
+                config.name(),
+                e.getMessage());
+          }
+        });
+  }
+
+  private void onResponse(AuthorityMember from, Message.Response response) {
+    int index = membership.committee().indexOf(from.key());
+    if (index >= 0
+        && response instanceof LinkResponse link
+        && link.epoch() == membership.committee().epoch()) {
+      withoutLink.add(index);
+    }
+    service.onResponse(from, response);
+  }
+
+  @Override
+  public void beforeRequest() {
+    Member own = member;
+    if (own != null && phase == MemberPhase.VOTING) {
+      context.keys().preload();
+      own.refresh();
+    }
+  }
+
+  @Override
+  public void afterStep(MemberPhase now) throws OperatorException {
+    MemberPhase before = phase;
+    if (now == before) {
+      return;
+    }
+    phase = now;
+    hasSeenStop |= before == MemberPhase.VOTING && now == MemberPhase.STOPPED;
+    context.changeProgress().set(progress(now));
+    Member own = member;
+    if (own != null && now != MemberPhase.VOTING) {
+      own.stop();
+      if (!hasEnded && now != MemberPhase.FOLLOWING) {
+        // A copy from before this step would forget the stop or the seal.
+        own.renewDataId();
+      }
+    }
+  }
+
+  private static ChangeProgress.Phase progress(MemberPhase phase) {
+    return switch (phase) {
+      case VOTING, RETIRED -> ChangeProgress.Phase.NONE;
+      case STOPPED -> ChangeProgress.Phase.STOPPED;
+      case LOCKED -> ChangeProgress.Phase.LOCKED;
+      case FOLLOWING -> ChangeProgress.Phase.FOLLOWING;
+      case STANDBY -> ChangeProgress.Phase.STANDBY;
+    };
+  }
+
+  @Override
+  public MemberHealth health() {
+    Member own = member;
+    return own != null
+        ? own.health()
+        : new MemberHealth(false, false, false, 0, 0, config.limits().accountsMax(), "");
+  }
+
+  @Override
+  public boolean hasKeyIn(Committee next) {
+    try {
+      context.keys().requireReadableNextKeys();
+      return context.keys().find(next) != null;
+    } catch (OperatorException unreadable) {
+      // The key may be in that file. Starting reports it, whereas retiring could not be undone.
+      return next.members().stream().anyMatch(each -> each.name().equals(config.name()));
+    }
+  }
+
+  @Override
+  public void start(Committee next, Opening opening, EpochState state, boolean isHistoryComplete)
+      throws IOException {
+    try {
+      PublicKey key = context.keys().find(next);
+      if (key == null) {
+        context.keys().requireReadableNextKeys();
+        throw new IOException("no key file beside " + config.key() + " belongs to the next epoch");
+      }
+      var _ = context.keys().load(key);
+    } catch (OperatorException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+    endEpoch(isHistoryComplete);
+    EpochStore.install(config.data(), next, opening, state);
+    moveOn();
+  }
+
+  @Override
+  public void retire(Committee next, boolean isHistoryComplete) throws IOException {
+    endEpoch(isHistoryComplete);
+    EpochStore.install(config.data(), next);
+    moveOn();
+  }
+
+  private void endEpoch(boolean isHistoryComplete) throws IOException {
+    Member own = member;
+    if (own != null) {
+      own.stop();
+      membership
+          .directories(config)
+          .markComplete(membership.committee().epoch(), isHistoryComplete);
+    }
+  }
+
+  private void moveOn() {
+    if (hasEnded) {
+      return;
+    }
+    hasEnded = true;
+    List<AuthorityMember> members = membership.committee().members();
+    long power = withoutLink.stream().mapToLong(index -> members.get(index).votingPower()).sum();
+    boolean isWitnessed = hasSeenStop || power >= membership.committee().quorum();
+    context.onEpochStored().accept(isWitnessed ? StartKind.WITNESSED : StartKind.FOLLOWED);
+  }
+}

@@ -1,0 +1,45 @@
+package io.meshpay.authority;
+
+import io.meshpay.authority.config.AuthorityConfig;
+import io.meshpay.authority.config.KeyRing;
+import io.meshpay.authority.state.ChangeProgress;
+import io.meshpay.authority.state.ServiceState;
+import io.meshpay.authority.status.VerifierSelector;
+import io.meshpay.node.run.ShutdownSteps;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+/**
+ * What the components of one epoch receive from the process, which outlives them.
+ *
+ * @param clockMicros the wall clock, in microseconds since the Unix epoch
+ * @param startedNanos the start of the process, by {@link System#nanoTime}
+ * @param verifier keeps its benchmark result and key tables across epochs
+ * @param shutdownSteps receives a shutdown step for each resource of the epoch
+ * @param onFailure called from any thread after a bug or a hardware failure
+ * @param onEpochStored called once the next epoch is stored, so that the process moves to it
+ */
+record EpochContext(
+    AuthorityConfig config,
+    KeyRing keys,
+    LongSupplier clockMicros,
+    long startedNanos,
+    VerifierSelector verifier,
+    ServiceState serviceState,
+    ChangeProgress changeProgress,
+    ShutdownSteps shutdownSteps,
+    Consumer<Throwable> onFailure,
+    Consumer<StartKind> onEpochStored) {
+  /** How an authority comes to open an epoch. */
+  enum StartKind {
+    /** The process has just started. */
+    PROCESS,
+    /** It has followed a change that may have happened long ago. */
+    FOLLOWED,
+    /**
+     * This process saw the previous epoch still running. So the new key cannot have voted, and the
+     * peers have no evidence to wait for.
+     */
+    WITNESSED
+  }
+}

@@ -1,0 +1,157 @@
+package io.meshpay.authority;
+
+import io.meshpay.authority.config.AuthorityConfig;
+import io.meshpay.authority.data.AccountMap;
+import io.meshpay.authority.data.DataDirectory;
+import io.meshpay.authority.epoch.EpochStore;
+import io.meshpay.authority.epoch.Membership;
+import io.meshpay.authority.epoch.StandbyReceiver;
+import io.meshpay.authority.state.AuthorityState;
+import io.meshpay.authority.state.ChangeProgress;
+import io.meshpay.authority.status.Telemetry;
+import io.meshpay.mesh.MeshNetwork;
+import io.meshpay.mesh.MeshServer;
+import io.meshpay.mesh.discovery.MeshDiscovery;
+import io.meshpay.mesh.security.MeshSecurity;
+import io.meshpay.mesh.transport.MeshVertx;
+import io.meshpay.node.file.DirectoryLock;
+import io.meshpay.node.run.OperatorException;
+import io.meshpay.node.run.ShutdownSteps;
+import io.meshpay.node.run.VertxFutures;
+import io.meshpay.node.run.VertxSettings;
+import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.error.ErrorCode;
+import io.meshpay.protocol.message.MessageLimits;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Wires up an authority that has no ledger: a standby that waits for its first epoch, or a retired
+ * member. It serves HTTP, links and the messages of a committee change.
+ */
+final class NonMemberAssembly implements Assembly {
+  private final int cores = Runtime.getRuntime().availableProcessors();
+  private final EpochContext context;
+  private final AuthorityConfig config;
+  private final Membership membership;
+  private final boolean isReadOnly;
+  private final ShutdownSteps shutdownSteps;
+  private volatile int httpPort;
+  private volatile int meshPort;
+  private volatile @Nullable MeshNetwork network;
+
+  NonMemberAssembly(EpochContext context, Membership membership, boolean isReadOnly) {
+    this.context = context;
+    this.membership = membership;
+    this.isReadOnly = isReadOnly;
+    config = context.config();
+    shutdownSteps = context.shutdownSteps();
+  }
+
+  @Override
+  public int meshPort() {
+    return meshPort;
+  }
+
+  @Override
+  public int httpPort() {
+    return httpPort;
+  }
+
+  @Override
+  public @Nullable MeshNetwork network() {
+    return network;
+  }
+
+  @Override
+  public void halt() {}
+
+  @Override
+  public void open() throws OperatorException, InterruptedException {
+    boolean isStandby = membership.role() == Membership.Role.STANDBY;
+    if (isStandby && isReadOnly) {
+      throw OperatorException.configuration(
+          "%s has not started its first epoch, so there is nothing to read"
+              .formatted(config.name()));
+    }
+    if (isStandby) {
+      var _ = context.keys().load(membership.key()); // Reports a wrong passphrase now.
+    }
+    DirectoryLock lock = DataDirectory.lockRoot(config.data());
+    shutdownSteps.add("data directory", _ -> lock.close());
+    if (!isStandby && !isReadOnly) {
+      EpochStore.retire(config, membership, context.keys());
+    }
+
+    PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    MeshVertx mesh = NetworkComponent.openVertx(config.mesh(), registry, cores);
+    shutdownSteps.add("Vert.x", millis -> VertxFutures.await(mesh.close(), millis));
+    Telemetry telemetry =
+        HttpComponent.telemetry(context, membership.newest(), -1, membership.key(), mesh, registry);
+    shutdownSteps.add("metrics", _ -> telemetry.close());
+    httpPort = HttpComponent.open(config.http(), mesh, telemetry);
+
+    ChangeComponent change = listen(mesh);
+    telemetry.setBoundEndpoint(NetworkComponent.text(config.mesh(), meshPort));
+    if (isStandby) {
+      AccountMap.warmUp(config.limits());
+    }
+    announce(isStandby);
+    if (!isReadOnly) {
+      MeshSecurity security = NetworkComponent.security(config, membership.committee());
+      MeshDiscovery discovery = MeshDiscovery.of(security, config.mesh().networkInterface());
+      shutdownSteps.add("discovery", _ -> discovery.close());
+      discovery.start(null, _ -> {});
+      change.start(security, discovery);
+      MaintenanceComponent.watchCommitteeFile(
+          mesh.vertx(), config, membership.newest(), _ -> {}, change::adopt);
+    }
+  }
+
+  private ChangeComponent listen(MeshVertx mesh) throws OperatorException, InterruptedException {
+    MeshNetwork opened = new MeshNetwork(mesh, VertxSettings.meshLoops(cores));
+    network = opened;
+    shutdownSteps.add("network", millis -> VertxFutures.await(opened.close(), millis));
+    ChangeComponent change = new ChangeComponent(context, membership, opened);
+    Committee newest = membership.newest();
+    StandbyReceiver receiver =
+        new StandbyReceiver(
+            change.services(isReadOnly),
+            membership.role() == Membership.Role.RETIRED
+                ? ErrorCode.WRONG_EPOCH
+                : ErrorCode.NOT_VOTING,
+            newest.epoch());
+    MeshSecurity security = NetworkComponent.security(config, newest);
+    security.expireKeysOn(opened);
+    MeshServer tcp =
+        NetworkComponent.listen(
+            opened,
+            config.mesh(),
+            security.serveAnonymously(receiver),
+            MessageLimits.of(newest).messageBytesMax());
+    shutdownSteps.add("TCP server", millis -> VertxFutures.await(tcp.abort(), millis));
+    meshPort = tcp.port();
+    return change;
+  }
+
+  private void announce(boolean isStandby) {
+    String reason =
+        isStandby
+            ? "it is waiting for epoch %d to start".formatted(membership.committee().epoch() + 1)
+            : "it is not a member of epoch %d".formatted(membership.newest().epoch());
+    AuthorityState state = isStandby ? AuthorityState.STANDBY : AuthorityState.RETIRED;
+    context
+        .changeProgress()
+        .set(isStandby ? ChangeProgress.Phase.STANDBY : ChangeProgress.Phase.NONE);
+    context.serviceState().leaveStarting(state, reason);
+    Authority.LOG.info(
+        "{} is {}: {}; serving TCP and UDP on {}, HTTP on {}:{}",
+        config.name(),
+        state,
+        reason,
+        NetworkComponent.text(config.mesh(), meshPort),
+        config.http().host(),
+        httpPort);
+  }
+}

@@ -1,0 +1,196 @@
+package io.meshpay.authority.epoch;
+
+import io.meshpay.authority.change.net.RequestSender;
+import io.meshpay.mesh.MeshLimits;
+import io.meshpay.mesh.MeshNetwork;
+import io.meshpay.mesh.discovery.MeshDiscovery;
+import io.meshpay.mesh.link.AuthorityLink;
+import io.meshpay.mesh.link.NodeConnector;
+import io.meshpay.mesh.security.MeshSecurity;
+import io.meshpay.protocol.committee.AuthorityMember;
+import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.committee.Endpoint;
+import io.meshpay.protocol.layout.MalformedMessageException;
+import io.meshpay.protocol.message.Message;
+import io.meshpay.protocol.message.MessageCodec;
+import io.meshpay.protocol.message.MessageLimits;
+import io.vertx.core.Context;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The TCP connections over which an authority or a coordinator sends the requests of a committee
+ * change to members of any epoch. A connection is opened by the first request and dropped when it
+ * fails or is idle; the sender repeats lost requests. Thread-safe.
+ */
+public final class ChangeLinks implements RequestSender {
+  /** Requests to one peer that may wait for its connection. */
+  private static final int WAITING_MAX = 128;
+
+  private static final long IDLE_MILLIS = TimeUnit.SECONDS.toMillis(10);
+
+  private final NodeConnector connector;
+  private final Context context;
+  private final Committee committee;
+  private final MeshDiscovery discovery;
+  private final AtomicInteger guesses = new AtomicInteger();
+  private final BiConsumer<AuthorityMember, Message.Response> onResponse;
+  private final Map<AuthorityMember, Connection> connections = new HashMap<>();
+  private boolean isClosed;
+
+  /**
+   * @param security has the committee that {@code discovery} was created for
+   * @param interfaceName the configured network interface, or null
+   * @param discovery resolves the addresses of members on a mesh; the caller starts and closes it
+   * @param onResponse called on the network's first event loop
+   */
+  public ChangeLinks(
+      MeshNetwork network,
+      MeshSecurity security,
+      @Nullable String interfaceName,
+      MeshDiscovery discovery,
+      BiConsumer<AuthorityMember, Message.Response> onResponse) {
+    committee = security.committee();
+    MeshLimits limits =
+        MeshLimits.DEFAULT.withFrameBytesMax(
+            Math.max(
+                MeshLimits.DEFAULT.frameBytesMax(), MessageLimits.of(committee).messageBytesMax()));
+    connector = new NodeConnector(network, limits, security.forInterface(interfaceName));
+    context = network.loops().getFirst();
+    this.discovery = discovery;
+    this.onResponse = onResponse;
+    context.owner().setPeriodic(IDLE_MILLIS, _ -> context.runOnContext(_ -> dropIdle()));
+  }
+
+  @Override
+  public void send(AuthorityMember to, Message.Request request) {
+    byte[] bytes = MessageCodec.encode(request);
+    context.runOnContext(
+        _ -> {
+          if (!isClosed) {
+            connections.computeIfAbsent(to, Connection::new).send(bytes);
+          }
+        });
+  }
+
+  /** Returns a member's address, or null if it is unknown. */
+  private @Nullable Endpoint address(AuthorityMember peer) {
+    List<AuthorityMember> members = committee.members();
+    for (int index = 0; index < members.size(); index++) {
+      AuthorityMember known = members.get(index);
+      boolean isSameMachine =
+          known.key().equals(peer.key())
+              || (known.name().equals(peer.name()) && peer.endpoint().isAnywhere());
+      Endpoint found = isSameMachine ? discovery.find(index, peer.endpoint()) : null;
+      if (found != null) {
+        return found;
+      }
+    }
+    if (!peer.endpoint().isAnywhere()) {
+      return peer.endpoint();
+    }
+    // Announcements of a later epoch cannot be attributed, so each node is tried in turn.
+    List<Endpoint> later = List.copyOf(discovery.laterEpochEndpoints());
+    return later.isEmpty()
+        ? null
+        : later.get(Math.floorMod(guesses.getAndIncrement(), later.size()));
+  }
+
+  private void dropIdle() {
+    for (Connection connection : List.copyOf(connections.values())) {
+      if (!connection.wasUsed) {
+        connection.drop();
+      }
+      connection.wasUsed = false;
+    }
+  }
+
+  /** Drops all connections, without waiting. */
+  public void close() {
+    context.runOnContext(
+        _ -> {
+          isClosed = true;
+          List.copyOf(connections.values()).forEach(Connection::drop);
+        });
+  }
+
+  private final class Connection implements AuthorityLink.Events {
+    private final AuthorityMember peer;
+    private final AuthorityLink link;
+    private final List<byte[]> waiting = new ArrayList<>();
+    private boolean wasUsed;
+
+    Connection(AuthorityMember peer) {
+      this.peer = peer;
+      // All responses are self-authenticating, so the peer's epoch and key do not matter.
+      link =
+          new AuthorityLink(
+              MeshSecurity.ANY_NODE,
+              () -> address(peer),
+              false,
+              connector,
+              new SplittableRandom(),
+              context,
+              this);
+      link.open();
+    }
+
+    void send(byte[] request) {
+      wasUsed = true;
+      if (link.isReachable()) {
+        link.send(new UnsafeBuffer(request), request.length, true);
+        link.flush();
+      } else if (waiting.size() < WAITING_MAX) {
+        waiting.add(request);
+      }
+    }
+
+    void drop() {
+      connections.remove(peer, this);
+      link.stop();
+      var _ = link.close();
+    }
+
+    @Override
+    public void onConnected(int node) {
+      List<byte[]> requests = List.copyOf(waiting);
+      waiting.clear();
+      requests.forEach(this::send);
+    }
+
+    @Override
+    public void onFrame(int node, DirectBuffer buffer, int offset, int length) {
+      try {
+        if (MessageCodec.decode(buffer, offset, length) instanceof Message.Response response) {
+          onResponse.accept(peer, response);
+        }
+      } catch (MalformedMessageException e) {
+        onMalformed(node);
+      }
+    }
+
+    @Override
+    public void onMalformed(int node) {
+      drop();
+    }
+
+    @Override
+    public void onDisconnected(int node) {
+      drop();
+    }
+
+    @Override
+    public void onUnreachable(int node) {
+      drop();
+    }
+  }
+}

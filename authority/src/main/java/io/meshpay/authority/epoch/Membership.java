@@ -1,0 +1,154 @@
+package io.meshpay.authority.epoch;
+
+import io.meshpay.authority.change.InvalidChangeException;
+import io.meshpay.authority.change.plan.ChangePlan;
+import io.meshpay.authority.change.plan.ChangePlanJson;
+import io.meshpay.authority.config.AuthorityConfig;
+import io.meshpay.authority.config.KeyRing;
+import io.meshpay.authority.data.DataDirectory;
+import io.meshpay.authority.data.DataLossGuard;
+import io.meshpay.authority.data.EpochDirectories;
+import io.meshpay.node.config.CommitteeFiles;
+import io.meshpay.node.run.OperatorException;
+import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.value.PublicKey;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What an authority is, according to its committee file, keys and data. Reading it changes nothing.
+ * A restart and a move to the next epoch both begin here, so a crash during the move needs no
+ * recovery code of its own.
+ *
+ * @param committee the epoch that the authority runs in, or for {@link Role#STANDBY} the epoch
+ *     before the one that it waits for
+ * @param newest the newest known committee; later than {@code committee} if the committee file was
+ *     replaced before the authority had followed the change
+ * @param key the authority's key; null if it has retired, or if its key file is unusable
+ * @param plan the plan that adds a new member, while that plan is still open
+ */
+public record Membership(
+    Role role,
+    Committee committee,
+    Committee newest,
+    @Nullable PublicKey key,
+    @Nullable ChangePlan plan) {
+  /** The name of the plan in a new member's directory. */
+  public static final String PLAN_FILE = "plan.json";
+
+  /** The relation between an authority and the committee. */
+  public enum Role {
+    MEMBER,
+    STANDBY,
+    RETIRED
+  }
+
+  /**
+   * Reads the files.
+   *
+   * @throws OperatorException if they contradict each other
+   */
+  public static Membership read(AuthorityConfig config, KeyRing keys) throws OperatorException {
+    EpochStore store = EpochStore.read(config);
+    Committee newest = store.newest();
+    for (Committee each : newest.chain().committees().reversed()) {
+      PublicKey key = store.canRun(each) ? keys.find(each) : null;
+      if (key != null) {
+        return new Membership(Role.MEMBER, each, newest, key, null);
+      }
+    }
+    PublicKey configured = keys.configuredKey();
+    ChangePlan plan = configured == null ? null : readPlan(config, configured);
+    PublicKey waiting = keys.find(newest);
+    if (waiting != null) {
+      requireUnused(config, waiting, plan != null);
+      Committee previous = Objects.requireNonNull(newest.chain().of(newest.epoch() - 1));
+      return new Membership(Role.STANDBY, previous, newest, waiting, null);
+    }
+    if (configured != null && plan != null && plan.epoch() >= newest.epoch()) {
+      requirePlanFor(config, plan, newest);
+      requireUnused(config, configured, true);
+      return new Membership(Role.STANDBY, newest, newest, configured, plan);
+    }
+    boolean hasRetired =
+        configured == null ? store.hasRetired() : plan != null || wasMember(newest, configured);
+    if (hasRetired) {
+      keys.requireReadableNextKeys();
+      return new Membership(Role.RETIRED, newest, newest, null, null);
+    }
+    // Loading the key file reports what is wrong with it.
+    return new Membership(Role.MEMBER, newest, newest, null, null);
+  }
+
+  private static boolean wasMember(Committee newest, PublicKey key) {
+    return newest.chain().committees().stream().anyMatch(each -> each.indexOf(key) >= 0);
+  }
+
+  /** Returns the plan beside the key or the committee file, if it adds this key. */
+  private static @Nullable ChangePlan readPlan(AuthorityConfig config, PublicKey key)
+      throws OperatorException {
+    for (Path sibling : List.of(config.key(), config.committee())) {
+      Path file = sibling.resolveSibling(PLAN_FILE);
+      if (Files.exists(file)) {
+        try {
+          ChangePlan plan = ChangePlanJson.parse(Files.readString(file));
+          if (plan.members().stream().anyMatch(member -> key.equals(member.key()))) {
+            return plan;
+          }
+        } catch (IOException e) {
+          throw CommitteeFiles.unreadable(file, "plan", e);
+        } catch (InvalidChangeException e) {
+          throw OperatorException.configuration("plan file " + file + ": " + e.getMessage());
+        }
+      }
+    }
+    return null;
+  }
+
+  private static void requirePlanFor(AuthorityConfig config, ChangePlan plan, Committee committee)
+      throws OperatorException {
+    try {
+      plan.validate(committee);
+    } catch (InvalidChangeException e) {
+      throw OperatorException.configuration(
+          "%s does not match committee file %s: %s. Copy that file from a current member"
+              .formatted(PLAN_FILE, config.committee(), e.getMessage()));
+    }
+  }
+
+  /** Refuses to start an epoch from its opening with a key that may have voted in it. */
+  private static void requireUnused(AuthorityConfig config, PublicKey key, boolean isNewMember)
+      throws OperatorException {
+    new DataLossGuard(config.key(), key).requireDataIfVoted(true, config.data());
+    if (!isNewMember && DataDirectory.isBackup(config.data())) {
+      throw OperatorException.configuration(
+          ("data directory %s is a backup from an earlier epoch than key %s, which may have voted"
+                  + " since. Restore a newer backup, or replace this member; see"
+                  + " docs/committee-change.md#a-dead-machine")
+              .formatted(config.data(), config.key()));
+    }
+  }
+
+  /** Returns the layout of the authority's data directory. */
+  public EpochDirectories directories(AuthorityConfig config) {
+    return new EpochDirectories(config.data(), newest.genesisEpoch());
+  }
+
+  /** Returns the configuration with the data directory and the archive of the member's epoch. */
+  public AuthorityConfig inEpoch(AuthorityConfig config) {
+    EpochDirectories directories = directories(config);
+    Path archive = config.journal().segments().archive();
+    return config.withStorage(
+        directories.folder(committee.epoch()),
+        archive == null ? null : directories.archive(archive, committee.epoch()));
+  }
+
+  /** Returns whether a link proves that the authority's epoch has ended. */
+  public boolean isSuperseded() {
+    return newest.epoch() > committee.epoch();
+  }
+}
