@@ -51,6 +51,7 @@ import picocli.CommandLine.Spec;
     abbreviateSynopsis = true,
     mixinStandardHelpOptions = true,
     subcommands = {
+      ChangeBenchCommand.class,
       CompareCommand.class,
       CorpusCommand.class,
       MeshBenchCommand.class,

@@ -139,7 +139,7 @@ final class RecoveryBenchCommand implements Callable<Integer> {
     }
   }
 
-  private static PaymentFlowLoad payers(LocalCommittee committee, Progress progress)
+  static PaymentFlowLoad payers(LocalCommittee committee, Progress progress)
       throws IOException,
           NoTransportException,
           NoQuorumException,

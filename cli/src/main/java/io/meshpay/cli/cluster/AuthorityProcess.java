@@ -24,9 +24,13 @@ public final class AuthorityProcess extends ServerProcess {
     http = new AuthorityHttpClient(authority.httpHost(), authority.httpPort());
   }
 
-  /** Starts a new process for the same authority after this one has exited. */
-  AuthorityProcess restart() throws IOException {
-    return new AuthorityProcess(authority, logs, jvmOptions);
+  LocalAuthority authority() {
+    return authority;
+  }
+
+  /** Starts a new process with the same JVM options and log directory. */
+  AuthorityProcess restartAs(LocalAuthority successor) throws IOException {
+    return new AuthorityProcess(successor, logs, jvmOptions);
   }
 
   /** Returns the client for its HTTP endpoints. */

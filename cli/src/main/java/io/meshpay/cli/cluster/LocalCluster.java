@@ -93,7 +93,12 @@ public final class LocalCluster implements AutoCloseable {
 
   /** Restarts an authority that has exited, without waiting until it is ready. */
   public AuthorityProcess restart(AuthorityProcess ended) throws IOException {
-    AuthorityProcess restarted = ended.restart();
+    return replace(ended, ended.authority());
+  }
+
+  /** Starts another authority in the place of one that has exited. It may not be ready yet. */
+  AuthorityProcess replace(AuthorityProcess ended, LocalAuthority successor) throws IOException {
+    AuthorityProcess restarted = ended.restartAs(successor);
     servers.add(restarted);
     servers.remove(ended);
     authorities.set(authorities.indexOf(ended), restarted);

@@ -225,7 +225,7 @@ public record LocalCommittee(Committee committee, CommitteeLayout files, LocalCl
    */
   public ClusterAudit audit(Collection<PublicKey> others, Progress progress)
       throws IOException, InterruptedException {
-    Genesis genesis = CommitteeReader.readGenesis(files.genesis(), committee);
+    Genesis genesis = CommitteeReader.readGenesis(files.genesis(), committee.chain().genesis());
     return ClusterAudit.of(committee, genesis, others, TOKEN.id(), cluster.authorities(), progress);
   }
 

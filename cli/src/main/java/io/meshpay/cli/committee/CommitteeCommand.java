@@ -7,5 +7,5 @@ import picocli.CommandLine.Command;
     name = "committee",
     description = "Create a committee, change it, or show its health.",
     mixinStandardHelpOptions = true,
-    subcommands = {CommitteeCreateCommand.class, CommitteeStatusCommand.class})
+    subcommands = {CommitteeCreateCommand.class, ChangeCommand.class, CommitteeStatusCommand.class})
 public final class CommitteeCommand {}

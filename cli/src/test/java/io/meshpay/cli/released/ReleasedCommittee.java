@@ -1,5 +1,8 @@
 package io.meshpay.cli.released;
 
+import io.meshpay.cli.cluster.LocalCluster;
+import io.meshpay.cli.cluster.LocalAuthority;
+import io.meshpay.protocol.console.Progress;
 import io.meshpay.authority.Authority;
 import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.cli.cluster.GatewayProcess;
@@ -111,6 +114,17 @@ final class ReleasedCommittee {
 
   private Path config(int authority) {
     return file("authority-" + authority + "/authority.toml");
+  }
+
+  /** Starts all four authorities as processes. */
+  LocalCluster startProcesses() throws Exception {
+    LauncherEnvironment.emulate();
+    List<LocalAuthority> members = new ArrayList<>();
+    for (int i = 1; i <= AUTHORITIES; i++) {
+      AuthorityConfig config = AuthorityConfig.read(config(i));
+      members.add(new LocalAuthority(config.name(), config(i), config.http().host(), config.http().port()));
+    }
+    return LocalCluster.start(members, file("logs"), Progress.onStderr());
   }
 
   /** Starts all four authorities in this process. */

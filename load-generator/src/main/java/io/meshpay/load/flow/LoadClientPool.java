@@ -63,7 +63,7 @@ final class LoadClientPool implements AutoCloseable {
   /** The clients of one thread. */
   private static final class Group {
     final ClientLoop loop;
-    final FlowSettings settings;
+    volatile FlowSettings settings;
     final List<CommitteeClient> clients = new ArrayList<>();
 
     /** Accessed only by this group's thread. */
@@ -260,6 +260,11 @@ final class LoadClientPool implements AutoCloseable {
     client(order.sender())
         .pay(order, recent, SETTINGS, new Listener(order.sequenceNumber(), recent, end::complete));
     return end;
+  }
+
+  /** Sets the timeout of the payments that start from now on. */
+  void setPaymentTimeout(long micros) {
+    groups.forEach(group -> group.settings = group.settings.withDeadlineMicros(micros));
   }
 
   /** Returns the clients' transport, such as {@code io_uring}. */

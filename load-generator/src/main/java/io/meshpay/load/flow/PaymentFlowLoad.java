@@ -1,5 +1,6 @@
 package io.meshpay.load.flow;
 
+import java.time.Duration;
 import io.meshpay.client.net.ClientOptions;
 import io.meshpay.client.net.NoTransportException;
 import io.meshpay.load.engine.LoadEngine;
@@ -182,6 +183,11 @@ public final class PaymentFlowLoad implements AutoCloseable {
       // Payments are not spread exactly evenly over threads and accounts.
       presigner.prepare(payments + payments / 10 + 2L * accounts.size());
     }
+  }
+
+  /** Sets how long a payment may take before it counts as failed; by default, as long as in a wallet. */
+  public void setPaymentTimeout(Duration timeout) {
+    clients.setPaymentTimeout(TimeUnit.MICROSECONDS.convert(timeout));
   }
 
   /**

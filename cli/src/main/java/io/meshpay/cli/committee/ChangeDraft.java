@@ -1,0 +1,159 @@
+package io.meshpay.cli.committee;
+
+import io.meshpay.authority.change.InvalidChangeException;
+import io.meshpay.authority.change.plan.ChangePlan;
+import io.meshpay.authority.change.plan.ChangePlanJson;
+import io.meshpay.authority.config.AuthorityConfig;
+import io.meshpay.client.command.CommandFailure;
+import io.meshpay.client.command.CommitteeOption;
+import io.meshpay.client.command.Launcher;
+import io.meshpay.client.command.Output;
+import io.meshpay.client.command.NetworkOptions;
+import io.meshpay.client.net.ClientOptions;
+import io.meshpay.node.run.OperatorException;
+import io.meshpay.protocol.committee.AuthorityMember;
+import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.committee.CommitteeJson;
+import io.meshpay.protocol.committee.Endpoint;
+import io.meshpay.protocol.committee.GatewayMember;
+import io.meshpay.protocol.committee.Token;
+import io.meshpay.protocol.committee.InvalidLinkException;
+import io.meshpay.protocol.crypto.KeyDocument;
+import io.meshpay.protocol.crypto.SigningKey;
+import io.meshpay.protocol.crypto.SignatureVerifiers;
+import io.meshpay.protocol.error.ExitCode;
+import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.protocol.text.SavedText;
+import io.meshpay.protocol.file.InputFile;
+import io.meshpay.protocol.file.FailureText;
+import io.meshpay.protocol.file.CommitteeUpdater;
+import io.meshpay.protocol.file.DurableFiles;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+import picocli.CommandLine.Model.CommandSpec;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.ArrayNode;
+
+/**
+ * Edits a copy of the committee, and writes the directories of the new authorities and gateways.
+ * Every edit throws an {@link IllegalArgumentException} with a message for the operator if it is
+ * impossible.
+ */
+final class ChangeDraft {
+  private final Committee base;
+  private final NewMemberFiles files;
+  private final Map<String, ChangePlan.Member> members = new LinkedHashMap<>();
+  private final List<GatewayMember> gateways;
+  private final Set<Integer> retired;
+  private List<Token> tokens;
+
+  ChangeDraft(Committee base, NewMemberFiles files) {
+    this.base = base;
+    this.files = files;
+    for (AuthorityMember each : base.members()) {
+      members.put(each.name(), new ChangePlan.Member(each.name(), each.endpoint(), each.votingPower(), null));
+    }
+    gateways = new ArrayList<>(base.gateways());
+    retired = new HashSet<>(base.retiredGateways());
+    tokens = base.tokens();
+  }
+
+  void remove(String name) {
+    members.remove(member(name).name());
+  }
+
+  /**
+   * Gives a member a new key and an empty data directory.
+   *
+   * @param host the new {@code HOST[:PORT]}, or empty to keep the address
+   * @param key null to generate one
+   */
+  void replace(String name, String host, @Nullable PublicKey key) throws IOException {
+    ChangePlan.Member old = member(name);
+    join(name, host.isEmpty() ? old.endpoint().toString() : host, old.endpoint().port(), old.votingPower(), key);
+  }
+
+  void add(String name, String host, @Nullable PublicKey key) throws IOException {
+    if (base.members().stream().anyMatch(each -> each.name().equals(name))) {
+      throw new IllegalArgumentException("authority " + name + " exists already; use --replace, or another name");
+    }
+    join(name, host, AuthorityPorts.DEFAULT_BASE_PORT, 1, key);
+  }
+
+  private void join(String name, String host, int defaultPort, long power, @Nullable PublicKey key) throws IOException {
+    AuthorityAddresses place = files.place(name, host, defaultPort);
+    Endpoint endpoint = place.endpoint();
+    for (ChangePlan.Member other : members.values()) {
+      if (!other.name().equals(name) && other.endpoint().equals(endpoint) && !endpoint.isAnywhere()) {
+        throw new IllegalArgumentException("%s cannot listen on %s, because %s does; give another port".formatted(name, endpoint, other.name()));
+      }
+    }
+    members.put(name, new ChangePlan.Member(name, endpoint, power, files.writeAuthority(name, place, key)));
+  }
+
+  void setWeight(String name, long power) {
+    ChangePlan.Member old = member(name);
+    members.put(name, new ChangePlan.Member(name, old.endpoint(), power, old.key()));
+  }
+
+  void revokeGateway(String name) {
+    List<String> names = base.gateways().stream().map(GatewayMember::name).toList();
+    if (!names.contains(name)) {
+      throw unknown("gateway", name, names);
+    }
+    if (!retired.add(names.indexOf(name))) {
+      throw new IllegalArgumentException("gateway " + name + " is already revoked");
+    }
+  }
+
+  void addGateway(String name, @Nullable Endpoint endpoint) throws IOException {
+    if (members.containsKey(name) || gateways.stream().anyMatch(each -> each.name().equals(name))) {
+      throw new IllegalArgumentException("the name " + name + " is taken, also if that gateway is revoked; choose another name");
+    }
+    gateways.add(new GatewayMember(name, files.writeGateway(name, gateways.size()), endpoint));
+  }
+
+  void addTokens(List<String> texts) {
+    tokens = TokenList.append(tokens, "--add-token", texts);
+  }
+
+  /** Returns the validated plan. */
+  ChangePlan plan(long serial, PublicKey coordinator) throws InvalidChangeException {
+    ChangePlan plan = new ChangePlan(base.id(), base.epoch(), serial, coordinator, List.copyOf(members.values()), gateways, retired, tokens);
+    plan.validate(base);
+    return plan;
+  }
+
+  private ChangePlan.Member member(String name) {
+    ChangePlan.Member member = members.get(name);
+    if (member == null) {
+      throw unknown("authority", name, List.copyOf(members.keySet()));
+    }
+    return member;
+  }
+
+  private static IllegalArgumentException unknown(String what, String name, List<String> names) {
+    return new IllegalArgumentException(
+        "the committee has no %s named %s; it has %s".formatted(what, name, names.isEmpty() ? "none" : String.join(", ", names)));
+  }
+}
