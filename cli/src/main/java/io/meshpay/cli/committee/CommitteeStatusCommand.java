@@ -1,5 +1,6 @@
 package io.meshpay.cli.committee;
 
+import io.meshpay.client.net.NewestCommittee;
 import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.client.command.CommandFailure;
 import io.meshpay.client.command.CommitteeOption;
@@ -57,6 +58,7 @@ import tools.jackson.databind.node.ObjectNode;
     })
 final class CommitteeStatusCommand implements Callable<Integer> {
   private static final Duration HTTP_TIMEOUT = Duration.ofSeconds(3);
+  private static final long FOLLOW_MILLIS = 2_000;
   private static final int STATUS_BYTES_MAX = 1 << 20;
 
   @Spec CommandSpec spec;
@@ -70,7 +72,7 @@ final class CommitteeStatusCommand implements Callable<Integer> {
   public Integer call() {
     Output output = new Output(spec.commandLine().getOut(), spec.commandLine().getErr(), isJson);
     try {
-      Committee committee = committeeOption.read();
+      Committee committee = NewestCommittee.fetch(committeeOption.read(), network.clientOptions(), FOLLOW_MILLIS);
       return report(committee, survey(committee), output);
     } catch (CommandFailure failure) {
       output.failure(failure, Output.object());

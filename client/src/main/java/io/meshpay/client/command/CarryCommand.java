@@ -1,5 +1,6 @@
 package io.meshpay.client.command;
 
+import io.meshpay.client.committee.CommitteeStore;
 import io.meshpay.client.net.NoTransportException;
 import io.meshpay.client.wallet.PendingOrder;
 import io.meshpay.client.wallet.Wallet;
@@ -141,12 +142,17 @@ public final class CarryCommand extends WalletSubcommand {
       throw CommandFailure.usage(
           "no way to find other nodes: specify --interface mesh0 or --neighbour HOST:PORT");
     }
-    Committee committee = committeeOption.read();
+    Committee given = committeeOption.read();
+    Committee committee = store().merge(given);
     MeshSecurity security =
         MeshSecurity.of(committee, NetworkOptions.meshKeys(committeeOption.file()));
     try (MeshDiscovery discovery = MeshDiscovery.of(security, interfaceName)) {
       return run(output, security, discovery);
     }
+  }
+
+  private CommitteeStore store() {
+    return new CommitteeStore(committeeOption.file(), walletFile);
   }
 
   private int run(Output output, MeshSecurity security, MeshDiscovery discovery)
@@ -176,7 +182,7 @@ public final class CarryCommand extends WalletSubcommand {
   private DtnService open(MeshSecurity security, MeshDiscovery discovery) throws CommandFailure {
     Committee committee = security.committee();
     DtnService radio =
-        DtnService.open(
+        DtnService.openFollowing(
             new DtnService.Dependencies(
                 committee,
                 security.newGroupCipher(),
@@ -269,7 +275,7 @@ public final class CarryCommand extends WalletSubcommand {
    */
   private int carry(
       Output output,
-      Committee committee,
+      Committee first,
       DtnService radio,
       @Nullable Wallet wallet,
       @Nullable TransferOrder wanted)
@@ -277,11 +283,16 @@ public final class CarryCommand extends WalletSubcommand {
     long startNanos = System.nanoTime();
     NeighbourStatusPrinter status = new NeighbourStatusPrinter(output);
     boolean isPaid = wanted == null;
+    Committee committee = first;
     while (!Thread.currentThread().isInterrupted()
         && (forMillis == null
             || TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos) < forMillis)) {
       status.tell(radio, !isPaid);
       TransferCertificate certificate = next();
+      if (radio.committee().epoch() > committee.epoch()) {
+        committee = radio.committee();
+        store().save(committee);
+      }
       if (certificate == null || wallet == null) {
         continue;
       }

@@ -151,6 +151,20 @@ public final class DtnNode<N> {
         : payment.signedMicros() + ttlMicros(payment.isCertified());
   }
 
+  /**
+   * Takes over the accounts and unfinished payments of this node's previous epoch. Orders outlive
+   * an epoch, but their votes must be collected again. Certified payments are dropped, because the
+   * change has executed or carried them.
+   */
+  void inherit(DtnNode<N> previous) {
+    previous.accounts.forEach(this::ownAccount);
+    for (DtnPayment each = previous.store.firstAfter(0); each != null; each = each.newer) {
+      if (!each.isCertified()) {
+        store.changed(newPayment(each.order(), each.digest(), each.signedMicros(), freshCopies()));
+      }
+    }
+  }
+
   /** Returns the number of stored payments. */
   public int size() {
     return store.size();

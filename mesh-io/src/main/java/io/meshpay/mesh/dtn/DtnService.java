@@ -1,5 +1,8 @@
 package io.meshpay.mesh.dtn;
 
+import io.meshpay.protocol.certificate.CertificateCheck;
+import io.meshpay.protocol.crypto.SignatureVerifiers;
+import io.meshpay.protocol.message.LinkRequest;
 import io.meshpay.mesh.security.GroupCipher;
 import io.meshpay.protocol.buffer.Buffers;
 import io.meshpay.protocol.committee.Committee;
@@ -55,7 +58,9 @@ public final class DtnService implements AutoCloseable {
 
   private final Dependencies dependencies;
   private final DtnSocketConfig config;
-  private final DtnNode<InetSocketAddress> node;
+  private final Consumer<DtnPayment> onChange;
+  private final boolean isFollowing;
+  private volatile Committee committee;
   private final Queue<Consumer<DtnNode<InetSocketAddress>>> tasks = new ConcurrentLinkedQueue<>();
   private final Thread thread;
   private volatile @Nullable DtnSocket socket;
@@ -64,38 +69,64 @@ public final class DtnService implements AutoCloseable {
   private volatile int payments;
 
   // Owned by the node's thread.
+  private DtnNode<InetSocketAddress> node;
+  private DtnLinkExchange<InetSocketAddress> links;
   private Collection<InetSocketAddress> near = List.of();
   private long scanAtMicros;
   private long greetUntilMicros;
   private long offerAtMicros = Long.MAX_VALUE;
 
   private DtnService(
-      Dependencies dependencies, DtnSocketConfig config, Consumer<DtnPayment> onChange) {
+      Dependencies dependencies, DtnSocketConfig config, boolean isFollowing, Consumer<DtnPayment> onChange) {
     this.dependencies = dependencies;
     this.config = config;
-    node =
-        new DtnNode<>(
-            dependencies.committee(),
-            dependencies.check(),
-            dependencies.settings(),
-            this::send,
-            payment -> {
-              offerAtMicros = Math.min(offerAtMicros, nowMicros() + OFFER_DELAY_MICROS);
-              onChange.accept(payment);
-            });
+    this.isFollowing = isFollowing;
+    this.onChange = onChange;
+    committee = dependencies.committee();
+    node = newNode(dependencies.check());
+    links = newLinkExchange();
     thread = Thread.ofPlatform().daemon().name("dtn").unstarted(this::run);
   }
 
+  private DtnNode<InetSocketAddress> newNode(DtnSignatureCheck check) {
+    return new DtnNode<>(
+        committee,
+        check,
+        dependencies.settings(),
+        this::send,
+        payment -> {
+          offerAtMicros = Math.min(offerAtMicros, nowMicros() + OFFER_DELAY_MICROS);
+          onChange.accept(payment);
+        });
+  }
+
+  private DtnLinkExchange<InetSocketAddress> newLinkExchange() {
+    return new DtnLinkExchange<>(committee, isFollowing ? SignatureVerifiers.ready() : null, this::send);
+  }
+
   /**
-   * Starts the service.
+   * Starts a service that stays in one epoch, as that of an authority does.
    *
    * @param onChange called on the node's thread for each payment that is new or has gained votes
    */
   public static DtnService open(
       Dependencies dependencies, DtnSocketConfig config, Consumer<DtnPayment> onChange) {
-    DtnService radio = new DtnService(dependencies, config, onChange);
-    radio.thread.start();
-    return radio;
+    return new DtnService(dependencies, config, /* isFollowing= */ false, onChange).start();
+  }
+
+  /** Like {@link #open}, but moves to the later committees that neighbours prove. */
+  public static DtnService openFollowing(Dependencies dependencies, DtnSocketConfig config, Consumer<DtnPayment> onChange) {
+    return new DtnService(dependencies, config, /* isFollowing= */ true, onChange).start();
+  }
+
+  private DtnService start() {
+    thread.start();
+    return this;
+  }
+
+  /** Returns the newest committee. It changes before any payment of its epoch is reported. */
+  public Committee committee() {
+    return committee;
   }
 
   /** Runs a task on the node's thread. */
@@ -170,6 +201,7 @@ public final class DtnService implements AutoCloseable {
       if (now < greetUntilMicros) {
         node.greet(near.stream().filter(each -> !before.contains(each)).toList());
       }
+      links.retry(near);
       neighbours = near.size();
       offerAtMicros = now;
     }
@@ -192,9 +224,29 @@ public final class DtnService implements AutoCloseable {
     try {
       Message message = MessageCodec.decode(Buffers.of(frame), 0, frame.length);
       node.onMessage(from, message, nowMicros());
+      // A link is far larger than its request, so it goes only to neighbours, not to any address.
+      Committee next = near.contains(from) || !(message instanceof LinkRequest) ? links.onMessage(from, message, nowMicros()) : null;
+      if (next != null) {
+        moveTo(next);
+      }
     } catch (MalformedMessageException e) {
       LOG.debug("dropped a malformed message from {}", from, e);
     }
+  }
+
+  private void moveTo(Committee next) {
+    if (next.members().size() > DtnNode.AUTHORITIES_MAX) {
+      LOG.warn("store-and-forward cannot follow to epoch {}: it has too many authorities", next.epoch());
+      return;
+    }
+    committee = next;
+    DtnNode<InetSocketAddress> previous = node;
+    node = newNode(DtnSignatureCheck.of(new CertificateCheck(next, SignatureVerifiers.best())));
+    node.inherit(previous);
+    links = newLinkExchange();
+    // The greeting asks for offers again, and tells the neighbours of the new epoch.
+    node.greet(near);
+    offerAtMicros = nowMicros();
   }
 
   private void send(InetSocketAddress neighbour, Message message) {
