@@ -1,62 +1,11 @@
 package io.meshpay.cli.bench;
 
-import io.meshpay.authority.change.InvalidChangeException;
-import io.meshpay.authority.change.plan.ChangePlan;
-import io.meshpay.authority.change.plan.ChangePlanJson;
-import io.meshpay.authority.config.AuthorityConfig;
-import io.meshpay.client.command.CommandFailure;
-import io.meshpay.client.command.CommitteeOption;
-import io.meshpay.client.command.Launcher;
-import io.meshpay.client.command.Output;
-import io.meshpay.client.command.NetworkOptions;
-import io.meshpay.client.net.ClientOptions;
-import io.meshpay.node.run.OperatorException;
-import io.meshpay.protocol.committee.AuthorityMember;
-import io.meshpay.protocol.committee.Committee;
-import io.meshpay.protocol.committee.CommitteeJson;
-import io.meshpay.protocol.committee.Endpoint;
-import io.meshpay.protocol.committee.GatewayMember;
-import io.meshpay.protocol.committee.Token;
-import io.meshpay.protocol.committee.InvalidLinkException;
-import io.meshpay.protocol.crypto.KeyDocument;
-import io.meshpay.protocol.crypto.SigningKey;
-import io.meshpay.protocol.crypto.SignatureVerifiers;
-import io.meshpay.protocol.error.ExitCode;
-import io.meshpay.protocol.value.PublicKey;
-import io.meshpay.protocol.text.SavedText;
-import io.meshpay.protocol.file.InputFile;
-import io.meshpay.protocol.file.FailureText;
-import io.meshpay.protocol.file.CommitteeUpdater;
-import io.meshpay.protocol.file.DurableFiles;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HashSet;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.Objects;
-import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
-import picocli.CommandLine.Model.CommandSpec;
-import tools.jackson.databind.node.ObjectNode;
-import tools.jackson.databind.node.ArrayNode;
-import io.meshpay.cli.cluster.AuthorityProcess;
 import io.meshpay.cli.cluster.ClusterException;
+import io.meshpay.cli.cluster.JavaCommand;
+import io.meshpay.cli.cluster.LocalChange;
 import io.meshpay.cli.cluster.LocalCommittee;
 import io.meshpay.cli.committee.AuthorityTuning;
+import io.meshpay.cli.committee.CommitteeLayout;
 import io.meshpay.cli.console.TemporaryDirectory;
 import io.meshpay.client.net.NoTransportException;
 import io.meshpay.load.engine.LoadModel;
@@ -65,17 +14,27 @@ import io.meshpay.load.flow.NoQuorumException;
 import io.meshpay.load.flow.PaymentFlowLoad;
 import io.meshpay.load.machine.MachineInfo;
 import io.meshpay.protocol.console.Progress;
+import io.meshpay.protocol.error.ExitCode;
+import io.meshpay.protocol.file.FailureText;
+import java.io.IOException;
 import java.io.PrintWriter;
-import java.util.function.ToDoubleFunction;
-import picocli.CommandLine.ParameterException;
-import io.meshpay.cli.cluster.JavaCommand;
-import io.meshpay.cli.cluster.LocalChange;
-import io.meshpay.cli.committee.CommitteeLayout;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeoutException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
 
-/** {@code meshpay bench change}: measures how long payments pause while an authority is replaced. */
+/**
+ * {@code meshpay bench change}: measures how long payments pause while an authority is replaced.
+ */
 @Command(
     name = "change",
     description = {
@@ -101,24 +60,45 @@ final class ChangeBenchCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
 
-  @Option(names = "--accounts", paramLabel = "N", defaultValue = "10000", description = "Number of accounts, of which " + PAYERS + " pay (default: ${DEFAULT-VALUE}).")
+  @Option(
+      names = "--accounts",
+      paramLabel = "N",
+      defaultValue = "10000",
+      description = "Number of accounts, of which " + PAYERS + " pay (default: ${DEFAULT-VALUE}).")
   private int accounts;
 
-  @Option(names = "--rate", paramLabel = "R", defaultValue = "500", description = "Payments per second (default: ${DEFAULT-VALUE}).")
+  @Option(
+      names = "--rate",
+      paramLabel = "R",
+      defaultValue = "500",
+      description = "Payments per second (default: ${DEFAULT-VALUE}).")
   private int rate;
 
-  @Option(names = "--rounds", paramLabel = "N", defaultValue = "3", description = "Number of changes, each of another authority; at most 4 (default: ${DEFAULT-VALUE}).")
+  @Option(
+      names = "--rounds",
+      paramLabel = "N",
+      defaultValue = "3",
+      description =
+          "Number of changes, each of another authority; at most 4 (default: ${DEFAULT-VALUE}).")
   private int rounds;
 
   @Override
   public Integer call() throws IOException, InterruptedException, NoTransportException {
-    if (accounts < PAYERS || accounts > ACCOUNTS_MAX || rate < 1 || rounds < 1 || rounds > AUTHORITIES) {
+    if (accounts < PAYERS
+        || accounts > ACCOUNTS_MAX
+        || rate < 1
+        || rounds < 1
+        || rounds > AUTHORITIES) {
       throw new ParameterException(
-          spec.commandLine(), "--accounts must be %d to %d, --rate at least 1, and --rounds 1 to %d".formatted(PAYERS, ACCOUNTS_MAX, AUTHORITIES));
+          spec.commandLine(),
+          "--accounts must be %d to %d, --rate at least 1, and --rounds 1 to %d"
+              .formatted(PAYERS, ACCOUNTS_MAX, AUTHORITIES));
     }
     Progress progress = Progress.on(spec.commandLine().getErr());
     try (TemporaryDirectory folder = TemporaryDirectory.create("meshpay-change-", false);
-        LocalCommittee first = LocalCommittee.startWithIdleAccounts(folder.path().resolve("committee"), size(), accounts - PAYERS, progress);
+        LocalCommittee first =
+            LocalCommittee.startWithIdleAccounts(
+                folder.path().resolve("committee"), size(), accounts - PAYERS, progress);
         PaymentFlowLoad payers = RecoveryBenchCommand.payers(first, progress)) {
       PrintWriter out = spec.commandLine().getOut();
       MachineInfo machine = MachineInfo.current();
@@ -129,7 +109,9 @@ final class ChangeBenchCommand implements Callable<Integer> {
       for (int round = 1; round <= rounds; round++) {
         committee = round(committee, CommitteeLayout.authorityName(round), payers, out);
       }
-      out.printf("%d changes with %,d accounts at %,d payments/s; %,d payments failed%n", rounds, accounts, rate, payers.failed());
+      out.printf(
+          "%d changes with %,d accounts at %,d payments/s; %,d payments failed%n",
+          rounds, accounts, rate, payers.failed());
       out.flush();
       return payers.failed() == 0 ? ExitCode.DONE : ExitCode.REFUSED;
     } catch (ClusterException | BenchException | LoadFlowException e) {
@@ -153,8 +135,14 @@ final class ChangeBenchCommand implements Callable<Integer> {
     return LoadSpec.Rate.ofRamp(rate).model();
   }
 
-  private LocalCommittee round(LocalCommittee committee, String victim, PaymentFlowLoad payers, PrintWriter out)
-      throws IOException, ClusterException, BenchException, NoQuorumException, LoadFlowException, InterruptedException {
+  private LocalCommittee round(
+      LocalCommittee committee, String victim, PaymentFlowLoad payers, PrintWriter out)
+      throws IOException,
+          ClusterException,
+          BenchException,
+          NoQuorumException,
+          LoadFlowException,
+          InterruptedException {
     LocalChange change = LocalChange.prepareReplacement(committee, victim);
     Duration duration = ROUND_MIN.plus(ROUND_PER_ACCOUNT.multipliedBy(accounts));
     payers.setPaymentTimeout(duration);
@@ -167,10 +155,15 @@ final class ChangeBenchCommand implements Callable<Integer> {
             });
     Thread.ofPlatform().daemon().name("coordinator").start(applying);
     LongestPause pause = new LongestPause();
-    var _ = payers.run(model(), duration.toNanos(), WINDOW.toNanos(), (reading, _) -> {
-      reading.sample();
-      pause.onWindow(System.nanoTime(), reading.interval(0).getTotalCount());
-    });
+    var _ =
+        payers.run(
+            model(),
+            duration.toNanos(),
+            WINDOW.toNanos(),
+            (reading, _) -> {
+              reading.sample();
+              pause.onWindow(System.nanoTime(), reading.interval(0).getTotalCount());
+            });
     try {
       LocalCommittee next = applying.get(0, TimeUnit.SECONDS);
       out.printf("replacing %s paused payments for %.1f s%n", victim, pause.nanos / 1e9);

@@ -1,67 +1,18 @@
 package io.meshpay.cli.cluster;
 
-import io.meshpay.authority.change.InvalidChangeException;
-import io.meshpay.authority.change.plan.ChangePlan;
-import io.meshpay.authority.change.plan.ChangePlanJson;
-import io.meshpay.authority.config.AuthorityConfig;
-import io.meshpay.client.command.CommandFailure;
-import io.meshpay.client.command.CommitteeOption;
-import io.meshpay.client.command.Launcher;
-import io.meshpay.client.command.Output;
-import io.meshpay.client.command.NetworkOptions;
-import io.meshpay.client.net.ClientOptions;
-import io.meshpay.node.run.OperatorException;
-import io.meshpay.protocol.committee.AuthorityMember;
-import io.meshpay.protocol.committee.Committee;
-import io.meshpay.protocol.committee.CommitteeJson;
-import io.meshpay.protocol.committee.Endpoint;
-import io.meshpay.protocol.committee.GatewayMember;
-import io.meshpay.protocol.committee.Token;
-import io.meshpay.protocol.committee.InvalidLinkException;
-import io.meshpay.protocol.crypto.KeyDocument;
-import io.meshpay.protocol.crypto.SigningKey;
-import io.meshpay.protocol.crypto.SignatureVerifiers;
-import io.meshpay.protocol.error.ExitCode;
-import io.meshpay.protocol.value.PublicKey;
-import io.meshpay.protocol.text.SavedText;
-import io.meshpay.protocol.file.InputFile;
-import io.meshpay.protocol.file.FailureText;
-import io.meshpay.protocol.file.CommitteeUpdater;
-import io.meshpay.protocol.file.DurableFiles;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HashSet;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.Objects;
-import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
-import picocli.CommandLine.Model.CommandSpec;
-import tools.jackson.databind.node.ObjectNode;
-import tools.jackson.databind.node.ArrayNode;
+import io.meshpay.authority.state.AuthorityState;
 import io.meshpay.cli.committee.ChangeCommand;
 import io.meshpay.cli.committee.ChangeDirectory;
 import io.meshpay.cli.committee.StagedDirectory;
-import io.meshpay.authority.state.AuthorityState;
-import java.io.StringWriter;
-import java.io.PrintWriter;
-import picocli.CommandLine;
-import java.util.function.Consumer;
+import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.protocol.file.CommitteeReader;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.util.Arrays;
+import java.util.function.Consumer;
+import picocli.CommandLine;
 
 /** Replaces an authority of a {@link LocalCommittee} by running the operator's commands. */
 public final class LocalChange {
@@ -79,16 +30,30 @@ public final class LocalChange {
    */
   public static LocalChange prepareReplacement(LocalCommittee committee, String name)
       throws IOException, ClusterException, InterruptedException {
-    ChangeDirectory directory = new ChangeDirectory(committee.files().root().resolve("change-" + (committee.committee().epoch() + 1)));
+    ChangeDirectory directory =
+        new ChangeDirectory(
+            committee.files().root().resolve("change-" + (committee.committee().epoch() + 1)));
     AuthorityProcess lost = committee.cluster().authority(name);
     LocalAuthority before = lost.authority();
     lost.kill();
     StagedDirectory.deleteTree(before.config().resolveSibling("data"));
     Files.delete(before.config().resolveSibling("authority.key"));
 
-    run("plan", "--committee", committee.files().committee(), "--dir", directory.root(), "--replace", name);
+    run(
+        "plan",
+        "--committee",
+        committee.files().committee(),
+        "--dir",
+        directory.root(),
+        "--replace",
+        name);
     AuthorityProcess standby =
-        committee.cluster().replace(lost, new LocalAuthority(name, directory.authorityConfig(name), before.httpHost(), before.httpPort()));
+        committee
+            .cluster()
+            .replace(
+                lost,
+                new LocalAuthority(
+                    name, directory.authorityConfig(name), before.httpHost(), before.httpPort()));
     for (AuthorityProcess other : committee.cluster().authorities()) {
       if (!other.equals(standby)) {
         run("approve", "--plan", directory.plan(), "--config", other.authority().config(), "--yes");
@@ -100,7 +65,12 @@ public final class LocalChange {
 
   private static boolean isInStandby(AuthorityProcess authority) throws InterruptedException {
     try {
-      return authority.http().status().path("state").asString("").equals(AuthorityState.STANDBY.name());
+      return authority
+          .http()
+          .status()
+          .path("state")
+          .asString("")
+          .equals(AuthorityState.STANDBY.name());
     } catch (IOException notListening) {
       return false;
     }
@@ -114,15 +84,18 @@ public final class LocalChange {
    */
   public LocalCommittee apply(Consumer<String> log) throws IOException, ClusterException {
     log.accept(run("apply", "--dir", directory.root(), "--yes"));
-    return new LocalCommittee(CommitteeReader.readCommittee(directory.committee()), old.files(), old.cluster());
+    return new LocalCommittee(
+        CommitteeReader.readCommittee(directory.committee()), old.files(), old.cluster());
   }
 
   private static String run(Object... words) throws ClusterException {
     StringWriter output = new StringWriter();
     PrintWriter writer = new PrintWriter(output, true);
     String[] arguments = Arrays.stream(words).map(Object::toString).toArray(String[]::new);
-    if (new CommandLine(new ChangeCommand()).setOut(writer).setErr(writer).execute(arguments) != ExitCode.DONE) {
-      throw new ClusterException("committee change %s failed:%n%s".formatted(arguments[0], output), false);
+    if (new CommandLine(new ChangeCommand()).setOut(writer).setErr(writer).execute(arguments)
+        != ExitCode.DONE) {
+      throw new ClusterException(
+          "committee change %s failed:%n%s".formatted(arguments[0], output), false);
     }
     return output.toString();
   }

@@ -1,68 +1,37 @@
 package io.meshpay.cli.committee;
 
 import io.meshpay.authority.change.InvalidChangeException;
-import io.meshpay.authority.change.plan.ChangePlan;
-import io.meshpay.authority.change.plan.ChangePlanJson;
-import io.meshpay.authority.config.AuthorityConfig;
-import io.meshpay.client.command.CommandFailure;
-import io.meshpay.client.command.CommitteeOption;
-import io.meshpay.client.command.Launcher;
-import io.meshpay.client.command.Output;
-import io.meshpay.client.command.NetworkOptions;
-import io.meshpay.client.net.ClientOptions;
-import io.meshpay.node.run.OperatorException;
-import io.meshpay.protocol.committee.AuthorityMember;
-import io.meshpay.protocol.committee.Committee;
-import io.meshpay.protocol.committee.CommitteeJson;
-import io.meshpay.protocol.committee.Endpoint;
-import io.meshpay.protocol.committee.GatewayMember;
-import io.meshpay.protocol.committee.Token;
-import io.meshpay.protocol.committee.InvalidLinkException;
-import io.meshpay.protocol.crypto.KeyDocument;
-import io.meshpay.protocol.crypto.SigningKey;
-import io.meshpay.protocol.crypto.SignatureVerifiers;
-import io.meshpay.protocol.error.ExitCode;
-import io.meshpay.protocol.value.PublicKey;
-import io.meshpay.protocol.text.SavedText;
-import io.meshpay.protocol.file.InputFile;
-import io.meshpay.protocol.file.FailureText;
-import io.meshpay.protocol.file.CommitteeUpdater;
-import io.meshpay.protocol.file.DurableFiles;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HashSet;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.Objects;
-import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
-import picocli.CommandLine.Model.CommandSpec;
-import tools.jackson.databind.node.ObjectNode;
-import tools.jackson.databind.node.ArrayNode;
 import io.meshpay.authority.change.coordinator.ChangeCoordinator;
 import io.meshpay.authority.change.coordinator.ChangeFailedException;
 import io.meshpay.authority.change.coordinator.ChangeListener;
 import io.meshpay.authority.change.coordinator.ChangeOutcome;
-import io.meshpay.authority.change.coordinator.ChangeStep;
-import io.meshpay.authority.change.coordinator.CommitteeStatus;
 import io.meshpay.authority.change.coordinator.Preflight;
-import io.meshpay.authority.config.KeyFile;
+import io.meshpay.authority.change.plan.ChangePlan;
+import io.meshpay.client.command.CommandFailure;
+import io.meshpay.client.command.Launcher;
+import io.meshpay.client.command.Output;
+import io.meshpay.node.run.OperatorException;
+import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.committee.InvalidLinkException;
+import io.meshpay.protocol.crypto.SignatureVerifiers;
+import io.meshpay.protocol.crypto.SigningKey;
+import io.meshpay.protocol.error.ExitCode;
+import io.meshpay.protocol.file.CommitteeUpdater;
+import io.meshpay.protocol.file.FailureText;
+import io.meshpay.protocol.text.SavedText;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code meshpay committee change apply}: drives an approved change to its end. */
 @Command(
@@ -79,23 +48,42 @@ import java.util.Locale;
           + " 2 invalid usage or files; 3 timed out, so run it again."
     })
 final class ChangeApplyCommand extends ChangeSubcommand {
-  @Option(names = "--dir", required = true, paramLabel = "DIR", description = "The directory that \"plan\" created.")
+  @Option(
+      names = "--dir",
+      required = true,
+      paramLabel = "DIR",
+      description = "The directory that \"plan\" created.")
   private Path folder;
 
-  @Option(names = "--dry-run", description = "Show what would happen and whether the committee is ready, and change nothing.")
+  @Option(
+      names = "--dry-run",
+      description =
+          "Show what would happen and whether the committee is ready, and change nothing.")
   private boolean isDryRun;
 
   @Option(names = "--yes", description = "Do not ask for confirmation.")
   private boolean isConfirmed;
 
-  @Option(names = "--timeout", paramLabel = "SECONDS", defaultValue = "600", description = "How long to keep trying (default: ${DEFAULT-VALUE}).")
+  @Option(
+      names = "--timeout",
+      paramLabel = "SECONDS",
+      defaultValue = "600",
+      description = "How long to keep trying (default: ${DEFAULT-VALUE}).")
   private int timeoutSeconds;
 
-  @Option(names = "--interface", paramLabel = "NAME", description = "The network interface to use, such as mesh0.")
+  @Option(
+      names = "--interface",
+      paramLabel = "NAME",
+      description = "The network interface to use, such as mesh0.")
   private @Nullable String interfaceName;
 
   @Override
-  int run(Output output) throws CommandFailure, IOException, InterruptedException, InvalidChangeException, OperatorException {
+  int run(Output output)
+      throws CommandFailure,
+          IOException,
+          InterruptedException,
+          InvalidChangeException,
+          OperatorException {
     if (timeoutSeconds < 1) {
       throw CommandFailure.usage("--timeout must be at least 1");
     }
@@ -105,9 +93,19 @@ final class ChangeApplyCommand extends ChangeSubcommand {
     SigningKey key = directory.readCoordinatorKey();
     ChangeOutcome outcome;
     Committee base;
-    try (CoordinatorNetwork network = CoordinatorNetwork.open(known, directory.committee(), interfaceName)) {
-      ChangeCoordinator coordinator = new ChangeCoordinator(known, plan, network, SignatureVerifiers.best(), new SecureRandom(), progress(output));
-      base = Objects.requireNonNull(known.chain().of(plan.epoch()), "the coordinator has checked the plan's epoch");
+    try (CoordinatorNetwork network =
+        CoordinatorNetwork.open(known, directory.committee(), interfaceName)) {
+      ChangeCoordinator coordinator =
+          new ChangeCoordinator(
+              known,
+              plan,
+              network,
+              SignatureVerifiers.best(),
+              new SecureRandom(),
+              progress(output));
+      base =
+          Objects.requireNonNull(
+              known.chain().of(plan.epoch()), "the coordinator has checked the plan's epoch");
       if (isDryRun) {
         return dryRun(coordinator.dryRun(), plan, base, output);
       }
@@ -118,15 +116,27 @@ final class ChangeApplyCommand extends ChangeSubcommand {
       outcome = coordinator.apply(key, Duration.ofSeconds(timeoutSeconds));
     } catch (ChangeFailedException e) {
       String message = FailureText.describe(e);
-      throw e.reason() == ChangeFailedException.Reason.TIMED_OUT ? CommandFailure.noQuorum(message) : CommandFailure.refused(e.reason().name(), message);
+      throw e.reason() == ChangeFailedException.Reason.TIMED_OUT
+          ? CommandFailure.noQuorum(message)
+          : CommandFailure.refused(e.reason().name(), message);
     }
-    return finish(outcome, directory, json(outcome.isOwnPlan() ? "applied" : "superseded", plan, base), output);
+    return finish(
+        outcome,
+        directory,
+        json(outcome.isOwnPlan() ? "applied" : "superseded", plan, base),
+        output);
   }
 
   private static ChangeListener progress(Output output) {
     long startedNanos = System.nanoTime();
     return (step, detail) ->
-        output.note(SavedText.printable("%6.1f s  %-10s %s".formatted((System.nanoTime() - startedNanos) / 1e9, step.name().toLowerCase(Locale.ROOT), detail)));
+        output.note(
+            SavedText.printable(
+                "%6.1f s  %-10s %s"
+                    .formatted(
+                        (System.nanoTime() - startedNanos) / 1e9,
+                        step.name().toLowerCase(Locale.ROOT),
+                        detail)));
   }
 
   private static int dryRun(Preflight preflight, ChangePlan plan, Committee base, Output output) {
@@ -138,20 +148,25 @@ final class ChangeApplyCommand extends ChangeSubcommand {
     lines.addAll(ChangeStatusCommand.members(preflight.status(), json));
     lines.add("");
     lines.addAll(findings(preflight));
-    lines.add(preflight.isReady() ? "Ready to apply. " + preflight.status().summary() : "Not ready to apply.");
+    lines.add(
+        preflight.isReady()
+            ? "Ready to apply. " + preflight.status().summary()
+            : "Not ready to apply.");
     print(output, json, lines);
     return preflight.isReady() ? ExitCode.DONE : ExitCode.REFUSED;
   }
 
   private static List<String> findings(Preflight preflight) {
     return Stream.concat(
-            preflight.problems().stream().map(text -> "problem: " + text), preflight.warnings().stream().map(text -> "warning: " + text))
+            preflight.problems().stream().map(text -> "problem: " + text),
+            preflight.warnings().stream().map(text -> "warning: " + text))
         .map(SavedText::printable)
         .toList();
   }
 
   /** Asks only before the stop; after it, finishing the change is the only way forward. */
-  private static void confirmReady(Preflight preflight, ChangePlan plan, Output output) throws CommandFailure {
+  private static void confirmReady(Preflight preflight, ChangePlan plan, Output output)
+      throws CommandFailure {
     if (preflight.status().isChanging() || preflight.status().newest().epoch() > plan.epoch()) {
       return;
     }
@@ -159,34 +174,55 @@ final class ChangeApplyCommand extends ChangeSubcommand {
     if (!preflight.isReady()) {
       throw CommandFailure.refused("NOT_READY", "the committee is not ready; nothing was stopped");
     }
-    confirm("Stop epoch %d for good? Payments wait until the change is complete.".formatted(plan.epoch()));
+    confirm(
+        "Stop epoch %d for good? Payments wait until the change is complete."
+            .formatted(plan.epoch()));
   }
 
-  private int finish(ChangeOutcome outcome, ChangeDirectory directory, ObjectNode json, Output output) throws CommandFailure, IOException, InterruptedException {
+  private int finish(
+      ChangeOutcome outcome, ChangeDirectory directory, ObjectNode json, Output output)
+      throws CommandFailure, IOException, InterruptedException {
     Committee next = outcome.next();
     try {
       CommitteeUpdater.update(directory.committee(), next);
     } catch (InvalidLinkException e) {
       throw CommandFailure.refused(e.reason().name(), FailureText.describe(e));
     }
-    int unpaid = CarriedPayments.finish(next, outcome.opening().loneOrders(), CoordinatorNetwork.options(directory.committee(), interfaceName));
+    int unpaid =
+        CarriedPayments.finish(
+            next,
+            outcome.opening().loneOrders(),
+            CoordinatorNetwork.options(directory.committee(), interfaceName));
     int carried = outcome.opening().carried().size();
     json.put("epoch", Long.toString(next.epoch())).put("committeeId", next.id().toHex());
     json.put("carriedOrders", carried).put("unfinishedOrders", unpaid);
     outcome.notStarted().forEach(json.putArray("notStarted")::add);
     List<String> lines = new ArrayList<>();
-    lines.add("Epoch %d is running as committee %s; pending orders carried over: %d.".formatted(next.epoch(), next.id().toHex(), carried));
-    lines.add("Wallets and services follow by themselves. Give %s to new users.".formatted(directory.committee()));
+    lines.add(
+        "Epoch %d is running as committee %s; pending orders carried over: %d."
+            .formatted(next.epoch(), next.id().toHex(), carried));
+    lines.add(
+        "Wallets and services follow by themselves. Give %s to new users."
+            .formatted(directory.committee()));
     if (!outcome.notStarted().isEmpty()) {
-      lines.add("Not voting yet: %s. Check with: %s".formatted(String.join(", ", outcome.notStarted()), Launcher.command("committee", "status", "--committee", directory.committee())));
+      lines.add(
+          "Not voting yet: %s. Check with: %s"
+              .formatted(
+                  String.join(", ", outcome.notStarted()),
+                  Launcher.command("committee", "status", "--committee", directory.committee())));
     }
     if (unpaid > 0) {
-      lines.add("Carried payments that are not complete yet: %d. Run this command again to complete them.".formatted(unpaid));
+      lines.add(
+          "Carried payments that are not complete yet: %d. Run this command again to complete them."
+              .formatted(unpaid));
     }
     if (!outcome.isOwnPlan()) {
-      lines.add("Another plan took effect instead of this one. Write a new plan for the changes that you still need.");
+      lines.add(
+          "Another plan took effect instead of this one. Write a new plan for the changes that you still need.");
     }
     print(output, json, lines);
-    return !outcome.isOwnPlan() ? ExitCode.REFUSED : unpaid > 0 ? ExitCode.NO_QUORUM : ExitCode.DONE;
+    return !outcome.isOwnPlan()
+        ? ExitCode.REFUSED
+        : unpaid > 0 ? ExitCode.NO_QUORUM : ExitCode.DONE;
   }
 }

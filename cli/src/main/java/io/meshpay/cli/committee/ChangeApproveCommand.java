@@ -2,61 +2,20 @@ package io.meshpay.cli.committee;
 
 import io.meshpay.authority.change.InvalidChangeException;
 import io.meshpay.authority.change.plan.ChangePlan;
-import io.meshpay.authority.change.plan.ChangePlanJson;
+import io.meshpay.authority.command.ChangeApproval;
+import io.meshpay.authority.command.ConfigOption;
+import io.meshpay.authority.command.PassphraseOption;
 import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.client.command.CommandFailure;
-import io.meshpay.client.command.CommitteeOption;
-import io.meshpay.client.command.Launcher;
 import io.meshpay.client.command.Output;
-import io.meshpay.client.command.NetworkOptions;
-import io.meshpay.client.net.ClientOptions;
+import io.meshpay.node.config.CommitteeFiles;
 import io.meshpay.node.run.OperatorException;
-import io.meshpay.protocol.committee.AuthorityMember;
 import io.meshpay.protocol.committee.Committee;
-import io.meshpay.protocol.committee.CommitteeJson;
-import io.meshpay.protocol.committee.Endpoint;
-import io.meshpay.protocol.committee.GatewayMember;
-import io.meshpay.protocol.committee.Token;
-import io.meshpay.protocol.committee.InvalidLinkException;
-import io.meshpay.protocol.crypto.KeyDocument;
-import io.meshpay.protocol.crypto.SigningKey;
-import io.meshpay.protocol.crypto.SignatureVerifiers;
 import io.meshpay.protocol.error.ExitCode;
-import io.meshpay.protocol.value.PublicKey;
-import io.meshpay.protocol.text.SavedText;
-import io.meshpay.protocol.file.InputFile;
-import io.meshpay.protocol.file.FailureText;
-import io.meshpay.protocol.file.CommitteeUpdater;
-import io.meshpay.protocol.file.DurableFiles;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HashSet;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.Objects;
-import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
-import picocli.CommandLine.Model.CommandSpec;
-import tools.jackson.databind.node.ObjectNode;
-import tools.jackson.databind.node.ArrayNode;
-import io.meshpay.authority.command.ConfigOption;
-import io.meshpay.authority.command.PassphraseOption;
-import io.meshpay.authority.command.ChangeApproval;
-import io.meshpay.node.config.CommitteeFiles;
 
 /** {@code meshpay committee change approve}: records one authority's consent to a plan. */
 @Command(
@@ -67,9 +26,16 @@ import io.meshpay.node.config.CommitteeFiles;
           + " keeps voting, and hands the approval to \"apply\" over the network. An approval cannot be withdrawn."
     },
     mixinStandardHelpOptions = true,
-    footer = {"", "Exit codes: 0 approved, 1 declined or not a plan for this committee, 2 invalid usage or files."})
+    footer = {
+      "",
+      "Exit codes: 0 approved, 1 declined or not a plan for this committee, 2 invalid usage or files."
+    })
 final class ChangeApproveCommand extends ChangeSubcommand {
-  @Option(names = "--plan", required = true, paramLabel = "FILE", description = "The plan, plan.json.")
+  @Option(
+      names = "--plan",
+      required = true,
+      paramLabel = "FILE",
+      description = "The plan, plan.json.")
   private Path planFile;
 
   @Mixin private ConfigOption configOption;
@@ -95,7 +61,9 @@ final class ChangeApproveCommand extends ChangeSubcommand {
     } finally {
       CommitteeCreateCommand.wipe(passphrase);
     }
-    output.result(json("approved", plan, base).put("authority", config.name()), config.name() + " has approved the plan.");
+    output.result(
+        json("approved", plan, base).put("authority", config.name()),
+        config.name() + " has approved the plan.");
     return ExitCode.DONE;
   }
 }

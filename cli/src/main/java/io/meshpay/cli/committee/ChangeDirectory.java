@@ -1,60 +1,20 @@
 package io.meshpay.cli.committee;
 
-import io.meshpay.node.config.CommitteeFiles;
-import io.meshpay.protocol.crypto.KeyDocumentException;
 import io.meshpay.authority.change.InvalidChangeException;
 import io.meshpay.authority.change.plan.ChangePlan;
 import io.meshpay.authority.change.plan.ChangePlanJson;
-import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.client.command.CommandFailure;
-import io.meshpay.client.command.CommitteeOption;
-import io.meshpay.client.command.Launcher;
-import io.meshpay.client.command.Output;
-import io.meshpay.client.command.NetworkOptions;
-import io.meshpay.client.net.ClientOptions;
+import io.meshpay.node.config.CommitteeFiles;
 import io.meshpay.node.run.OperatorException;
-import io.meshpay.protocol.committee.AuthorityMember;
 import io.meshpay.protocol.committee.Committee;
-import io.meshpay.protocol.committee.CommitteeJson;
-import io.meshpay.protocol.committee.Endpoint;
-import io.meshpay.protocol.committee.GatewayMember;
-import io.meshpay.protocol.committee.Token;
-import io.meshpay.protocol.committee.InvalidLinkException;
 import io.meshpay.protocol.crypto.KeyDocument;
+import io.meshpay.protocol.crypto.KeyDocumentException;
 import io.meshpay.protocol.crypto.SigningKey;
-import io.meshpay.protocol.crypto.SignatureVerifiers;
-import io.meshpay.protocol.error.ExitCode;
-import io.meshpay.protocol.value.PublicKey;
-import io.meshpay.protocol.text.SavedText;
-import io.meshpay.protocol.file.InputFile;
 import io.meshpay.protocol.file.FailureText;
-import io.meshpay.protocol.file.CommitteeUpdater;
-import io.meshpay.protocol.file.DurableFiles;
+import io.meshpay.protocol.file.InputFile;
+import io.meshpay.protocol.text.SavedText;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HashSet;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.Objects;
-import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
-import picocli.CommandLine.Model.CommandSpec;
-import tools.jackson.databind.node.ObjectNode;
-import tools.jackson.databind.node.ArrayNode;
 
 /**
  * The directory of a planned change. Scripts rely on these names.
@@ -99,11 +59,16 @@ public record ChangeDirectory(Path root) {
 
   SigningKey readCoordinatorKey() throws CommandFailure {
     try {
-      return KeyDocument.read(SavedText.decode(InputFile.read(coordinatorKey(), PLAN_BYTES_MAX)), null);
+      return KeyDocument.read(
+          SavedText.decode(InputFile.read(coordinatorKey(), PLAN_BYTES_MAX)), null);
     } catch (IOException e) {
-      throw CommandFailure.input("IO", FailureText.unreadable(coordinatorKey(), "coordinator key", e) + ". If it is lost, write a new plan");
+      throw CommandFailure.input(
+          "IO",
+          FailureText.unreadable(coordinatorKey(), "coordinator key", e)
+              + ". If it is lost, write a new plan");
     } catch (KeyDocumentException e) {
-      throw CommandFailure.input("BAD_FILE", "key file %s: %s".formatted(coordinatorKey(), e.getMessage()));
+      throw CommandFailure.input(
+          "BAD_FILE", "key file %s: %s".formatted(coordinatorKey(), e.getMessage()));
     }
   }
 
@@ -112,13 +77,16 @@ public record ChangeDirectory(Path root) {
     try {
       byte[] bytes = InputFile.read(file, PLAN_BYTES_MAX + 1);
       if (bytes.length > PLAN_BYTES_MAX) {
-        throw CommandFailure.input("BAD_FILE", "plan file %s is invalid: it is larger than %d bytes".formatted(file, PLAN_BYTES_MAX));
+        throw CommandFailure.input(
+            "BAD_FILE",
+            "plan file %s is invalid: it is larger than %d bytes".formatted(file, PLAN_BYTES_MAX));
       }
       return ChangePlanJson.parse(SavedText.decode(bytes));
     } catch (IOException e) {
       throw CommandFailure.input("IO", FailureText.unreadable(file, "plan", e));
     } catch (InvalidChangeException e) {
-      throw CommandFailure.input("BAD_FILE", "plan file %s is invalid: %s".formatted(file, e.getMessage()));
+      throw CommandFailure.input(
+          "BAD_FILE", "plan file %s is invalid: %s".formatted(file, e.getMessage()));
     }
   }
 }

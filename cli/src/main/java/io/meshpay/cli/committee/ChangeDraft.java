@@ -2,57 +2,20 @@ package io.meshpay.cli.committee;
 
 import io.meshpay.authority.change.InvalidChangeException;
 import io.meshpay.authority.change.plan.ChangePlan;
-import io.meshpay.authority.change.plan.ChangePlanJson;
-import io.meshpay.authority.config.AuthorityConfig;
-import io.meshpay.client.command.CommandFailure;
-import io.meshpay.client.command.CommitteeOption;
-import io.meshpay.client.command.Launcher;
-import io.meshpay.client.command.Output;
-import io.meshpay.client.command.NetworkOptions;
-import io.meshpay.client.net.ClientOptions;
-import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.AuthorityMember;
 import io.meshpay.protocol.committee.Committee;
-import io.meshpay.protocol.committee.CommitteeJson;
 import io.meshpay.protocol.committee.Endpoint;
 import io.meshpay.protocol.committee.GatewayMember;
 import io.meshpay.protocol.committee.Token;
-import io.meshpay.protocol.committee.InvalidLinkException;
-import io.meshpay.protocol.crypto.KeyDocument;
-import io.meshpay.protocol.crypto.SigningKey;
-import io.meshpay.protocol.crypto.SignatureVerifiers;
-import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.protocol.value.PublicKey;
-import io.meshpay.protocol.text.SavedText;
-import io.meshpay.protocol.file.InputFile;
-import io.meshpay.protocol.file.FailureText;
-import io.meshpay.protocol.file.CommitteeUpdater;
-import io.meshpay.protocol.file.DurableFiles;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashSet;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.Objects;
-import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
-import picocli.CommandLine.Model.CommandSpec;
-import tools.jackson.databind.node.ObjectNode;
-import tools.jackson.databind.node.ArrayNode;
 
 /**
  * Edits a copy of the committee, and writes the directories of the new authorities and gateways.
@@ -71,7 +34,9 @@ final class ChangeDraft {
     this.base = base;
     this.files = files;
     for (AuthorityMember each : base.members()) {
-      members.put(each.name(), new ChangePlan.Member(each.name(), each.endpoint(), each.votingPower(), null));
+      members.put(
+          each.name(),
+          new ChangePlan.Member(each.name(), each.endpoint(), each.votingPower(), null));
     }
     gateways = new ArrayList<>(base.gateways());
     retired = new HashSet<>(base.retiredGateways());
@@ -90,25 +55,37 @@ final class ChangeDraft {
    */
   void replace(String name, String host, @Nullable PublicKey key) throws IOException {
     ChangePlan.Member old = member(name);
-    join(name, host.isEmpty() ? old.endpoint().toString() : host, old.endpoint().port(), old.votingPower(), key);
+    join(
+        name,
+        host.isEmpty() ? old.endpoint().toString() : host,
+        old.endpoint().port(),
+        old.votingPower(),
+        key);
   }
 
   void add(String name, String host, @Nullable PublicKey key) throws IOException {
     if (base.members().stream().anyMatch(each -> each.name().equals(name))) {
-      throw new IllegalArgumentException("authority " + name + " exists already; use --replace, or another name");
+      throw new IllegalArgumentException(
+          "authority " + name + " exists already; use --replace, or another name");
     }
     join(name, host, AuthorityPorts.DEFAULT_BASE_PORT, 1, key);
   }
 
-  private void join(String name, String host, int defaultPort, long power, @Nullable PublicKey key) throws IOException {
+  private void join(String name, String host, int defaultPort, long power, @Nullable PublicKey key)
+      throws IOException {
     AuthorityAddresses place = files.place(name, host, defaultPort);
     Endpoint endpoint = place.endpoint();
     for (ChangePlan.Member other : members.values()) {
-      if (!other.name().equals(name) && other.endpoint().equals(endpoint) && !endpoint.isAnywhere()) {
-        throw new IllegalArgumentException("%s cannot listen on %s, because %s does; give another port".formatted(name, endpoint, other.name()));
+      if (!other.name().equals(name)
+          && other.endpoint().equals(endpoint)
+          && !endpoint.isAnywhere()) {
+        throw new IllegalArgumentException(
+            "%s cannot listen on %s, because %s does; give another port"
+                .formatted(name, endpoint, other.name()));
       }
     }
-    members.put(name, new ChangePlan.Member(name, endpoint, power, files.writeAuthority(name, place, key)));
+    members.put(
+        name, new ChangePlan.Member(name, endpoint, power, files.writeAuthority(name, place, key)));
   }
 
   void setWeight(String name, long power) {
@@ -128,7 +105,8 @@ final class ChangeDraft {
 
   void addGateway(String name, @Nullable Endpoint endpoint) throws IOException {
     if (members.containsKey(name) || gateways.stream().anyMatch(each -> each.name().equals(name))) {
-      throw new IllegalArgumentException("the name " + name + " is taken, also if that gateway is revoked; choose another name");
+      throw new IllegalArgumentException(
+          "the name " + name + " is taken, also if that gateway is revoked; choose another name");
     }
     gateways.add(new GatewayMember(name, files.writeGateway(name, gateways.size()), endpoint));
   }
@@ -139,7 +117,16 @@ final class ChangeDraft {
 
   /** Returns the validated plan. */
   ChangePlan plan(long serial, PublicKey coordinator) throws InvalidChangeException {
-    ChangePlan plan = new ChangePlan(base.id(), base.epoch(), serial, coordinator, List.copyOf(members.values()), gateways, retired, tokens);
+    ChangePlan plan =
+        new ChangePlan(
+            base.id(),
+            base.epoch(),
+            serial,
+            coordinator,
+            List.copyOf(members.values()),
+            gateways,
+            retired,
+            tokens);
     plan.validate(base);
     return plan;
   }
@@ -154,6 +141,7 @@ final class ChangeDraft {
 
   private static IllegalArgumentException unknown(String what, String name, List<String> names) {
     return new IllegalArgumentException(
-        "the committee has no %s named %s; it has %s".formatted(what, name, names.isEmpty() ? "none" : String.join(", ", names)));
+        "the committee has no %s named %s; it has %s"
+            .formatted(what, name, names.isEmpty() ? "none" : String.join(", ", names)));
   }
 }

@@ -1,58 +1,14 @@
 package io.meshpay.cli.committee;
 
-import io.meshpay.authority.change.InvalidChangeException;
-import io.meshpay.authority.change.plan.ChangePlan;
-import io.meshpay.authority.change.plan.ChangePlanJson;
-import io.meshpay.authority.config.AuthorityConfig;
-import io.meshpay.client.command.CommandFailure;
-import io.meshpay.client.command.CommitteeOption;
-import io.meshpay.client.command.Launcher;
-import io.meshpay.client.command.Output;
-import io.meshpay.client.command.NetworkOptions;
-import io.meshpay.client.net.ClientOptions;
-import io.meshpay.node.run.OperatorException;
-import io.meshpay.protocol.committee.AuthorityMember;
 import io.meshpay.protocol.committee.Committee;
-import io.meshpay.protocol.committee.CommitteeJson;
 import io.meshpay.protocol.committee.Endpoint;
-import io.meshpay.protocol.committee.GatewayMember;
-import io.meshpay.protocol.committee.Token;
-import io.meshpay.protocol.committee.InvalidLinkException;
-import io.meshpay.protocol.crypto.KeyDocument;
-import io.meshpay.protocol.crypto.SigningKey;
-import io.meshpay.protocol.crypto.SignatureVerifiers;
-import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.protocol.value.PublicKey;
-import io.meshpay.protocol.text.SavedText;
-import io.meshpay.protocol.file.InputFile;
-import io.meshpay.protocol.file.FailureText;
-import io.meshpay.protocol.file.CommitteeUpdater;
-import io.meshpay.protocol.file.DurableFiles;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HashSet;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.Objects;
-import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
-import picocli.CommandLine.Model.CommandSpec;
-import tools.jackson.databind.node.ObjectNode;
-import tools.jackson.databind.node.ArrayNode;
 
 /** The options of {@code committee change plan} that say what changes. */
 final class ChangeEdits {
@@ -70,7 +26,10 @@ final class ChangeEdits {
   @Option(names = "--remove", paramLabel = "NAME", description = "Remove an authority.")
   private List<String> removed = List.of();
 
-  @Option(names = "--weight", paramLabel = "NAME=POWER", description = "Set an authority's voting power. A new authority has 1 by default.")
+  @Option(
+      names = "--weight",
+      paramLabel = "NAME=POWER",
+      description = "Set an authority's voting power. A new authority has 1 by default.")
   private List<String> weights = List.of();
 
   @Option(
@@ -81,13 +40,22 @@ final class ChangeEdits {
               + " authority. By default its key is generated here.")
   private List<String> keys = List.of();
 
-  @Option(names = "--add-gateway", paramLabel = "NAME[=HOST:PORT]", description = "Add a gateway, with the address at which it accepts withdrawals.")
+  @Option(
+      names = "--add-gateway",
+      paramLabel = "NAME[=HOST:PORT]",
+      description = "Add a gateway, with the address at which it accepts withdrawals.")
   private List<String> addedGateways = List.of();
 
-  @Option(names = "--revoke-gateway", paramLabel = "NAME", description = "Revoke a gateway: its key can no longer issue money or end withdrawals.")
+  @Option(
+      names = "--revoke-gateway",
+      paramLabel = "NAME",
+      description = "Revoke a gateway: its key can no longer issue money or end withdrawals.")
   private List<String> revokedGateways = List.of();
 
-  @Option(names = "--add-token", paramLabel = "SYMBOL:DECIMALS", description = "Add a token (currency).")
+  @Option(
+      names = "--add-token",
+      paramLabel = "SYMBOL:DECIMALS",
+      description = "Add a token (currency).")
   private List<String> addedTokens = List.of();
 
   /**
@@ -108,12 +76,14 @@ final class ChangeEdits {
     }
     if (!ownKeys.isEmpty()) {
       throw new IllegalArgumentException(
-          "--key is only for authorities named in --add or --replace, not for " + String.join(", ", ownKeys.keySet()));
+          "--key is only for authorities named in --add or --replace, not for "
+              + String.join(", ", ownKeys.keySet()));
     }
     pairs("--weight", weights, true).forEach((name, power) -> draft.setWeight(name, power(power)));
     revokedGateways.forEach(draft::revokeGateway);
     for (Map.Entry<String, String> each : pairs("--add-gateway", addedGateways, false).entrySet()) {
-      draft.addGateway(each.getKey(), each.getValue().isEmpty() ? null : Endpoint.parse(each.getValue()));
+      draft.addGateway(
+          each.getKey(), each.getValue().isEmpty() ? null : Endpoint.parse(each.getValue()));
     }
     draft.addTokens(addedTokens);
   }
@@ -125,10 +95,13 @@ final class ChangeEdits {
       String[] parts = text.split("=", 2);
       String value = parts.length == 2 ? parts[1] : "";
       if (!Committee.isName(parts[0])) {
-        throw new IllegalArgumentException("invalid %s %s: a name has 1 to 32 characters of a-z, 0-9 and -".formatted(option, text));
+        throw new IllegalArgumentException(
+            "invalid %s %s: a name has 1 to 32 characters of a-z, 0-9 and -"
+                .formatted(option, text));
       }
       if (value.isEmpty() && (needsValue || parts.length == 2)) {
-        throw new IllegalArgumentException("invalid %s %s: expected a value after %s=".formatted(option, text, parts[0]));
+        throw new IllegalArgumentException(
+            "invalid %s %s: expected a value after %s=".formatted(option, text, parts[0]));
       }
       if (pairs.put(parts[0], value) != null) {
         throw new IllegalArgumentException(option + " " + parts[0] + " is given twice");
@@ -139,14 +112,16 @@ final class ChangeEdits {
 
   private static @Nullable PublicKey key(@Nullable String hex) {
     if (hex != null && !hex.matches("[0-9a-fA-F]{64}")) {
-      throw new IllegalArgumentException("invalid --key: expected 64 hexadecimal digits, not " + hex);
+      throw new IllegalArgumentException(
+          "invalid --key: expected 64 hexadecimal digits, not " + hex);
     }
     return hex == null ? null : PublicKey.fromHex(hex);
   }
 
   private static long power(String text) {
     if (!text.matches("[1-9][0-9]{0,17}")) {
-      throw new IllegalArgumentException("invalid --weight: expected a whole number of at least 1, not " + text);
+      throw new IllegalArgumentException(
+          "invalid --weight: expected a whole number of at least 1, not " + text);
     }
     return Long.parseLong(text);
   }

@@ -1,65 +1,32 @@
 package io.meshpay.cli.committee;
 
 import io.meshpay.authority.change.InvalidChangeException;
+import io.meshpay.authority.change.coordinator.ChangeCoordinator;
+import io.meshpay.authority.change.coordinator.CommitteeStatus;
 import io.meshpay.authority.change.plan.ChangePlan;
-import io.meshpay.authority.change.plan.ChangePlanJson;
 import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.client.command.CommandFailure;
 import io.meshpay.client.command.CommitteeOption;
 import io.meshpay.client.command.Launcher;
 import io.meshpay.client.command.Output;
-import io.meshpay.client.command.NetworkOptions;
-import io.meshpay.client.net.ClientOptions;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.AuthorityMember;
 import io.meshpay.protocol.committee.Committee;
-import io.meshpay.protocol.committee.CommitteeJson;
-import io.meshpay.protocol.committee.Endpoint;
 import io.meshpay.protocol.committee.GatewayMember;
-import io.meshpay.protocol.committee.Token;
-import io.meshpay.protocol.committee.InvalidLinkException;
-import io.meshpay.protocol.crypto.KeyDocument;
-import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.protocol.crypto.SignatureVerifiers;
+import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.protocol.error.ExitCode;
-import io.meshpay.protocol.value.PublicKey;
-import io.meshpay.protocol.text.SavedText;
-import io.meshpay.protocol.file.InputFile;
-import io.meshpay.protocol.file.FailureText;
-import io.meshpay.protocol.file.CommitteeUpdater;
 import io.meshpay.protocol.file.DurableFiles;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HashSet;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.Objects;
-import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
-import picocli.CommandLine.Model.CommandSpec;
-import tools.jackson.databind.node.ObjectNode;
-import tools.jackson.databind.node.ArrayNode;
-import io.meshpay.authority.change.coordinator.ChangeCoordinator;
-import io.meshpay.authority.change.coordinator.ChangeFailedException;
-import io.meshpay.authority.change.coordinator.ChangeListener;
-import io.meshpay.authority.change.coordinator.ChangeOutcome;
-import io.meshpay.authority.change.coordinator.ChangeStep;
-import io.meshpay.authority.change.coordinator.CommitteeStatus;
-import io.meshpay.authority.change.coordinator.Preflight;
 
 /** {@code meshpay committee change plan}: writes a plan, and the directories of new members. */
 @Command(
@@ -81,7 +48,11 @@ import io.meshpay.authority.change.coordinator.Preflight;
 final class ChangePlanCommand extends ChangeSubcommand {
   @Mixin private CommitteeOption committeeOption;
 
-  @Option(names = "--dir", required = true, paramLabel = "DIR", description = "The directory to create; it may already exist if it is empty.")
+  @Option(
+      names = "--dir",
+      required = true,
+      paramLabel = "DIR",
+      description = "The directory to create; it may already exist if it is empty.")
   private Path folder;
 
   @Mixin private ChangeEdits edits;
@@ -94,31 +65,51 @@ final class ChangePlanCommand extends ChangeSubcommand {
               + " beside the committee file, or else the defaults).")
   private @Nullable Path templateFile;
 
-  @Option(names = "--interface", paramLabel = "NAME", description = "The Wi-Fi mesh interface of this machine and of new members, such as mesh0.")
+  @Option(
+      names = "--interface",
+      paramLabel = "NAME",
+      description = "The Wi-Fi mesh interface of this machine and of new members, such as mesh0.")
   private @Nullable String interfaceName;
 
-  @Option(names = "--passphrase-file", paramLabel = "FILE",
-      description = "Encrypt new authorities' keys with the passphrase on the first line of this file, and new gateways' wallets unless --wallet-passphrase-file is given.")
+  @Option(
+      names = "--passphrase-file",
+      paramLabel = "FILE",
+      description =
+          "Encrypt new authorities' keys with the passphrase on the first line of this file, and new gateways' wallets unless --wallet-passphrase-file is given.")
   private @Nullable Path passphraseFile;
 
-  @Option(names = "--wallet-passphrase-file", paramLabel = "FILE", description = "Encrypt new gateways' wallets with a separate passphrase.")
+  @Option(
+      names = "--wallet-passphrase-file",
+      paramLabel = "FILE",
+      description = "Encrypt new gateways' wallets with a separate passphrase.")
   private @Nullable Path walletPassphraseFile;
 
   @Override
-  int run(Output output) throws CommandFailure, IOException, InterruptedException, InvalidChangeException, OperatorException {
+  int run(Output output)
+      throws CommandFailure,
+          IOException,
+          InterruptedException,
+          InvalidChangeException,
+          OperatorException {
     Committee known = committeeOption.read();
     StagedDirectory.requireFree(folder);
     AuthorityConfig template = template(known);
-    String mesh = interfaceName != null || template == null ? interfaceName : template.mesh().networkInterface();
+    String mesh =
+        interfaceName != null || template == null
+            ? interfaceName
+            : template.mesh().networkInterface();
     CommitteeStatus status;
-    try (CoordinatorNetwork network = CoordinatorNetwork.open(known, committeeOption.file(), mesh)) {
+    try (CoordinatorNetwork network =
+        CoordinatorNetwork.open(known, committeeOption.file(), mesh)) {
       status = ChangeCoordinator.status(known, null, network, SignatureVerifiers.ready());
     }
     // The file's endpoints may have been edited, so it wins unless it is from an earlier epoch.
     Committee base = status.newest().epoch() > known.epoch() ? status.newest() : known;
-    ChangePlan plan = write(base, template, mesh, Math.max(status.nextSerial(), System.currentTimeMillis()));
+    ChangePlan plan =
+        write(base, template, mesh, Math.max(status.nextSerial(), System.currentTimeMillis()));
     if (status.isChanging()) {
-      output.note("meshpay: another change is in progress; once approved and applied, this plan takes over from it");
+      output.note(
+          "meshpay: another change is in progress; once approved and applied, this plan takes over from it");
     }
     List<String> lines = describe(plan, base);
     lines.addAll(nextSteps(plan, base));
@@ -137,13 +128,24 @@ final class ChangePlanCommand extends ChangeSubcommand {
         .orElse(null);
   }
 
-  private ChangePlan write(Committee base, @Nullable AuthorityConfig template, @Nullable String mesh, long serial)
+  private ChangePlan write(
+      Committee base, @Nullable AuthorityConfig template, @Nullable String mesh, long serial)
       throws IOException, CommandFailure, InvalidChangeException {
     char[] keyPassphrase = CommitteeCreateCommand.passphrase(passphraseFile);
-    char[] walletPassphrase = CommitteeCreateCommand.passphrase(walletPassphraseFile == null ? passphraseFile : walletPassphraseFile);
+    char[] walletPassphrase =
+        CommitteeCreateCommand.passphrase(
+            walletPassphraseFile == null ? passphraseFile : walletPassphraseFile);
     try (StagedDirectory staged = StagedDirectory.at(folder)) {
       ChangeDirectory directory = new ChangeDirectory(staged.draft());
-      NewMemberFiles files = new NewMemberFiles(directory, committeeOption.file(), base, template, mesh, keyPassphrase, walletPassphrase);
+      NewMemberFiles files =
+          new NewMemberFiles(
+              directory,
+              committeeOption.file(),
+              base,
+              template,
+              mesh,
+              keyPassphrase,
+              walletPassphrase);
       ChangeDraft draft = new ChangeDraft(base, files);
       edits.applyTo(draft);
       SigningKey coordinator = SigningKey.generate();
@@ -168,21 +170,57 @@ final class ChangePlanCommand extends ChangeSubcommand {
       if (member.key() != null) {
         Path home = directory.member(member.name());
         boolean hasKey = Files.exists(home.resolve(CommitteeLayout.AUTHORITY_KEY));
-        step(lines,
-            "Move %s to its machine%s, and start it. It waits in standby:".formatted(home, hasKey ? "" : ", add its authority.key"),
-            withPassphrase(passphraseFile, "authority", "run", "--config", directory.authorityConfig(member.name())));
+        step(
+            lines,
+            "Move %s to its machine%s, and start it. It waits in standby:"
+                .formatted(home, hasKey ? "" : ", add its authority.key"),
+            withPassphrase(
+                passphraseFile,
+                "authority",
+                "run",
+                "--config",
+                directory.authorityConfig(member.name())));
       }
     }
-    List<String> continuing = plan.members().stream().map(ChangePlan.Member::name).filter(plan::continues).toList();
-    long power = base.members().stream().filter(each -> plan.continues(each.name())).mapToLong(AuthorityMember::votingPower).sum();
+    List<String> continuing =
+        plan.members().stream().map(ChangePlan.Member::name).filter(plan::continues).toList();
+    long power =
+        base.members().stream()
+            .filter(each -> plan.continues(each.name()))
+            .mapToLong(AuthorityMember::votingPower)
+            .sum();
     String leaving = "enough leaving authorities to add voting power " + (base.quorum() - power);
-    String approvers = continuing.isEmpty() ? leaving : String.join(", ", continuing) + (power < base.quorum() ? " and " + leaving : "");
-    step(lines, "Copy the plan to %s, and approve it on each machine:".formatted(approvers),
-        withPassphrase(passphraseFile, "committee", "change", "approve", "--plan", directory.plan(), "--config", CommitteeLayout.AUTHORITY_CONFIG));
-    step(lines, "Then apply it from here; --dry-run only checks:", Launcher.command("committee", "change", "apply", "--dir", folder));
-    for (GatewayMember gateway : plan.gateways().subList(base.gateways().size(), plan.gateways().size())) {
-      step(lines, "Move %s to its machine, and start it:".formatted(directory.member(gateway.name())),
-          withPassphrase(walletPassphraseFile == null ? passphraseFile : walletPassphraseFile, "gateway", "run", "--config", directory.gatewayConfig(gateway.name())));
+    String approvers =
+        continuing.isEmpty()
+            ? leaving
+            : String.join(", ", continuing) + (power < base.quorum() ? " and " + leaving : "");
+    step(
+        lines,
+        "Copy the plan to %s, and approve it on each machine:".formatted(approvers),
+        withPassphrase(
+            passphraseFile,
+            "committee",
+            "change",
+            "approve",
+            "--plan",
+            directory.plan(),
+            "--config",
+            CommitteeLayout.AUTHORITY_CONFIG));
+    step(
+        lines,
+        "Then apply it from here; --dry-run only checks:",
+        Launcher.command("committee", "change", "apply", "--dir", folder));
+    for (GatewayMember gateway :
+        plan.gateways().subList(base.gateways().size(), plan.gateways().size())) {
+      step(
+          lines,
+          "Move %s to its machine, and start it:".formatted(directory.member(gateway.name())),
+          withPassphrase(
+              walletPassphraseFile == null ? passphraseFile : walletPassphraseFile,
+              "gateway",
+              "run",
+              "--config",
+              directory.gatewayConfig(gateway.name())));
     }
     return lines;
   }
@@ -192,6 +230,7 @@ final class ChangePlanCommand extends ChangeSubcommand {
   }
 
   private static String withPassphrase(@Nullable Path file, Object... arguments) {
-    return Launcher.command(arguments) + (file == null ? "" : " " + Launcher.line("--passphrase-file", file));
+    return Launcher.command(arguments)
+        + (file == null ? "" : " " + Launcher.line("--passphrase-file", file));
   }
 }

@@ -1,11 +1,11 @@
 package io.meshpay.cli.committee;
 
-import io.meshpay.client.net.NewestCommittee;
 import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.client.command.CommandFailure;
 import io.meshpay.client.command.CommitteeOption;
 import io.meshpay.client.command.NetworkOptions;
 import io.meshpay.client.command.Output;
+import io.meshpay.client.net.NewestCommittee;
 import io.meshpay.client.net.ReachabilityProbe;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.AuthorityMember;
@@ -72,7 +72,8 @@ final class CommitteeStatusCommand implements Callable<Integer> {
   public Integer call() {
     Output output = new Output(spec.commandLine().getOut(), spec.commandLine().getErr(), isJson);
     try {
-      Committee committee = NewestCommittee.fetch(committeeOption.read(), network.clientOptions(), FOLLOW_MILLIS);
+      Committee committee =
+          NewestCommittee.fetch(committeeOption.read(), network.clientOptions(), FOLLOW_MILLIS);
       return report(committee, survey(committee), output);
     } catch (CommandFailure failure) {
       output.failure(failure, Output.object());

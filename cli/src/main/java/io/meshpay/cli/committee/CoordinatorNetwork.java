@@ -1,72 +1,28 @@
 package io.meshpay.cli.committee;
 
-import io.meshpay.authority.change.InvalidChangeException;
-import io.meshpay.authority.change.plan.ChangePlan;
-import io.meshpay.authority.change.plan.ChangePlanJson;
-import io.meshpay.authority.config.AuthorityConfig;
-import io.meshpay.client.command.CommandFailure;
-import io.meshpay.client.command.CommitteeOption;
-import io.meshpay.client.command.Launcher;
-import io.meshpay.client.command.Output;
-import io.meshpay.client.command.NetworkOptions;
-import io.meshpay.client.net.ClientOptions;
-import io.meshpay.node.run.OperatorException;
-import io.meshpay.protocol.committee.AuthorityMember;
-import io.meshpay.protocol.committee.Committee;
-import io.meshpay.protocol.committee.CommitteeJson;
-import io.meshpay.protocol.committee.Endpoint;
-import io.meshpay.protocol.committee.GatewayMember;
-import io.meshpay.protocol.committee.Token;
-import io.meshpay.protocol.committee.InvalidLinkException;
-import io.meshpay.protocol.crypto.KeyDocument;
-import io.meshpay.protocol.crypto.SigningKey;
-import io.meshpay.protocol.crypto.SignatureVerifiers;
-import io.meshpay.protocol.error.ExitCode;
-import io.meshpay.protocol.value.PublicKey;
-import io.meshpay.protocol.text.SavedText;
-import io.meshpay.protocol.file.InputFile;
-import io.meshpay.protocol.file.FailureText;
-import io.meshpay.protocol.file.CommitteeUpdater;
-import io.meshpay.protocol.file.DurableFiles;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HashSet;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.Objects;
-import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
-import picocli.CommandLine.Model.CommandSpec;
-import tools.jackson.databind.node.ObjectNode;
-import tools.jackson.databind.node.ArrayNode;
 import io.meshpay.authority.change.net.ChangeNetwork;
 import io.meshpay.authority.epoch.ChangeLinks;
+import io.meshpay.client.command.CommandFailure;
+import io.meshpay.client.command.NetworkOptions;
+import io.meshpay.client.net.ClientOptions;
 import io.meshpay.mesh.MeshNetwork;
 import io.meshpay.mesh.discovery.MeshDiscovery;
 import io.meshpay.mesh.security.MeshSecurity;
 import io.meshpay.mesh.transport.MeshVertx;
 import io.meshpay.mesh.transport.TransportChoice;
 import io.meshpay.mesh.transport.TransportUnavailableException;
+import io.meshpay.protocol.committee.AuthorityMember;
+import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.file.FailureText;
 import io.meshpay.protocol.message.Message;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.file.FileSystemOptions;
-import java.util.concurrent.BlockingQueue;
+import java.nio.file.Path;
 import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** The coordinator's connections to old and new members, on an event loop of their own. */
 final class CoordinatorNetwork implements ChangeNetwork, AutoCloseable {
@@ -86,7 +42,11 @@ final class CoordinatorNetwork implements ChangeNetwork, AutoCloseable {
     discovery = MeshDiscovery.of(security, mesh.interfaceName());
     discovery.start(null, _ -> {});
     links =
-        new ChangeLinks(new MeshNetwork(mesh, 1), security, mesh.interfaceName(), discovery,
+        new ChangeLinks(
+            new MeshNetwork(mesh, 1),
+            security,
+            mesh.interfaceName(),
+            discovery,
             (from, response) -> {
               var _ = replies.offer(new Reply(from, response));
             });
@@ -98,17 +58,25 @@ final class CoordinatorNetwork implements ChangeNetwork, AutoCloseable {
    * @param committeeFile the mesh key, if any, is beside this file
    * @param interfaceName null for any interface
    */
-  static CoordinatorNetwork open(Committee committee, Path committeeFile, @Nullable String interfaceName)
+  static CoordinatorNetwork open(
+      Committee committee, Path committeeFile, @Nullable String interfaceName)
       throws CommandFailure, InterruptedException {
     MeshSecurity security = MeshSecurity.of(committee, NetworkOptions.meshKeys(committeeFile));
-    boolean needsDiscovery = committee.members().stream().anyMatch(member -> member.endpoint().isAnywhere());
+    boolean needsDiscovery =
+        committee.members().stream().anyMatch(member -> member.endpoint().isAnywhere());
     VertxOptions options =
         new VertxOptions()
             .setEventLoopPoolSize(1)
-            .setFileSystemOptions(new FileSystemOptions().setFileCachingEnabled(false).setClassPathResolvingEnabled(false));
+            .setFileSystemOptions(
+                new FileSystemOptions()
+                    .setFileCachingEnabled(false)
+                    .setClassPathResolvingEnabled(false));
     CoordinatorNetwork network;
     try {
-      network = new CoordinatorNetwork(MeshVertx.open(Vertx.builder().with(options), TransportChoice.AUTO, interfaceName), security);
+      network =
+          new CoordinatorNetwork(
+              MeshVertx.open(Vertx.builder().with(options), TransportChoice.AUTO, interfaceName),
+              security);
     } catch (TransportUnavailableException e) {
       throw CommandFailure.input("TRANSPORT", FailureText.describe(e));
     }
@@ -119,8 +87,11 @@ final class CoordinatorNetwork implements ChangeNetwork, AutoCloseable {
   }
 
   /** Returns the options of an ordinary client on the same network. */
-  static ClientOptions options(Path committeeFile, @Nullable String interfaceName) throws CommandFailure {
-    return ClientOptions.ofThisMachine().withInterface(interfaceName).withMeshKeys(NetworkOptions.meshKeys(committeeFile));
+  static ClientOptions options(Path committeeFile, @Nullable String interfaceName)
+      throws CommandFailure {
+    return ClientOptions.ofThisMachine()
+        .withInterface(interfaceName)
+        .withMeshKeys(NetworkOptions.meshKeys(committeeFile));
   }
 
   @Override
@@ -142,6 +113,11 @@ final class CoordinatorNetwork implements ChangeNetwork, AutoCloseable {
   public void close() {
     links.close();
     discovery.close();
-    mesh.close().toCompletionStage().toCompletableFuture().exceptionally(_ -> null).completeOnTimeout(null, CLOSE_SECONDS, TimeUnit.SECONDS).join();
+    mesh.close()
+        .toCompletionStage()
+        .toCompletableFuture()
+        .exceptionally(_ -> null)
+        .completeOnTimeout(null, CLOSE_SECONDS, TimeUnit.SECONDS)
+        .join();
   }
 }

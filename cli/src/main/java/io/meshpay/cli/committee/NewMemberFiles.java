@@ -1,62 +1,29 @@
 package io.meshpay.cli.committee;
 
-import io.meshpay.authority.change.InvalidChangeException;
 import io.meshpay.authority.change.plan.ChangePlan;
 import io.meshpay.authority.change.plan.ChangePlanJson;
 import io.meshpay.authority.config.AuthorityConfig;
-import io.meshpay.client.command.CommandFailure;
-import io.meshpay.client.command.CommitteeOption;
-import io.meshpay.client.command.Launcher;
-import io.meshpay.client.command.Output;
-import io.meshpay.client.command.NetworkOptions;
-import io.meshpay.client.net.ClientOptions;
+import io.meshpay.gateway.config.GatewayConfig;
+import io.meshpay.mesh.security.MeshKeyFile;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.AuthorityMember;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.CommitteeJson;
 import io.meshpay.protocol.committee.Endpoint;
-import io.meshpay.protocol.committee.GatewayMember;
-import io.meshpay.protocol.committee.Token;
-import io.meshpay.protocol.committee.InvalidLinkException;
-import io.meshpay.protocol.crypto.KeyDocument;
 import io.meshpay.protocol.crypto.SigningKey;
-import io.meshpay.protocol.crypto.SignatureVerifiers;
-import io.meshpay.protocol.error.ExitCode;
-import io.meshpay.protocol.value.PublicKey;
-import io.meshpay.protocol.text.SavedText;
-import io.meshpay.protocol.file.InputFile;
-import io.meshpay.protocol.file.FailureText;
-import io.meshpay.protocol.file.CommitteeUpdater;
 import io.meshpay.protocol.file.DurableFiles;
+import io.meshpay.protocol.text.SavedText;
+import io.meshpay.protocol.value.PublicKey;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HashSet;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.Objects;
-import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
-import picocli.CommandLine.Model.CommandSpec;
-import tools.jackson.databind.node.ObjectNode;
-import tools.jackson.databind.node.ArrayNode;
-import io.meshpay.gateway.config.GatewayConfig;
-import io.meshpay.mesh.security.MeshKeyFile;
-import java.nio.channels.FileChannel;
-import java.nio.file.StandardOpenOption;
 
 /**
  * Writes a self-contained directory for each authority and gateway that a change adds. Such a
@@ -94,11 +61,15 @@ final class NewMemberFiles {
     this.walletPassphrase = walletPassphrase;
   }
 
-  /** Returns the configuration of a member whose directory is beside the committee file, or null. */
+  /**
+   * Returns the configuration of a member whose directory is beside the committee file, or null.
+   */
   static @Nullable AuthorityConfig configBeside(Path committeeFile, String name) {
-    for (Path folder : List.of(committeeFile.resolveSibling(name), committeeFile.resolveSibling("."))) {
+    for (Path folder :
+        List.of(committeeFile.resolveSibling(name), committeeFile.resolveSibling("."))) {
       try {
-        AuthorityConfig config = AuthorityConfig.read(folder.resolve(CommitteeLayout.AUTHORITY_CONFIG));
+        AuthorityConfig config =
+            AuthorityConfig.read(folder.resolve(CommitteeLayout.AUTHORITY_CONFIG));
         if (config.name().equals(name)) {
           return config;
         }
@@ -115,18 +86,27 @@ final class NewMemberFiles {
     for (AuthorityMember member : base.members()) {
       Endpoint endpoint = member.endpoint();
       if (old != null && member.name().equals(name) && endpoint.toString().equals(host)) {
-        return new AuthorityAddresses(endpoint, old.mesh().host(), old.http().host(), old.http().port(), old.mesh().networkInterface());
+        return new AuthorityAddresses(
+            endpoint,
+            old.mesh().host(),
+            old.http().host(),
+            old.http().port(),
+            old.mesh().networkInterface());
       }
     }
     if (!host.matches("\\[::\\](:[0-9]+)?")) {
       AuthorityAddresses place = HostList.parse(List.of(host), defaultPort).places().getFirst();
-      return meshInterface == null ? place
-          : new AuthorityAddresses(place.endpoint(), "::", place.httpHost(), place.httpPort(), meshInterface);
+      return meshInterface == null
+          ? place
+          : new AuthorityAddresses(
+              place.endpoint(), "::", place.httpHost(), place.httpPort(), meshInterface);
     }
     if (meshInterface == null) {
-      throw new IllegalArgumentException(name + " is found by discovery, so it needs a mesh interface: give --interface");
+      throw new IllegalArgumentException(
+          name + " is found by discovery, so it needs a mesh interface: give --interface");
     }
-    return AuthorityAddresses.inMesh(meshInterface, host.endsWith("]") ? defaultPort : Endpoint.parse(host).port());
+    return AuthorityAddresses.inMesh(
+        meshInterface, host.endsWith("]") ? defaultPort : Endpoint.parse(host).port());
   }
 
   /**
@@ -134,7 +114,8 @@ final class NewMemberFiles {
    *
    * @param ownKey the key that the authority's operator holds; null to generate one
    */
-  PublicKey writeAuthority(String name, AuthorityAddresses place, @Nullable PublicKey ownKey) throws IOException {
+  PublicKey writeAuthority(String name, AuthorityAddresses place, @Nullable PublicKey ownKey)
+      throws IOException {
     Path folder = createFolder(name);
     CommitteeLayout publicFiles = new CommitteeLayout(folder);
     Path keyFile = folder.resolve(CommitteeLayout.AUTHORITY_KEY);
@@ -166,7 +147,11 @@ final class NewMemberFiles {
   PublicKey writeGateway(String name, int index) throws IOException {
     Path folder = createFolder(name);
     // As in "committee create", gateways that share a machine get consecutive HTTP ports.
-    CommitteeCreator.writeGateway(folder, new CommitteeLayout(folder).committee(), GatewayConfig.Http.PORT_DEFAULT + index, meshInterface);
+    CommitteeCreator.writeGateway(
+        folder,
+        new CommitteeLayout(folder).committee(),
+        GatewayConfig.Http.PORT_DEFAULT + index,
+        meshInterface);
     Path file = folder.resolve(CommitteeLayout.GATEWAY_WALLET);
     try {
       PublicKey key = CommitteeCreator.writeWallet(file, walletPassphrase);

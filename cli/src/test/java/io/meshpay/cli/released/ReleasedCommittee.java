@@ -1,17 +1,17 @@
 package io.meshpay.cli.released;
 
-import io.meshpay.cli.cluster.LocalCluster;
-import io.meshpay.cli.cluster.LocalAuthority;
-import io.meshpay.protocol.console.Progress;
 import io.meshpay.authority.Authority;
 import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.cli.cluster.GatewayProcess;
 import io.meshpay.cli.cluster.LauncherEnvironment;
+import io.meshpay.cli.cluster.LocalAuthority;
+import io.meshpay.cli.cluster.LocalCluster;
 import io.meshpay.client.committee.CommitteeFile;
 import io.meshpay.mesh.FreePorts;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Endpoint;
+import io.meshpay.protocol.console.Progress;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -122,7 +122,8 @@ final class ReleasedCommittee {
     List<LocalAuthority> members = new ArrayList<>();
     for (int i = 1; i <= AUTHORITIES; i++) {
       AuthorityConfig config = AuthorityConfig.read(config(i));
-      members.add(new LocalAuthority(config.name(), config(i), config.http().host(), config.http().port()));
+      members.add(
+          new LocalAuthority(config.name(), config(i), config.http().host(), config.http().port()));
     }
     return LocalCluster.start(members, file("logs"), Progress.onStderr());
   }

@@ -1,79 +1,26 @@
 package io.meshpay.cli.released;
 
-import io.meshpay.authority.change.InvalidChangeException;
-import io.meshpay.authority.change.plan.ChangePlan;
-import io.meshpay.authority.change.plan.ChangePlanJson;
-import io.meshpay.authority.config.AuthorityConfig;
-import io.meshpay.client.command.CommandFailure;
-import io.meshpay.client.command.CommitteeOption;
-import io.meshpay.client.command.Launcher;
-import io.meshpay.client.command.Output;
-import io.meshpay.client.command.NetworkOptions;
-import io.meshpay.client.net.ClientOptions;
-import io.meshpay.node.run.OperatorException;
-import io.meshpay.protocol.committee.AuthorityMember;
-import io.meshpay.protocol.committee.Committee;
-import io.meshpay.protocol.committee.CommitteeJson;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.meshpay.cli.CommandRun;
+import io.meshpay.cli.cluster.GatewayProcess;
+import io.meshpay.cli.cluster.LocalCluster;
+import io.meshpay.cli.released.ReleasedCommittee.Running;
+import io.meshpay.mesh.FreePorts;
 import io.meshpay.protocol.committee.Endpoint;
-import io.meshpay.protocol.committee.GatewayMember;
-import io.meshpay.protocol.committee.Token;
-import io.meshpay.protocol.committee.InvalidLinkException;
-import io.meshpay.protocol.crypto.KeyDocument;
-import io.meshpay.protocol.crypto.SigningKey;
-import io.meshpay.protocol.crypto.SignatureVerifiers;
-import io.meshpay.protocol.error.ExitCode;
-import io.meshpay.protocol.value.PublicKey;
-import io.meshpay.protocol.text.SavedText;
-import io.meshpay.protocol.file.InputFile;
-import io.meshpay.protocol.file.FailureText;
-import io.meshpay.protocol.file.CommitteeUpdater;
-import io.meshpay.protocol.file.DurableFiles;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import io.meshpay.protocol.file.CommitteeReader;
+import io.meshpay.testing.Await;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HashSet;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.Objects;
-import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
-import picocli.CommandLine.Model.CommandSpec;
-import tools.jackson.databind.node.ObjectNode;
-import tools.jackson.databind.node.ArrayNode;
-import io.meshpay.cli.CommandRun;
-import io.meshpay.testing.Await;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
-import io.meshpay.protocol.console.Progress;
-import io.meshpay.protocol.file.CommitteeReader;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
-import static org.junit.jupiter.api.Assertions.assertNull;
-import io.meshpay.cli.cluster.LocalCluster;
-import io.meshpay.cli.cluster.GatewayProcess;
-import io.meshpay.mesh.FreePorts;
-import io.meshpay.cli.released.ReleasedCommittee.Running;
 
 /** Changes the committees that released versions created. Their READMEs list the values. */
 final class ReleasedCommitteeChangeIT {
@@ -83,29 +30,59 @@ final class ReleasedCommitteeChangeIT {
   @Test
   void revokesAGatewayAndAddsAToken() throws Exception {
     committee = ReleasedCommittee.unpack("a68d1f16", folder);
-    Path oldFile = Files.copy(committee.file("committee.json"), folder.resolve("old-committee.json"));
+    Path oldFile =
+        Files.copy(committee.file("committee.json"), folder.resolve("old-committee.json"));
     Endpoint endpoint = new Endpoint("127.0.0.1", FreePorts.onLoopback(1).getFirst());
     try (LocalCluster _ = committee.startProcesses()) {
-      change("--revoke-gateway", "gateway-1", "--add-gateway", "gateway-2=" + endpoint, "--add-token", "PTS:0");
+      change(
+          "--revoke-gateway",
+          "gateway-1",
+          "--add-gateway",
+          "gateway-2=" + endpoint,
+          "--add-token",
+          "PTS:0");
 
-      JsonNode first = run("wallet balance", "--wallet", path("wallets/0001.wallet"), "--committee", oldFile);
+      JsonNode first =
+          run("wallet balance", "--wallet", path("wallets/0001.wallet"), "--committee", oldFile);
       String address = first.path("address").asString();
       assertBalance("0001", "EUR", "110.00", "0.00");
       assertBalance("0002", "EUR", "110.00", "0.00");
       assertBalance("0003", "EUR", "70.00", "0.00");
       assertBalance("0004", "EUR", "60.00", "40.00");
 
-      CommandRun revoked = command("gateway credit", "--config", path("gateway-1/gateway.toml"), "--to", address, "--amount", "5", "--id", "late");
+      CommandRun revoked =
+          command(
+              "gateway credit",
+              "--config",
+              path("gateway-1/gateway.toml"),
+              "--to",
+              address,
+              "--amount",
+              "5",
+              "--id",
+              "late");
       assertNotEquals(0, revoked.exitCode());
       assertTrue(revoked.err().contains("revoked"), revoked.err());
       assertBalance("0001", "EUR", "110.00", "0.00");
 
       Path config = path("change/gateway-2/gateway.toml");
-      run("gateway credit", "--config", config, "--to", address, "--amount", "7", "--token", "PTS", "--id", "points");
+      run(
+          "gateway credit",
+          "--config",
+          config,
+          "--to",
+          address,
+          "--amount",
+          "7",
+          "--token",
+          "PTS",
+          "--id",
+          "points");
       assertBalance("0001", "PTS", "7", "0");
 
       // The withdrawal was certified in the old epoch, and may have expired by today's clock.
-      Files.writeString(config, Files.readString(config).replaceFirst("(?m)^port = 75\\d\\d", "port = 0"));
+      Files.writeString(
+          config, Files.readString(config).replaceFirst("(?m)^port = 75\\d\\d", "port = 0"));
       GatewayProcess gateway = new GatewayProcess("gateway-2", endpoint, config, folder);
       try {
         gateway.awaitReady();
@@ -117,8 +94,10 @@ final class ReleasedCommitteeChangeIT {
 
       wallet("pay", "0002", "--to", address, "--amount", "1.00", "--token", "EUR");
       assertBalance("0001", "EUR", "111.00", "0.00");
-      List<String> history = wallet("history", "0001", "--from-committee", "--all").findValuesAsString("amount");
-      assertEquals(List.of("1.00", "12.50", "2.50", "20.00", "7"), history.stream().sorted().toList());
+      List<String> history =
+          wallet("history", "0001", "--from-committee", "--all").findValuesAsString("amount");
+      assertEquals(
+          List.of("1.00", "12.50", "2.50", "20.00", "7"), history.stream().sorted().toList());
       run("wallet verify", "--committee", path("committee.json"), "--receipt", path("receipt-1"));
     }
     auditAll();
@@ -139,37 +118,72 @@ final class ReleasedCommitteeChangeIT {
   private void change(Object... edits) throws Exception {
     Object[] where = {"--committee", path("committee.json"), "--dir", path("change")};
     run("committee change plan", Stream.concat(Stream.of(where), Stream.of(edits)).toArray());
-    assertEquals(1, command("committee change apply", "--dir", path("change"), "--yes").exitCode(), "nobody has approved");
-    assertEquals("stable", run("committee change status", "--dir", path("change")).path("status").asString());
+    assertEquals(
+        1,
+        command("committee change apply", "--dir", path("change"), "--yes").exitCode(),
+        "nobody has approved");
+    assertEquals(
+        "stable",
+        run("committee change status", "--dir", path("change")).path("status").asString());
     Path passphrase = path("authority-passphrase");
     for (int number = 1; number <= 4; number++) {
-      List<Object> words = new ArrayList<>(List.of("--plan", path("change/plan.json"), "--config", path("authority-" + number + "/authority.toml"), "--yes"));
+      List<Object> words =
+          new ArrayList<>(
+              List.of(
+                  "--plan",
+                  path("change/plan.json"),
+                  "--config",
+                  path("authority-" + number + "/authority.toml"),
+                  "--yes"));
       if (Files.exists(passphrase)) {
         words.addAll(List.of("--passphrase-file", passphrase));
       }
       run("committee change approve", words.toArray());
     }
-    Await.until(() -> command("committee change apply", "--dir", path("change"), "--dry-run").exitCode() == 0);
+    Await.until(
+        () ->
+            command("committee change apply", "--dir", path("change"), "--dry-run").exitCode()
+                == 0);
     for (int repetition = 0; repetition < 2; repetition++) {
-      assertEquals("2", run("committee change apply", "--dir", path("change"), "--yes").path("epoch").asString());
+      assertEquals(
+          "2",
+          run("committee change apply", "--dir", path("change"), "--yes").path("epoch").asString());
     }
-    Await.until(() -> command("committee status", "--committee", path("change/committee.json")).exitCode() == 0);
+    Await.until(
+        () ->
+            command("committee status", "--committee", path("change/committee.json")).exitCode()
+                == 0);
   }
 
   private void auditAll() {
     for (int number = 1; number <= 4; number++) {
-      run("audit verify", "--data", path("authority-" + number + "/data"), "--committee", path("committee.json"));
+      run(
+          "audit verify",
+          "--data",
+          path("authority-" + number + "/data"),
+          "--committee",
+          path("committee.json"));
     }
   }
 
   private void assertBalance(String wallet, String token, String amount, String locked) {
     JsonNode balances = wallet("balance", wallet).path("balances");
-    JsonNode balance = balances.valueStream().filter(each -> each.path("token").asString().equals(token)).findFirst().orElseThrow();
-    assertEquals(List.of(amount, locked), List.of(balance.path("amount").asString(), balance.path("locked").asString()), wallet);
+    JsonNode balance =
+        balances
+            .valueStream()
+            .filter(each -> each.path("token").asString().equals(token))
+            .findFirst()
+            .orElseThrow();
+    assertEquals(
+        List.of(amount, locked),
+        List.of(balance.path("amount").asString(), balance.path("locked").asString()),
+        wallet);
   }
 
   private JsonNode wallet(String command, String name, Object... more) {
-    Object[] files = {"--wallet", path("wallets/" + name + ".wallet"), "--committee", path("committee.json")};
+    Object[] files = {
+      "--wallet", path("wallets/" + name + ".wallet"), "--committee", path("committee.json")
+    };
     return run("wallet " + command, Stream.concat(Stream.of(files), Stream.of(more)).toArray());
   }
 
@@ -180,7 +194,11 @@ final class ReleasedCommitteeChangeIT {
   }
 
   private static CommandRun command(String command, Object... options) {
-    return CommandRun.of(Stream.concat(Stream.of((command + " --json").split(" ")), Stream.of(options).map(Object::toString)).toArray(String[]::new));
+    return CommandRun.of(
+        Stream.concat(
+                Stream.of((command + " --json").split(" ")),
+                Stream.of(options).map(Object::toString))
+            .toArray(String[]::new));
   }
 
   private Path path(String name) {

@@ -1,6 +1,5 @@
 package io.meshpay.load.flow;
 
-import java.time.Duration;
 import io.meshpay.client.net.ClientOptions;
 import io.meshpay.client.net.NoTransportException;
 import io.meshpay.load.engine.LoadEngine;
@@ -18,6 +17,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -185,7 +185,10 @@ public final class PaymentFlowLoad implements AutoCloseable {
     }
   }
 
-  /** Sets how long a payment may take before it counts as failed; by default, as long as in a wallet. */
+  /**
+   * Sets how long a payment may take before it counts as failed; by default, as long as in a
+   * wallet.
+   */
   public void setPaymentTimeout(Duration timeout) {
     clients.setPaymentTimeout(TimeUnit.MICROSECONDS.convert(timeout));
   }

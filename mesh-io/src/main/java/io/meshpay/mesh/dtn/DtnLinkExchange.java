@@ -44,16 +44,20 @@ final class DtnLinkExchange<N> {
    *
    * @param verifier null if this node only serves links
    */
-  DtnLinkExchange(Committee committee, @Nullable SignatureVerifier verifier, NeighbourSender<N> sender) {
+  DtnLinkExchange(
+      Committee committee, @Nullable SignatureVerifier verifier, NeighbourSender<N> sender) {
     this.committee = committee;
     this.verifier = verifier;
     this.sender = sender;
   }
 
-  /** Handles an untrusted message, and returns the verified next committee if it completes a link. */
+  /**
+   * Handles an untrusted message, and returns the verified next committee if it completes a link.
+   */
   @Nullable Committee onMessage(N from, Message message, long nowMicros) {
     switch (message) {
-      case CarriedList list when list.epoch() != committee.epoch() -> onOtherEpoch(from, list.epoch(), nowMicros);
+      case CarriedList list when list.epoch() != committee.epoch() ->
+          onOtherEpoch(from, list.epoch(), nowMicros);
       case LinkRequest request -> sender.send(from, LinkResponse.of(committee.chain(), request));
       case LinkResponse response -> {
         return onChunk(from, response);
@@ -74,7 +78,9 @@ final class DtnLinkExchange<N> {
     if (epoch < committee.epoch()) {
       sender.send(from, new CarriedList(committee.epoch(), List.of(), List.of(), List.of()));
     } else if (verifier != null) {
-      sender.send(from, downloads.computeIfAbsent(from, _ -> new LinkDownload(committee.epoch())).nextRequest(0));
+      sender.send(
+          from,
+          downloads.computeIfAbsent(from, _ -> new LinkDownload(committee.epoch())).nextRequest(0));
     }
   }
 
@@ -90,7 +96,10 @@ final class DtnLinkExchange<N> {
       case COMPLETE -> {
         downloads.remove(from);
         try {
-          return committee.chain().extend(CommitteeLink.parse(download.bytes()), verifier).current();
+          return committee
+              .chain()
+              .extend(CommitteeLink.parse(download.bytes()), verifier)
+              .current();
         } catch (InvalidLinkException forged) {
           return null;
         }

@@ -1,12 +1,12 @@
 package io.meshpay.mesh.dtn;
 
-import io.meshpay.protocol.certificate.CertificateCheck;
-import io.meshpay.protocol.crypto.SignatureVerifiers;
-import io.meshpay.protocol.message.LinkRequest;
 import io.meshpay.mesh.security.GroupCipher;
 import io.meshpay.protocol.buffer.Buffers;
+import io.meshpay.protocol.certificate.CertificateCheck;
 import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.crypto.SignatureVerifiers;
 import io.meshpay.protocol.layout.MalformedMessageException;
+import io.meshpay.protocol.message.LinkRequest;
 import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.message.MessageCodec;
 import java.io.IOException;
@@ -77,7 +77,10 @@ public final class DtnService implements AutoCloseable {
   private long offerAtMicros = Long.MAX_VALUE;
 
   private DtnService(
-      Dependencies dependencies, DtnSocketConfig config, boolean isFollowing, Consumer<DtnPayment> onChange) {
+      Dependencies dependencies,
+      DtnSocketConfig config,
+      boolean isFollowing,
+      Consumer<DtnPayment> onChange) {
     this.dependencies = dependencies;
     this.config = config;
     this.isFollowing = isFollowing;
@@ -101,7 +104,8 @@ public final class DtnService implements AutoCloseable {
   }
 
   private DtnLinkExchange<InetSocketAddress> newLinkExchange() {
-    return new DtnLinkExchange<>(committee, isFollowing ? SignatureVerifiers.ready() : null, this::send);
+    return new DtnLinkExchange<>(
+        committee, isFollowing ? SignatureVerifiers.ready() : null, this::send);
   }
 
   /**
@@ -115,7 +119,8 @@ public final class DtnService implements AutoCloseable {
   }
 
   /** Like {@link #open}, but moves to the later committees that neighbours prove. */
-  public static DtnService openFollowing(Dependencies dependencies, DtnSocketConfig config, Consumer<DtnPayment> onChange) {
+  public static DtnService openFollowing(
+      Dependencies dependencies, DtnSocketConfig config, Consumer<DtnPayment> onChange) {
     return new DtnService(dependencies, config, /* isFollowing= */ true, onChange).start();
   }
 
@@ -225,7 +230,10 @@ public final class DtnService implements AutoCloseable {
       Message message = MessageCodec.decode(Buffers.of(frame), 0, frame.length);
       node.onMessage(from, message, nowMicros());
       // A link is far larger than its request, so it goes only to neighbours, not to any address.
-      Committee next = near.contains(from) || !(message instanceof LinkRequest) ? links.onMessage(from, message, nowMicros()) : null;
+      Committee next =
+          near.contains(from) || !(message instanceof LinkRequest)
+              ? links.onMessage(from, message, nowMicros())
+              : null;
       if (next != null) {
         moveTo(next);
       }
@@ -236,7 +244,8 @@ public final class DtnService implements AutoCloseable {
 
   private void moveTo(Committee next) {
     if (next.members().size() > DtnNode.AUTHORITIES_MAX) {
-      LOG.warn("store-and-forward cannot follow to epoch {}: it has too many authorities", next.epoch());
+      LOG.warn(
+          "store-and-forward cannot follow to epoch {}: it has too many authorities", next.epoch());
       return;
     }
     committee = next;

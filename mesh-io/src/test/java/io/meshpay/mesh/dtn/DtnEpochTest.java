@@ -31,9 +31,12 @@ final class DtnEpochTest {
     TransferOrder order = first.order(TestCommittee.key(1), TestCommittee.key(2).publicKey(), 5, 0);
     Queue<TransferOrder> relayed = new ConcurrentLinkedQueue<>();
     try (DtnService payer = open(first, ports.get(0), ports.get(1), _ -> {})) {
-      payer.execute(node -> node.addVote(node.add(order, DtnService.nowMicros()), first.vote(0, order.digest())));
+      payer.execute(
+          node ->
+              node.addVote(node.add(order, DtnService.nowMicros()), first.vote(0, order.digest())));
       Await.until(() -> payer.payments() == 1);
-      try (DtnService _ = open(third, ports.get(1), ports.get(0), payment -> relayed.add(payment.order()))) {
+      try (DtnService _ =
+          open(third, ports.get(1), ports.get(0), payment -> relayed.add(payment.order()))) {
         Await.until(() -> !relayed.isEmpty());
       }
       assertEquals(third.committee(), payer.committee());
@@ -44,19 +47,28 @@ final class DtnEpochTest {
   @Test
   void ignoresALinkOfAnotherLedgerAndLimitsDownloads() {
     List<Message> sent = new ArrayList<>();
-    DtnLinkExchange<String> links = new DtnLinkExchange<>(first.committee(), SignatureVerifiers.ready(), (_, message) -> sent.add(message));
+    DtnLinkExchange<String> links =
+        new DtnLinkExchange<>(
+            first.committee(), SignatureVerifiers.ready(), (_, message) -> sent.add(message));
     Committee foreign = first.withEpochs().next().committee();
     CarriedList hint = new CarriedList(2, List.of(), List.of(), List.of());
 
     assertNull(links.onMessage("neighbour", hint, 0));
-    assertNull(links.onMessage("neighbour", LinkResponse.of(foreign.chain(), (LinkRequest) sent.getFirst()), 1));
+    assertNull(
+        links.onMessage(
+            "neighbour", LinkResponse.of(foreign.chain(), (LinkRequest) sent.getFirst()), 1));
     assertNull(links.onMessage("neighbour", hint, 2));
     assertEquals(1, sent.size());
   }
 
-  private static DtnService open(TestCommittee committee, int port, int neighbourPort, Consumer<DtnPayment> onChange) {
+  private static DtnService open(
+      TestCommittee committee, int port, int neighbourPort, Consumer<DtnPayment> onChange) {
     return DtnService.openFollowing(
-        new DtnService.Dependencies(committee.committee(), null, DtnSignatureCheck.of(committee.certificateCheck()), DtnSettings.DEFAULT),
+        new DtnService.Dependencies(
+            committee.committee(),
+            null,
+            DtnSignatureCheck.of(committee.certificateCheck()),
+            DtnSettings.DEFAULT),
         new DtnSocketConfig(null, port, List.of(new InetSocketAddress("127.0.0.1", neighbourPort))),
         onChange);
   }
