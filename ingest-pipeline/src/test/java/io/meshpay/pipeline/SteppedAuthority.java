@@ -8,8 +8,10 @@ import io.meshpay.protocol.crypto.AccountKeys;
 import io.meshpay.protocol.crypto.SignatureVerifiers;
 import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.message.MessageCodec;
+import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.transport.FrameReceiver;
 import io.meshpay.state.disk.SimulatedDisk;
+import io.meshpay.state.epoch.EpochState;
 import io.meshpay.state.journal.format.JournalIdentity;
 import io.meshpay.state.journal.write.Journal;
 import io.meshpay.state.journal.write.JournalEnvironment;
@@ -24,6 +26,7 @@ import io.meshpay.state.store.AccountStore;
 import io.meshpay.state.store.HeapAccountStore;
 import io.meshpay.testing.TestCommittee;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.ThreadFactory;
@@ -40,24 +43,55 @@ final class SteppedAuthority {
   private static final int PAYERS = 4;
   private static final long FUNDS = 1000;
 
-  final TestCommittee committee = TestCommittee.of(1, 1, 1, 1);
+  final TestCommittee committee;
+  final Pipeline pipeline;
+  private final List<Order> carried;
+  private final SnapshotStore snapshots;
+  private final AccountStore store;
+  private final Ledger ledger;
   final SimulatedDisk disk;
-  private final JournalIdentity identity = TempJournalDirectory.identity(committee);
-  private final TokenSet tokens = TokenSet.of(TestCommittee.USD);
+  private final JournalIdentity identity;
+
   private final SplittableRandom random;
   private final RecordingLink link = new RecordingLink(MESSAGE_BYTES_MAX);
   private final SteppingDriver driver;
   private final FrameReceiver receiver;
 
   SteppedAuthority(SplittableRandom random) throws IOException {
-    this(new SimulatedDisk(random.split()), random);
+    this(TestCommittee.of(1, 1, 1, 1), List.of(), random);
   }
 
-  private SteppedAuthority(SimulatedDisk disk, SplittableRandom random) throws IOException {
+  /** Starts an epoch in which every payer still has the opening balance. */
+  SteppedAuthority(TestCommittee committee, List<Order> carried, SplittableRandom random)
+      throws IOException {
+    this(
+        committee,
+        carried,
+        new SimulatedDisk(random.split()),
+        new SnapshotStore(
+            new SimulatedDisk(random.split()), TempJournalDirectory.identity(committee)),
+        random);
+  }
+
+  private SteppedAuthority(
+      TestCommittee committee,
+      List<Order> carried,
+      SimulatedDisk disk,
+      SnapshotStore snapshots,
+      SplittableRandom random)
+      throws IOException {
+    this.committee = committee;
+    this.carried = carried;
+    this.snapshots = snapshots;
+    identity = TempJournalDirectory.identity(committee);
     this.disk = disk;
     this.random = random;
     AtomicReference<SteppingDriver> made = new AtomicReference<>();
-    Pipeline pipeline = pipeline(journal(), made);
+    Journal journal = journal();
+    StateRebuilder.RebuiltState state = rebuild(journal.position());
+    store = state.store();
+    ledger = state.ledger();
+    pipeline = pipeline(journal, made);
     driver = requireNonNull(made.get());
     receiver = pipeline.receiver(Map.of());
     pipeline.start();
@@ -66,7 +100,17 @@ final class SteppedAuthority {
 
   /** Restarts the authority from the contents of its disk. */
   SteppedAuthority restart() throws IOException {
-    return new SteppedAuthority(disk, random);
+    return new SteppedAuthority(committee, carried, disk, snapshots, random);
+  }
+
+  /** Writes a snapshot, from which the next restart begins. */
+  void snapshot() throws IOException {
+    var _ = snapshots.write(store, ledger.journalPosition(), StateRebuilder.digestOf(ledger));
+  }
+
+  /** Returns the ledger, for reading between steps. */
+  Ledger ledger() {
+    return ledger;
   }
 
   private Journal journal() throws IOException {
@@ -91,7 +135,7 @@ final class SteppedAuthority {
     return new Pipeline(
         new AuthorityIdentity(committee.committee(), 0, committee.memberKey(0)),
         SignatureVerifiers.best(),
-        new PipelineState(rebuild(journal.position()), journal, new AccountView(tokens)),
+        new PipelineState(ledger, journal, new AccountView(TokenSet.of(committee.committee()))),
         new PipelineLimits(16, MESSAGE_BYTES_MAX, 4, 2, random.nextBoolean(), 0),
         new PipelineRuntime(
             () -> TestCommittee.NOW_MICROS,
@@ -105,30 +149,36 @@ final class SteppedAuthority {
         new FailureListeners(broken -> {}, failure -> {}));
   }
 
-  private Ledger rebuild(long position) throws IOException {
-    SnapshotStore none = new SnapshotStore(new SimulatedDisk(random.split()), identity);
+  private StateRebuilder.RebuiltState rebuild(long position) throws IOException {
     StateRebuilder rebuild =
-        new StateRebuilder(disk, identity, none, this::ledger, () -> this::credit);
-    return rebuild
-        .rebuildAt(position, () -> new HeapAccountStore(100), new SilentProgress())
-        .ledger();
+        new StateRebuilder(disk, identity, snapshots, this::open, () -> this::credit);
+    return rebuild.rebuildAt(position, () -> new HeapAccountStore(100), new SilentProgress());
   }
 
-  private Ledger ledger(AccountStore store) {
-    return new Ledger(store, tokens, AccountKeys::isAcceptable);
+  private Ledger open(AccountStore filled) {
+    return Ledger.open(
+        filled, committee.committee(), carried, AccountKeys::isAcceptable, random::nextLong);
   }
 
-  private void credit(AccountStore store) {
+  private void credit(AccountStore empty) {
+    Ledger previous =
+        new Ledger(
+            new HeapAccountStore(100), TokenSet.of(TestCommittee.USD), AccountKeys::isAcceptable);
     for (int payer = 0; payer < PAYERS; payer++) {
       UnsafeBuffer key = new UnsafeBuffer(TestCommittee.key(payer).publicKey().toBytes());
-      ledger(store).credit(key, 0, TestCommittee.USD, FUNDS);
+      previous.credit(key, 0, TestCommittee.USD, FUNDS);
     }
+    EpochState.export(previous).importInto(empty, committee.committee(), carried);
   }
 
   void receive(Message message) {
+    receive(receiver, message);
+  }
+
+  void receive(FrameReceiver through, Message message) {
     ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
     int length = MessageCodec.encode(message, buffer, 0);
-    receiver.onFrame(link, buffer, 0, length);
+    through.onFrame(link, buffer, 0, length);
   }
 
   /** Runs a randomly chosen stage group on its waiting requests. */

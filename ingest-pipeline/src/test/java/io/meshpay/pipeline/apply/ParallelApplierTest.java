@@ -11,12 +11,14 @@ import io.meshpay.pipeline.metrics.PipelineTimings;
 import io.meshpay.pipeline.request.RequestKind;
 import io.meshpay.pipeline.request.Slot;
 import io.meshpay.protocol.error.ErrorCode;
+import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.sbe.AccountInfoRequestDecoder;
 import io.meshpay.protocol.sbe.MessageHeaderDecoder;
 import io.meshpay.protocol.sbe.TransferOrderEncoder;
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.protocol.value.Signature;
 import io.meshpay.state.journal.write.Journal;
 import io.meshpay.state.rules.AccountView;
 import io.meshpay.state.rules.Ledger;
@@ -47,10 +49,12 @@ final class ParallelApplierTest {
   /** An apply stage with its own ledger, whose account cache is small enough to cause evictions. */
   private static final class Stage implements AutoCloseable {
     final Ledger ledger =
-        new Ledger(
+        Ledger.open(
             new WriteBackAccountStore(new HeapAccountStore(KNOWN + 60), 512),
-            TOKENS,
-            (key, offset) -> true);
+            TestCommittee.of(1).withEpochs().committee(),
+            List.of(),
+            (key, offset) -> true,
+            () -> 7);
     final Set<Thread> threads = ConcurrentHashMap.newKeySet();
     final PipelineCounters counters = new PipelineCounters();
     private final TempJournalDirectory folder = new TempJournalDirectory(UnaryOperator.identity());
@@ -187,6 +191,52 @@ final class ParallelApplierTest {
 
   private static int account(Random random) {
     return random.nextInt(random.nextInt(20) == 0 ? 3 : ACCOUNTS);
+  }
+
+  /** Returns a vote request or certificate for a thaw that lists a transfer and a rival of it. */
+  private static Sent thaw(RequestKind kind, Sent transfer) {
+    TransferOrder listed = TransferOrder.read(transfer.message(), 0);
+    byte[] signature = new byte[Signature.BYTES];
+    Arrays.fill(signature, (byte) 1);
+    List<TransferOrder> orders = List.of(listed, listed.withSignature(Signature.of(signature)));
+    ThawOrder thaw =
+        new ThawOrder(listed.sender(), listed.sequenceNumber() + 1, orders, listed.signature());
+    return new Sent(kind, new UnsafeBuffer(thaw.toBytes()), false);
+  }
+
+  private static Sent transfer(RequestKind kind, int sender, int amount) {
+    UnsafeBuffer order = new UnsafeBuffer(new byte[TransferOrder.BYTES]);
+    new TransferOrderEncoder().wrap(order, 0).token(1).amount(amount);
+    order.putBytes(TransferOrderEncoder.senderEncodingOffset(), key(sender), 0, PublicKey.BYTES);
+    order.putBytes(
+        TransferOrderEncoder.recipientEncodingOffset(), key(sender + 2), 0, PublicKey.BYTES);
+    return new Sent(kind, order, false);
+  }
+
+  /** Workers must respect a vote for a thaw, and must leave the fingerprints that thaws need. */
+  @Test
+  void thawsSeeTheSameStateAfterParallelBatches() {
+    try (Stage alone = new Stage(0);
+        Stage helped = new Stage(2)) {
+      List<Sent> thawVotes = new ArrayList<>();
+      List<Sent> votes = new ArrayList<>();
+      List<Sent> executions = new ArrayList<>();
+      List<Sent> thaws = new ArrayList<>();
+      for (int sender = 0; sender < 200; sender += 4) {
+        Sent listed = transfer(RequestKind.CONFIRMATION, sender, 5);
+        if (sender < 40) {
+          thawVotes.add(thaw(RequestKind.THAW, listed));
+        }
+        votes.add(transfer(RequestKind.TRANSFER, sender, sender % 8 == 0 ? 5 : 6));
+        executions.add(listed);
+        thaws.add(thaw(RequestKind.THAW_CONFIRMATION, listed));
+      }
+      for (List<Sent> batch : List.of(thawVotes, votes, executions, thaws)) {
+        assertEquals(alone.apply(batch), helped.apply(batch));
+      }
+      assertEquals(10 + 45, helped.counters.votes());
+      assertEquals(2 * 50, helped.counters.executions());
+    }
   }
 
   @Test

@@ -68,7 +68,7 @@ final class FrameRoutingTableTest {
         }
       }
     }
-    assertEquals(41, kinds.size(), () -> "messages of the protocol: " + kinds);
+    assertEquals(40, kinds.size(), () -> "messages of the protocol: " + kinds);
   }
 
   private static FrameDestination destination(Message message) {

@@ -8,7 +8,6 @@ import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.order.OrderRules;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.sbe.OrderKind;
-import io.meshpay.protocol.sbe.Outcome;
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.state.rules.AccountKeyCheck;
@@ -30,6 +29,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.function.Consumer;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.Collectors;
@@ -265,45 +265,36 @@ public final class EpochState {
 
   /**
    * Returns this state with other receipts of the same effect. Honest members can hold different
-   * receipts of one rank, which no further delivery would make equal. An amendment is ignored
-   * unless this state has a receipt of the same rank for the same order, so no balance changes. The
-   * caller verifies the receipts' signatures.
+   * receipts of one rank, which no further delivery would make equal. An amendment is ignored if
+   * this state has a receipt of another rank or order, or if the withdrawal has not ended here. No
+   * balance changes. The caller verifies the receipts' signatures, and that the committee has each
+   * token.
    */
   public EpochState amended(List<Amendment> amendments) {
-    byte[] amended = null;
-    for (Amendment amendment : amendments) {
-      int index = indexOfEnded(amendment.receipt().account(), amendment.receipt().sequenceNumber());
-      if (index < 0) {
-        continue;
-      }
-      int offset = endedOffset + index * StateFormat.ENDED_BYTES;
-      EndedWithdrawal own =
-          StateFormat.readEnded(StateFormat.at(amended == null ? bytes : amended, offset));
-      EndedWithdrawal replacement = amend(own, amendment);
-      if (!replacement.equals(own)) {
-        amended = amended == null ? bytes.clone() : amended;
-        StateFormat.putEnded(StateFormat.at(amended, offset), replacement);
-      }
-    }
-    return amended == null
-        ? this
-        : new EpochState(amended, accountOffsets, endedOffset, endedCount, carried);
+    NavigableMap<Settlement, EndedWithdrawal> changed = AmendmentRules.changes(this, amendments);
+    return changed.isEmpty() ? this : withEnded(changed);
   }
 
-  private static EndedWithdrawal amend(EndedWithdrawal own, Amendment amendment) {
-    Settlement receipt = amendment.receipt().withRequestId(0);
-    if (receipt.contradicts(own.receipt())
-        || !receipt.orderDigest().equals(own.receipt().orderDigest())
-        || receipt.gateway() >= Committee.GATEWAYS_MAX) {
-      return own;
+  /** Returns a copy with these ended withdrawals, which replace those of the same number. */
+  private EpochState withEnded(NavigableMap<Settlement, EndedWithdrawal> changed) {
+    int added =
+        (int)
+            changed.keySet().stream()
+                .filter(key -> indexOfEnded(key.account(), key.sequenceNumber()) < 0)
+                .count();
+    byte[] copy = new byte[Math.addExact(bytes.length, added * StateFormat.ENDED_BYTES)];
+    ByteBuffer into = StateFormat.at(copy, 0).put(bytes, 0, endedOffset);
+    into.putInt(StateFormat.ENDED_COUNT_OFFSET, endedCount + added);
+    for (int i = 0; i < endedCount; i++) {
+      EndedWithdrawal own = endedAt(i);
+      Map<Settlement, EndedWithdrawal> due = changed.headMap(own.receipt(), true);
+      due.putIfAbsent(own.receipt(), own);
+      due.values().forEach(ended -> StateFormat.putEnded(into, ended));
+      due.clear();
     }
-    // Two different SETTLED receipts of one gateway may stand for two payouts.
-    boolean isSettledTwice = receipt.outcome() == Outcome.SETTLED && !receipt.equals(own.receipt());
-    return new EndedWithdrawal(
-        receipt,
-        own.token(),
-        own.amount(),
-        own.contested() || amendment.contested() || isSettledTwice);
+    changed.values().forEach(ended -> StateFormat.putEnded(into, ended));
+    into.put(bytes, bytes.length - into.remaining(), into.remaining());
+    return new EpochState(copy, accountOffsets, endedOffset, endedCount + added, carried);
   }
 
   /** Returns the first {@code max} differences of each kind between this state and another. */

@@ -37,6 +37,7 @@ final class StateFormat {
   /** {@code MPSTATE} and the version. */
   static final long MAGIC = 0x0145_5441_5453_504dL;
 
+  static final int ENDED_COUNT_OFFSET = Long.BYTES + Integer.BYTES;
   static final int HEADER_BYTES = Long.BYTES + 3 * Integer.BYTES;
   static final int ACCOUNT_BYTES_MIN = PublicKey.BYTES + 2;
   static final int ENDED_BYTES = Settlement.BLOCK_BYTES + Integer.BYTES + Long.BYTES + 1;

@@ -72,7 +72,7 @@ public final class LedgerImport {
   public void ended(EndedWithdrawal ended) {
     ended.receipt().account().copyTo(key, 0);
     receipt.load(store, key, 0, ended.receipt().sequenceNumber());
-    receipt.end(ended.receipt(), known(ended.token()), ended.amount());
+    receipt.end(ended.receipt(), ended.token(), ended.amount());
     if (ended.contested()) {
       receipt.markContested();
     }

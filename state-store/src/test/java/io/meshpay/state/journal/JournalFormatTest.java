@@ -70,7 +70,7 @@ class JournalFormatTest {
   void headerHoldsIdentityAndPosition() throws IOException {
     assertEquals(
         HexFormat.of().formatHex("MeshPayJ".getBytes(StandardCharsets.US_ASCII)), hex(0, 8));
-    assertEquals("04000000" + "00000200" + "0700000000000000", hex(8, 16));
+    assertEquals("05000000" + "00000200" + "0700000000000000", hex(8, 16));
     assertEquals(JournalFixture.IDENTITY.committeeId().toHex(), hex(24, 32));
     assertEquals(JournalFixture.IDENTITY.authority().toHex(), hex(56, 32));
     assertEquals("0100000000000000" + "0100000000000000", hex(88, 16));
@@ -119,6 +119,6 @@ class JournalFormatTest {
   @Test
   void segmentMatchesGoldenHash() throws NoSuchAlgorithmException {
     assertEquals(
-        "6b830db60ab86b5e7cdcc6f945e72dccba391b552cf45f651114cd82055d2c2e", sha256(segment));
+        "3b80ecf72a558bfefc724e1f9cedc806e384ae4cbfd6a6cb344032781d4b4355", sha256(segment));
   }
 }
