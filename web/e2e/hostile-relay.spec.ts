@@ -40,7 +40,7 @@ async function watchForPaid(page: Page): Promise<{ count: number }> {
 async function certify(payer: Wallet, request: PaymentRequest): Promise<Certificate> {
   const result = await payer.payRequest(request);
   if (result.status !== 'paid') throw new Error(`the payment is ${result.status}`);
-  return result.payment.certificate;
+  return { ...result.payment.certificate, order: result.payment.order };
 }
 
 /** Announces one arrival at each authority, and lists these certificates as the whole history. */

@@ -35,7 +35,7 @@ export class ServerProcess {
   /** @param statusUrl the base URL of its /ready, /status and /metrics */
   constructor(
     private readonly command: string,
-    private readonly config: string,
+    readonly config: string,
     readonly statusUrl: string,
   ) {}
 
@@ -43,8 +43,8 @@ export class ServerProcess {
     return this.child?.exitCode === null && this.child.signalCode === null;
   }
 
-  /** Starts the process unless it is running, and waits until it is ready. */
-  async start(): Promise<void> {
+  /** Starts the process unless it is running, and waits until this status page answers with 200. */
+  async start(probe: '/ready' | '/health' = '/ready'): Promise<void> {
     const log = `${this.config}.log`;
     if (!this.isRunning) {
       const output = openSync(log, 'a');
@@ -56,7 +56,7 @@ export class ServerProcess {
     }
     await until(`${this.config} to be ready`, async () => {
       if (!this.isRunning) throw new Error(`${this.command} ended:\n${readFileSync(log, 'utf8')}`);
-      const response = await fetch(`${this.statusUrl}/ready`).catch(() => undefined);
+      const response = await fetch(`${this.statusUrl}${probe}`).catch(() => undefined);
       await response?.arrayBuffer();
       return response?.ok === true;
     });

@@ -88,14 +88,7 @@ export class Site {
     const options = `--gateways 1 --web 1 --base-port ${this.basePort}`.split(' ');
     options.push(...tokens.flatMap((token) => ['--token', token]));
     await meshpay('committee', 'create', '--dir', this.directory, ...options);
-    for (let number = 1; number <= this.authorities.length; number++) {
-      // Vector code is slow without the optimizing compiler, and a small map is created faster.
-      const file = join(this.directory, `authority-${number}/authority.toml`);
-      const settings = readFileSync(file, 'utf8')
-        .replace('name = "fastest"', 'name = "accp"')
-        .replace('accountsMax = 1000000', 'accountsMax = 20000');
-      writeFileSync(file, settings);
-    }
+    for (const { config } of this.authorities) this.tuneAuthority(config);
     const request = `req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 60 -subj /CN=${HOST} -addext subjectAltName=DNS:${HOST},IP:127.0.0.1 -keyout key.pem -out certificate.pem`;
     execFileSync('openssl', request.split(' '), {
       cwd: join(this.directory, 'web-1'),
@@ -120,6 +113,14 @@ tokenFile = "../gateway-1/token"
 ${isDemo ? '' : '[tls]\ncertificate = "certificate.pem"\nkey = "key.pem"'}
 `,
     );
+  }
+
+  /** Vector code is slow without the optimizing compiler, and a small map is created faster. */
+  tuneAuthority(config: string): void {
+    const settings = readFileSync(config, 'utf8')
+      .replace('name = "fastest"', 'name = "accp"')
+      .replace('accountsMax = 1000000', 'accountsMax = 20000');
+    writeFileSync(config, settings);
   }
 
   /** Starts every server that is not running. The fixture does this before each test. */

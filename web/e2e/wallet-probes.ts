@@ -9,6 +9,7 @@ import {
   decode,
   encode,
   formatAmount,
+  nodeAddress,
   parseAmount,
   randomRequestId,
   toHex,
@@ -24,7 +25,7 @@ export interface Frame {
 
 function parseFrame(payload: Buffer | string): Frame {
   const bytes = Buffer.from(payload);
-  return { node: bytes.readUInt16LE(0), message: decode(new Uint8Array(bytes.subarray(2))) };
+  return { node: bytes.readUInt8(0), message: decode(new Uint8Array(bytes.subarray(2))) };
 }
 
 function usd(site: Site): Token {
@@ -111,7 +112,9 @@ async function readAccount(site: Site, node: number, account: Uint8Array): Promi
   try {
     await once(socket, 'open');
     const request = encode({ type: 'accountInfoRequest', requestId: randomRequestId(), account });
-    socket.send(Buffer.concat([Buffer.of(node, 0), request]));
+    const address = Buffer.alloc(2);
+    address.writeUInt16LE(nodeAddress(Committee.parse(site.committeeJson), node));
+    socket.send(Buffer.concat([address, request]));
     // The relay drops requests while it has no connection to the authority.
     const signal = AbortSignal.timeout(2_000);
     const [payload] = (await once(socket, 'message', { signal })) as [ArrayBuffer];

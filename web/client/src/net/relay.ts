@@ -1,4 +1,5 @@
 import {
+  type Committee,
   decode,
   encode,
   type Message,
@@ -118,7 +119,7 @@ export class Relay {
   /**
    * Sends a request under a fresh random id, and resends it until the first response arrives.
    *
-   * @param node the index of an authority; the gateways follow the authorities
+   * @param node a {@link nodeAddress}
    * @returns undefined at the deadline, or at once if too many requests are open
    */
   request(node: number, body: RequestBody, deadline: Deadline): Promise<Message | undefined> {
@@ -207,6 +208,16 @@ export class Relay {
   private notify(): void {
     for (const listener of [...this.listeners]) listener(this.currentStatus);
   }
+}
+
+/**
+ * Returns the address of a node in a frame. Its high byte names the epoch, so that the web node
+ * refuses an index that a committee change may have given to another node.
+ *
+ * @param index the index of an authority; the gateways follow the authorities
+ */
+export function nodeAddress({ epoch, genesis }: Committee, index: number): number {
+  return (Number((epoch - genesis.epoch) % 256n) << 8) | index;
 }
 
 function frameOf(node: number, message: Uint8Array): Uint8Array<ArrayBuffer> {

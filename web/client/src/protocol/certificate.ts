@@ -10,18 +10,22 @@ import {
   verifyVote,
   writeSignedLeaf,
 } from './signed-leaf.js';
+import { readThaw, type ThawOrder, verifyThaw } from './thaw.js';
 
 /**
  * An order with the votes of a quorum. It proves nothing until {@link verifyCertificate} accepts it.
  * Two certificates of one order may have different votes, so compare them by `order.digest`.
  */
-export interface Certificate<O extends Order = Order> {
+export interface Certificate<O extends Order | ThawOrder = Order> {
   readonly epoch: bigint;
   readonly order: O;
   readonly votes: readonly SignedLeaf[];
   /** Present if and only if the order is a withdrawal. */
   readonly withdrawalProof?: WithdrawalProof;
 }
+
+/** The certificate of a thaw is final only once a quorum has acknowledged it. */
+export type AnyCertificate = Certificate<Order | ThawOrder>;
 
 export interface WithdrawalProof {
   readonly votingPower: bigint;
@@ -34,10 +38,11 @@ const TEMPLATES = {
   transfer: { id: 20, blockLength: 180 },
   withdrawal: { id: 21, blockLength: 317 },
   deposit: { id: 22, blockLength: 212 },
+  thaw: { id: 43, blockLength: 801 },
 } as const;
 
 /** Builds a certificate from verified votes, one per authority, in any order. */
-export function buildCertificate<O extends Order>(
+export function buildCertificate<O extends Order | ThawOrder>(
   committee: Committee,
   order: O,
   votes: Iterable<SignedLeaf>,
@@ -55,16 +60,27 @@ export function buildCertificate<O extends Order>(
   return { ...certificate, withdrawalProof };
 }
 
-/** Returns whether the certificate is valid, which makes its order final. */
-export function verifyCertificate(committee: Committee, certificate: Certificate): boolean {
+/** Returns the payments and withdrawals that a certificate stands for. */
+export function ordersOf({ order }: AnyCertificate): readonly Order[] {
+  return order.kind === 'thaw' ? order.orders : [order];
+}
+
+/**
+ * Returns whether the certificate is valid in the committee's epoch, which makes a payment final.
+ * For an old receipt, pass `committee.of(certificate.epoch)`, but never take that as a new payment:
+ * the keys of an earlier epoch may have leaked.
+ */
+export function verifyCertificate(committee: Committee, certificate: AnyCertificate): boolean {
   return certificateError(committee, certificate) === undefined;
 }
 
 /** Returns the code with which an authority rejects the certificate, or undefined if it is valid. */
 export function certificateError(
   committee: Committee,
-  { epoch, order, votes, withdrawalProof }: Certificate,
+  certificate: AnyCertificate,
 ): ErrorCode | undefined {
+  const { epoch, order, votes, withdrawalProof } = certificate;
+  if (order.kind === 'thaw' && !committee.requiresEpochs) return 'UNSUPPORTED';
   if (epoch !== committee.epoch) return 'WRONG_EPOCH';
   let previous = -1;
   for (const { authority } of votes) {
@@ -83,9 +99,13 @@ export function certificateError(
     return 'MALFORMED';
   }
   if (!votes.every((vote) => verifyVote(committee, order.digest, vote))) return 'BAD_VOTE';
-  if (!verifyOrder(committee, order)) return 'BAD_SIGNATURE';
-  if (committee.token(order.token) === undefined) return 'UNKNOWN_TOKEN';
-  if (order.amount < 1n) return 'INVALID_AMOUNT';
+  const isSigned =
+    order.kind === 'thaw' ? verifyThaw(committee, order) : verifyOrder(committee, order);
+  if (!isSigned) return 'BAD_SIGNATURE';
+  for (const { token, amount } of ordersOf(certificate)) {
+    if (committee.token(token) === undefined) return 'UNKNOWN_TOKEN';
+    if (amount < 1n) return 'INVALID_AMOUNT';
+  }
   if (order.sequenceNumber < 0n) return 'SEQUENCE_ALREADY_USED';
   return undefined;
 }
@@ -95,7 +115,7 @@ export function encodeCertificate({
   order,
   votes,
   withdrawalProof,
-}: Certificate): Uint8Array {
+}: AnyCertificate): Uint8Array {
   const out = new Writer().header(TEMPLATES[order.kind]);
   if (order.kind === 'withdrawal') {
     if (withdrawalProof === undefined) throw new TypeError('the withdrawal has no quorum proof');
@@ -109,7 +129,7 @@ export function encodeCertificate({
 }
 
 /** Checks the layout only; see {@link verifyCertificate}. */
-export function decodeCertificate(bytes: Uint8Array): Certificate {
+export function decodeCertificate(bytes: Uint8Array): AnyCertificate {
   return Reader.whole(bytes, (reader) => {
     const kind = reader.header(TEMPLATES);
     const block =
@@ -119,7 +139,10 @@ export function decodeCertificate(bytes: Uint8Array): Certificate {
             epoch: reader.i64(),
             withdrawalProof: readProof(reader),
           }
-        : { epoch: reader.i64(), order: readOrder(reader, kind) };
+        : {
+            epoch: reader.i64(),
+            order: kind === 'thaw' ? readThaw(reader) : readOrder(reader, kind),
+          };
     return { ...block, votes: reader.group(SIGNED_LEAF_BYTES, () => readSignedLeaf(reader)) };
   });
 }

@@ -1,35 +1,52 @@
 // The committee file and the signing domains of docs/protocol.md, sections 4 and 5.
 import { sha256 } from '@noble/hashes/sha2.js';
 import type { Token } from './amount.js';
-import { toHex, utf8ToBytes } from './bytes.js';
+import { equalBytes, fromBase64Url, utf8ToBytes } from './bytes.js';
+import {
+  type Authority,
+  type CommitteeFields,
+  type Gateway,
+  readCommitteeFields,
+} from './committee-fields.js';
+import { verifyLink } from './committee-link.js';
+import { InputError } from './input-error.js';
 import { JsonObject } from './json.js';
-import { DIGEST_BYTES, I64_MAX, KEY_BYTES, Writer } from './layout.js';
-import { isAcceptableKey } from './signature.js';
+import { DIGEST_BYTES, Writer } from './layout.js';
+
+/** Payers and gateways sign for the genesis committee, so their signatures outlive an epoch. */
+const GENESIS_DOMAINS = [
+  'transfer',
+  'withdraw',
+  'deposit',
+  'thaw',
+  'settle',
+  'void',
+  'stall',
+] as const;
 
 /** What a signature is for. Its tag is `MeshPay ` followed by this name. */
-export type Domain =
-  'transfer' | 'withdraw' | 'deposit' | 'vote' | 'ack' | 'account' | 'settle' | 'void' | 'stall';
+export type Domain = (typeof GENESIS_DOMAINS)[number] | 'vote' | 'ack' | 'account' | 'seal';
 
-export interface Gateway {
-  readonly name: string;
-  readonly key: Uint8Array;
-}
-
-export interface Authority {
-  readonly name: string;
-  readonly key: Uint8Array;
-  readonly votingPower: bigint;
-}
-
-const AUTHORITIES_MAX = 100;
-export const GATEWAYS_MAX = 16;
-const TOKENS_MAX = 64;
 const TAG_BYTES = 16;
+const EPOCHS_FEATURE = 'epochs';
+/** More than fit into the 2 MiB that a chain's links may have. */
+const LINKS_MAX = 10_000;
 
-/** The authorities, gateways and tokens of one epoch. Endpoints are the web node's concern. */
-export class Committee {
-  /** The committee id, which every signature covers. */
+/**
+ * The authorities, gateways and tokens of one epoch, with the verified chain of all earlier epochs.
+ * Endpoints are the web node's concern.
+ */
+export class Committee implements CommitteeFields {
+  readonly epoch: bigint;
+  /** The digest of the opening balances, or in a later epoch that of its opening. */
+  readonly genesisDigest: Uint8Array;
+  readonly authorities: readonly Authority[];
+  readonly gateways: readonly Gateway[];
+  readonly tokens: readonly Token[];
+  /** The id of this epoch's committee. To identify the network, use `genesis.id`. */
   readonly id: Uint8Array;
+  /** The committee of the first epoch, which may be this one. */
+  readonly genesis: Committee;
   /** W */
   readonly totalPower: bigint;
   /** Q, the smallest voting power above 2W/3. */
@@ -38,56 +55,77 @@ export class Committee {
   readonly faultyPowerMax: bigint;
 
   private constructor(
-    readonly epoch: bigint,
-    readonly genesisDigest: Uint8Array,
-    readonly authorities: readonly Authority[],
-    readonly gateways: readonly Gateway[],
-    readonly tokens: readonly Token[],
+    fields: CommitteeFields,
+    /** Whether accounts can be unfrozen: after the first change, or if it was created that way. */
+    readonly requiresEpochs: boolean,
+    readonly previous?: Committee,
+    /** The verified link from `previous`. */
+    readonly link?: Uint8Array,
   ) {
-    this.totalPower = this.powerOf(authorities.keys());
+    this.epoch = fields.epoch;
+    this.genesisDigest = fields.genesisDigest;
+    this.authorities = fields.authorities;
+    this.gateways = fields.gateways;
+    this.tokens = fields.tokens;
+    this.genesis = previous?.genesis ?? this;
+    this.totalPower = this.powerOf(this.authorities.keys());
     this.quorum = (2n * this.totalPower) / 3n + 1n;
     this.faultyPowerMax = (this.totalPower - 1n) / 3n;
-    this.id = committeeId(this);
+    this.id = committeeId(fields, requiresEpochs, previous);
   }
 
-  /** Parses a committee file, given as text or as parsed JSON. */
+  /** Parses a committee file, given as text or as parsed JSON, and verifies its links. */
   static parse(json: unknown): Committee {
-    const file = JsonObject.parse(json, 'invalidCommittee', 'committee');
-    const committee = new Committee(
-      file.positiveI64('epoch'),
-      file.hex('genesisDigest', DIGEST_BYTES),
-      file
-        .objects('authorities', 1, AUTHORITIES_MAX)
-        .map((each) => ({ ...readMember(each), votingPower: each.positiveI64('votingPower') })),
-      file.objects('gateways', 0, GATEWAYS_MAX).map(readMember),
-      file.objects('tokens', 1, TOKENS_MAX).map(readToken),
-    );
-    const { authorities, gateways, tokens } = committee;
-    const requireDistinct = (what: string, values: readonly string[]): void => {
-      if (new Set(values).size < values.length)
-        throw file.invalid(`the same ${what} is used twice`);
-    };
-    const members = [...authorities, ...gateways];
-    requireDistinct(
-      'authority name',
-      authorities.map(({ name }) => name),
-    );
-    requireDistinct(
-      'gateway name',
-      gateways.map(({ name }) => name),
-    );
-    requireDistinct(
-      'key',
-      members.map(({ key }) => toHex(key)),
-    );
-    requireDistinct(
-      'token symbol',
-      tokens.map(({ symbol }) => symbol),
-    );
-    if (tokens.some(({ id }, index) => id <= (tokens[index - 1]?.id ?? 0))) {
-      throw file.invalid('tokens must be in ascending order of id');
+    const file = JsonObject.parse(json, 'invalidCommittee', 'committee', EPOCHS_FEATURE);
+    const first = file.has('genesis') ? file.object('genesis', EPOCHS_FEATURE) : file;
+    let committee = new Committee(readCommitteeFields(first), first.requiresFeature);
+    if (committee.gateways.some(({ retired }) => retired)) {
+      throw first.invalid('only a committee change can revoke a gateway');
     }
-    if (committee.totalPower > I64_MAX) throw file.invalid('the total voting power exceeds 2^63-1');
+    const links = file.has('links') ? file.array('links', 0, LINKS_MAX) : [];
+    if (first === file && links.length === 0) return committee;
+    for (const text of links) {
+      const link = typeof text === 'string' ? fromBase64Url(text) : undefined;
+      if (link === undefined) throw file.invalid('links must be base64url');
+      committee = committee.extend(link);
+    }
+    const described = committeeId(readCommitteeFields(file), true, committee.previous);
+    if (!file.requiresFeature || !equalBytes(described, committee.id)) {
+      throw file.invalid('it differs from the committee that its last link seals');
+    }
+    return committee;
+  }
+
+  /** Verifies a link from anybody, and returns the committee of the next epoch. */
+  extend(link: Uint8Array): Committee {
+    try {
+      return new Committee(verifyLink(this, link), true, this, link.slice());
+    } catch (error) {
+      if (!(error instanceof InputError) || error.code !== 'malformedMessage') throw error;
+      throw new InputError('invalidCommittee', `the link is refused: ${error.message}`);
+    }
+  }
+
+  /** Returns the later of two committees of one chain, and this one if their epochs are equal. */
+  merge(other: Committee): Committee {
+    if (!equalBytes(this.genesis.id, other.genesis.id)) {
+      throw new InputError('otherNetwork', 'the committee belongs to another payment network');
+    }
+    const [earlier, later] = other.epoch > this.epoch ? [this, other] : [other, this];
+    if (!equalBytes(later.of(earlier.epoch)?.id ?? new Uint8Array(), earlier.id)) {
+      throw new InputError(
+        'forkedCommittee',
+        `two different committees were sealed for epoch ${earlier.epoch}, so retired keys may have been stolen: do not pay or accept payments, and tell the operator`,
+      );
+    }
+    return later;
+  }
+
+  /** Returns the committee of this or an earlier epoch. */
+  of(epoch: bigint): Committee | undefined {
+    if (epoch === this.epoch) return this;
+    let committee = this.previous;
+    while (committee !== undefined && committee.epoch !== epoch) committee = committee.previous;
     return committee;
   }
 
@@ -108,32 +146,17 @@ export class Committee {
 
   /** Returns the bytes that a signature covers: the domain's prefix, then the body. */
   signedMessage(domain: Domain, body: Uint8Array): Uint8Array {
+    const { epoch, id } = GENESIS_DOMAINS.some((each) => each === domain) ? this.genesis : this;
     const tag = utf8ToBytes(`MeshPay ${domain}`.padEnd(TAG_BYTES, '\0'));
-    return new Writer().bytes(tag, TAG_BYTES).i64(this.epoch).bytes(this.id).bytes(body).finish();
+    return new Writer().bytes(tag, TAG_BYTES).i64(epoch).bytes(id).bytes(body).finish();
   }
 }
 
-function readMember(member: JsonObject): Gateway {
-  const key = member.hex('key', KEY_BYTES);
-  if (!isAcceptableKey(key)) throw member.invalid('key is not an acceptable Ed25519 key');
-  return { name: member.text('name', /^[a-z0-9-]{1,32}$/), key };
-}
-
-function readToken(token: JsonObject): Token {
-  return {
-    id: token.integer('id', 1, 2 ** 31 - 1),
-    symbol: token.text('symbol', /^[A-Z0-9]{1,12}$/),
-    decimals: token.integer('decimals', 0, 18),
-  };
-}
-
-function committeeId({
-  epoch,
-  genesisDigest,
-  authorities,
-  gateways,
-  tokens,
-}: Committee): Uint8Array {
+function committeeId(
+  { epoch, genesisDigest, authorities, gateways, tokens }: CommitteeFields,
+  requiresEpochs: boolean,
+  previous: Committee | undefined,
+): Uint8Array {
   const out = new Writer().bytes(utf8ToBytes('MeshPay committe')).i64(epoch).bytes(genesisDigest);
   const ascii = (text: string): Writer => out.u8(text.length).bytes(utf8ToBytes(text));
   out.u16(authorities.length);
@@ -144,6 +167,11 @@ function committeeId({
   for (const { id, symbol, decimals } of tokens) {
     out.u32(id);
     ascii(symbol).u8(decimals);
+  }
+  if (requiresEpochs) {
+    const none = new Uint8Array(DIGEST_BYTES);
+    out.bytes(previous?.genesis.id ?? none).bytes(previous?.id ?? none);
+    out.u16(gateways.reduce((bits, { retired }, index) => bits | (Number(retired) << index), 0));
   }
   return sha256(out.finish());
 }

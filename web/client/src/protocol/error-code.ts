@@ -29,6 +29,9 @@ export const ERROR_CODES = [
   'UNKNOWN_WITHDRAWAL',
   'NOT_ENDED',
   'WITHDRAWAL_EXPIRED',
+  'SEVERAL_CARRIED',
+  'THAW_PENDING',
+  'THAW_INCOMPLETE',
 ] as const;
 
 export type ErrorCode = (typeof ERROR_CODES)[number];

@@ -18,7 +18,9 @@ export {
   utf8ToBytes,
 } from './bytes.js';
 export * from './certificate.js';
-export { type Authority, Committee, type Domain, type Gateway } from './committee.js';
+export { Committee, type Domain } from './committee.js';
+export type { Authority, Gateway } from './committee-fields.js';
+export { LINK_BYTES_MAX } from './committee-link.js';
 export * from './error-code.js';
 export * from './iban.js';
 export * from './input-error.js';
@@ -61,3 +63,4 @@ export {
 export { isAcceptableKey, SEED_BYTES, SigningKey, verify } from './signature.js';
 export { leafHash, type SignedLeaf, verifyAcknowledgement, verifyVote } from './signed-leaf.js';
 export * from './stall.js';
+export { decodeThaw, signThaw, THAW_ORDERS_MAX, type ThawOrder, verifyThaw } from './thaw.js';

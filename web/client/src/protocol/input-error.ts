@@ -2,6 +2,8 @@
 export type InputErrorCode =
   | 'malformedMessage'
   | 'invalidCommittee'
+  | 'otherNetwork'
+  | 'forkedCommittee'
   | 'invalidAddress'
   | 'invalidAmount'
   | 'tooManyDecimals'

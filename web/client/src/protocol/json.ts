@@ -6,27 +6,31 @@ const STRING_TOKEN = /"(?:[^"\\]|\\.)*"\s*:?/g;
 
 /** A JSON object whose fields are validated as they are read. Unknown fields are skipped. */
 export class JsonObject {
+  /** Whether `requires` names the feature that was given to the constructor. */
+  readonly requiresFeature: boolean;
   private readonly fields: Readonly<Record<string, unknown>>;
 
-  /** `path` names the object in error messages. */
+  /** `path` names the object in error messages. `feature` is the only one that it may require. */
   constructor(
     value: unknown,
     private readonly code: InputErrorCode,
     private readonly path: string,
+    feature?: string,
   ) {
     if (typeof value !== 'object' || value === null || Array.isArray(value)) {
       throw this.invalid('expected an object');
     }
     this.fields = value as Record<string, unknown>;
-    const requires = this.fields.requires;
-    if (requires !== undefined && !(Array.isArray(requires) && requires.length === 0)) {
+    const { requires = [] } = this.fields;
+    if (!Array.isArray(requires) || requires.some((each) => each !== feature)) {
       throw this.invalid('it requires features that this version lacks; upgrade the client');
     }
+    this.requiresFeature = requires.length > 0;
   }
 
   /** Accepts JSON text or a value that is already parsed. */
-  static parse(json: unknown, code: InputErrorCode, path: string): JsonObject {
-    if (typeof json !== 'string') return new JsonObject(json, code, path);
+  static parse(json: unknown, code: InputErrorCode, path: string, feature?: string): JsonObject {
+    if (typeof json !== 'string') return new JsonObject(json, code, path, feature);
     let value: unknown;
     // JSON.parse silently keeps the last of repeated fields, so compare the numbers of fields.
     let fieldCount = -1;
@@ -41,11 +45,26 @@ export class JsonObject {
     if ((json.match(STRING_TOKEN) ?? []).filter((each) => each.endsWith(':')).length > fieldCount) {
       throw new InputError(code, `invalid ${path}: a field is repeated`);
     }
-    return new JsonObject(value, code, path);
+    return new JsonObject(value, code, path, feature);
   }
 
   invalid(reason: string): InputError {
     return new InputError(this.code, `invalid ${this.path}: ${reason}`);
+  }
+
+  has(name: string): boolean {
+    return this.fields[name] !== undefined;
+  }
+
+  /** Reads an optional boolean, which defaults to false. */
+  flag(name: string): boolean {
+    const { [name]: value = false } = this.fields;
+    if (typeof value !== 'boolean') throw this.invalid(`${name} must be true or false`);
+    return value;
+  }
+
+  object(name: string, feature?: string): JsonObject {
+    return new JsonObject(this.fields[name], this.code, `${this.path}.${name}`, feature);
   }
 
   text(name: string, pattern?: RegExp): string {

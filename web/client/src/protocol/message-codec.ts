@@ -15,6 +15,7 @@ import type { Message, MessageBody, MessageType } from './message.js';
 import { decodePendingOrder, pendingKindNumber, readOrder } from './order.js';
 import { encodeSettlement, readSettlement } from './settlement.js';
 import { readSignedLeaf, writeSignedLeaf } from './signed-leaf.js';
+import { decodeThaw, readThaw } from './thaw.js';
 
 export const MESSAGE_TEMPLATES: Readonly<Record<MessageType, Template>> = {
   transferRequest: { id: 1, blockLength: 188 },
@@ -36,10 +37,20 @@ export const MESSAGE_TEMPLATES: Readonly<Record<MessageType, Template>> = {
   voidRequest: { id: 28, blockLength: 72 },
   arrivalRequest: { id: 29, blockLength: 50 },
   arrivalResponse: { id: 30, blockLength: 24 },
+  linkRequest: { id: 37, blockLength: 20 },
+  linkResponse: { id: 38, blockLength: 24 },
+  recertifyRequest: { id: 41, blockLength: 8 },
+  thawRequest: { id: 42, blockLength: 809 },
+  conflictRequest: { id: 44, blockLength: 40 },
+  conflictResponse: { id: 45, blockLength: 48 },
+  thawReceiptRequest: { id: 46, blockLength: 9 },
 };
 
 const ROLES = ['sent', 'received', 'both'] as const;
 const POSITION_BYTES = 8;
+const KIND_BYTES = 1;
+const CHUNK_BYTES_MAX = 1_024;
+const CONFLICTING_ORDERS_MAX = 5;
 
 export function encode(message: Message): Uint8Array<ArrayBuffer> {
   const out = new Writer().header(MESSAGE_TEMPLATES[message.type]).i64(message.requestId);
@@ -67,6 +78,7 @@ function writeBody(out: Writer, body: MessageBody): Writer {
     case 'withdrawalResponse':
       return writeSignedLeaf(out.bytes(body.orderDigest, DIGEST_BYTES), body.vote);
     case 'confirmationRequest':
+    case 'recertifyRequest':
       return out.data(encodeCertificate(body.certificate));
     case 'confirmationResponse':
       return writeSignedLeaf(out.bytes(body.orderDigest, DIGEST_BYTES), body.acknowledgement);
@@ -79,6 +91,7 @@ function writeBody(out: Writer, body: MessageBody): Writer {
       out.bytes(body.account, KEY_BYTES).i64(body.nextSequenceNumber);
       return out.group(0, body.certificates, (each) => out.data(encodeCertificate(each)));
     case 'accountInfoRequest':
+    case 'conflictRequest':
       return out.bytes(body.account, KEY_BYTES);
     case 'accountInfoResponse':
       return writeSignedLeaf(out, body.seal).data(encodeAccountInfo(body.info));
@@ -105,6 +118,20 @@ function writeBody(out: Writer, body: MessageBody): Writer {
       return out.bytes(body.account, KEY_BYTES).i64(body.firstPosition).u16(body.waitMillis);
     case 'arrivalResponse':
       return out.i64(body.position).i64(body.nextPosition);
+    case 'linkRequest':
+      return out.i64(body.epoch).u32(body.offset);
+    case 'linkResponse':
+      return out.i64(body.epoch).u32(body.totalBytes).u32(body.offset).data(body.chunk);
+    case 'thawRequest':
+      return out.i64(body.epoch).bytes(body.thaw.bytes);
+    case 'conflictResponse':
+      out.bytes(body.account, KEY_BYTES).i64(body.nextSequenceNumber);
+      out.group(KIND_BYTES, body.orders, (each) =>
+        out.u8(pendingKindNumber(each)).data(each.bytes),
+      );
+      return out.data(body.thaw?.bytes ?? new Uint8Array());
+    case 'thawReceiptRequest':
+      return out.u8(body.index).data(encodeCertificate(body.acknowledged));
   }
 }
 
@@ -118,6 +145,7 @@ function readBody(reader: Reader, type: MessageType): MessageBody {
     case 'withdrawalResponse':
       return { type, orderDigest: reader.bytes(DIGEST_BYTES), vote: readSignedLeaf(reader) };
     case 'confirmationRequest':
+    case 'recertifyRequest':
       return { type, certificate: decodeCertificate(reader.data()) };
     case 'confirmationResponse':
       return {
@@ -140,6 +168,7 @@ function readBody(reader: Reader, type: MessageType): MessageBody {
         certificates: reader.group(0, () => decodeCertificate(reader.data())),
       };
     case 'accountInfoRequest':
+    case 'conflictRequest':
       return { type, account: reader.bytes(KEY_BYTES) };
     case 'accountInfoResponse':
       return { type, seal: readSignedLeaf(reader), info: decodeAccountInfo(reader.data()) };
@@ -183,7 +212,59 @@ function readBody(reader: Reader, type: MessageType): MessageBody {
       };
     case 'arrivalResponse':
       return { type, position: reader.i64(), nextPosition: reader.i64() };
+    case 'linkRequest':
+      return { type, epoch: reader.i64(), offset: readLinkPosition(reader) };
+    case 'linkResponse':
+      return readLinkResponse(reader);
+    case 'thawRequest':
+      return { type, epoch: reader.i64(), thaw: readThaw(reader) };
+    case 'conflictResponse':
+      return readConflictResponse(reader);
+    case 'thawReceiptRequest':
+      return readThawReceiptRequest(reader);
   }
+}
+
+function readLinkPosition(reader: Reader): number {
+  const position = reader.u32();
+  if (position >= 2 ** 31) throw malformed('a position in a link is not below 2^31');
+  return position;
+}
+
+function readThawReceiptRequest(reader: Reader): MessageBody {
+  const index = reader.u8();
+  const acknowledged = decodeCertificate(reader.data());
+  if (acknowledged.order.kind !== 'thaw' || index >= acknowledged.order.orders.length) {
+    throw malformed('the index names no order of a thaw');
+  }
+  return { type: 'thawReceiptRequest', index, acknowledged };
+}
+
+function readLinkResponse(reader: Reader): MessageBody {
+  const body = {
+    epoch: reader.i64(),
+    totalBytes: readLinkPosition(reader),
+    offset: readLinkPosition(reader),
+    chunk: reader.data(),
+  };
+  if (body.chunk.length > CHUNK_BYTES_MAX || body.offset + body.chunk.length > body.totalBytes) {
+    throw malformed('the chunk is too long, or lies outside the link');
+  }
+  return { type: 'linkResponse', ...body };
+}
+
+function readConflictResponse(reader: Reader): MessageBody {
+  const account = reader.bytes(KEY_BYTES);
+  const nextSequenceNumber = reader.i64();
+  const orders = reader.group(KIND_BYTES, () => {
+    const order = decodePendingOrder(reader.u8(), reader.data());
+    if (order === undefined) throw malformed('a conflicting order is empty');
+    return order;
+  });
+  if (orders.length > CONFLICTING_ORDERS_MAX) throw malformed('too many conflicting orders');
+  const thawBytes = reader.data();
+  const thaw = thawBytes.length === 0 ? undefined : decodeThaw(thawBytes);
+  return { type: 'conflictResponse', account, nextSequenceNumber, orders, thaw };
 }
 
 function readError(reader: Reader): MessageBody {

@@ -1,26 +1,27 @@
 // The messages of docs/protocol.md, section 9, that clients send and receive.
 import type { AccountInfo } from './account-info.js';
 import { randomBytes } from './bytes.js';
-import type { Certificate } from './certificate.js';
+import type { AnyCertificate } from './certificate.js';
 import type { ErrorCode } from './error-code.js';
 import { Reader } from './layout.js';
 import type { Order, TransferOrder, WithdrawalOrder } from './order.js';
 import type { Settlement } from './settlement.js';
 import type { SignedLeaf } from './signed-leaf.js';
+import type { ThawOrder } from './thaw.js';
 
 export type HistoryRoles = 'sent' | 'received' | 'both';
 
 export interface PositionedCertificate {
   /** The place in the responding authority's journal; meaningless at other authorities. */
   readonly position: bigint;
-  readonly certificate: Certificate;
+  readonly certificate: AnyCertificate;
 }
 
 /** A request without its id. */
 export type RequestBody = Readonly<
   | { type: 'transferRequest'; epoch: bigint; order: TransferOrder }
   | { type: 'withdrawalRequest'; epoch: bigint; order: WithdrawalOrder }
-  | { type: 'confirmationRequest'; certificate: Certificate }
+  | { type: 'confirmationRequest'; certificate: AnyCertificate }
   | {
       type: 'syncRequest';
       account: Uint8Array;
@@ -37,8 +38,14 @@ export type RequestBody = Readonly<
       certificatesMax: number;
     }
   | { type: 'settlementRequest'; account: Uint8Array; sequenceNumber: bigint }
-  | { type: 'voidRequest'; signature: Uint8Array; certificate: Certificate }
+  | { type: 'voidRequest'; signature: Uint8Array; certificate: AnyCertificate }
   | { type: 'arrivalRequest'; account: Uint8Array; firstPosition: bigint; waitMillis: number }
+  | { type: 'linkRequest'; epoch: bigint; offset: number }
+  | { type: 'recertifyRequest'; certificate: AnyCertificate }
+  | { type: 'thawRequest'; epoch: bigint; thaw: ThawOrder }
+  | { type: 'conflictRequest'; account: Uint8Array }
+  /** `acknowledged` has a quorum's acknowledgements of the thaw in place of its votes. */
+  | { type: 'thawReceiptRequest'; index: number; acknowledged: AnyCertificate }
 >;
 
 /** A response without its id. Decoding verifies no signature. */
@@ -50,7 +57,7 @@ export type ResponseBody = Readonly<
       type: 'syncResponse';
       account: Uint8Array;
       nextSequenceNumber: bigint;
-      certificates: readonly Certificate[];
+      certificates: readonly AnyCertificate[];
     }
   | { type: 'accountInfoResponse'; seal: SignedLeaf; info: AccountInfo }
   | {
@@ -61,6 +68,14 @@ export type ResponseBody = Readonly<
     }
   | { type: 'settlementResponse'; settlement: Settlement }
   | { type: 'arrivalResponse'; position: bigint; nextPosition: bigint }
+  | { type: 'linkResponse'; epoch: bigint; totalBytes: number; offset: number; chunk: Uint8Array }
+  | {
+      type: 'conflictResponse';
+      account: Uint8Array;
+      nextSequenceNumber: bigint;
+      orders: readonly Order[];
+      thaw: ThawOrder | undefined;
+    }
   | {
       type: 'error';
       code: ErrorCode;

@@ -1,13 +1,18 @@
 // The text form of a certificate, as specified in docs/protocol.md, section 13.
 import { fromBase64Url, toBase64Url } from './bytes.js';
-import { type Certificate, decodeCertificate, encodeCertificate } from './certificate.js';
+import {
+  type AnyCertificate,
+  type Certificate,
+  decodeCertificate,
+  encodeCertificate,
+} from './certificate.js';
 import { InputError } from './input-error.js';
 import { withoutGaps } from './text.js';
 
 const PREFIX = 'meshpay-receipt:1:';
 const CHARACTERS_MAX = 128 * 1024;
 
-export function formatReceipt(certificate: Certificate): string {
+export function formatReceipt(certificate: AnyCertificate): string {
   return PREFIX + toBase64Url(encodeCertificate(certificate));
 }
 
@@ -18,5 +23,12 @@ export function parseReceipt(text: string): Certificate {
   if (!bytes) {
     throw new InputError('invalidReceipt', `invalid receipt: expected ${PREFIX} and base64url`);
   }
-  return decodeCertificate(bytes);
+  const { order, ...rest } = decodeCertificate(bytes);
+  if (order.kind === 'thaw') {
+    throw new InputError(
+      'invalidReceipt',
+      'invalid receipt: the certificate of a thaw does not prove a payment',
+    );
+  }
+  return { order, ...rest };
 }

@@ -8,6 +8,7 @@ import { type SigningKey, verifyCached } from './signature.js';
 
 /** A gateway's signed receipt: it has paid a withdrawal out, or it never will. */
 export interface Settlement {
+  /** Always the genesis epoch, so that a receipt outlives committee changes. */
   readonly epoch: bigint;
   /** The index among the committee's gateways. */
   readonly gateway: number;
@@ -22,7 +23,7 @@ export interface Settlement {
 const OUTCOMES = ['settled', 'voided'] as const;
 const DIGEST_KIND = 4;
 
-/** Returns whether a gateway of the committee signed the settlement for this withdrawal. */
+/** Returns whether a gateway, even a revoked one, signed the settlement for this withdrawal. */
 export function verifySettlement(
   committee: Committee,
   withdrawal: Order,
@@ -32,7 +33,7 @@ export function verifySettlement(
   const body = encodeSettlement(settlement).subarray(0, -SIGNATURE_BYTES);
   return (
     gateway !== undefined &&
-    settlement.epoch === committee.epoch &&
+    settlement.epoch === committee.genesis.epoch &&
     settlement.sequenceNumber === withdrawal.sequenceNumber &&
     equalBytes(settlement.account, withdrawal.sender) &&
     equalBytes(settlement.orderDigest, withdrawal.digest) &&

@@ -1,7 +1,8 @@
 // Stall names that the operator has signed with a gateway key, as served in /stalls.json.
 import { formatAddress, parseAddress } from './address.js';
 import { concatBytes, utf8ToBytes } from './bytes.js';
-import { type Committee, GATEWAYS_MAX } from './committee.js';
+import { GATEWAYS_MAX } from './committee-fields.js';
+import type { Committee } from './committee.js';
 import { InputError } from './input-error.js';
 import { JsonObject } from './json.js';
 import { SIGNATURE_BYTES } from './layout.js';
@@ -47,8 +48,9 @@ function verifiedName(committee: Committee, entry: JsonObject): string | undefin
   const name = entry.text('name');
   const nameBytes = utf8ToBytes(name);
   const gateway = committee.gateways[entry.integer('gateway', 0, GATEWAYS_MAX - 1)];
-  if (!gateway || !name || nameBytes.length > NAME_BYTES_MAX || !isWellFormed(name))
-    return undefined;
+  // The thief of a revoked key could sign any name.
+  if (!gateway || gateway.retired) return undefined;
+  if (!name || nameBytes.length > NAME_BYTES_MAX || !isWellFormed(name)) return undefined;
   const body = concatBytes(parseAddress(entry.text('address')), nameBytes);
   const signature = entry.hex('signature', SIGNATURE_BYTES);
   return verifyCached(gateway.key, committee.signedMessage('stall', body), signature)

@@ -7,6 +7,7 @@ import {
   type PaymentRequest,
 } from '../protocol/index.js';
 import { ArrivalWatch } from './arrival-watch.js';
+import { CommitteeFollower } from './committee-follower.js';
 import { Context } from './context.js';
 import { HistorySync } from './history-sync.js';
 import { readAccount } from './quorum-read.js';
@@ -29,7 +30,7 @@ const REFRESH_DELAY_MILLIS = 150;
 
 /**
  * A watch-only account: it reads and verifies, and needs no private key. Network failures are
- * results. A method rejects only if the store fails.
+ * results. A method rejects only if the store fails or the chain of committees has forked.
  */
 export class Account {
   readonly address: string;
@@ -47,7 +48,8 @@ export class Account {
     options: ClientOptions = {},
   ) {
     this.address = formatAddress(publicKey);
-    this.context = new Context(committee, relay, store, publicKey, options);
+    const follower = new CommitteeFollower(committee, relay, store);
+    this.context = new Context(follower, relay, store, publicKey, options);
     this.cache = new StateCache(this.context);
     const history = new HistorySync(this.context);
     this.read = coalesced(async () => {
@@ -61,6 +63,23 @@ export class Account {
       await this.cache.save(result.state);
       return result;
     });
+  }
+
+  /** The newest committee that this account has verified. It follows committee changes by itself. */
+  get committee(): Committee {
+    return this.context.committee;
+  }
+
+  /** Reports each later committee, once it is stored. Returns a function that unsubscribes. */
+  onCommitteeChange(listener: (committee: Committee) => void): () => void {
+    const { listeners } = this.context.follower;
+    listeners.add(listener);
+    return () => listeners.delete(listener);
+  }
+
+  /** Switches to a committee from another source if it is later. Rejects if it is not of this chain. */
+  adopt(committee: Committee): Promise<void> {
+    return this.context.follower.merge(committee);
   }
 
   /** Reads the account from a quorum. */
@@ -97,9 +116,9 @@ export class Account {
     const { ledger } = this.context;
     const lookUp = (): CheckResult | undefined => {
       const payments = ledger
-        .certificates()
+        .payments()
         .filter(({ order }) => request.isNamedBy(order))
-        .map((certificate) => ledger.entry(certificate));
+        .map(({ order }) => ledger.entry(order));
       const payment = payments.find(({ order }) => request.isPaidBy(order));
       if (payment) return { status: 'paid', payment, extra: payments.filter((p) => p !== payment) };
       return payments.length > 0 ? { status: 'wrongAmount', payments } : undefined;

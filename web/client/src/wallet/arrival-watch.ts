@@ -33,13 +33,25 @@ export class ArrivalWatch {
   ) {}
 
   start(): void {
-    const { relay, authorities } = this.context;
+    const { relay } = this.context;
     this.lifetime.onEnd(relay.onStatus((status) => status === 'connected' && this.pause?.end()));
-    // A random choice spreads the idle phones of a site evenly over the authorities.
-    const nodes =
-      this.mode === 'active' ? authorities : [Math.floor(Math.random() * authorities.length)];
-    for (const node of nodes) void this.waitAt(node);
+    void this.waitInEachEpoch();
     void this.pollRegularly();
+  }
+
+  private async waitInEachEpoch(): Promise<void> {
+    const { follower } = this.context;
+    while (!this.lifetime.ended() && !follower.epochLifetime.ended()) {
+      const { authorities } = this.context;
+      const epoch = this.context.lifetime(this.lifetime);
+      // A random choice spreads the idle phones of a site evenly over the authorities.
+      const nodes =
+        this.mode === 'active' ? authorities : [Math.floor(Math.random() * authorities.length)];
+      for (const node of nodes) void this.waitAt(node, epoch);
+      await epoch.expiry();
+      this.refusing.clear();
+      this.pause?.end();
+    }
   }
 
   private async pollRegularly(): Promise<void> {
@@ -55,28 +67,30 @@ export class ArrivalWatch {
     }
   }
 
-  private async waitAt(firstNode: number): Promise<void> {
-    const { relay, account, authorities } = this.context;
+  private async waitAt(firstNode: number, epoch: Deadline): Promise<void> {
+    const { context } = this;
+    const { account, authorities } = context;
     const backoff = new Backoff(REFUSED_FIRST_MILLIS, REFUSED_MAX_MILLIS[this.mode]);
     let node = firstNode;
     // From position 1, not 0 ("future payments"), so that nothing slips in before the first request.
     let firstPosition = 1n;
-    while (!this.lifetime.ended()) {
-      const cycle = this.lifetime.sleep(CYCLE_MIN_MILLIS);
-      const deadline = this.lifetime.child(WAIT_MILLIS + SILENCE_MILLIS);
-      const response = await relay.request(
+    while (!epoch.ended()) {
+      const cycle = epoch.sleep(CYCLE_MIN_MILLIS);
+      const deadline = epoch.child(WAIT_MILLIS + SILENCE_MILLIS);
+      const response = await context.request(
         node,
         { type: 'arrivalRequest', account, firstPosition, waitMillis: WAIT_MILLIS },
         deadline,
       );
       deadline.end();
+      if (epoch.ended()) return;
       if (response?.type === 'arrivalResponse') {
         this.refusing.delete(node);
         backoff.reset();
-        if (response.position === 0n || (await this.fetchFrom(node))) {
+        if (response.position === 0n || (await this.fetchFrom(node, epoch))) {
           firstPosition = response.nextPosition;
         } else {
-          await this.lifetime.sleep(REFUSED_FIRST_MILLIS);
+          await epoch.sleep(REFUSED_FIRST_MILLIS);
         }
         await cycle;
       } else {
@@ -85,16 +99,16 @@ export class ArrivalWatch {
         if (!wasUnattended && this.isUnattended()) this.pause?.end();
         if (this.mode === 'idle') node = (node + 1) % authorities.length;
         firstPosition = 1n;
-        if (response !== undefined) await this.lifetime.sleep(backoff.next());
+        if (response !== undefined) await epoch.sleep(backoff.next());
         else await cycle;
       }
     }
   }
 
-  private async fetchFrom(node: number): Promise<boolean> {
+  private async fetchFrom(node: number, epoch: Deadline): Promise<boolean> {
     try {
       await this.context.ledger.load();
-      return await fetchReceivedFrom(this.context, node, 'new', this.lifetime);
+      return (await fetchReceivedFrom(this.context, node, 'new', epoch)) !== 'failed';
     } catch (error) {
       this.callbacks.onError(error);
       return false;

@@ -2,13 +2,15 @@
 import type { Deadline } from '../net/deadline.js';
 import { broadcast } from '../net/retry.js';
 import {
-  type Certificate,
+  type AnyCertificate,
   type Message,
   type MessageOf,
+  type SignedLeaf,
   verifyAcknowledgement,
 } from '../protocol/index.js';
 import type { Context } from './context.js';
 import { fetchReceipt, fetchReceived, fetchSent } from './fetch.js';
+import { recertify } from './recertify.js';
 
 /** How long the authorities outside the quorum get. Anti-entropy covers the rest. */
 const BACKGROUND_DELIVERY_MILLIS = 3_000;
@@ -17,26 +19,49 @@ const CATCH_UP_CERTIFICATES_MAX = 32;
 const CREDITS_MAX = 8;
 const CATCH_UP_MILLIS = 3_000;
 
-/** Submits a certificate to all authorities. Returns whether a quorum has acknowledged it. */
-export function confirm(context: Context, certificate: Certificate): Promise<boolean> {
+/**
+ * Has a stored certificate executed. One of an earlier epoch is certified again first.
+ *
+ * @returns whether a quorum has acknowledged it, or it was executed in an earlier epoch
+ */
+export function confirm(context: Context, certificate: AnyCertificate): Promise<boolean> {
+  return context.step(async () => {
+    const { epoch, order } = certificate;
+    let current: AnyCertificate | 'executed' | undefined = certificate;
+    if (epoch < context.committee.epoch) {
+      // A thaw is stored only when it is final.
+      current =
+        order.kind === 'thaw' ? 'executed' : await recertify(context, { ...certificate, order });
+    }
+    if (typeof current !== 'object') return current === 'executed';
+    return (await collectAcknowledgements(context, current)) !== undefined;
+  });
+}
+
+/** Submits a current certificate to all authorities. Returns the acknowledgements of a quorum. */
+export async function collectAcknowledgements(
+  context: Context,
+  certificate: AnyCertificate,
+): Promise<SignedLeaf[] | undefined> {
+  if (certificate.epoch !== context.committee.epoch) return undefined;
   const deadline = context.deadline();
-  const acknowledged = new Set<number>();
+  const acknowledged = new Map<number, SignedLeaf>();
   return new Promise((resolve, reject) => {
     broadcast(context.authorities, deadline, async (node) => {
       const response = await submit(context, node, certificate, deadline);
       if (response?.type === 'error') await catchUp(context, node, response, deadline);
       if (response?.type !== 'confirmationResponse') return false;
-      if (context.isQuorum(acknowledged)) return true;
+      if (context.isQuorum(acknowledged.keys())) return true;
       if (!isAcknowledgement(context, node, certificate.order.digest, response)) return false;
-      if (context.isQuorum(acknowledged.add(node))) {
+      if (context.isQuorum(acknowledged.set(node, response.acknowledgement).keys())) {
         // One at a time, so that a dead authority does not use up the web node's request limit.
         context.backgroundDelivery?.end();
         context.backgroundDelivery = deadline;
         deadline.endAfter(BACKGROUND_DELIVERY_MILLIS);
-        resolve(true);
+        resolve([...acknowledged.values()]);
       }
       return true;
-    }).then(() => resolve(false), reject);
+    }).then(() => resolve(undefined), reject);
   });
 }
 
@@ -55,6 +80,9 @@ export function isAcknowledgement(
 
 /** Submits the newest received payments, which their payers may have failed to confirm. */
 export async function confirmCredits(context: Context): Promise<void> {
+  const credits = context.ledger.credits().slice(0, CREDITS_MAX);
+  const earlier = credits.filter(({ certificate }) => certificate.epoch < context.committee.epoch);
+  await Promise.all(earlier.map(({ certificate }) => confirm(context, certificate)));
   const deadline = context.deadline();
   const served = new Set<number>();
   await broadcast(context.authorities, deadline, async (node) => {
@@ -126,7 +154,7 @@ async function submitSent(
 
 async function submitCredits(context: Context, node: number, deadline: Deadline): Promise<void> {
   for (const credit of context.ledger.credits().slice(0, CREDITS_MAX).reverse()) {
-    await submit(context, node, credit, deadline);
+    await submit(context, node, credit.certificate, deadline);
   }
 }
 
@@ -139,15 +167,18 @@ async function submitReceipt(
   if (sequenceNumber < 0n) return;
   await fetchSent(context, sequenceNumber, sequenceNumber + 1n, deadline);
   const withdrawal = context.ledger.sent(sequenceNumber)?.order;
-  const settlement = withdrawal && (await fetchReceipt(context, withdrawal, deadline));
-  if (settlement) await context.relay.request(node, { type: 'settlement', settlement }, deadline);
+  if (withdrawal?.kind !== 'withdrawal') return;
+  const settlement = await fetchReceipt(context, withdrawal, deadline);
+  if (settlement) await context.request(node, { type: 'settlement', settlement }, deadline);
 }
 
-function submit(
-  { relay }: Context,
+/** Sends nothing of an earlier epoch, which no authority would execute. */
+async function submit(
+  context: Context,
   node: number,
-  certificate: Certificate,
+  certificate: AnyCertificate,
   deadline: Deadline,
 ): Promise<Message | undefined> {
-  return relay.request(node, { type: 'confirmationRequest', certificate }, deadline);
+  if (certificate.epoch !== context.committee.epoch) return undefined;
+  return context.request(node, { type: 'confirmationRequest', certificate }, deadline);
 }

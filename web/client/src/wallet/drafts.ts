@@ -52,7 +52,7 @@ export function draftWithdrawal(
 ): Draft | Refused {
   const terms = termsOf(committee, withdrawal);
   if ('status' in terms) return terms;
-  if (committee.gateways.length === 0) return refuse('noGateway');
+  if (committee.gateways.every(({ retired }) => retired)) return refuse('noGateway');
   const externalRecipient = unlessInvalid(() => checkExternalRecipient(withdrawal.to));
   if (!externalRecipient?.trim() || /\p{Cc}/u.test(externalRecipient)) {
     return refuse('invalidRecipient');

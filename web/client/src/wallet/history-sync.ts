@@ -25,12 +25,15 @@ export class HistorySync {
   async run(): Promise<SyncResult> {
     const { ledger } = this.context;
     await ledger.reload();
-    const sizeBefore = ledger.certificates().length;
-    const result = await this.attempt();
+    const sizeBefore = ledger.payments().length;
+    const result = await this.attemptInOneEpoch();
     // A payment in the middle of the attempt can keep the balances from adding up.
-    const wasDisturbed =
-      result.state.status === 'known' && ledger.certificates().length > sizeBefore;
-    return !result.proven && wasDisturbed ? this.attempt() : result;
+    const wasDisturbed = result.state.status === 'known' && ledger.payments().length > sizeBefore;
+    return !result.proven && wasDisturbed ? this.attemptInOneEpoch() : result;
+  }
+
+  private attemptInOneEpoch(): Promise<SyncResult> {
+    return this.context.step(() => this.attempt());
   }
 
   private async attempt(): Promise<SyncResult> {
@@ -54,7 +57,7 @@ export class HistorySync {
       latest = (await this.readWithSent()) ?? latest;
     }
     const proven = this.isProven(latest);
-    const hasSent = hasAllSent(context, latest.state.nextSequenceNumber);
+    const hasSent = context.ledger.hasAllSent(latest.state.nextSequenceNumber);
     return { complete: proven || (isListed && hasSent), proven, state: latest.state };
   }
 
@@ -119,10 +122,10 @@ export class HistorySync {
  */
 export function surplusIn(context: Context, info: AccountInfo, token: number): bigint | undefined {
   const { ledger, openingBalances } = context;
-  if (!hasAllSent(context, info.nextSequenceNumber)) return undefined;
+  if (!context.ledger.hasAllSent(info.nextSequenceNumber)) return undefined;
   const { balance, locked } = balanceIn(info, token);
   let explained = openingBalances.get(token) ?? 0n;
-  for (const { order } of ledger.certificates()) {
+  for (const { order } of ledger.payments()) {
     const isSent = ledger.isSent(order);
     if (order.token !== token || (isSent && order.sequenceNumber >= info.nextSequenceNumber)) {
       continue;
@@ -135,9 +138,4 @@ export function surplusIn(context: Context, info: AccountInfo, token: number): b
   const newest = ledger.withdrawals().find((c) => c.order.sequenceNumber < info.nextSequenceNumber);
   const isReturned = newest && ledger.receipt(newest.order.sequenceNumber)?.outcome === 'voided';
   return balance + (isReturned ? locked : 0n) - explained;
-}
-
-function hasAllSent({ ledger }: Context, end: bigint): boolean {
-  for (let number = 0n; number < end; number++) if (!ledger.sent(number)) return false;
-  return true;
 }

@@ -1,5 +1,11 @@
 // Accounts and wallets: the client rules of docs/protocol.md, section 12, over a web node's relay.
-export { Relay, type RelayOptions, type RelaySocket, type RelayStatus } from '../net/relay.js';
+export {
+  nodeAddress,
+  Relay,
+  type RelayOptions,
+  type RelaySocket,
+  type RelayStatus,
+} from '../net/relay.js';
 export { Account } from './account.js';
 export { MemoryStore, type Table, type WalletStore } from './store.js';
 export type * from './types.js';

@@ -1,30 +1,40 @@
 import {
+  type AnyCertificate,
   type Certificate,
-  type Committee,
   concatBytes,
   decodeCertificate,
   decodeOrder,
   decodeSettlement,
+  decodeThaw,
   encodeCertificate,
   encodeSettlement,
   equalBytes,
   formatAddress,
   type Order,
+  ordersOf,
   refundId,
   refundNumber,
   type Settlement,
+  type ThawOrder,
   toHex,
   utf8ToBytes,
   verifyCertificate,
 } from '../protocol/index.js';
+import type { CommitteeFollower } from './committee-follower.js';
 import type { Table, WalletStore } from './store.js';
 import type { HistoryEntry, OrderSummary } from './types.js';
 
 const TRANSFER_ORDER_BYTES = 172;
 const RECORDED_TIME_BYTES = 8;
+const THAW_KEY = 'thaw';
 
-interface CertificateRecord {
-  readonly certificate: Certificate;
+/** A final order, with its own certificate or that of the thaw that paid it. */
+export interface Payment {
+  readonly order: Order;
+  readonly certificate: AnyCertificate;
+}
+
+interface PaymentRecord extends Payment {
   readonly recordedMicros: bigint;
   /** The number of records that this object had before. */
   readonly serial: number;
@@ -45,20 +55,26 @@ export class Ledger {
   readonly listeners = new Set<(entry: HistoryEntry) => void>();
 
   private readonly scope: string;
-  private readonly records = new Map<string, CertificateRecord>();
+  /** By order digest. */
+  private readonly records = new Map<string, PaymentRecord>();
+  /** The account's own certificates, including thaws, by sequence number. */
+  private readonly sentByNumber = new Map<bigint, AnyCertificate>();
+  /** The store keys of the certificates in the index. */
+  private readonly indexed = new Set<string>();
   private readonly writes = new Map<string, Promise<void>>();
   private readonly receipts = new Map<bigint, Settlement>();
   private readonly references = new Map<string, string>();
   /** Transfers by the part of the order id that all their refunds share. */
   private readonly refundable = new Map<string, Order>();
   private isLoaded = false;
+  private serials = 0;
 
   constructor(
-    private readonly committee: Committee,
+    private readonly follower: CommitteeFollower,
     private readonly store: WalletStore,
     private readonly account: Uint8Array,
   ) {
-    this.scope = `${toHex(committee.id)}-${toHex(account)}`;
+    this.scope = `${toHex(follower.committee.genesis.id)}-${toHex(account)}`;
   }
 
   async load(): Promise<void> {
@@ -67,6 +83,8 @@ export class Ledger {
 
   /** Reads what other tabs have stored. */
   async reload(): Promise<void> {
+    // Another tab may have stored a payment in a token that only a later epoch has.
+    await this.follower.merge(this.follower.committee);
     const [certificates, receipts, notes] = await Promise.all([
       this.list('certificates'),
       this.list('receipts'),
@@ -110,57 +128,95 @@ export class Ledger {
     return (await this.loadSent(order.sequenceNumber)) ? undefined : order;
   }
 
-  sent(sequenceNumber: bigint): Certificate | undefined {
-    return this.records.get(sentKey(sequenceNumber))?.certificate;
+  /** Returns the thaw that the user has agreed to, until all of its steps are done. */
+  async unfinishedThaw(): Promise<ThawOrder | undefined> {
+    const bytes = await this.get('state', THAW_KEY);
+    return bytes?.length ? decodeThaw(bytes) : undefined;
+  }
+
+  /** Unlike an order, a thaw does not claim its sequence number: a committee change can drop it. */
+  saveThaw(thaw: ThawOrder): Promise<void> {
+    return this.put('state', THAW_KEY, thaw.bytes);
+  }
+
+  async forgetThaw(thaw: ThawOrder): Promise<void> {
+    const stored = await this.unfinishedThaw();
+    if (stored && equalBytes(stored.digest, thaw.digest)) await this.put('state', THAW_KEY);
+  }
+
+  /** Returns a certificate that has used the sequence number. A thaw uses its own and the one before. */
+  sent(sequenceNumber: bigint): AnyCertificate | undefined {
+    const following = this.sentByNumber.get(sequenceNumber + 1n);
+    const thaw = following?.order.kind === 'thaw' ? following : undefined;
+    return this.sentByNumber.get(sequenceNumber) ?? thaw;
   }
 
   /** Like `sent`, but also finds a certificate that another tab has stored. */
-  async loadSent(sequenceNumber: bigint): Promise<Certificate | undefined> {
+  async loadSent(sequenceNumber: bigint): Promise<AnyCertificate | undefined> {
     const key = sentKey(sequenceNumber);
-    const bytes = this.records.has(key) ? undefined : await this.get('certificates', key);
+    const bytes = this.sent(sequenceNumber) ? undefined : await this.get('certificates', key);
     if (bytes !== undefined) this.index(key, bytes);
     return this.sent(sequenceNumber);
   }
 
-  /** Returns all certificates, in the order in which this object learned of them. */
-  certificates(): Certificate[] {
-    return [...this.records.values()].map((record) => record.certificate);
+  /**
+   * Returns whether the order is known to be paid, or never to be. Losing its sequence number is not
+   * enough, because a thaw with the next one may pay it.
+   *
+   * @param isInSync whether the ledger has just been compared with a quorum
+   */
+  async isDecided(order: Order, isInSync: boolean): Promise<boolean> {
+    const { sequenceNumber } = order;
+    if (!(await this.loadSent(sequenceNumber))) return false;
+    const mayBeThawed = this.follower.committee.requiresEpochs && !this.sent(sequenceNumber + 1n);
+    return this.has(order) || isInSync || !mayBeThawed;
   }
 
-  sentCertificates(): Certificate[] {
-    return this.certificates().filter(({ order }) => this.isSent(order));
+  /** Returns all payments, in the order in which this object learned of them. */
+  payments(): Payment[] {
+    return [...this.records.values()];
+  }
+
+  sentPayments(): Payment[] {
+    return this.payments().filter(({ order }) => this.isSent(order));
   }
 
   /** Returns the payments from other accounts, newest first. */
-  credits(): Certificate[] {
+  credits(): Payment[] {
     return this.newestFirst().filter(({ order }) => !this.isSent(order));
   }
 
-  has(order: Order): boolean {
-    const known = this.records.get(this.keyOf(order))?.certificate.order;
+  has(order: Order | ThawOrder): boolean {
+    if (order.kind !== 'thaw') return this.records.has(toHex(order.digest));
+    const known = this.sentByNumber.get(order.sequenceNumber)?.order;
     return known !== undefined && equalBytes(known.digest, order.digest);
   }
 
+  hasAllSent(end: bigint): boolean {
+    for (let number = 0n; number < end; number++) if (!this.sent(number)) return false;
+    return true;
+  }
+
   /** Returns a test for the orders that are known now, which later records do not change. */
-  snapshot(): (order: Order) => boolean {
-    const size = this.records.size;
-    return (order) => (this.records.get(this.keyOf(order))?.serial ?? size) < size;
+  snapshot(): (order: Order | ThawOrder) => boolean {
+    const { serials } = this;
+    return (order) => (this.records.get(toHex(order.digest))?.serial ?? serials) < serials;
   }
 
   /**
-   * Verifies and stores a certificate from an untrusted source.
+   * Verifies and stores a current certificate of a payment or withdrawal from an untrusted source.
    *
    * @returns whether its order is certified and involves this account
    */
-  async accept(certificate: Certificate): Promise<boolean> {
+  async accept(certificate: AnyCertificate): Promise<boolean> {
     const { order } = certificate;
-    if (!this.isSent(order) && !this.isReceived(order)) return false;
-    const key = this.keyOf(order);
+    if (order.kind === 'thaw' || !this.involves(certificate)) return false;
+    const key = toHex(order.digest);
     if (!this.records.has(key)) {
       // Several authorities report the same payment at once, and one verification is enough.
       let write = this.writes.get(key);
       if (write === undefined) {
-        if (!verifyCertificate(this.committee, certificate)) return false;
+        if (!verifyCertificate(this.follower.committee, certificate)) return false;
         write = this.record(certificate).finally(() => this.writes.delete(key));
         this.writes.set(key, write);
       }
@@ -169,13 +225,25 @@ export class Ledger {
     return this.has(order);
   }
 
-  /** Stores a certificate that is known to be valid. */
-  async record(certificate: Certificate): Promise<void> {
-    const key = this.keyOf(certificate.order);
+  /** Stores a certificate that is known to be final. It replaces an earlier one of its order. */
+  async record(certificate: AnyCertificate): Promise<void> {
+    const { order } = certificate;
+    const key = this.keyOf(order);
+    const recordedMicros = this.records.get(toHex(order.digest))?.recordedMicros ?? nowMicros();
     const bytes = concatBytes(new Uint8Array(RECORDED_TIME_BYTES), encodeCertificate(certificate));
-    new DataView(bytes.buffer).setBigInt64(0, nowMicros(), true);
+    new DataView(bytes.buffer).setBigInt64(0, recordedMicros, true);
     await this.put('certificates', key, bytes);
+    this.indexed.delete(key);
     this.index(key, bytes);
+  }
+
+  /** Removes a certificate that the authorities have shown to be forged. */
+  async discard(order: Order): Promise<void> {
+    const key = this.keyOf(order);
+    await this.put('certificates', key);
+    this.indexed.delete(key);
+    this.records.delete(toHex(order.digest));
+    if (key === sentKey(order.sequenceNumber)) this.sentByNumber.delete(order.sequenceNumber);
   }
 
   /** Returns the receipt of a withdrawal that has ended at a quorum. */
@@ -190,8 +258,9 @@ export class Ledger {
 
   /** Returns the certified withdrawals, newest first. Only the newest can be open. */
   withdrawals(): Certificate[] {
-    return this.sentCertificates()
+    return this.sentPayments()
       .filter(({ order }) => order.kind === 'withdrawal')
+      .map(({ order, certificate }) => ({ ...certificate, order }))
       .sort((a, b) => Number(b.order.sequenceNumber - a.order.sequenceNumber));
   }
 
@@ -206,12 +275,12 @@ export class Ledger {
   }
 
   history(): HistoryEntry[] {
-    return this.newestFirst().map((certificate) => this.entry(certificate));
+    return this.newestFirst().map(({ order }) => this.entry(order));
   }
 
   summary(order: Order): OrderSummary {
     const { id, amount, timestampMicros } = order;
-    const token = this.committee.token(order.token);
+    const token = this.follower.committee.token(order.token);
     if (token === undefined) throw new Error(`corrupt store: unknown token ${order.token}`);
     const party: Pick<OrderSummary, 'kind' | 'counterparty'> =
       order.kind === 'withdrawal'
@@ -224,9 +293,11 @@ export class Ledger {
     return { key, id, ...party, token, amount, timestampMicros, reference, order };
   }
 
-  entry(certificate: Certificate): HistoryEntry {
-    const { order } = certificate;
-    const recordedMicros = this.records.get(this.keyOf(order))?.recordedMicros ?? nowMicros();
+  /** The ledger must have the order. */
+  entry(order: Order): HistoryEntry {
+    const record = this.records.get(toHex(order.digest));
+    if (record === undefined) throw new Error(`the order ${order.id} has no certificate`);
+    const { certificate, recordedMicros } = record;
     const entry = { ...this.summary(order), certificate, recordedMicros };
     if (order.kind === 'withdrawal') {
       return { ...entry, withdrawal: this.receipt(order.sequenceNumber)?.outcome ?? 'open' };
@@ -237,7 +308,11 @@ export class Ledger {
     return { ...entry, refundOf: { key: toHex(payment.digest), number } };
   }
 
-  isSent(order: Order): boolean {
+  involves(certificate: AnyCertificate): boolean {
+    return ordersOf(certificate).some((order) => this.isSent(order) || this.isReceived(order));
+  }
+
+  isSent(order: Order | ThawOrder): boolean {
     return equalBytes(order.sender, this.account);
   }
 
@@ -246,42 +321,58 @@ export class Ledger {
   }
 
   /** A payer's clock may be ahead, and a restored wallet records old payments late. */
-  private newestFirst(): Certificate[] {
-    const timeOf = ({ certificate: { order }, recordedMicros }: CertificateRecord): bigint =>
+  private newestFirst(): Payment[] {
+    const timeOf = ({ order, recordedMicros }: PaymentRecord): bigint =>
       order.timestampMicros < recordedMicros ? order.timestampMicros : recordedMicros;
-    return [...this.records.values()]
-      .sort((a, b) => Number(timeOf(b) - timeOf(a)) || b.serial - a.serial)
-      .map((record) => record.certificate);
+    return [...this.records.values()].sort(
+      (a, b) => Number(timeOf(b) - timeOf(a)) || b.serial - a.serial,
+    );
   }
 
-  private keyOf(order: Order): string {
-    return this.isSent(order) ? sentKey(order.sequenceNumber) : `received-${toHex(order.digest)}`;
+  private keyOf(order: Order | ThawOrder): string {
+    if (!this.isSent(order)) return `received-${toHex(order.digest)}`;
+    const first = this.sentByNumber.get(order.sequenceNumber)?.order ?? order;
+    // After a thaw, several transfers have a certificate with one sequence number.
+    return equalBytes(first.digest, order.digest)
+      ? sentKey(order.sequenceNumber)
+      : `thawed-${toHex(order.digest)}`;
   }
 
   private index(key: string, bytes: Uint8Array): void {
-    if (this.records.has(key)) return;
+    if (bytes.length === 0 || this.indexed.has(key)) return;
     const certificate = decodeCertificate(bytes.subarray(RECORDED_TIME_BYTES));
     const recordedMicros = new DataView(bytes.buffer, bytes.byteOffset).getBigInt64(0, true);
-    const { order } = certificate;
-    this.records.set(key, { certificate, recordedMicros, serial: this.records.size });
-    this.refundable.set(withoutRefundNumber(refundId(order, 1)), order);
-    if (this.isSent(order) && order.sequenceNumber >= this.nextSequenceNumber) {
-      this.nextSequenceNumber = order.sequenceNumber + 1n;
+    const { sequenceNumber, kind } = certificate.order;
+    this.indexed.add(key);
+    if (key === sentKey(sequenceNumber)) {
+      this.sentByNumber.set(sequenceNumber, certificate);
+      if (sequenceNumber >= this.nextSequenceNumber) this.nextSequenceNumber = sequenceNumber + 1n;
     }
-    this.announce(certificate);
+    for (const order of ordersOf(certificate)) {
+      if (!this.isSent(order) && !this.isReceived(order)) continue;
+      const digest = toHex(order.digest);
+      const known = this.records.get(digest);
+      if (known === undefined) {
+        this.records.set(digest, { order, certificate, recordedMicros, serial: this.serials++ });
+        this.refundable.set(withoutRefundNumber(refundId(order, 1)), order);
+        this.announce(order);
+      } else if (kind !== 'thaw') {
+        this.records.set(digest, { ...known, certificate });
+      }
+    }
   }
 
   private indexReceipt(receipt: Settlement): void {
     if (this.receipts.has(receipt.sequenceNumber)) return;
     this.receipts.set(receipt.sequenceNumber, receipt);
-    const withdrawal = this.sent(receipt.sequenceNumber);
-    if (withdrawal !== undefined) this.announce(withdrawal);
+    const withdrawal = this.sent(receipt.sequenceNumber)?.order;
+    if (withdrawal?.kind === 'withdrawal') this.announce(withdrawal);
   }
 
-  private announce(certificate: Certificate): void {
+  private announce(order: Order): void {
     if (!this.isLoaded) return;
     // In a microtask, so that a listener that throws cannot interrupt a payment.
-    for (const listener of this.listeners) queueMicrotask(() => listener(this.entry(certificate)));
+    for (const listener of this.listeners) queueMicrotask(() => listener(this.entry(order)));
   }
 }
 

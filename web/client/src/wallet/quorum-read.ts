@@ -27,6 +27,8 @@ export interface QuorumView {
    * vote of an honest member of that quorum, so its order would then be among the pending ones.
    */
   readonly isSettled: boolean;
+  /** Whether the signed answers show that no pending order can get a quorum of votes. */
+  readonly isSplit: boolean;
   /** The pending orders with the next sequence number, the one to complete first. */
   readonly pending: readonly Order[];
 }
@@ -36,16 +38,17 @@ export interface QuorumView {
  *
  * @param graceMillis how long to wait for the other authorities, which may know a pending order
  */
-export async function readAccount(
-  context: Context,
-  graceMillis = 0,
-): Promise<QuorumView | undefined> {
-  const { committee, relay, account } = context;
+export function readAccount(context: Context, graceMillis = 0): Promise<QuorumView | undefined> {
+  return context.step(() => readOnce(context, graceMillis));
+}
+
+async function readOnce(context: Context, graceMillis: number): Promise<QuorumView | undefined> {
+  const { committee, account } = context;
   const deadline = context.deadline();
   const answers = new Map<number, AccountInfo>();
   let isAgreed = false;
   await broadcast(context.authorities, deadline, async (node) => {
-    const response = await relay.request(node, { type: 'accountInfoRequest', account }, deadline);
+    const response = await context.request(node, { type: 'accountInfoRequest', account }, deadline);
     if (response?.type !== 'accountInfoResponse') return false;
     const { info, seal } = response;
     if (isAgreed && info.pendingOrder === undefined) return true;
@@ -69,7 +72,9 @@ export async function readAccount(
     }
     return true;
   });
-  return context.isQuorum(answers.keys()) ? merge(context, answers) : undefined;
+  if (committee !== context.committee || !context.isQuorum(answers.keys())) return undefined;
+  context.follower.onServing();
+  return merge(context, answers);
 }
 
 /** Returns whether the account has signed the order. Such an order authenticates itself. */
@@ -120,9 +125,13 @@ function merge(context: Context, answers: Answers): QuorumView {
     const rest = balance - (leader?.token === token.id ? leader.amount : 0n);
     return { token, balance, locked, spendable: rest > 0n ? rest : 0n };
   });
+  const { frozenAt } = context;
   const frozen = leader !== undefined && context.blocksQuorum(votersFor(leader, false));
+  const wasRefused =
+    frozenAt?.epoch === context.committee.epoch && frozenAt.sequenceNumber === next;
   return {
-    state: { status: 'known', nextSequenceNumber: next, balances, frozen },
+    state: { status: 'known', nextSequenceNumber: next, balances, frozen: frozen || wasRefused },
+    isSplit: frozen,
     answers,
     isSettled: context.isQuorum(
       authoritiesWith(answers, (info) => info.nextSequenceNumber <= next),

@@ -8,7 +8,13 @@ const MESSAGES: Readonly<Record<RefusalCode, string>> = {
   insufficientFunds: 'the balance does not cover the amount: top up, or pay less',
   noQuorum: 'no quorum of authorities answered, so nothing was signed: try again',
   earlierOrderPending: 'an earlier order is still pending, so nothing was signed: resume it first',
-  frozen: 'the account is frozen by two orders with one sequence number: contact the operator',
+  frozen: 'the account is frozen by two orders with one sequence number: unfreeze it',
+  notFrozen: 'the account has no conflicting orders, so there is nothing to unfreeze',
+  unfreezeDisabled: 'this committee has not enabled unfreezing: contact the operator',
+  notUnfreezable:
+    'the conflict involves a withdrawal or more than four transfers, which unfreezing cannot pay: contact the operator',
+  planChanged:
+    'the conflicting orders have changed, so nothing was signed: plan the unfreezing again',
   historyUnavailable:
     'earlier payments could not be fetched, so this one might be paid twice: try again later',
   alreadyPaid: 'this id was already paid with another amount or token: use a new id',
@@ -16,7 +22,7 @@ const MESSAGES: Readonly<Record<RefusalCode, string>> = {
   notRefundable: 'only a payment that this account received from another can be refunded',
   refundTooLarge: 'the refunds would exceed the payment: refund less',
   partitioned: 'no quorum accepts withdrawals now, so nothing was signed: try again later',
-  noGateway: 'the committee has no gateway, so it supports no withdrawals',
+  noGateway: 'the committee has no active gateway, so it supports no withdrawals',
   withdrawalOpen: 'an earlier withdrawal has not ended: resume or cancel it first',
   noWithdrawal: 'there is no open withdrawal to cancel',
   voucherEmpty: 'the voucher has no money: it has been used, or was never funded',

@@ -15,7 +15,7 @@ import {
 } from '../protocol/index.js';
 import type { Context } from './context.js';
 import { catchUp, isAcknowledgement } from './delivery.js';
-import { fetchReceiptFrom, receiptIn } from './fetch.js';
+import { fetchReceiptFrom, receiptFilter, receiptIn } from './fetch.js';
 import { voteRequest } from './voting.js';
 
 /** One gateway is enough, so each further one is asked this much later. */
@@ -25,15 +25,18 @@ const GATEWAY_ATTEMPT_MILLIS = 3_000;
 /** A gateway accepts this in place of the payer's signature only after the expiry. */
 const NO_SIGNATURE = new Uint8Array(64);
 
+type ProbeOutcome = 'accepted' | 'partitioned' | 'noQuorum';
+
 /**
  * Tests whether a quorum would vote for a withdrawal, because a signed one blocks all payments until
  * it does. The probe is a withdrawal from an account that does not exist: an authority answers
  * PARTITIONED before it looks at the account.
  */
-export async function probeWithdrawals(
-  context: Context,
-  token: number,
-): Promise<'accepted' | 'partitioned' | 'noQuorum'> {
+export function probeWithdrawals(context: Context, token: number): Promise<ProbeOutcome> {
+  return context.step(() => probeOnce(context, token));
+}
+
+async function probeOnce(context: Context, token: number): Promise<ProbeOutcome> {
   const probe = signWithdrawal(context.committee, SigningKey.generate(), {
     id: randomOrderId(),
     token,
@@ -47,11 +50,12 @@ export async function probeWithdrawals(
   const accepting = new Set<number>();
   const refusing = new Set<number>();
   await broadcast(context.authorities, deadline, async (node) => {
-    const response = await context.relay.request(node, voteRequest(context, probe), deadline);
+    const response = await context.request(node, voteRequest(context, probe), deadline);
     if (response?.type !== 'error') return false;
     if (response.code === 'UNKNOWN_ACCOUNT') accepting.add(node);
     if (response.code === 'PARTITIONED' || response.code === 'NOT_VOTING') refusing.add(node);
-    if (context.isQuorum(accepting) || context.blocksQuorum(refusing)) deadline.end();
+    const isRefused = context.blocksQuorum(refusing) && !context.follower.isChanging();
+    if (context.isQuorum(accepting) || isRefused) deadline.end();
     return accepting.has(node);
   });
   if (context.isQuorum(accepting)) return 'accepted';
@@ -65,9 +69,12 @@ export async function settle(
   certificate: Certificate,
 ): Promise<void> {
   if (context.ledger.receipt(certificate.order.sequenceNumber)) return;
-  let receipt = await obtainReceipt(context, key, certificate);
+  let receipt = await context.step(() => obtainReceipt(context, key, certificate));
   // Each round has a receipt of higher precedence, and there is at most one rank per gateway.
-  while (receipt !== undefined) receipt = await deliverReceipt(context, certificate, receipt);
+  while (receipt !== undefined) {
+    const offered: Settlement = receipt;
+    receipt = await context.step(() => deliverReceipt(context, certificate, offered));
+  }
 }
 
 async function obtainReceipt(
@@ -75,10 +82,14 @@ async function obtainReceipt(
   key: SigningKey,
   certificate: Certificate,
 ): Promise<Settlement | undefined> {
-  const { committee, relay, ledger } = context;
+  const { committee, ledger } = context;
   const { order } = certificate;
   const firstGateway = committee.authorities.length;
   const deadline = context.deadline();
+  const isCredible = receiptFilter(context);
+  const gateways = [...committee.gateways.keys()]
+    .filter((index) => !committee.gateways[index]?.retired)
+    .map((index) => firstGateway + index);
   let isExpired = false;
   let receipt: Settlement | undefined;
 
@@ -92,25 +103,24 @@ async function obtainReceipt(
       : { type: 'confirmationRequest', certificate };
   };
   const askGateway = async (node: number): Promise<Settlement | undefined> => {
-    const rank = node - firstGateway;
+    const rank = gateways.indexOf(node);
     if (rank > 0) await deadline.sleep(rank * GATEWAY_STAGGER_MILLIS);
     const attempt = deadline.child(GATEWAY_ATTEMPT_MILLIS);
     // Registered before the request is chosen, so that no cancellation falls in between.
     context.gatewayAttempts.add(attempt);
     attempt.onEnd(() => context.gatewayAttempts.delete(attempt));
-    const response = await relay.request(node, await gatewayRequest(), attempt);
+    const response = await context.request(node, await gatewayRequest(), attempt);
     attempt.end();
     if (response?.type === 'error' && response.code === 'WITHDRAWAL_EXPIRED') isExpired = true;
     if (response?.type === 'error' && response.code === 'BAD_SIGNATURE') isExpired = false;
     return receiptIn(context, order, response);
   };
 
-  const nodes = [...committee.authorities, ...committee.gateways].keys();
-  await broadcast(nodes, deadline, async (node) => {
+  await broadcast([...context.authorities, ...gateways], deadline, async (node) => {
     const answer = await (node < firstGateway
       ? fetchReceiptFrom(context, node, order, deadline)
       : askGateway(node));
-    receipt ??= answer;
+    if (answer && isCredible(node, answer)) receipt ??= answer;
     if (receipt !== undefined) deadline.end();
     return false;
   });
@@ -123,16 +133,13 @@ async function deliverReceipt(
   { order }: Certificate,
   settlement: Settlement,
 ): Promise<Settlement | undefined> {
+  const { committee } = context;
   const deadline = context.deadline();
   const digest = settlementDigest(settlement);
   const accepted = new Set<number>();
   let prevailing: Settlement | undefined;
   await broadcast(context.authorities, deadline, async (node) => {
-    const response = await context.relay.request(
-      node,
-      { type: 'settlement', settlement },
-      deadline,
-    );
+    const response = await context.request(node, { type: 'settlement', settlement }, deadline);
     if (isAcknowledgement(context, node, digest, response)) {
       accepted.add(node);
     } else if (response?.type === 'error' && response.code === 'UNKNOWN_WITHDRAWAL') {
@@ -145,7 +152,7 @@ async function deliverReceipt(
     if (prevailing !== undefined || context.isQuorum(accepted)) deadline.end();
     return accepted.has(node);
   });
-  if (prevailing === undefined && context.isQuorum(accepted)) {
+  if (prevailing === undefined && committee.powerOf(accepted) >= committee.quorum) {
     await context.ledger.recordReceipt(settlement);
   }
   return prevailing;

@@ -1,9 +1,10 @@
 // Rules 1, 2 and 5 of docs/protocol.md, section 12. This is the only place that releases an order.
-import { type Certificate, equalBytes, type Order } from '../protocol/index.js';
+import { equalBytes, type Order } from '../protocol/index.js';
 import type { Context } from './context.js';
 import { confirm, confirmCredits } from './delivery.js';
 import { fetchSent } from './fetch.js';
 import { surplusIn } from './history-sync.js';
+import type { Payment } from './ledger.js';
 import type { QuorumView } from './quorum-read.js';
 import { refuse } from './refusal.js';
 import type { KnownState, PayResult, Refused } from './types.js';
@@ -40,17 +41,17 @@ export async function submitDraft(context: Context, draft: Draft): Promise<PayRe
     order.token === draft.token && order.amount === draft.amount;
 
   const earlierResult = async (): Promise<PayResult | undefined> => {
-    const named = ledger.sentCertificates().filter(({ order }) => draft.names(order));
-    const certificate = named.find(({ order }) => matches(order));
-    if (certificate === undefined) return named.length > 0 ? refuse('alreadyPaid') : undefined;
-    const isOurs = released && equalBytes(released.digest, certificate.order.digest);
-    return paid(context, certificate, !isOurs);
+    const named = ledger.sentPayments().filter(({ order }) => draft.names(order));
+    const payment = named.find(({ order }) => matches(order));
+    if (payment === undefined) return named.length > 0 ? refuse('alreadyPaid') : undefined;
+    const isOurs = released && equalBytes(released.digest, payment.order.digest);
+    return paid(context, payment, !isOurs);
   };
 
   /** A refusal is true only if no order of the draft can still be certified. */
   const giveUp = async (refusal: Refused, obstacle?: Obstacle): Promise<PayResult> => {
     const stored = await ledger.uncertifiedOrder();
-    const undecided = released && !(await ledger.loadSent(released.sequenceNumber));
+    const undecided = released && !(await ledger.isDecided(released, obstacle === undefined));
     const order = undecided ? released : stored;
     const earlier = await earlierResult();
     if (earlier !== undefined) return earlier;
@@ -69,7 +70,7 @@ export async function submitDraft(context: Context, draft: Draft): Promise<PayRe
     const next = view.state.nextSequenceNumber;
 
     if (draft.isRepeatable || released !== undefined) {
-      const wasComplete = BigInt(ledger.sentCertificates().length) >= next;
+      const wasComplete = ledger.hasAllSent(next);
       if (!(await fetchSent(context, 0n, next))) return giveUp(refuse('historyUnavailable'));
       if (!wasComplete) continue; // Fetching can take long, so the view is outdated.
     }
@@ -102,11 +103,12 @@ export async function submitDraft(context: Context, draft: Draft): Promise<PayRe
 
 async function paid(
   context: Context,
-  certificate: Certificate,
+  { order, certificate }: Payment,
   repeated: boolean,
 ): Promise<PayResult> {
   const confirmed = await confirm(context, certificate);
-  return { status: 'paid', payment: context.ledger.entry(certificate), confirmed, repeated };
+  if (!context.ledger.has(order)) return refuse('superseded');
+  return { status: 'paid', payment: context.ledger.entry(order), confirmed, repeated };
 }
 
 export function refusalFor({ reason }: Obstacle): Refused {

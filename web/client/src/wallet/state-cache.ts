@@ -44,6 +44,7 @@ export class StateCache {
   }
 
   async load(): Promise<(KnownState & { readonly readMicros: bigint }) | undefined> {
+    await this.context.follower.load();
     const bytes = await this.context.ledger.get('state', KEY);
     if (bytes === undefined) return undefined;
     const stored = JSON.parse(new TextDecoder().decode(bytes)) as StoredState;

@@ -1,11 +1,12 @@
 /** The kinds of records that a wallet keeps besides its orders. */
-export type Table = 'certificates' | 'receipts' | 'notes' | 'cancellations' | 'sweeps' | 'state';
+export type Table =
+  'certificates' | 'receipts' | 'notes' | 'cancellations' | 'sweeps' | 'state' | 'links';
 
 /**
  * Durable storage of accounts. Several wallets (browser tabs, processes) may share one store without
  * locks, because `addOrder` decides which of them owns a sequence number.
  *
- * A `scope` identifies one account of one committee. Scopes and keys consist of `0-9 a-z -` and have
+ * A `scope` identifies one account of one network, or for `links` the network. Scopes and keys consist of `0-9 a-z -` and have
  * at most 140 characters. Values are opaque. A method that cannot read or write must reject: it must
  * never report a record as absent because of a failure.
  */

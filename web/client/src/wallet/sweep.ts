@@ -10,7 +10,7 @@ import { completeOrders } from './voting.js';
 
 /** Moves all of a voucher's balances to the wallet's account. */
 export async function sweepVoucher(wallet: Context, key: SigningKey): Promise<SweepResult> {
-  const { committee, ledger, account } = wallet;
+  const { ledger, account } = wallet;
   if (toHex(key.publicKey) === toHex(account)) return refuse('invalidRecipient');
   const voucher = wallet.of(key.publicKey);
   await ledger.load();
@@ -27,7 +27,7 @@ export async function sweepVoucher(wallet: Context, key: SigningKey): Promise<Sw
   let failure: PayResult | undefined;
   for (const { token, spendable: amount } of view.state.balances) {
     if (amount === 0n) continue;
-    const draft = draftTransfer(committee, key, { to: account, token, amount });
+    const draft = draftTransfer(wallet.committee, key, { to: account, token, amount });
     const result = 'status' in draft ? draft : await submitDraft(voucher, draft);
     if (result.status === 'pending')
       return { ...result, order: ledger.summary(result.order.order) };
@@ -40,8 +40,10 @@ export async function sweepVoucher(wallet: Context, key: SigningKey): Promise<Sw
   const next = view.state.nextSequenceNumber;
   const isComplete = await fetchSent(voucher, 0n, known > next ? known : next);
   const payments: HistoryEntry[] = [];
-  for (const certificate of voucher.ledger.sentCertificates()) {
-    if (await ledger.accept(certificate)) payments.push(ledger.entry(certificate));
+  for (const { order, certificate } of voucher.ledger.sentPayments()) {
+    if (!ledger.isReceived(order)) continue;
+    if (!ledger.has(order)) await ledger.record(certificate);
+    payments.push(ledger.entry(order));
   }
   const fresh = payments.filter(({ order }) => !wasKnown(order));
   if (fresh.length > 0) {
@@ -74,15 +76,21 @@ export async function resumeSweeps(wallet: Context): Promise<PayResult[]> {
   const results: PayResult[] = [];
   for (const { voucher, order } of await unfinishedSweeps(wallet)) {
     const view = await completeOrders(voucher);
-    const certificate = voucher.ledger.sent(order.sequenceNumber);
-    if (certificate === undefined) {
+    const payment = voucher.ledger
+      .sentPayments()
+      .find(
+        (each) =>
+          each.order.sequenceNumber === order.sequenceNumber && ledger.isReceived(each.order),
+      );
+    if (!voucher.ledger.sent(order.sequenceNumber)) {
       const obstacle = 'reason' in view ? view : ({ reason: 'noQuorum' } as const);
       results.push({ status: 'pending', order: ledger.summary(order), ...obstacle });
-    } else if (await ledger.accept(certificate)) {
+    } else if (payment !== undefined) {
+      if (!ledger.has(payment.order)) await ledger.record(payment.certificate);
       const confirmed = !('reason' in view);
       results.push({
         status: 'paid',
-        payment: ledger.entry(certificate),
+        payment: ledger.entry(payment.order),
         confirmed,
         repeated: true,
       });

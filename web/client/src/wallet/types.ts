@@ -1,7 +1,14 @@
-import type { Certificate, ErrorCode, Order, Token } from '../protocol/index.js';
+import type {
+  AnyCertificate,
+  ErrorCode,
+  Order,
+  ThawOrder,
+  Token,
+  TransferOrder,
+} from '../protocol/index.js';
 
 export interface ClientOptions {
-  /** How long each step (read, votes, confirmation, gateway) waits for answers. Default: 10 s. */
+  /** How long each step (read, votes, confirmation, gateway) waits for answers. Default: 10 s. While the committee is changing, a step waits up to 90 s longer. */
   readonly timeoutMillis?: number;
   /**
    * The account's balances in the genesis by token id, if it has any. They have no certificate, so
@@ -53,7 +60,8 @@ export interface OrderSummary {
 
 /** An order with a verified certificate, which makes it final. */
 export interface HistoryEntry extends OrderSummary {
-  readonly certificate: Certificate;
+  /** Of any epoch. For a payment that was made by unfreezing, it may be the thaw's certificate. */
+  readonly certificate: AnyCertificate;
   /** When this store first saw the certificate, by this device's clock. */
   readonly recordedMicros: bigint;
   /** Withdrawals only. A gateway has accepted a settled one; a voided one was returned. */
@@ -134,6 +142,13 @@ export type RefusalCode =
   /** An earlier order has no certificate yet; see `Wallet.pending`. */
   | 'earlierOrderPending'
   | 'frozen'
+  | 'notFrozen'
+  /** The committee has never changed, and was created without unfreezing. */
+  | 'unfreezeDisabled'
+  /** The conflict involves a withdrawal, or more than four transfers. */
+  | 'notUnfreezable'
+  /** The conflicting orders are no longer those of the plan. */
+  | 'planChanged'
   /** Earlier payments could not be fetched, so a second payment cannot be ruled out. */
   | 'historyUnavailable'
   /** The id was already paid with another amount or token. */
@@ -195,6 +210,29 @@ export type SweepResult =
   | Pending
   | Refused;
 
+/** What unfreezing would pay: every conflicting transfer, because any of them may be certified. */
+export interface UnfreezePlan {
+  readonly status: 'planned';
+  /** The transfers that would be paid now. */
+  readonly payments: readonly OrderSummary[];
+  /** Their sums. If a token has a `shortfall`, the account needs that top-up first. */
+  readonly totals: readonly {
+    readonly token: Token;
+    readonly total: bigint;
+    readonly shortfall: bigint;
+  }[];
+  /** All transfers of the thaw, including one that is already paid. */
+  readonly listed: readonly TransferOrder[];
+  /** A thaw that the account has already signed, perhaps on another device. */
+  readonly thaw?: ThawOrder;
+}
+
+export type UnfreezeResult =
+  | { readonly status: 'unfrozen'; readonly payments: HistoryEntry[] }
+  /** The thaw is signed and stored, and may still pay the plan. `resume` continues it. */
+  | ({ readonly status: 'unfreezing' } & Pick<Pending, 'reason' | 'error'>)
+  | Refused;
+
 /** Unfinished work, according to the store alone. */
 export interface PendingWork {
   /** The stored order that has no certificate yet. It blocks further payments. */
@@ -205,4 +243,6 @@ export interface PendingWork {
   readonly cancelling: boolean;
   /** Voucher payments to this account that have no certificate yet. */
   readonly sweeps: OrderSummary[];
+  /** Whether the user has agreed to unfreeze the account, and some step of that remains. */
+  readonly unfreezing: boolean;
 }

@@ -2,17 +2,21 @@
 import { broadcast } from '../net/retry.js';
 import {
   buildCertificate,
+  type Committee,
   equalBytes,
   type ErrorCode,
+  type Message,
   type Order,
   type RequestBody,
   type SignedLeaf,
+  type ThawOrder,
   verifyVote,
 } from '../protocol/index.js';
 import type { Context } from './context.js';
 import { catchUp, confirm } from './delivery.js';
 import { fetchSent, fetchSentFrom } from './fetch.js';
 import { authoritiesWith, isOwnOrder, type QuorumView, readAccount } from './quorum-read.js';
+import { completeThaw } from './thawing.js';
 import type { Pending } from './types.js';
 
 /** How long to wait beyond a quorum for an authority that alone may know a pending order. */
@@ -35,22 +39,29 @@ const NO_QUORUM: Obstacle = { reason: 'noQuorum' };
  * @returns `decided` once the ledger has a certificate with the order's sequence number, which may
  *     be that of another order, and `contested` if another order has too many votes
  */
-export async function collectVotes(
+export function collectVotes(
   context: Context,
   order: Order,
 ): Promise<'decided' | 'contested' | Obstacle> {
-  const { committee, relay, ledger } = context;
+  return context.step(() => requestVotes(context, order));
+}
+
+async function requestVotes(
+  context: Context,
+  order: Order,
+): Promise<'decided' | 'contested' | Obstacle> {
+  const { committee, ledger } = context;
   const number = order.sequenceNumber;
   const deadline = context.deadline();
   const votes = new Map<number, SignedLeaf>();
   const errors = new Map<number, ErrorCode>();
   const contesting = new Set<number>();
+  const frozen = new Set<number>();
   await broadcast(context.authorities, deadline, async (node) => {
-    const response = await relay.request(node, voteRequest(context, order), deadline);
+    const response = await context.request(node, voteRequest(context, order), deadline);
     if (deadline.ended()) return true;
-    if (response?.type === 'transferResponse' || response?.type === 'withdrawalResponse') {
-      const { vote } = response;
-      if (vote.authority !== node || !verifyVote(committee, order.digest, vote)) return false;
+    const vote = voteIn(committee, node, order, response);
+    if (vote !== undefined) {
       errors.delete(node);
       if (context.isQuorum(votes.set(node, vote).keys())) deadline.end();
       return true;
@@ -63,6 +74,8 @@ export async function collectVotes(
         await fetchSentFrom(context, node, number, number + 1n, hint).finally(() => hint.end());
       }
       if (ledger.sent(number)) deadline.end();
+    } else if (response.code === 'SEVERAL_CARRIED' || response.code === 'THAW_PENDING') {
+      if (context.blocksQuorum(frozen.add(node))) deadline.end();
     } else if (isRival(context, order, response.pendingOrder)) {
       if (context.blocksQuorum(contesting.add(node))) deadline.end();
     } else {
@@ -70,15 +83,32 @@ export async function collectVotes(
     }
     return false;
   });
-  if (context.isQuorum(votes.keys()) && !ledger.sent(number)) {
+  if (committee.powerOf(votes.keys()) >= committee.quorum && !ledger.sent(number)) {
     await ledger.record(buildCertificate(committee, order, votes.values()));
   }
   if (await ledger.loadSent(number)) return 'decided';
   if (context.blocksQuorum(contesting)) return 'contested';
+  if (committee.requiresEpochs && context.blocksQuorum([...frozen, ...contesting])) {
+    context.frozenAt = { epoch: committee.epoch, sequenceNumber: number };
+    return { reason: 'frozen' };
+  }
   const error = [...errors.values()].find((code) =>
     context.includesHonest(authoritiesWith(errors, (other) => other === code)),
   );
   return error === undefined || error === 'OVERLOADED' ? NO_QUORUM : { reason: 'rejected', error };
+}
+
+/** Returns the vote in a response if the authority has signed it for this order. */
+export function voteIn(
+  committee: Committee,
+  node: number,
+  order: Order | ThawOrder,
+  response: Message | undefined,
+): SignedLeaf | undefined {
+  if (response?.type !== 'transferResponse' && response?.type !== 'withdrawalResponse')
+    return undefined;
+  const { vote } = response;
+  return vote.authority === node && verifyVote(committee, order.digest, vote) ? vote : undefined;
 }
 
 export function voteRequest({ committee: { epoch } }: Context, order: Order): RequestBody {
@@ -96,11 +126,21 @@ export function voteRequest({ committee: { epoch } }: Context, order: Order): Re
  */
 export async function completeOrders(context: Context): Promise<QuorumView | Obstacle> {
   const { ledger } = context;
+  await ledger.load();
+  // An order with a thaw's sequence number would split the votes again.
+  const thaw = await ledger.unfinishedThaw();
+  const obstacle = thaw && (await completeThaw(context, thaw));
+  // A committee change may have carried only one of the orders, which can then be completed.
+  if (obstacle?.reason === 'noQuorum') return obstacle;
   let stalledRounds = 0;
   for (let round = 0; round < ROUNDS_MAX && stalledRounds < STALLED_ROUNDS_MAX; round++) {
     const before = ledger.nextSequenceNumber;
     const outcome = await completeNext(context);
-    if (outcome !== 'again') return outcome;
+    if (outcome !== 'again') {
+      if (!thaw || !obstacle || 'reason' in outcome) return outcome;
+      const rest = await completeThaw(context, thaw);
+      return rest ? { reason: 'frozen' } : completeOrders(context);
+    }
     stalledRounds = ledger.nextSequenceNumber > before ? 0 : stalledRounds + 1;
   }
   return NO_QUORUM;
@@ -125,12 +165,20 @@ async function completeNext(context: Context): Promise<QuorumView | Obstacle | '
     return (await confirm(context, newest)) ? 'again' : NO_QUORUM;
   }
   if (stored !== undefined && stored.sequenceNumber < next) return fetchOne(stored.sequenceNumber);
+  if (context.committee.requiresEpochs) {
+    // An order that lost its sequence number may still have been paid by a thaw with the next one.
+    const after = last && !ledger.has(last) ? last.sequenceNumber + 1n : next;
+    if (after < next && !ledger.sent(after)) return fetchOne(after);
+    // The predecessor may be a thaw that is not final. Fetching it has a quorum acknowledge it.
+    const executing = authoritiesWith(view.answers, (info) => info.nextSequenceNumber >= next);
+    if (!context.isQuorum(executing) && !ledger.sent(next - 1n)) return fetchOne(next - 1n);
+  }
   if (!view.isSettled) {
     // One authority is ahead. It is either faulty, or the only one that has the certificate.
     const hint = context.relay.deadline(HINT_MILLIS);
     if (await fetchSent(context, next, next + 1n, hint).finally(() => hint.end())) return 'again';
   }
-  if (view.state.frozen) return { reason: 'frozen' };
+  if (view.isSplit) return { reason: 'frozen' };
 
   // An order with votes comes before the stored one, which could otherwise split the votes.
   const order = view.pending[0] ?? (stored?.sequenceNumber === next ? stored : undefined);

@@ -1,6 +1,5 @@
 import type { Relay } from '../net/relay.js';
 import {
-  type Certificate,
   type Committee,
   equalBytes,
   type Order,
@@ -28,10 +27,13 @@ import type {
   ResumeResult,
   SweepResult,
   Transfer,
+  UnfreezePlan,
+  UnfreezeResult,
   Withdrawal,
   Withdrawn,
   WithdrawResult,
 } from './types.js';
+import { planUnfreeze, unfreeze } from './unfreeze.js';
 import { completeOrders, type Obstacle } from './voting.js';
 
 const QUEUED_OPERATIONS_MAX = 1_024;
@@ -56,6 +58,7 @@ export class Wallet extends Account {
 
   /** Pays an account. With an id, any number of calls from any device pay at most once. */
   async pay(transfer: Transfer): Promise<PayResult> {
+    await this.context.follower.load();
     const draft = draftTransfer(this.context.committee, this.key, transfer);
     if ('status' in draft) return draft;
     if (transfer.reference) await this.saveReference(draft.id, transfer.reference);
@@ -69,20 +72,21 @@ export class Wallet extends Account {
 
   /** Refunds a received payment. Each number pays once, and all together at most the payment. */
   async refund(payment: HistoryEntry, amount = payment.amount, number = 1): Promise<PayResult> {
-    const { committee, ledger } = this.context;
-    const { order } = payment.certificate;
+    const { ledger } = this.context;
+    const { order } = payment;
     const id = unlessInvalid(() => refundId(order, number));
     if (id === undefined) return refuse('invalidId');
     await ledger.load();
-    if (ledger.isSent(order) || !(await ledger.accept(payment.certificate))) {
+    if (!ledger.has(order)) await ledger.accept(payment.certificate);
+    if (ledger.isSent(order) || !ledger.has(order)) {
       return refuse('notRefundable');
     }
     const { token } = ledger.summary(order);
-    const draft = draftTransfer(committee, this.key, { to: order.sender, token, amount, id });
+    const draft = draftTransfer(this.committee, this.key, { to: order.sender, token, amount, id });
     if ('status' in draft) return draft;
     const check = (): Refused | undefined => {
       const remainder = ledger
-        .sentCertificates()
+        .sentPayments()
         .filter((sent) => refundNumber(sent.order, order) !== undefined)
         .reduce((rest, sent) => rest - sent.order.amount, order.amount);
       return amount > remainder ? refuse('refundTooLarge', remainder) : undefined;
@@ -92,6 +96,7 @@ export class Wallet extends Account {
 
   /** Withdraws through a gateway. An account has one open withdrawal at a time. */
   async withdraw(withdrawal: Withdrawal): Promise<WithdrawResult> {
+    await this.context.follower.load();
     const draft = draftWithdrawal(this.context.committee, this.key, withdrawal);
     if ('status' in draft) return draft;
     let isProbed = false;
@@ -103,7 +108,7 @@ export class Wallet extends Account {
       return outcome === 'accepted' ? 'reread' : refuse(outcome);
     };
     const result = await this.submit({ ...draft, check });
-    return result.status === 'paid' ? this.endWithdrawal(result.payment.certificate) : result;
+    return result.status === 'paid' ? this.endWithdrawal(result.payment) : result;
   }
 
   /**
@@ -127,13 +132,23 @@ export class Wallet extends Account {
     // Otherwise a gateway that returns now would still get the request to pay out.
     for (const attempt of [...this.context.gatewayAttempts]) attempt.end();
     const obstacle = ledger.has(order) ? undefined : await this.completeOrders();
-    const result = this.outcomeOf(order, obstacle);
-    return result.status === 'paid' ? this.endWithdrawal(result.payment.certificate) : result;
+    const result = await this.outcomeOf(order, obstacle);
+    return result.status === 'paid' ? this.endWithdrawal(result.payment) : result;
   }
 
   /** Moves a voucher's balances to this account. Repeating it is safe. */
   sweep(voucherKey: SigningKey): Promise<SweepResult> {
     return this.enqueue(() => sweepVoucher(this.context, voucherKey));
+  }
+
+  /** Finds out what unfreezing the account would pay. Show that to the user; nothing is signed. */
+  planUnfreeze(): Promise<UnfreezePlan | Refused> {
+    return planUnfreeze(this.context);
+  }
+
+  /** Pays everything in a plan, and so unfreezes the account. `resume` finishes it if it is interrupted. */
+  unfreeze(plan: UnfreezePlan): Promise<UnfreezeResult> {
+    return this.enqueue(() => unfreeze(this.context, this.key, plan));
   }
 
   /** Returns the unfinished work in the store. It works offline. */
@@ -148,9 +163,10 @@ export class Wallet extends Account {
     const sweeps = await unfinishedSweeps(this.context);
     return {
       order: order && ledger.summary(order),
-      withdrawal: open && ledger.entry(open),
+      withdrawal: open && ledger.entry(open.order),
       cancelling: cancellation !== undefined,
       sweeps: sweeps.map((sweep) => ledger.summary(sweep.order)),
+      unfreezing: (await ledger.unfinishedThaw()) !== undefined,
     };
   }
 
@@ -163,6 +179,7 @@ export class Wallet extends Account {
     const { ledger } = this.context;
     await ledger.reload();
     const stored = await ledger.uncertifiedOrder();
+    const wasUnfreezing = (await ledger.unfinishedThaw()) !== undefined;
     const wasKnown = ledger.snapshot();
     const obstacle = await this.completeOrders();
     const last = await ledger.lastOrder();
@@ -171,14 +188,14 @@ export class Wallet extends Account {
       last && !wasKnown(last) && !(stored && equalBytes(stored.digest, last.digest));
     if (isAdopted) orders.push(last);
 
-    const results: ResumeResult[] = orders
-      .map((order) => this.outcomeOf(order, obstacle))
+    const outcomes = await Promise.all(orders.map((order) => this.outcomeOf(order, obstacle)));
+    const results: ResumeResult[] = outcomes
       // A certified withdrawal has further steps, and gets its result below.
       .filter((result) => result.status !== 'paid' || result.payment.kind !== 'withdrawal');
     results.push(...(await resumeSweeps(this.context)));
     const open = ledger.openWithdrawal();
-    if (open !== undefined) results.push(await this.endWithdrawal(open));
-    if (results.length > 0) this.refreshWatchers();
+    if (open !== undefined) results.push(await this.endWithdrawal(ledger.entry(open.order)));
+    if (results.length > 0 || wasUnfreezing) this.refreshWatchers();
     return results;
   }
 
@@ -193,23 +210,27 @@ export class Wallet extends Account {
   }
 
   /** What became of a stored order after `completeOrders`. */
-  private outcomeOf(order: Order, obstacle: Obstacle | undefined): PayResult {
+  private async outcomeOf(order: Order, obstacle: Obstacle | undefined): Promise<PayResult> {
     const { ledger } = this.context;
-    const certificate = ledger.sent(order.sequenceNumber);
-    if (certificate === undefined) {
+    if (!(await ledger.isDecided(order, obstacle === undefined))) {
       return { status: 'pending', order: ledger.summary(order), reason: 'noQuorum', ...obstacle };
     }
     // Another tab or device may have made the same payment with another signature.
-    const payment = ledger.sentCertificates().find((sent) => isSamePayment(sent.order, order));
+    const payment = ledger.sentPayments().find((sent) => isSamePayment(sent.order, order));
     if (payment === undefined) return refuse('superseded');
-    return { status: 'paid', payment: ledger.entry(payment), confirmed: !obstacle, repeated: true };
+    return {
+      status: 'paid',
+      payment: ledger.entry(payment.order),
+      confirmed: !obstacle,
+      repeated: true,
+    };
   }
 
   /** Runs outside the queue, so that an unreachable gateway does not delay payments. */
-  private async endWithdrawal(certificate: Certificate): Promise<Withdrawn> {
-    await settle(this.context, this.key, certificate);
+  private async endWithdrawal({ order, certificate }: HistoryEntry): Promise<Withdrawn> {
+    await settle(this.context, this.key, { ...certificate, order });
     this.refreshWatchers();
-    const withdrawal = this.context.ledger.entry(certificate);
+    const withdrawal = this.context.ledger.entry(order);
     return { status: withdrawal.withdrawal ?? 'open', withdrawal };
   }
 

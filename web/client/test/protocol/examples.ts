@@ -23,6 +23,7 @@ const read = (path: string): string => readFileSync(new URL(path, RESOURCES), 'u
 export const shared = JSON.parse(read('client-vectors.json')) as {
   committee: Record<string, unknown>;
   vectors: Record<string, Vector[]>;
+  epochs: { chain: unknown; unfreezing: unknown; vectors: Record<string, Vector[]> };
 };
 export const committee = Committee.parse(shared.committee);
 export const USD = { id: 1, symbol: 'USD', decimals: 2 };

@@ -46,7 +46,7 @@ describe.each(['same', 'empty'])('killed at every step and reopened with the %s 
       }
       having(status, await world.run(operation(wallet, voucher)));
       expect(await world.run(balanceOf(wallet)), `killed at step ${fatalStep}`).toBe(balance);
-      expect(await wallet.pending()).toEqual({ cancelling: false, sweeps: [] });
+      expect(await wallet.pending()).toEqual({ cancelling: false, sweeps: [], unfreezing: false });
       expectNoEquivocation(world, voucher.publicKey);
       kill();
     }

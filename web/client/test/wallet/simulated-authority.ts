@@ -6,10 +6,21 @@ export function error(code: p.ErrorCode, detail = 0n, pendingOrder?: p.Order): R
   return { type: 'error', code, requestTemplateId: 0, detail, pendingOrder };
 }
 
+function includes(
+  orders: readonly { digest: Uint8Array }[],
+  { digest }: { digest: Uint8Array },
+): boolean {
+  return orders.some((each) => p.equalBytes(each.digest, digest));
+}
+
 interface AccountRecord {
   balances: Map<number, bigint>;
   pending?: p.Order;
-  sent: p.Certificate[];
+  /** By sequence number. A thaw also fills the slot before its own, unless an order has used that. */
+  sent: p.AnyCertificate[];
+  /** Several orders that the previous epoch left undecided. */
+  carried?: p.Order[];
+  thaw?: p.ThawOrder;
   receipts: Map<bigint, p.Settlement>;
   open?: p.Order;
 }
@@ -19,7 +30,9 @@ export class SimulatedAuthority {
   isPartitioned = false;
   isPruned = false;
   private readonly accounts = new Map<string, AccountRecord>();
-  private readonly journal: p.Certificate[] = [];
+  /** Whether it is a new member, which cannot serve the certificates of earlier epochs. */
+  private lacksEarlierEpochs = false;
+  private readonly journal: p.AnyCertificate[] = [];
   private readonly signatures = new Map<string, Uint8Array>();
   private readonly waiting = new Set<() => void>();
 
@@ -28,6 +41,28 @@ export class SimulatedAuthority {
     private readonly index: number,
     private readonly key: p.SigningKey,
   ) {}
+
+  /** Starts from the state of the previous epoch, with the orders that any member left pending. */
+  import(previous: readonly SimulatedAuthority[], isNew: boolean): void {
+    this.lacksEarlierEpochs = isNew;
+    this.journal.push(...previous[0]!.journal);
+    for (const [key, { balances, sent, receipts, open }] of previous[0]!.accounts) {
+      const orders = previous
+        .flatMap((each) => each.openOrders(p.fromHex(key)))
+        .filter((order) => order.sequenceNumber === BigInt(sent.length));
+      const carried = [...new Map(orders.map((order) => [p.toHex(order.digest), order])).values()];
+      const state = {
+        balances: new Map(balances),
+        sent: [...sent],
+        receipts: new Map(receipts),
+        open,
+      };
+      this.accounts.set(key, {
+        ...state,
+        ...(carried.length > 1 ? { carried } : { pending: carried[0] }),
+      });
+    }
+  }
 
   account(key: Uint8Array): AccountRecord {
     const record = this.accounts.get(p.toHex(key));
@@ -65,15 +100,46 @@ export class SimulatedAuthority {
         return this.isPartitioned ? error('PARTITIONED') : this.vote(request.order);
       case 'confirmationRequest':
         return this.execute(request.certificate);
+      case 'recertifyRequest': {
+        const { epoch, order } = request.certificate;
+        const isValid = p.verifyCertificate(this.committee.of(epoch)!, request.certificate);
+        return isValid && order.kind !== 'thaw' ? this.vote(order, true) : error('BAD_VOTE');
+      }
+      case 'thawRequest':
+        return this.voteForThaw(request.thaw);
+      case 'thawReceiptRequest': {
+        const { order, votes } = request.acknowledged;
+        const valid = votes.filter((each) =>
+          p.verifyAcknowledgement(this.committee, order.digest, each),
+        );
+        if (valid.length < this.committee.quorum) return error('BAD_VOTE');
+        const next = BigInt(this.account(order.sender).sent.length);
+        if (next <= order.sequenceNumber) return error('MISSING_PREDECESSOR', next);
+        return this.voteFor(p.ordersOf(request.acknowledged)[request.index]!);
+      }
+      case 'conflictRequest': {
+        const { account } = request;
+        const { sent, thaw } = this.account(account);
+        const nextSequenceNumber = BigInt(sent.length);
+        return {
+          type: 'conflictResponse',
+          account,
+          nextSequenceNumber,
+          orders: this.openOrders(account),
+          thaw,
+        };
+      }
       case 'accountInfoRequest':
         return this.seal(this.info(request.requestId, request.account));
       case 'syncRequest': {
         if (this.isPruned) return error('HISTORY_UNAVAILABLE');
         const { account, certificatesMax } = request;
         const { sent } = this.account(account);
-        const certificates = sent
-          .slice(Number(request.firstSequenceNumber))
-          .slice(0, certificatesMax);
+        const certificates = [...new Set(sent.slice(Number(request.firstSequenceNumber)))].slice(
+          0,
+          certificatesMax,
+        );
+        if (certificates.some((each) => this.lacks(each))) return error('HISTORY_UNAVAILABLE');
         return {
           type: 'syncResponse',
           account,
@@ -86,7 +152,10 @@ export class SimulatedAuthority {
         const older = this.received(account).filter(
           ({ position }) => beforePosition === 0n || position < beforePosition,
         );
-        const entries = older.slice(0, Math.min(request.certificatesMax, 3));
+        if (older[0] && this.lacks(older[0].certificate)) return error('HISTORY_UNAVAILABLE');
+        const entries = older
+          .slice(0, Math.min(request.certificatesMax, 3))
+          .filter(({ certificate }) => !this.lacks(certificate));
         const nextBeforePosition = older.length > entries.length ? entries.at(-1)!.position : 0n;
         return { type: 'historyResponse', account, nextBeforePosition, entries };
       }
@@ -102,12 +171,12 @@ export class SimulatedAuthority {
   }
 
   info(requestId: bigint, account: Uint8Array): p.AccountInfo {
-    const { balances, sent, pending, open } = this.account(account);
+    const { balances, sent, open } = this.account(account);
     return {
       requestId,
       account,
       nextSequenceNumber: BigInt(sent.length),
-      pendingOrder: pending,
+      pendingOrder: this.openOrders(account)[0],
       balances: this.committee.tokens.map(({ id }) => ({
         token: id,
         balance: balances.get(id) ?? 0n,
@@ -122,7 +191,7 @@ export class SimulatedAuthority {
   }
 
   /** Signs a vote without any check, as only a Byzantine authority would on its own. */
-  voteFor(order: p.Order): p.ResponseBody & { vote: p.SignedLeaf } {
+  voteFor(order: p.Order | p.ThawOrder): p.ResponseBody & { vote: p.SignedLeaf } {
     const type = order.kind === 'withdrawal' ? 'withdrawalResponse' : 'transferResponse';
     return { type, orderDigest: order.digest, vote: this.sign('vote', order.digest) };
   }
@@ -132,13 +201,28 @@ export class SimulatedAuthority {
     return { type: 'confirmationResponse', orderDigest: digest, acknowledgement };
   }
 
-  vote(order: p.Order): p.ResponseBody {
+  voteForThaw(thaw: p.ThawOrder): p.ResponseBody {
+    if (!p.verifyThaw(this.committee, thaw)) return error('BAD_SIGNATURE');
+    const record = this.account(thaw.sender);
+    const next = BigInt(record.sent.length);
+    if (next > thaw.sequenceNumber) return error('SEQUENCE_ALREADY_USED', next);
+    if (record.thaw && !p.equalBytes(record.thaw.digest, thaw.digest)) return error('THAW_PENDING');
+    const required =
+      next === thaw.sequenceNumber ? [record.sent.at(-1)!.order] : this.openOrders(thaw.sender);
+    if (!required.every((order) => includes(thaw.orders, order))) return error('THAW_INCOMPLETE');
+    record.thaw = thaw;
+    return this.voteFor(thaw);
+  }
+
+  vote(order: p.Order, hasOldCertificate = false): p.ResponseBody {
     if (!p.verifyOrder(this.committee, order)) return error('BAD_SIGNATURE');
     if (!this.accounts.has(p.toHex(order.sender))) return error('UNKNOWN_ACCOUNT');
     const record = this.account(order.sender);
     const next = BigInt(record.sent.length);
     if (order.sequenceNumber < next) return error('SEQUENCE_ALREADY_USED', next);
     if (order.sequenceNumber > next) return error('SEQUENCE_TOO_HIGH', next);
+    if (record.thaw && !includes(record.thaw.orders, order)) return error('THAW_PENDING');
+    if (record.carried && !hasOldCertificate) return error('SEVERAL_CARRIED');
     if (record.pending && !p.equalBytes(record.pending.digest, order.digest)) {
       return error('CONFLICTING_ORDER', 0n, record.pending);
     }
@@ -151,20 +235,29 @@ export class SimulatedAuthority {
     return this.voteFor(order);
   }
 
-  execute(certificate: p.Certificate): p.ResponseBody {
+  execute(certificate: p.AnyCertificate): p.ResponseBody {
     const code = p.certificateError(this.committee, certificate);
     if (code !== undefined) return error(code);
     const { order } = certificate;
     const { sent, open } = this.account(order.sender);
     const next = BigInt(sent.length);
+    if (order.kind === 'thaw') return this.executeThaw({ ...certificate, order });
     if (order.sequenceNumber > next) return error('MISSING_PREDECESSOR', next);
+    // The receipt for an order that a thaw has paid only enters the history.
+    const isJournaled = (): boolean =>
+      includes(
+        this.journal.map((each) => each.order),
+        order,
+      );
+    if (sent[Number(order.sequenceNumber) + 1]?.order.kind === 'thaw' && !isJournaled())
+      this.journal.push(certificate);
     if (order.sequenceNumber === next) {
       if (order.kind === 'withdrawal' && open) {
         return error('WITHDRAWAL_UNDER_WAY', open.sequenceNumber);
       }
       const record = this.credit(order.sender, order.token, -order.amount);
       record.sent.push(certificate);
-      record.pending = undefined;
+      record.pending = record.carried = undefined;
       if (order.kind === 'withdrawal') record.open = order;
       else this.credit(order.recipient, order.token, order.amount);
       this.journal.push(certificate);
@@ -176,7 +269,8 @@ export class SimulatedAuthority {
   end(settlement: p.Settlement): p.ResponseBody {
     const record = this.account(settlement.account);
     const order = record.sent[Number(settlement.sequenceNumber)]?.order;
-    if (order === undefined) return error('MISSING_PREDECESSOR', BigInt(record.sent.length));
+    if (order?.kind !== 'withdrawal')
+      return error('MISSING_PREDECESSOR', BigInt(record.sent.length));
     if (!p.verifySettlement(this.committee, order, settlement)) return error('BAD_SIGNATURE');
     const first = record.receipts.get(order.sequenceNumber);
     if (first === undefined) {
@@ -187,6 +281,34 @@ export class SimulatedAuthority {
       return error('UNKNOWN_WITHDRAWAL', 1n);
     }
     return this.acknowledge(p.settlementDigest(settlement));
+  }
+
+  private executeThaw(certificate: p.Certificate<p.ThawOrder>): p.ResponseBody {
+    const { sender, sequenceNumber, orders, digest } = certificate.order;
+    const record = this.account(sender);
+    const next = BigInt(record.sent.length);
+    if (next < sequenceNumber - 1n) return error('MISSING_PREDECESSOR', next);
+    if (next <= sequenceNumber) {
+      const executed = record.sent.map(({ order }) => order);
+      for (const { recipient, token, amount } of orders.filter(
+        (each) => !includes(executed, each),
+      )) {
+        this.credit(sender, token, -amount);
+        this.credit(recipient, token, amount);
+      }
+      while (record.sent.length <= sequenceNumber) record.sent.push(certificate);
+      record.pending = record.carried = record.thaw = undefined;
+    }
+    return this.acknowledge(digest);
+  }
+
+  private openOrders(account: Uint8Array): p.Order[] {
+    const { pending, carried = [] } = this.account(account);
+    return pending ? [pending, ...carried] : carried;
+  }
+
+  private lacks({ epoch }: p.AnyCertificate): boolean {
+    return this.lacksEarlierEpochs && epoch < this.committee.epoch;
   }
 
   private received(account: Uint8Array): p.PositionedCertificate[] {
@@ -213,7 +335,7 @@ export class SimulatedGateway {
   readonly receipts = new Map<string, p.Settlement>();
 
   constructor(
-    private readonly committee: p.Committee,
+    public committee: p.Committee,
     private readonly key: p.SigningKey,
   ) {}
 
@@ -221,8 +343,11 @@ export class SimulatedGateway {
     if (request.type !== 'confirmationRequest' && request.type !== 'voidRequest') {
       return error('UNSUPPORTED');
     }
-    const { order } = request.certificate;
-    if (order.kind !== 'withdrawal' || !p.verifyCertificate(this.committee, request.certificate)) {
+    const { epoch, order } = request.certificate;
+    if (
+      order.kind !== 'withdrawal' ||
+      !p.verifyCertificate(this.committee.of(epoch)!, request.certificate)
+    ) {
       return error('BAD_VOTE');
     }
     let settlement = this.receipts.get(p.toHex(order.digest));
@@ -242,7 +367,7 @@ export class SimulatedGateway {
 
   sign(order: p.Order, outcome: p.Settlement['outcome']): p.Settlement {
     const unsigned = {
-      epoch: this.committee.epoch,
+      epoch: this.committee.genesis.epoch,
       gateway: 0,
       outcome,
       orderDigest: order.digest,

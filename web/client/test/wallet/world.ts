@@ -1,11 +1,19 @@
 import { setImmediate } from 'node:timers/promises';
 import { onTestFinished, vi } from 'vitest';
 import * as p from '../../src/index.js';
-import { SimulatedAuthority, SimulatedGateway } from './simulated-authority.js';
+import { authoritiesOf, keyOf, sealLink, type Successor } from '../links.js';
+import { error, SimulatedAuthority, SimulatedGateway } from './simulated-authority.js';
 
 export const GATEWAY = 4;
 export const USD = { id: 1, symbol: 'USD', decimals: 2 };
-const READS = new Set(['accountInfoRequest', 'syncRequest', 'historyRequest', 'settlementRequest']);
+const READS = new Set([
+  'accountInfoRequest',
+  'syncRequest',
+  'historyRequest',
+  'settlementRequest',
+  'linkRequest',
+  'conflictRequest',
+]);
 const VIRTUAL_TIME_MAX_MILLIS = 3_600_000;
 
 /** One request on its way through the relay. */
@@ -27,24 +35,25 @@ export interface Device {
   onStep: () => void;
 }
 
-const keyOf = (byte: number): p.SigningKey => p.SigningKey.fromSeed(new Uint8Array(32).fill(byte));
+/** `replaced` lists the members that start without the history of earlier epochs. */
+type Change = Partial<Successor> & {
+  readonly size?: number;
+  readonly replaced?: readonly number[];
+};
+
 const nodeKeys = [1, 2, 3, 4, 5].map(keyOf);
 const members = nodeKeys.map((key, i) => ({ name: `node-${i}`, key: p.toHex(key.publicKey) }));
 const bank = keyOf(6);
 
 /** A committee, a gateway and a relay in virtual time. All randomness comes from the seed. */
 export class World {
-  readonly committee = p.Committee.parse({
-    epoch: '1',
-    genesisDigest: '00'.repeat(32),
-    authorities: members.slice(0, GATEWAY).map((member) => ({ ...member, votingPower: '1' })),
-    gateways: members.slice(GATEWAY),
-    tokens: [USD, { id: 2, symbol: 'PTS', decimals: 0 }],
-  });
-  readonly authorities = nodeKeys
-    .slice(0, GATEWAY)
-    .map((key, index) => new SimulatedAuthority(this.committee, index, key));
-  readonly gateway = new SimulatedGateway(this.committee, nodeKeys[GATEWAY]!);
+  /** What every device starts with. */
+  readonly genesis: p.Committee;
+  committee: p.Committee;
+  authorities: SimulatedAuthority[];
+  readonly gateway: SimulatedGateway;
+  /** Whether the authorities have stopped for a committee change. */
+  isStopped = false;
   readonly down = new Set<number>();
   /** Every request that a client has sent. */
   readonly requests: p.Message[] = [];
@@ -54,10 +63,23 @@ export class World {
 
   private readonly storedOrders = new Set<string>();
   private readonly sockets = new Set<{ lose: () => void }>();
+  private authorityKeys = nodeKeys.slice(0, GATEWAY);
   private deposits = 0n;
   private randomState: number;
 
-  constructor(seed = 1) {
+  constructor(seed = 1, { unfreeze = false } = {}) {
+    this.committee = this.genesis = p.Committee.parse({
+      requires: unfreeze ? ['epochs'] : [],
+      epoch: '1',
+      genesisDigest: '00'.repeat(32),
+      authorities: members.slice(0, GATEWAY).map((member) => ({ ...member, votingPower: '1' })),
+      gateways: members.slice(GATEWAY),
+      tokens: [USD, { id: 2, symbol: 'PTS', decimals: 0 }],
+    });
+    this.authorities = this.authorityKeys.map(
+      (key, index) => new SimulatedAuthority(this.committee, index, key),
+    );
+    this.gateway = new SimulatedGateway(this.committee, nodeKeys[GATEWAY]!);
     this.randomState = seed;
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'Date'], now: 1_800_000_000_000 });
     const [mathRandom, getRandomValues] = [Math.random, crypto.getRandomValues.bind(crypto)];
@@ -137,7 +159,7 @@ export class World {
   /** The orders of an account that the most advanced authority has executed. */
   executed(account: Uint8Array): p.Order[] {
     const lists = this.authorities.map((authority) => authority.account(account).sent);
-    return lists.sort((a, b) => b.length - a.length)[0]!.map(({ order }) => order);
+    return [...new Set(lists.sort((a, b) => b.length - a.length)[0])].flatMap(p.ordersOf);
   }
 
   /** The distinct orders of an account that have left a device. */
@@ -146,6 +168,28 @@ export class World {
       .flatMap((request) => ('order' in request ? [request.order] : []))
       .filter((order) => p.equalBytes(order.sender, account));
     return [...new Map(orders.map((order) => [p.toHex(order.digest), order])).values()];
+  }
+
+  /** Has the current authorities seal a next committee, without starting it. */
+  seal({ size = GATEWAY, ...next }: Change): { committee: p.Committee; keys: p.SigningKey[] } {
+    const keys = Array.from({ length: size }, () => p.SigningKey.generate());
+    const successor = { authorities: authoritiesOf(keys), ...next };
+    const link = sealLink(this.committee, successor, [...this.authorityKeys.entries()]);
+    return { committee: this.committee.extend(link), keys };
+  }
+
+  /** Starts the next epoch from the state of the first authority. */
+  change(change: Change = {}): void {
+    const { committee, keys } = this.seal(change);
+    const previous = this.authorities;
+    this.authorities = keys.map((key, index) => {
+      const authority = new SimulatedAuthority(committee, index, key);
+      authority.import(previous, change.replaced?.includes(index) ?? false);
+      return authority;
+    });
+    this.authorityKeys = keys;
+    this.committee = this.gateway.committee = committee;
+    this.isStopped = false;
   }
 
   /** Closes every socket, as a restart of the web node does. */
@@ -184,7 +228,7 @@ export class World {
       isDead = true;
       queueMicrotask(() => relay.close());
     };
-    const wallet = new p.Wallet(this.committee, relay, observed, key);
+    const wallet = new p.Wallet(this.genesis, relay, observed, key);
     const device: Device = { wallet, relay, kill, onStep: () => undefined };
     return device;
   }
@@ -224,6 +268,18 @@ export class World {
     } as unknown as new () => p.RelaySocket;
   }
 
+  private linkChunk({ epoch, offset }: p.MessageOf<'linkRequest'>): p.ResponseBody {
+    const link = this.committee.of(epoch + 1n)?.link ?? new Uint8Array();
+    const chunk = link.slice(offset, offset + 1_024);
+    return {
+      type: 'linkResponse',
+      epoch: this.committee.epoch,
+      totalBytes: link.length,
+      offset,
+      chunk,
+    };
+  }
+
   private receive(frame: Uint8Array, toClient: (frame: ArrayBufferLike) => void): void {
     const node = frame[0]!;
     const request = p.decode(frame.subarray(2));
@@ -236,8 +292,13 @@ export class World {
     };
     const forward: Exchange['forward'] = (onResponse = reply) => {
       setTimeout(() => {
+        if (request.type === 'linkRequest') return onResponse(this.linkChunk(request));
+        const address = node | (frame[1]! << 8);
+        if (address !== p.nodeAddress(this.committee, node))
+          return onResponse(error('WRONG_EPOCH'));
         if (this.down.has(node)) return;
-        if (node === GATEWAY) onResponse(this.gateway.answer(request));
+        if (node === this.authorities.length) onResponse(this.gateway.answer(request));
+        else if (this.isStopped) onResponse(error('NOT_VOTING'));
         else this.authorities[node]!.handle(request, onResponse);
       }, this.latencyMillis());
     };

@@ -4,6 +4,7 @@ import './styles/frame.css';
 import './styles/controls.css';
 import './styles/content.css';
 
+export { useAccount } from './account.js';
 export { useOnline, useRelay, useResume } from './connection.js';
 export { download } from './download.js';
 export { useFormat, type Format } from './format.js';

@@ -1,10 +1,19 @@
+import { equalBytes } from '@meshpay/client';
 import { render, type ComponentChildren, type VNode } from 'preact';
-import { useErrorBoundary, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { useEffect, useErrorBoundary, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { chainNews } from './account.js';
 import { startConnections, useConnectionState, useResume } from './connection.js';
 import { setLanguage, useLanguage } from './i18n.js';
 import { startLinkIntake } from './links.js';
 import { Observable, useObservable } from './observable.js';
-import { cachedSite, refreshSite, SiteContext, type Site, type SiteResult } from './site.js';
+import {
+  cachedSite,
+  refreshSite,
+  SiteContext,
+  type Site,
+  type SiteResult,
+  withCommittee,
+} from './site.js';
 import { useText } from './text.js';
 import { Button } from './ui/Button.js';
 import { Notice, Outcome, Spinner } from './ui/feedback.js';
@@ -41,9 +50,21 @@ function Page({ relay, children }: { relay: boolean; children: ComponentChildren
     (refreshing.current ??= refreshSite(site.current).then((next) => {
       refreshing.current = undefined;
       // Losing the connection must not dismiss the warning about a different committee.
-      setResult((old) => (old?.kind === 'committeeChanged' ? old : next));
+      setResult((old) => (old?.kind === 'committeeChanged' || old?.kind === 'forked' ? old : next));
     }));
   useResume(refresh);
+
+  // An account learns of a committee change from its requests, usually before site.json is read again.
+  const news = useObservable(chainNews);
+  useEffect(() => {
+    if (news === 'forked') return setResult({ kind: 'forked' });
+    if (news === undefined || result?.kind !== 'ready') return;
+    const { genesis, epoch } = result.site.committee;
+    if (news.epoch <= epoch || !equalBytes(news.genesis.id, genesis.id)) return;
+    site.current = withCommittee(result.site, news);
+    setResult({ kind: 'ready', site: site.current });
+    void refresh();
+  }, [news, result]);
 
   function content(): ComponentChildren {
     if (crash) {
@@ -67,6 +88,13 @@ function Page({ relay, children }: { relay: boolean; children: ComponentChildren
             actions={<Button onClick={refresh}>{t.retry}</Button>}
           >
             <Outcome kind="unknown">{t.siteUnreachable}</Outcome>
+          </Screen>
+        );
+      case 'forked':
+        return (
+          <Screen title={t.forkedTitle} actions={<ReloadButton />}>
+            <Notice kind="error">{t.forked}</Notice>
+            <p>{t.forkedHelp}</p>
           </Screen>
         );
       case 'committeeChanged': {

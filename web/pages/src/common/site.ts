@@ -1,4 +1,4 @@
-import { Committee, equalBytes, verifyStalls, type Stalls } from '@meshpay/client';
+import { Committee, equalBytes, InputError, verifyStalls, type Stalls } from '@meshpay/client';
 import { createContext } from 'preact';
 import { useContext } from 'preact/hooks';
 import { readPreference, writePreference } from './storage/preferences.js';
@@ -15,6 +15,7 @@ export interface Site {
 export type SiteResult =
   | { kind: 'ready'; site: Site }
   | { kind: 'unreachable' }
+  | { kind: 'forked' }
   | { kind: 'committeeChanged'; previous: Site; site: Site; accept: () => void };
 
 const FETCH_TIMEOUT_MILLIS = 8000;
@@ -38,9 +39,9 @@ export function cachedSite(): Site | undefined {
 }
 
 /**
- * Asks the node. A committee other than that of `current` is not used or stored until the user
- * accepts it. While nothing has changed, the result is `current` itself, and while the committee is
- * the same, so is its object; pages therefore keep their wallets and subscriptions.
+ * Asks the node. A later committee of the same chain is adopted, an earlier one is ignored, and a fork
+ * is refused. Another network is not used or stored until the user accepts it. While nothing has
+ * changed, the result is `current` itself, and while the committee is the same, so is its object.
  */
 export async function refreshSite(current: Site | undefined): Promise<SiteResult> {
   const [siteText, freshStalls] = await Promise.all([
@@ -55,19 +56,39 @@ export async function refreshSite(current: Site | undefined): Promise<SiteResult
     writePreference('site', siteText);
     writePreference('stalls', stallsText ?? '');
   };
-  if (current && !equalBytes(current.committee.id, site.committee.id)) {
+  let committee = site.committee;
+  try {
+    committee = current?.committee.merge(committee) ?? committee;
+  } catch (error) {
+    if (!(error instanceof InputError) || !current) throw error;
+    if (error.code === 'forkedCommittee') return { kind: 'forked' };
     return { kind: 'committeeChanged', previous: current, site, accept };
   }
-  accept();
-  if (current && sources.get(current) === sources.get(site))
+  // Another tab may have pinned a later epoch.
+  const pinned = cachedSite()?.committee;
+  const isBehind = [committee, pinned].some(
+    (other) =>
+      other &&
+      equalBytes(other.genesis.id, committee.genesis.id) &&
+      other.epoch > site.committee.epoch,
+  );
+  if (!isBehind) accept();
+  const source = sources.get(site);
+  if (current && sources.get(current)?.text === source?.text)
     return { kind: 'ready', site: current };
-  const updated = { ...site, committee: current?.committee ?? site.committee };
-  sources.set(updated, sources.get(site));
-  return { kind: 'ready', site: updated };
+  return { kind: 'ready', site: withCommittee(site, committee) };
+}
+
+/** Returns the site with a later committee of its chain, under which stall names are checked anew. */
+export function withCommittee(site: Site, committee: Committee): Site {
+  const source = sources.get(site);
+  const updated = { ...site, committee, stalls: parseStalls(committee, source?.stallsText) };
+  if (source) sources.set(updated, source);
+  return updated;
 }
 
 /** The text that each site was parsed from. */
-const sources = new WeakMap<Site, string | undefined>();
+const sources = new WeakMap<Site, { text: string; stallsText: string | undefined }>();
 
 function parseSite(siteText?: string, stallsText?: string): Site | undefined {
   try {
@@ -81,7 +102,7 @@ function parseSite(siteText?: string, stallsText?: string): Site | undefined {
     const committee = Committee.parse(file);
     const stalls = parseStalls(committee, stallsText);
     const site = { name, demo: demo === true, desk: desk === true, committee, stalls };
-    sources.set(site, `${siteText}\n${stallsText}`);
+    sources.set(site, { text: `${siteText}\n${stallsText}`, stallsText });
     return site;
   } catch {
     // A captive portal answers every URL with its own page.

@@ -50,6 +50,11 @@ export const useText = defineText(
     committeeChangedHelp:
       'Money on the previous network does not appear on the new one. Your key is kept. If you did not expect this, ask at the cash desk before you top up or accept payments.',
     committeeAccept: 'Use the new network',
+    forkedTitle: 'Payments stopped',
+    forked:
+      'This site shows a version of the payment network that contradicts the one this phone knows. One of them is forged.',
+    forkedHelp:
+      'Do not pay or accept payments, and tell the staff. Do not clear the browser’s data: your wallet is still on this phone.',
     failedTitle: 'Something went wrong',
     failed:
       'The last action did not finish. Reload the page and check its result before you repeat it.',
@@ -107,6 +112,11 @@ export const useText = defineText(
     committeeChangedHelp:
       'Guthaben aus dem bisherigen Netz erscheint im neuen nicht. Ihr Schlüssel bleibt erhalten. Kommt das unerwartet, fragen Sie am Schalter nach, bevor Sie aufladen oder Zahlungen annehmen.',
     committeeAccept: 'Neues Netz verwenden',
+    forkedTitle: 'Zahlungen gestoppt',
+    forked:
+      'Diese Seite zeigt einen Stand des Zahlungsnetzes, der dem auf diesem Handy widerspricht. Einer von beiden ist gefälscht.',
+    forkedHelp:
+      'Zahlen Sie nicht, nehmen Sie keine Zahlungen an und informieren Sie das Personal. Löschen Sie die Browserdaten nicht: Ihr Wallet ist noch auf diesem Handy.',
     failedTitle: 'Etwas ist schiefgegangen',
     failed:
       'Die letzte Aktion wurde nicht beendet. Laden Sie die Seite neu und prüfen Sie das Ergebnis, bevor Sie sie wiederholen.',

@@ -27,8 +27,8 @@ export function LoginGate(): VNode {
   const [link, clearLink] = useLink();
   const [login, setLogin] = useState<Login | 'loading' | 'failed' | undefined>('loading');
   const [offered, setOffered] = useState<string>();
-  const committeeId = toHex(committee.id);
-  const storageKey = `desk/login/${committeeId}`;
+  const networkId = toHex(committee.genesis.id);
+  const storageKey = `desk/login/${networkId}`;
 
   useEffect(() => {
     keyValues.get(storageKey).then(
@@ -96,7 +96,7 @@ export function LoginGate(): VNode {
   }
   const { code, cashier } = login;
   const api = new DeskApi(code);
-  const outbox = new Outbox(keyValues, api, `${committeeId}/${cashier}`);
+  const outbox = new Outbox(keyValues, api, `${networkId}/${cashier}`);
   return <Desk key={code} session={{ cashier, token, api, outbox, logOut }} />;
 }
 

@@ -1,14 +1,7 @@
 import { Account, type SigningKey, Wallet, formatAddress, parseAddress } from '@meshpay/client';
 import type { VNode } from 'preact';
-import { useEffect, useMemo, useState } from 'preact/hooks';
-import {
-  BackupScreen,
-  WalletGate,
-  keyValues,
-  useRelay,
-  useSite,
-  walletStore,
-} from '../common/index.js';
+import { useEffect, useState } from 'preact/hooks';
+import { BackupScreen, WalletGate, keyValues, useAccount, walletStore } from '../common/index.js';
 import { LoadingScreen, Till } from './Till.js';
 import { WatchOffer, WatchSetup } from './WatchSetup.js';
 
@@ -64,11 +57,9 @@ export function App(): VNode {
 }
 
 function KeyTill({ signingKey }: { signingKey: SigningKey }): VNode {
-  const { committee } = useSite();
-  const relay = useRelay();
-  const wallet = useMemo(
-    () => new Wallet(committee, relay, walletStore, signingKey),
-    [committee, relay, signingKey],
+  const wallet = useAccount(
+    (committee, relay) => new Wallet(committee, relay, walletStore, signingKey),
+    signingKey,
   );
   return (
     <Till
@@ -81,11 +72,9 @@ function KeyTill({ signingKey }: { signingKey: SigningKey }): VNode {
 }
 
 function WatchOnlyTill(props: { address: string; onStopWatching: () => Promise<void> }): VNode {
-  const { committee } = useSite();
-  const relay = useRelay();
-  const account = useMemo(
-    () => new Account(committee, relay, walletStore, parseAddress(props.address)),
-    [committee, relay, props.address],
+  const account = useAccount(
+    (committee, relay) => new Account(committee, relay, walletStore, parseAddress(props.address)),
+    props.address,
   );
   return <Till account={account} onStopWatching={props.onStopWatching} />;
 }

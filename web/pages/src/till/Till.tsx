@@ -45,8 +45,8 @@ export function Till(props: TillProps): VNode {
   const { committee } = useSite();
   const [, setRevision] = useState(0);
   const model = useMemo(
-    () => new TillModel(committee, props.account, () => setRevision((old) => old + 1)),
-    [committee, props.account],
+    () => new TillModel(props.account, () => setRevision((old) => old + 1)),
+    [props.account],
   );
   const isActive = [useVisible(), useOnline()].every(Boolean);
   useResume(() => void model.load());

@@ -1,4 +1,4 @@
-import { type Committee, PaymentRequest, formatAddress, toHex } from '@meshpay/client';
+import { type Account, PaymentRequest, toHex } from '@meshpay/client';
 import { keyValues } from '../common/index.js';
 import type { Sale } from './ledger.js';
 
@@ -11,17 +11,14 @@ type SaleRecord = Omit<Sale, 'request'> & { readonly request: string };
 export class SaleStore {
   private readonly prefix: string;
 
-  constructor(
-    private readonly committee: Committee,
-    stall: Uint8Array,
-  ) {
-    this.prefix = `till/sales/${toHex(committee.id)}/${formatAddress(stall)}/`;
+  constructor(private readonly stall: Account) {
+    this.prefix = `till/sales/${toHex(stall.committee.genesis.id)}/${stall.address}/`;
   }
 
   async list(): Promise<Sale[]> {
     return (await keyValues.entries(this.prefix)).map(([, value]) => {
       const record = value as SaleRecord;
-      return { ...record, request: PaymentRequest.parse(record.request, this.committee) };
+      return { ...record, request: PaymentRequest.parse(record.request, this.stall.committee) };
     });
   }
 

@@ -13,7 +13,7 @@ vi.mock('./sale-store.js', () => ({
 it('shows a payment that was stored between loading and watching', async () => {
   const world = new World();
   const { wallet } = world.device(SigningKey.generate());
-  const model = new TillModel(world.committee, wallet, () => undefined);
+  const model = new TillModel(wallet, () => undefined);
   await world.run(model.load());
   const id = await model.openSale(USD, 10n, '');
   const order = world.order(world.fundedKey(), wallet.publicKey, 10n, 0n, { id });

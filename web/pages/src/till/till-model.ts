@@ -1,7 +1,6 @@
 import {
   type Account,
   type AccountEvent,
-  type Committee,
   type HistoryEntry,
   type OrderSummary,
   type PayResult,
@@ -34,11 +33,10 @@ export class TillModel {
 
   /** `account` is a `Wallet` unless the terminal is watch-only. */
   constructor(
-    private readonly committee: Committee,
     readonly account: Account,
     private readonly onChange: () => void,
   ) {
-    this.saleStore = new SaleStore(committee, account.publicKey);
+    this.saleStore = new SaleStore(account);
   }
 
   get canRefund(): boolean {
@@ -46,9 +44,9 @@ export class TillModel {
   }
 
   get ledger(): Ledger {
-    const { committee, entries, sales } = this;
+    const { account, entries, sales } = this;
     return (this.cachedLedger ??= buildLedger(
-      committee,
+      account.committee,
       [...entries.values()],
       [...sales.values()],
     ));
@@ -57,7 +55,9 @@ export class TillModel {
   /** Reads the storage, which another tab may have changed, and completes a pending refund. */
   async load(): Promise<void> {
     try {
-      const [sales, history] = await Promise.all([this.saleStore.list(), this.account.history()]);
+      // The history comes first: it loads the stored committee, which has the tokens of all sales.
+      const history = await this.account.history();
+      const sales = await this.saleStore.list();
       for (const sale of sales) this.sales.set(sale.request.orderId, sale);
       for (const entry of history) this.entries.set(entry.key, entry);
       await this.readPendingOrder();

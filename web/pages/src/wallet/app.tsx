@@ -2,6 +2,7 @@ import { type SigningKey, formatLink } from '@meshpay/client';
 import type { VNode } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { BackupScreen, WalletGate, openLink, useSite } from '../common/index.js';
+import { LazyUnfreezeScreen } from './frozen.js';
 import { HistoryScreen } from './history.js';
 import { HomeScreen } from './home.js';
 import { routeOfLink } from './link-route.js';
@@ -66,6 +67,8 @@ function Screens(props: {
       return <WithdrawScreen {...common} />;
     case 'voucher':
       return <VoucherScreen key={visit} {...common} voucher={route.voucher} />;
+    case 'unfreeze':
+      return <LazyUnfreezeScreen key={visit} {...common} />;
     case 'backup':
       return <BackupScreen role="wallet" signingKey={signingKey} onBack={() => navigate(HOME)} />;
   }

@@ -1,6 +1,6 @@
 import type { RefusalCode } from '@meshpay/client';
 import type { VNode } from 'preact';
-import { Notice, defineText } from '../common/index.js';
+import { Notice, defineText, useSite } from '../common/index.js';
 
 /** A refusal moved no money. After a storage failure, the outcome is unknown. */
 export type Failure = RefusalCode | 'storage';
@@ -16,6 +16,8 @@ const useText = defineText(
     earlierOrderPending: 'An earlier payment is still pending. Try again when it has finished.',
     frozen:
       'This wallet is frozen, because two devices paid from it at the same time. Do not top it up. Ask at the desk.',
+    unfreezable:
+      'This wallet is frozen, because two devices paid from it at the same time. You can unfreeze it on the start screen.',
     historyUnavailable:
       'The wallet could not load your earlier payments to rule out paying twice. Try again.',
     alreadyPaid: 'You have already paid this code with another amount. Ask for a new code.',
@@ -39,6 +41,8 @@ const useText = defineText(
       'Eine frühere Zahlung steht noch aus. Versuchen Sie es erneut, wenn sie abgeschlossen ist.',
     frozen:
       'Dieses Wallet ist gesperrt, weil zwei Geräte gleichzeitig damit bezahlt haben. Laden Sie es nicht auf. Fragen Sie am Schalter.',
+    unfreezable:
+      'Dieses Wallet ist gesperrt, weil zwei Geräte gleichzeitig damit bezahlt haben. Sie können es auf der Startseite entsperren.',
     historyUnavailable:
       'Ihre früheren Zahlungen konnten nicht geladen werden, um eine Doppelzahlung auszuschließen. Versuchen Sie es erneut.',
     alreadyPaid:
@@ -57,12 +61,13 @@ const useText = defineText(
 
 export function FailureNotice({ failure }: { failure: Failure | undefined }): VNode | null {
   const t = useText();
+  const { requiresEpochs } = useSite().committee;
   if (failure === undefined) return null;
   const reasons: Partial<Record<Failure, string>> = t;
   return (
     <Notice kind="error">
       {failure !== 'storage' && <strong>{t.refused} </strong>}
-      {reasons[failure] ?? t.other}
+      {failure === 'frozen' && requiresEpochs ? t.unfreezable : (reasons[failure] ?? t.other)}
     </Notice>
   );
 }

@@ -12,7 +12,7 @@ import {
   useSite,
 } from '../common/index.js';
 import { type AccountView, holdings } from './account-view.js';
-import { ConditionNotice } from './failure.js';
+import { FrozenNotice } from './frozen.js';
 import { OrderList } from './history.js';
 import type { ScreenProps } from './navigation.js';
 
@@ -60,7 +60,7 @@ const useText = defineText(
 
 export function HomeScreen({ view, navigate }: ScreenProps): VNode {
   const t = useText();
-  const hasGateway = useSite().committee.gateways.length > 0;
+  const hasGateway = useSite().committee.gateways.some(({ retired }) => !retired);
   const { order, withdrawal, sweeps } = view.pending;
   const unfinished = [order ?? [], withdrawal ?? [], sweeps].flat();
   const recent = view.entries
@@ -83,7 +83,7 @@ export function HomeScreen({ view, navigate }: ScreenProps): VNode {
     >
       <Balance view={view} />
       {view.storage === 'failed' && <Notice kind="error">{t.storage}</Notice>}
-      {view.state?.frozen && <ConditionNotice failure="frozen" />}
+      <FrozenNotice view={view} navigate={navigate} />
       {view.undelivered && <Notice kind="warning">{t.undelivered}</Notice>}
       {unfinished.length > 0 && (
         <section class="stack" aria-label={t.pending}>

@@ -15,7 +15,7 @@ export interface Payment {
 }
 
 export type Route = Readonly<
-  | { screen: 'home' | 'scan' | 'receive' | 'history' | 'withdraw' | 'backup' }
+  | { screen: 'home' | 'scan' | 'receive' | 'history' | 'withdraw' | 'backup' | 'unfreeze' }
   | { screen: 'amount'; payee: Uint8Array }
   | { screen: 'confirm'; payment: Payment }
   | { screen: 'order'; orderKey: string; origin: OrderOrigin }

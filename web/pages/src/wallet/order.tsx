@@ -15,7 +15,8 @@ import {
   defineText,
   useFormat,
 } from '../common/index.js';
-import { ConditionNotice, type Failure, FailureNotice } from './failure.js';
+import { type Failure, FailureNotice } from './failure.js';
+import { FrozenNotice } from './frozen.js';
 import { type ListedOrder, orderMillis, useOrderTitle } from './history.js';
 import { HOME, type OrderOrigin, type ScreenProps } from './navigation.js';
 
@@ -180,7 +181,7 @@ export function OrderScreen(props: ScreenProps & { orderKey: string; origin: Ord
           label={t.pickupCode}
         />
       )}
-      {isFrozen && <ConditionNotice failure="frozen" />}
+      {isFrozen && <FrozenNotice view={view} navigate={navigate} />}
       {hint && <Notice kind={icon === 'pending' ? 'warning' : 'info'}>{hint}</Notice>}
       {view.undelivered?.key === orderKey && <Notice kind="warning">{t.undeliveredHint}</Notice>}
       {order && <OrderFacts order={order} />}

@@ -41,7 +41,7 @@ const useText = defineText(
 export function ReceiveScreen({ view, navigate }: ScreenProps): VNode {
   const t = useText();
   const format = useFormat();
-  const { desk } = useSite();
+  const { desk, committee } = useSite();
   // Until the history is in sync, a payment that is new to this phone may be an old one.
   const [known, setKnown] = useState<ReadonlySet<string>>();
   if (known === undefined && view.isInSync) setKnown(new Set(view.entries.map(({ key }) => key)));
@@ -62,7 +62,7 @@ export function ReceiveScreen({ view, navigate }: ScreenProps): VNode {
         )
       }
     >
-      {view.state?.frozen && <ConditionNotice failure="frozen" />}
+      {view.state?.frozen && !committee.requiresEpochs && <ConditionNotice failure="frozen" />}
       {arrivals.map(({ key, amount, token }) => (
         <Notice key={key} kind="success">
           <strong>{t.received(format.money(amount, token))}</strong>

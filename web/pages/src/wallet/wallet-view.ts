@@ -5,14 +5,17 @@ import {
   type ResumeResult,
   type SigningKey,
   type SweepResult,
+  type UnfreezeResult,
   Wallet,
 } from '@meshpay/client';
-import { useCallback, useEffect, useMemo, useRef, useState } from 'preact/hooks';
-import { useRelay, useResume, useSite, useVisible, walletStore } from '../common/index.js';
+import { useCallback, useEffect, useRef, useState } from 'preact/hooks';
+import { useAccount, useResume, useVisible, walletStore } from '../common/index.js';
 import { type AccountView, useAccountView } from './account-view.js';
 
 /** The pause between attempts to finish a payment or withdrawal. */
 const RESUME_INTERVAL_MILLIS = 3_000;
+
+type Outcome = ResumeResult | SweepResult | UnfreezeResult;
 
 /** What the store holds. It is available offline. */
 interface Stored {
@@ -31,18 +34,14 @@ export interface WalletView extends AccountView, Stored {
   /** A final payment that a quorum may not have executed, so that the payee may not see it. */
   readonly undelivered: HistoryEntry | undefined;
   /** Runs a wallet operation and then reads the store. Yields undefined if the store failed. */
-  readonly run: <R extends ResumeResult | SweepResult>(
-    operation: Promise<R>,
-  ) => Promise<R | undefined>;
+  readonly run: <R extends Outcome>(operation: Promise<R>) => Promise<R | undefined>;
 }
 
 /** Follows a wallet while the page is visible, and finishes whatever was interrupted. */
 export function useWalletView(signingKey: SigningKey, expectsPayment: boolean): WalletView {
-  const { committee } = useSite();
-  const relay = useRelay();
-  const wallet = useMemo(
-    () => new Wallet(committee, relay, walletStore, signingKey),
-    [committee, relay, signingKey],
+  const wallet = useAccount(
+    (committee, relay) => new Wallet(committee, relay, walletStore, signingKey),
+    signingKey,
   );
   const isVisible = useVisible();
   const [stored, reload] = useStored(wallet);
@@ -51,7 +50,7 @@ export function useWalletView(signingKey: SigningKey, expectsPayment: boolean): 
   const [unconfirmedKey, setUnconfirmedKey] = useState<string>();
   const [resumptions, setResumptions] = useState(0);
 
-  const noteDelivery = (result: ResumeResult | SweepResult | undefined): void => {
+  const noteDelivery = (result: Outcome | undefined): void => {
     if (result?.status === 'paid' && !result.confirmed) setUnconfirmedKey(result.payment.key);
   };
   const run: WalletView['run'] = async (operation) => {
@@ -75,9 +74,10 @@ export function useWalletView(signingKey: SigningKey, expectsPayment: boolean): 
       order.sequenceNumber >= (account.state?.nextSequenceNumber ?? 0n) &&
       (key === unconfirmedKey || account.freshness === 'stale'),
   );
-  const { order, withdrawal, sweeps } = stored.pending;
+  const { order, withdrawal, sweeps, unfreezing } = stored.pending;
   const isUnfinished =
     (order ?? withdrawal ?? sweeps[0] ?? undelivered) !== undefined ||
+    unfreezing ||
     account.freshness === 'stale' ||
     stored.storage === 'failed';
   useEffect(() => {
@@ -109,7 +109,7 @@ export function useWalletView(signingKey: SigningKey, expectsPayment: boolean): 
 function useStored(wallet: Wallet): [Stored, () => Promise<void>] {
   const [stored, setStored] = useState<Stored>({
     entries: [],
-    pending: { cancelling: false, sweeps: [] },
+    pending: { cancelling: false, sweeps: [], unfreezing: false },
     storage: 'loading',
   });
   const reads = useRef<{ last: Promise<void>; isQueued: boolean }>({

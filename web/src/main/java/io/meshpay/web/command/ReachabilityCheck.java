@@ -92,10 +92,16 @@ final class ReachabilityCheck {
             text + ", so there is no quorum; check that they run, the network and the mesh key");
   }
 
-  /** Connects to each gateway's withdrawal port. Gateways found by discovery are left out. */
+  /**
+   * Connects to each active gateway's withdrawal port. Gateways found by discovery are left out.
+   */
   List<Finding> withdrawals() {
     List<Finding> findings = new ArrayList<>();
-    for (GatewayMember gateway : committee.gateways()) {
+    for (int index = 0; index < committee.gateways().size(); index++) {
+      if (committee.isRetired(index)) {
+        continue;
+      }
+      GatewayMember gateway = committee.gateways().get(index);
       Endpoint endpoint = gateway.endpoint();
       if (endpoint == null) {
         findings.add(

@@ -48,7 +48,7 @@ final class CashierAddCommand extends DeskSubcommand {
     } catch (IllegalArgumentException e) {
       throw CommandFailure.usage(FailureText.describe(e));
     }
-    add(new CashierFile(config.directory(), committee), cashier);
+    add(new CashierFile(config.directory(), () -> committee), cashier);
 
     String link = config.origin() + "/desk#login=" + code;
     String limitText = token.format(cashier.limit());

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -26,9 +27,9 @@ final class CashierFile {
   private static final int VERSION = 1;
 
   private final Path file;
-  private final Committee committee;
+  private final Supplier<Committee> committee;
 
-  CashierFile(Path directory, Committee committee) {
+  CashierFile(Path directory, Supplier<Committee> committee) {
     file = directory.resolve("cashiers.json");
     this.committee = committee;
   }
@@ -67,7 +68,7 @@ final class CashierFile {
 
   private Cashier cashier(StrictJson json) {
     JsonFields fields = JsonFields.read(json, "name", "token", "limit", "codeSha256");
-    Token token = fields.token(committee);
+    Token token = fields.token(committee.get());
     return new Cashier(
         fields.text("name"),
         token,

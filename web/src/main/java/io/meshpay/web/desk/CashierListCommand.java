@@ -28,7 +28,7 @@ final class CashierListCommand extends DeskSubcommand {
     ObjectNode json = Output.object();
     ArrayNode cashiers = json.putArray("cashiers");
     List<String> lines = new ArrayList<>();
-    for (Cashier cashier : new CashierFile(config.directory(), committee).read()) {
+    for (Cashier cashier : new CashierFile(config.directory(), () -> committee).read()) {
       Token token = cashier.token();
       String limit = token.format(cashier.limit());
       lines.add(

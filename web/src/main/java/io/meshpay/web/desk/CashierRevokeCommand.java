@@ -23,7 +23,7 @@ final class CashierRevokeCommand extends DeskSubcommand {
   @Override
   protected int run(WebConfig config, Committee committee, Output output)
       throws CommandFailure, IOException {
-    CashierFile file = new CashierFile(config.directory(), committee);
+    CashierFile file = new CashierFile(config.directory(), () -> committee);
     try (var _ = EditLock.acquire(file.path())) {
       List<Cashier> cashiers = file.read();
       if (cashiers.stream().noneMatch(each -> each.name().equals(name))) {

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -52,7 +53,11 @@ final class Desk implements AutoCloseable {
   private final LongSupplier clockMillis;
 
   /** Takes ownership of the journal. */
-  Desk(DeskJournal journal, GatewayClient gateway, Committee committee, LongSupplier clockMillis) {
+  Desk(
+      DeskJournal journal,
+      GatewayClient gateway,
+      Supplier<Committee> committee,
+      LongSupplier clockMillis) {
     this.journal = journal;
     this.gateway = gateway;
     this.clockMillis = clockMillis;

@@ -24,6 +24,7 @@ import java.util.Objects;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -89,19 +90,20 @@ public final class DeskApi implements AutoCloseable {
    *
    * @param gatewayOrigin the origin of the gateway's HTTP API
    * @param tokenFile the file with the gateway's API token
+   * @param committee supplies the current committee, because a change can add tokens
    */
   public static DeskApi open(
       Path directory,
       URI gatewayOrigin,
       Path tokenFile,
-      Committee committee,
+      Supplier<Committee> committee,
       MeterRegistry registry)
       throws OperatorException, IOException {
     GatewayClient gateway = GatewayClient.open(gatewayOrigin, tokenFile);
     try {
       Desk desk =
           new Desk(
-              DeskJournal.open(directory, committee),
+              DeskJournal.open(directory, committee.get()),
               gateway,
               committee,
               System::currentTimeMillis);

@@ -96,7 +96,7 @@ final class DeskJournal implements AutoCloseable {
 
   /** Names the genesis, not the committee id, because the network outlives an epoch. */
   private static String header(Committee committee) {
-    return FORMAT + committee.genesisDigest().toHex() + "\n";
+    return FORMAT + committee.ledgerId().toHex() + "\n";
   }
 
   private void load(Committee committee) throws IOException, OperatorException {

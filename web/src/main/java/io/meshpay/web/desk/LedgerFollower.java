@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,11 +24,11 @@ final class LedgerFollower {
   record TopUp(String key, String cashier, Token token, long amount, long bookedMillis) {}
 
   private final GatewayClient gateway;
-  private final Committee committee;
+  private final Supplier<Committee> committee;
   private final Deque<TopUp> topUps = new ArrayDeque<>();
   private GatewayClient.@Nullable Credit last;
 
-  LedgerFollower(GatewayClient gateway, Committee committee) {
+  LedgerFollower(GatewayClient gateway, Supplier<Committee> committee) {
     this.gateway = gateway;
     this.committee = committee;
   }
@@ -55,7 +56,7 @@ final class LedgerFollower {
 
   private void add(GatewayClient.Credit credit) {
     last = credit;
-    Token token = committee.tokenBySymbol(credit.token());
+    Token token = committee.get().tokenBySymbol(credit.token());
     if (token != null
         && credit.id().startsWith(Operation.LEDGER_ID_PREFIX)
         && credit.name().startsWith(Operation.LEDGER_NAME_PREFIX)) {

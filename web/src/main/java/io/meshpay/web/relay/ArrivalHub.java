@@ -85,6 +85,7 @@ final class ArrivalHub {
   }
 
   private final int node;
+  private final int address;
   private final int waitersMax;
   private final Upstream upstream;
   private final PhoneTable phones;
@@ -108,16 +109,18 @@ final class ArrivalHub {
   /**
    * Creates an empty hub.
    *
+   * @param address the authority's {@link RelayFrame#address}
    * @param waitersMax at this many polls, only phones without a poll are admitted
    */
   ArrivalHub(
-      int node,
+      int address,
       int waitersMax,
       Upstream upstream,
       PhoneTable phones,
       LongSupplier milliClock,
       RandomGenerator random) {
-    this.node = node;
+    this.address = address;
+    node = RelayFrame.node(address);
     this.waitersMax = waitersMax;
     this.upstream = upstream;
     this.phones = phones;
@@ -145,7 +148,7 @@ final class ArrivalHub {
             : Math.max(futurePosition, watch.position + 1);
     watch.usedAtMillis = milliClock.getAsLong();
     if (watch.position >= firstPosition) {
-      phones.send(phone, RelayFrame.of(node, arrival(request.requestId(), watch)));
+      phones.send(phone, RelayFrame.of(address, arrival(request.requestId(), watch)));
       return null;
     }
     long endMillis = watch.usedAtMillis + Math.min(request.waitMillis(), WAIT_MILLIS_MAX);
@@ -281,7 +284,7 @@ final class ArrivalHub {
           }
           // The relay must not make an unreachable authority appear to respond.
           if (response != null && upstream.isConnected()) {
-            phones.send(waiter.phone, RelayFrame.of(node, response));
+            phones.send(waiter.phone, RelayFrame.of(address, response));
           }
           waiter.phone.longPolls[node]--;
           waiters--;
@@ -326,6 +329,22 @@ final class ArrivalHub {
         refreshes.remove(watch);
         each.remove();
       }
+    }
+  }
+
+  /** Ends all polls of phones, which thereby learn of a later epoch. The hub is not used again. */
+  void close(long newEpoch) {
+    for (Watch watch : watches.values()) {
+      for (Waiter waiter : watch.waiters) {
+        Message error =
+            new ErrorMessage(
+                waiter.requestId,
+                ErrorCode.WRONG_EPOCH,
+                ArrivalRequestDecoder.TEMPLATE_ID,
+                newEpoch);
+        phones.send(waiter.phone, RelayFrame.of(address, error));
+      }
+      watch.waiters.clear();
     }
   }
 

@@ -4,18 +4,23 @@ import io.meshpay.mesh.MeshLimits;
 import io.meshpay.mesh.MeshNetwork;
 import io.meshpay.mesh.discovery.MeshDiscovery;
 import io.meshpay.mesh.link.AuthorityLink;
+import io.meshpay.mesh.link.CommitteeWatcher;
 import io.meshpay.mesh.link.NodeConnector;
+import io.meshpay.mesh.security.MeshKeys;
 import io.meshpay.mesh.security.MeshSecurity;
 import io.meshpay.protocol.buffer.Buffers;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Endpoint;
+import io.meshpay.protocol.committee.GatewayMember;
 import io.meshpay.protocol.message.MessageLimits;
 import io.vertx.core.Context;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -32,19 +37,35 @@ final class NodeLinks implements Upstream.Links {
   private static final int OUTBOUND_BYTES_MAX = 16 << 20;
 
   private final Context context;
-  private final NodeConnector connector;
-  private final MeshDiscovery discovery;
+  private final MeshNetwork network;
+  private final @Nullable MeshKeys meshKeys;
+  private final @Nullable String interfaceName;
   private final List<String> names = new ArrayList<>();
 
-  /** By node index. A gateway may have no endpoint. */
+  /** By node index. A gateway may have no endpoint, and a revoked one gets no link. */
   private final List<@Nullable Endpoint> endpoints = new ArrayList<>();
 
   private final Map<Integer, Connection> connections = new HashMap<>();
+  private @Nullable CommitteeWatcher watcher;
+  private NodeConnector connector;
+  private MeshDiscovery discovery;
+  private @Nullable RelayRouter router;
   private boolean isFlushQueued;
 
-  NodeLinks(MeshNetwork network, MeshSecurity security, @Nullable String interfaceName) {
+  NodeLinks(
+      MeshNetwork network,
+      Committee committee,
+      @Nullable MeshKeys meshKeys,
+      @Nullable String interfaceName) {
+    this.network = network;
+    this.meshKeys = meshKeys;
+    this.interfaceName = interfaceName;
     context = network.loops().getFirst();
-    Committee committee = security.committee();
+    prepare(committee);
+  }
+
+  private void prepare(Committee committee) {
+    MeshSecurity security = MeshSecurity.of(committee, meshKeys);
     int messageBytesMax = MessageLimits.of(committee).messageBytesMax();
     MeshLimits limits =
         MeshLimits.DEFAULT
@@ -52,8 +73,13 @@ final class NodeLinks implements Upstream.Links {
             .withOutboundBytesMax(OUTBOUND_BYTES_MAX);
     connector = new NodeConnector(network, limits, security.forInterface(interfaceName));
     discovery = MeshDiscovery.of(security, interfaceName);
+    names.clear();
+    endpoints.clear();
     committee.members().forEach(member -> add(member.name(), member.endpoint()));
-    committee.gateways().forEach(gateway -> add(gateway.name(), gateway.endpoint()));
+    for (int index = 0; index < committee.gateways().size(); index++) {
+      GatewayMember gateway = committee.gateways().get(index);
+      add(gateway.name(), committee.isRetired(index) ? null : gateway.endpoint());
+    }
   }
 
   private void add(String name, @Nullable Endpoint endpoint) {
@@ -61,7 +87,18 @@ final class NodeLinks implements Upstream.Links {
     endpoints.add(endpoint);
   }
 
-  void open(RelayRouter router) {
+  /**
+   * Connects to the nodes, and follows the committee chain from the given committee.
+   *
+   * @param onChange receives each verified later committee, on the relay's event loop
+   */
+  void open(RelayRouter router, Committee committee, Consumer<Committee> onChange) {
+    this.router = router;
+    watcher = CommitteeWatcher.start(committee, network, meshKeys, interfaceName, onChange);
+    connectAll(router);
+  }
+
+  private void connectAll(RelayRouter router) {
     discovery.advertiseClient();
     discovery.start(null, node -> context.runOnContext(_ -> onMoved(node)));
     for (int node = 0; node < endpoints.size(); node++) {
@@ -108,13 +145,34 @@ final class NodeLinks implements Upstream.Links {
   public void reset(int node) {
     Connection stalled = connections.remove(node);
     if (stalled != null) {
-      LOG.warn("{} has stopped responding; reconnecting", names.get(node));
+      LOG.warn("{} has stopped responding; reconnecting", stalled.name);
       stalled.abandon();
       connect(node, stalled.router);
     }
   }
 
+  @Override
+  public void switchTo(Committee committee) {
+    disconnectAll();
+    prepare(committee);
+    connectAll(Objects.requireNonNull(router));
+  }
+
+  @Override
+  public void suspectChange() {
+    if (watcher != null) {
+      watcher.pollNow();
+    }
+  }
+
   void close() {
+    if (watcher != null) {
+      watcher.close();
+    }
+    disconnectAll();
+  }
+
+  private void disconnectAll() {
     discovery.close();
     connections.values().forEach(Connection::abandon);
     connections.clear();
@@ -123,15 +181,19 @@ final class NodeLinks implements Upstream.Links {
   /** A link whose events reach the router until it is abandoned. */
   private final class Connection implements AuthorityLink.Events {
     final AuthorityLink link;
+    final String name;
     final RelayRouter router;
     private boolean isAbandoned;
 
     Connection(int node, Endpoint endpoint, RelayRouter router) {
       this.router = router;
+      name = names.get(node);
+      // The lookup runs on a worker thread, and must not see the discovery of a later epoch.
+      MeshDiscovery addresses = discovery;
       link =
           new AuthorityLink(
               node,
-              () -> discovery.find(node, endpoint),
+              () -> addresses.find(node, endpoint),
               false,
               connector,
               new SplittableRandom(),
@@ -156,13 +218,16 @@ final class NodeLinks implements Upstream.Links {
 
     @Override
     public void onConnected(int node) {
-      router.onConnected(node);
+      if (!isAbandoned) {
+        router.onConnected(node);
+      }
     }
 
     @Override
     public void onDisconnected(int node) {
       if (!isAbandoned) {
         router.onDisconnected(node);
+        suspectChange();
       }
     }
 
@@ -174,12 +239,14 @@ final class NodeLinks implements Upstream.Links {
 
     @Override
     public void onMalformed(int node) {
-      LOG.debug("{} sent an invalid frame; the link closes and reconnects", names.get(node));
+      LOG.debug("{} sent an invalid frame; the link closes and reconnects", name);
     }
 
     @Override
     public void onExcluded(int node) {
-      router.onExcluded(node);
+      if (!isAbandoned) {
+        router.onExcluded(node);
+      }
     }
   }
 }

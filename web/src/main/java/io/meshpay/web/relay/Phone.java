@@ -26,9 +26,9 @@ final class Phone {
   final TokenBucket frameRate;
 
   /** By node, so that a slow node cannot use up the allowance for the others. */
-  final int[] requestsInFlight;
+  int[] requestsInFlight;
 
-  final int[] longPolls;
+  int[] longPolls;
   int unreadBytes;
   long heardAtMillis;
   boolean isPinged;

@@ -19,24 +19,27 @@ final class PhoneTable {
   private static final int UNREAD_MESSAGES_MIN = 4;
 
   private final RelayLimits limits;
-  private final int nodes;
-  private final int unreadBytesMin;
   private final LongSupplier milliClock;
   private final RelayMetrics metrics;
   private final Set<Phone> phones = new LinkedHashSet<>();
   private final FairConnectionLimiter<Phone> bySource = new FairConnectionLimiter<>();
+  private int nodes;
+  private int unreadBytesMin;
   private long unreadBytes;
 
-  PhoneTable(
-      RelayLimits limits,
-      int nodes,
-      int messageBytesMax,
-      LongSupplier milliClock,
-      RelayMetrics metrics) {
+  PhoneTable(RelayLimits limits, LongSupplier milliClock, RelayMetrics metrics) {
     this.limits = limits;
-    this.nodes = nodes;
     this.milliClock = milliClock;
     this.metrics = metrics;
+  }
+
+  /** Sizes the phones' allowances for a committee. No phone may have an open request. */
+  void resize(int nodes, int messageBytesMax) {
+    this.nodes = nodes;
+    for (Phone phone : phones) {
+      phone.requestsInFlight = new int[nodes];
+      phone.longPolls = new int[nodes];
+    }
     unreadBytesMin = UNREAD_MESSAGES_MIN * messageBytesMax;
   }
 

@@ -7,6 +7,8 @@ enum Refusal {
   MALFORMED(ErrorCode.MALFORMED),
   /** The committee has no such node, or the relay does not forward this message to it. */
   UNSUPPORTED(ErrorCode.UNSUPPORTED),
+  /** The node address belongs to another epoch than the relay's. */
+  WRONG_EPOCH(ErrorCode.WRONG_EPOCH),
   RATE(ErrorCode.OVERLOADED),
   IN_FLIGHT(ErrorCode.OVERLOADED),
   LONG_POLLS(ErrorCode.OVERLOADED),

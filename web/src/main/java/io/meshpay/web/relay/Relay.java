@@ -3,7 +3,6 @@ package io.meshpay.web.relay;
 import io.meshpay.mesh.FairConnectionLimiter;
 import io.meshpay.mesh.MeshNetwork;
 import io.meshpay.mesh.security.MeshKeys;
-import io.meshpay.mesh.security.MeshSecurity;
 import io.meshpay.mesh.transport.MeshVertx;
 import io.meshpay.protocol.committee.Committee;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -18,33 +17,52 @@ import io.vertx.core.internal.ContextInternal;
 import java.net.InetAddress;
 import java.security.SecureRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Relays WebSocket frames to the authorities and gateways of a committee. The phones' sockets and
  * the links to the nodes share one event loop, so no frame is handed between threads.
  */
 public final class Relay {
+  /**
+   * The server's frame limit is fixed when it starts, so it leaves room for the certificates of a
+   * larger committee. The router enforces the current committee's limit.
+   */
+  private static final int GROWTH_BYTES = 16 << 10;
+
+  private static final Logger LOG = LoggerFactory.getLogger(Relay.class);
+
   private final MeshNetwork network;
   private final ContextInternal context;
   private final NodeLinks links;
   private final RelayRouter router;
+  private final int frameBytesMax;
   private volatile RelayStatus status;
+  private Consumer<Committee> changeListener = _ -> {};
   private long timer;
   private boolean isClosed;
 
-  private Relay(MeshVertx mesh, MeshSecurity security, RelayLimits limits, RelayMetrics metrics) {
+  private Relay(
+      MeshVertx mesh,
+      Committee committee,
+      @Nullable MeshKeys meshKeys,
+      RelayLimits limits,
+      RelayMetrics metrics) {
     network = new MeshNetwork(mesh, 1);
     context = (ContextInternal) network.loops().getFirst();
-    links = new NodeLinks(network, security, mesh.interfaceName());
+    links = new NodeLinks(network, committee, meshKeys, mesh.interfaceName());
     router =
         new RelayRouter(
-            security.committee(),
+            committee,
             limits,
             links,
             () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
             new SecureRandom(),
             metrics);
+    frameBytesMax = router.frameBytesMax() + GROWTH_BYTES;
     status = router.status();
   }
 
@@ -61,14 +79,14 @@ public final class Relay {
       RelayLimits limits,
       MeterRegistry registry) {
     RelayMetrics metrics = new RelayMetrics(registry);
-    Relay relay = new Relay(mesh, MeshSecurity.of(committee, meshKeys), limits, metrics);
+    Relay relay = new Relay(mesh, committee, meshKeys, limits, metrics);
     metrics.observe(relay::status);
     relay.context.runOnContext(_ -> relay.start());
     return relay;
   }
 
   private void start() {
-    links.open(router);
+    links.open(router, status.committee(), this::switchTo);
     timer =
         context
             .owner()
@@ -78,6 +96,31 @@ public final class Relay {
                   router.onTick();
                   status = router.status();
                 });
+  }
+
+  private void switchTo(Committee next) {
+    if (isClosed) {
+      return;
+    }
+    router.switchTo(next);
+    status = router.status();
+    LOG.info("the committee has changed; relaying for epoch {}", next.epoch());
+    if (router.frameBytesMax() > frameBytesMax) {
+      LOG.error(
+          "the committee has grown so much that its certificates may exceed the WebSocket frame limit; restart the web node");
+    }
+    changeListener.accept(next);
+  }
+
+  /**
+   * Calls the listener on the event loop with the current committee, and then with each later one.
+   */
+  public void watchCommittee(Consumer<Committee> listener) {
+    context.runOnContext(
+        _ -> {
+          changeListener = listener;
+          listener.accept(status.committee());
+        });
   }
 
   /** Returns the event loop on which the HTTP server that calls {@link #accept} must listen. */
@@ -91,8 +134,8 @@ public final class Relay {
     return options
         .setPerMessageWebSocketCompressionSupported(false)
         .setPerFrameWebSocketCompressionSupported(false)
-        .setMaxWebSocketFrameSize(router.frameBytesMax())
-        .setMaxWebSocketMessageSize(router.frameBytesMax());
+        .setMaxWebSocketFrameSize(frameBytesMax)
+        .setMaxWebSocketMessageSize(frameBytesMax);
   }
 
   /** Upgrades a request whose origin the caller has checked, or refuses it. */

@@ -1,6 +1,7 @@
 package io.meshpay.web.relay;
 
 import io.meshpay.protocol.buffer.Buffers;
+import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.layout.Layout;
 import io.meshpay.protocol.message.ErrorMessage;
@@ -10,25 +11,40 @@ import io.meshpay.protocol.message.MessageShape;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 
-/** The layout of a WebSocket message: a node index (u16) followed by one protocol message. */
+/**
+ * The layout of a WebSocket message: a node address (u16) followed by one protocol message. The low
+ * byte of the address is a node index. The high byte names the epoch in which that index is meant,
+ * because a committee change can give it to another node.
+ */
 final class RelayFrame {
   static final int NODE_BYTES = Short.BYTES;
   private static final int TEMPLATE_OFFSET = 2;
 
   private RelayFrame() {}
 
-  static byte[] of(int node, byte[] message) {
+  /** Returns the address of a node of this committee. In the genesis epoch, it equals the index. */
+  static int address(Committee committee, int node) {
+    return Byte.toUnsignedInt((byte) (committee.epoch() - committee.genesisEpoch())) << Byte.SIZE
+        | node;
+  }
+
+  /** Returns the node index in an address. */
+  static int node(int address) {
+    return Byte.toUnsignedInt((byte) address);
+  }
+
+  static byte[] of(int address, byte[] message) {
     byte[] frame = new byte[NODE_BYTES + message.length];
-    Buffers.of(frame).putShort(0, (short) node, ByteOrder.LITTLE_ENDIAN);
+    Buffers.of(frame).putShort(0, (short) address, ByteOrder.LITTLE_ENDIAN);
     System.arraycopy(message, 0, frame, NODE_BYTES, message.length);
     return frame;
   }
 
-  static byte[] of(int node, Message message) {
-    return of(node, MessageCodec.encode(message));
+  static byte[] of(int address, Message message) {
+    return of(address, MessageCodec.encode(message));
   }
 
-  static int node(byte[] frame) {
+  static int address(byte[] frame) {
     return Layout.unsignedShort(Buffers.of(frame), 0);
   }
 

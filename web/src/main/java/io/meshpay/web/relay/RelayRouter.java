@@ -6,14 +6,20 @@ import io.meshpay.protocol.layout.MalformedMessageException;
 import io.meshpay.protocol.message.AccountInfoRequest;
 import io.meshpay.protocol.message.ArrivalRequest;
 import io.meshpay.protocol.message.ConfirmationRequest;
+import io.meshpay.protocol.message.ConflictRequest;
 import io.meshpay.protocol.message.HistoryRequest;
+import io.meshpay.protocol.message.LinkRequest;
+import io.meshpay.protocol.message.LinkResponse;
 import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.message.MessageCodec;
 import io.meshpay.protocol.message.MessageLimits;
 import io.meshpay.protocol.message.MessageShape;
+import io.meshpay.protocol.message.RecertifyRequest;
 import io.meshpay.protocol.message.Settlement;
 import io.meshpay.protocol.message.SettlementRequest;
 import io.meshpay.protocol.message.SyncRequest;
+import io.meshpay.protocol.message.ThawReceiptRequest;
+import io.meshpay.protocol.message.ThawRequest;
 import io.meshpay.protocol.message.TransferRequest;
 import io.meshpay.protocol.message.VoidRequest;
 import io.meshpay.protocol.message.WithdrawalRequest;
@@ -47,11 +53,10 @@ final class RelayRouter {
   private static final int QUEUED_MIN = 64;
   private static final int QUEUED_MAX = 4_096;
 
-  private final Committee committee;
   private final RelayLimits limits;
-  private final int messageBytesMax;
   private final Upstream.Links links;
   private final LongSupplier milliClock;
+  private final RandomGenerator random;
   private final RelayMetrics metrics;
   private final PhoneTable phones;
   private final List<Upstream> upstreams = new ArrayList<>();
@@ -60,6 +65,8 @@ final class RelayRouter {
   private final List<ArrivalHub> hubs = new ArrayList<>();
 
   private final BitSet excludingNodes = new BitSet();
+  private Committee committee;
+  private int messageBytesMax;
   private int requestsInFlight;
   private long sweepAtMillis;
 
@@ -81,18 +88,37 @@ final class RelayRouter {
     this.links = links;
     this.milliClock = milliClock;
     this.metrics = metrics;
+    this.random = random;
+    phones = new PhoneTable(limits, milliClock, metrics);
+    sweepAtMillis = milliClock.getAsLong();
+    createUpstreams();
+  }
+
+  private void createUpstreams() {
     messageBytesMax = MessageLimits.of(committee).messageBytesMax();
     int nodes = committee.members().size() + committee.gateways().size();
-    phones = new PhoneTable(limits, nodes, messageBytesMax, milliClock, metrics);
+    phones.resize(nodes, messageBytesMax);
     int queuedMax = Math.clamp(QUEUED_BYTES_MAX / nodes / messageBytesMax, QUEUED_MIN, QUEUED_MAX);
     for (int node = 0; node < nodes; node++) {
       Upstream upstream = new Upstream(node, queuedMax, links, milliClock, metrics);
       upstreams.add(upstream);
       if (isAuthority(node)) {
-        hubs.add(new ArrivalHub(node, limits.phonesMax(), upstream, phones, milliClock, random));
+        int address = RelayFrame.address(committee, node);
+        hubs.add(new ArrivalHub(address, limits.phonesMax(), upstream, phones, milliClock, random));
       }
     }
-    sweepAtMillis = milliClock.getAsLong();
+  }
+
+  /** Moves to a later epoch. The phones stay connected, and resend their open requests. */
+  void switchTo(Committee next) {
+    hubs.forEach(hub -> hub.close(next.epoch()));
+    upstreams.forEach(Upstream::onDisconnected);
+    hubs.clear();
+    upstreams.clear();
+    excludingNodes.clear();
+    committee = next;
+    createUpstreams();
+    links.switchTo(next);
   }
 
   PhoneTable phones() {
@@ -115,18 +141,20 @@ final class RelayRouter {
     } else if (frame.length > frameBytesMax()) {
       phones.close(phone, CloseReason.OVERSIZED);
     } else if (!phone.isClosed) {
-      int node = RelayFrame.node(frame);
+      int address = RelayFrame.address(frame);
       byte[] message = RelayFrame.message(frame);
       metrics.requests.increment();
-      Refusal refusal = admit(phone, node, message);
+      Refusal refusal = admit(phone, address, message);
       if (refusal != null) {
         metrics.countRefused(refusal);
-        phones.send(phone, RelayFrame.of(node, RelayFrame.error(message, refusal.code(), 0)));
+        long detail = refusal == Refusal.WRONG_EPOCH ? committee.epoch() : 0;
+        phones.send(
+            phone, RelayFrame.of(address, RelayFrame.error(message, refusal.code(), detail)));
       }
     }
   }
 
-  private @Nullable Refusal admit(Phone phone, int node, byte[] bytes) {
+  private @Nullable Refusal admit(Phone phone, int address, byte[] bytes) {
     if (!phone.requestRate.tryTake(milliClock.getAsLong())) {
       return Refusal.RATE;
     }
@@ -135,6 +163,18 @@ final class RelayRouter {
       message = MessageCodec.decode(Buffers.of(bytes), 0, bytes.length);
     } catch (MalformedMessageException e) {
       return Refusal.MALFORMED;
+    }
+    if (message instanceof LinkRequest request) {
+      // A phone asks when its requests fail, which may be the first sign of a change.
+      if (request.epoch() >= committee.epoch()) {
+        links.suspectChange();
+      }
+      phones.send(phone, RelayFrame.of(address, LinkResponse.of(committee.chain(), request)));
+      return null;
+    }
+    int node = RelayFrame.node(address);
+    if (address != RelayFrame.address(committee, node)) {
+      return Refusal.WRONG_EPOCH;
     }
     Lane lane = node < upstreams.size() ? lane(message, isAuthority(node)) : null;
     if (lane == null) {
@@ -150,7 +190,14 @@ final class RelayRouter {
   private static @Nullable Lane lane(Message message, boolean isAuthority) {
     return switch (message) {
       case ConfirmationRequest _, SettlementRequest _ -> Lane.PAYMENT;
-      case TransferRequest _, WithdrawalRequest _, AccountInfoRequest _, Settlement _ ->
+      case TransferRequest _,
+          WithdrawalRequest _,
+          AccountInfoRequest _,
+          Settlement _,
+          RecertifyRequest _,
+          ThawRequest _,
+          ThawReceiptRequest _,
+          ConflictRequest _ ->
           isAuthority ? Lane.PAYMENT : null;
       case SyncRequest _, HistoryRequest _, ArrivalRequest _ -> isAuthority ? Lane.HISTORY : null;
       case VoidRequest _ -> isAuthority ? null : Lane.PAYMENT;
@@ -202,7 +249,7 @@ final class RelayRouter {
       metrics.requestsDropped.increment();
       return;
     }
-    phones.send(phone, RelayFrame.of(node, response));
+    phones.send(phone, RelayFrame.of(RelayFrame.address(committee, node), response));
     if (payee != null && template(response) == ConfirmationResponseDecoder.TEMPLATE_ID) {
       hubs.get(node).onPaid(payee);
     }
@@ -270,6 +317,7 @@ final class RelayRouter {
       power += isUsable ? committee.members().get(node).votingPower() : 0;
     }
     return new RelayStatus(
+        committee,
         phones.size(),
         requestsInFlight,
         hubs.stream().mapToInt(ArrivalHub::size).sum(),

@@ -2,6 +2,7 @@ package io.meshpay.web.relay;
 
 import io.meshpay.mesh.fair.FairQueue;
 import io.meshpay.mesh.fair.Sender;
+import io.meshpay.protocol.committee.Committee;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -25,6 +26,12 @@ final class Upstream {
 
     /** Abandons the connection, delivers none of its responses, and opens another. */
     void reset(int node);
+
+    /** Abandons all connections in the same way, and opens those to the nodes of a later epoch. */
+    void switchTo(Committee committee);
+
+    /** Asks the nodes soon whether a later epoch has begun. The rate of such polls is limited. */
+    void suspectChange();
   }
 
   static final long RESPONSE_MILLIS_MAX = 15_000;

@@ -13,6 +13,10 @@ import io.meshpay.node.run.ShutdownSteps;
 import io.meshpay.node.run.VertxFutures;
 import io.meshpay.node.run.VertxSettings;
 import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.committee.InvalidCommitteeException;
+import io.meshpay.protocol.committee.InvalidLinkException;
+import io.meshpay.protocol.file.CommitteeUpdater;
+import io.meshpay.protocol.file.FailureText;
 import io.meshpay.web.config.Loopback;
 import io.meshpay.web.config.WebConfig;
 import io.meshpay.web.desk.DeskApi;
@@ -28,6 +32,7 @@ import java.time.InstantSource;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -92,21 +97,25 @@ public final class RunningWebNode implements AutoCloseable {
     MeshVertx mesh = openVertx();
     shutdown.add("Vert.x", millis -> VertxFutures.await(mesh.close(), millis));
     Relay relay = Relay.open(mesh, committee, config.readMeshKeys(), relayLimits(), registry);
-    DeskApi desk = openDesk(committee);
+    DeskApi desk = openDesk(() -> relay.status().committee());
     WebTelemetry telemetry =
         new WebTelemetry(
-            config,
-            committee,
-            relay::status,
-            certificate == null ? null : certificate::status,
-            desk);
+            config, relay::status, certificate == null ? null : certificate::status, desk);
     WebMetrics metrics = new WebMetrics(registry);
+    SiteRoutes routes = new SiteRoutes(mesh.vertx(), config, committee, pages, metrics);
     NodeHttpServer site =
-        new SiteRoutes(mesh.vertx(), config, committee, pages, metrics)
+        routes
             .server(httpLimits(), relay::accept, desk == null ? null : desk::serve)
             .configure(relay::configure);
     metrics.watchNode(config.isDemo(), telemetry::state, site);
-    metrics.watchLinks(telemetry.nodeNames(), relay::status);
+    relay.watchCommittee(
+        current -> {
+          metrics.watchLinks(relay::status);
+          if (current.epoch() > committee.epoch()) {
+            routes.publish(current);
+            var _ = mesh.vertx().executeBlocking(Executors.callable(() -> save(current)));
+          }
+        });
     // The relay closes its WebSockets first; otherwise the server would wait for them.
     shutdown.add("HTTP", _ -> site.close());
     shutdown.add("relay", millis -> VertxFutures.await(relay.close(), millis));
@@ -131,6 +140,19 @@ public final class RunningWebNode implements AutoCloseable {
     LOG.info("the web node has started: MeshPay {}", BuildVersion.number());
   }
 
+  /** Rewrites the committee file, so that the node does not return to an old epoch on a restart. */
+  private void save(Committee newer) {
+    try {
+      var _ = CommitteeUpdater.update(config.committee(), newer);
+    } catch (IOException | InvalidCommitteeException | InvalidLinkException e) {
+      LOG.error(
+          "cannot update {} to epoch {}: {}; replace it with an authority's committee file",
+          config.committee(),
+          newer.epoch(),
+          FailureText.describe(e));
+    }
+  }
+
   private MeshVertx openVertx() throws NoTransportException {
     try {
       // Sized as for one core, because the relay uses one event loop on any machine.
@@ -143,7 +165,8 @@ public final class RunningWebNode implements AutoCloseable {
     }
   }
 
-  private @Nullable DeskApi openDesk(Committee committee) throws OperatorException, IOException {
+  private @Nullable DeskApi openDesk(Supplier<Committee> committee)
+      throws OperatorException, IOException {
     WebConfig.Desk settings = config.desk();
     if (settings == null) {
       return null;

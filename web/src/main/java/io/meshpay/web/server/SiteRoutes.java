@@ -21,16 +21,23 @@ final class SiteRoutes {
   private final Pages pages;
   private final WebMetrics metrics;
   private final BrowserPolicy policy;
-  private final StaticFile site;
+  private final WebConfig config;
   private final StallsFile stalls;
+  private volatile StaticFile site;
 
   SiteRoutes(Vertx vertx, WebConfig config, Committee committee, Pages pages, WebMetrics metrics) {
     this.vertx = vertx;
+    this.config = config;
     this.pages = pages;
     this.metrics = metrics;
     policy = new BrowserPolicy(config);
     site = new StaticFile("site.json", siteJson(config, committee));
     stalls = new StallsFile(config.stallsFile());
+  }
+
+  /** Serves this committee in site.json from now on. */
+  void publish(Committee committee) {
+    site = new StaticFile("site.json", siteJson(config, committee));
   }
 
   /**

@@ -28,7 +28,7 @@ record Stall(PublicKey account, String name, int gateway, Signature signature) {
   /**
    * Signs a name.
    *
-   * @throws IllegalArgumentException if the name is invalid or the key is not a gateway's
+   * @throws IllegalArgumentException if the name is invalid or the key is not an active gateway's
    */
   static Stall sign(Committee committee, Signer key, PublicKey account, String text) {
     String name = Normalizer.normalize(text.strip(), Normalizer.Form.NFC);
@@ -44,6 +44,10 @@ record Stall(PublicKey account, String name, int gateway, Signature signature) {
     if (gateway < 0) {
       throw new IllegalArgumentException(
           "invalid --wallet: it is not the wallet of one of the committee's gateways; use gateway.wallet");
+    }
+    if (committee.isRetired(gateway)) {
+      throw new IllegalArgumentException(
+          "invalid --wallet: its gateway has been revoked, so phones would not trust the name; use the wallet of an active gateway");
     }
     byte[] body =
         ByteBuffer.allocate(PublicKey.BYTES + utf8.length).put(account.toBytes()).put(utf8).array();

@@ -7,6 +7,7 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
@@ -28,6 +29,7 @@ public final class WebMetrics {
 
   private final MeterRegistry registry;
   private final Map<Outcome, Counter> requests = new EnumMap<>(Outcome.class);
+  private final List<Gauge> links = new ArrayList<>();
 
   public WebMetrics(MeterRegistry registry) {
     this.registry = registry;
@@ -66,14 +68,18 @@ public final class WebMetrics {
         .register(registry);
   }
 
-  /** Registers the reachability of the authorities and gateways, whose names are in index order. */
-  public void watchLinks(List<String> names, Supplier<RelayStatus> relay) {
-    for (int node = 0; node < names.size(); node++) {
-      int index = node;
-      Gauge.builder("meshpay.web.node.reachable", () -> relay.get().reachable().get(index) ? 1 : 0)
-          .description("1 while the relay is connected to this authority or gateway")
-          .tag("node", names.get(node))
-          .register(registry);
+  /** Registers the reachability of the current committee's nodes, in place of any earlier ones. */
+  public void watchLinks(Supplier<RelayStatus> relay) {
+    links.forEach(registry::remove);
+    links.clear();
+    for (String name : relay.get().reachableByName().keySet()) {
+      links.add(
+          Gauge.builder(
+                  "meshpay.web.node.reachable",
+                  () -> relay.get().reachableByName().getOrDefault(name, false) ? 1 : 0)
+              .description("1 while the relay is connected to this authority or gateway")
+              .tag("node", name)
+              .register(registry));
     }
   }
 

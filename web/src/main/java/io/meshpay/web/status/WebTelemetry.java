@@ -4,9 +4,6 @@ import io.meshpay.node.http.NodeHealth;
 import io.meshpay.node.http.PrometheusExposition;
 import io.meshpay.node.http.StatusPages;
 import io.meshpay.node.run.BuildVersion;
-import io.meshpay.protocol.committee.AuthorityMember;
-import io.meshpay.protocol.committee.Committee;
-import io.meshpay.protocol.committee.GatewayMember;
 import io.meshpay.web.config.WebConfig;
 import io.meshpay.web.desk.DeskApi;
 import io.meshpay.web.relay.RelayStatus;
@@ -17,16 +14,13 @@ import io.vertx.core.WorkerExecutor;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Supplies the web node's health, readiness, status and Prometheus metrics pages. */
 public final class WebTelemetry {
   private final WebConfig config;
-  private final Committee committee;
   private final Supplier<RelayStatus> relay;
   private final @Nullable Supplier<CertificateStatus> certificate;
   private final @Nullable DeskApi desk;
@@ -39,12 +33,10 @@ public final class WebTelemetry {
    */
   public WebTelemetry(
       WebConfig config,
-      Committee committee,
       Supplier<RelayStatus> relay,
       @Nullable Supplier<CertificateStatus> certificate,
       @Nullable DeskApi desk) {
     this.config = config;
-    this.committee = committee;
     this.relay = relay;
     this.certificate = certificate;
     this.desk = desk;
@@ -94,8 +86,8 @@ public final class WebTelemetry {
     if (state != WebState.SERVING) {
       json.put("reason", state.reason());
     }
-    json.put("epoch", Long.toString(committee.epoch()))
-        .put("committeeId", committee.id().toHex())
+    json.put("epoch", Long.toString(now.committee().epoch()))
+        .put("committeeId", now.committee().id().toHex())
         .put("demo", config.isDemo())
         .put("desk", desk != null)
         .put("phones", now.phones())
@@ -117,23 +109,12 @@ public final class WebTelemetry {
     return json.put("uptimeSeconds", Long.toString(uptimeSeconds));
   }
 
-  private JsonArray nodes(RelayStatus now) {
+  private static JsonArray nodes(RelayStatus now) {
     JsonArray nodes = new JsonArray();
-    List<String> names = nodeNames();
-    for (int node = 0; node < names.size(); node++) {
-      nodes.add(
-          new JsonObject()
-              .put("name", names.get(node))
-              .put("reachable", now.reachable().get(node)));
-    }
+    now.reachableByName()
+        .forEach(
+            (name, isReachable) ->
+                nodes.add(new JsonObject().put("name", name).put("reachable", isReachable)));
     return nodes;
-  }
-
-  /** Returns the names by node index: the authorities, then the gateways. */
-  public List<String> nodeNames() {
-    return Stream.concat(
-            committee.members().stream().map(AuthorityMember::name),
-            committee.gateways().stream().map(GatewayMember::name))
-        .toList();
   }
 }

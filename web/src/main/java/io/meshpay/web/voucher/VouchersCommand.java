@@ -75,7 +75,7 @@ public final class VouchersCommand extends DeskSubcommand {
     DurableFiles.createFolders(directory);
     try (var _ = EditLock.acquire(keys);
         GatewayClient gateway = gateway(config)) {
-      VoucherBatch batch = batch(keys, sheet, committee.genesisDigest().toHex(), token, units);
+      VoucherBatch batch = batch(keys, sheet, committee.ledgerId().toHex(), token, units);
       // Also on a repeat: the fsync of an interrupted run may have failed.
       writeSecret(keys, batch.toJson());
       int credited = fund(gateway, batch, token, units);

@@ -44,7 +44,7 @@ final class DeskApiTest {
     node = new TestNode(directory);
     api =
         DeskApi.open(
-            directory, node.gateway.origin(), node.tokenFile(), TestNode.COMMITTEE, registry);
+            directory, node.gateway.origin(), node.tokenFile(), () -> TestNode.COMMITTEE, registry);
     port =
         vertx
             .createHttpServer()

@@ -8,8 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.client.command.Output;
 import io.meshpay.node.run.OperatorException;
+import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.testing.Seed;
+import io.meshpay.testing.TestCommittee;
 import io.meshpay.web.desk.DeskRefusal.Code;
 import io.meshpay.web.desk.Operation.Kind;
 import java.io.IOException;
@@ -40,6 +42,7 @@ final class DeskTest {
   private FakeGateway gateway;
   private GatewayClient client;
   private Desk desk;
+  private Committee committee = TestNode.COMMITTEE;
   private int keys;
 
   @BeforeEach
@@ -282,6 +285,17 @@ final class DeskTest {
     }
   }
 
+  @Test
+  void theJournalOutlivesACommitteeChange() throws Exception {
+    Operation topUp = topUp(ANNA, 1_250);
+    assertFalse(desk.topUp(ANNA, topUp).isRepeat());
+    committee =
+        TestCommittee.of(1).withGateways(TestCommittee.key(9).publicKey()).next().committee();
+    restart(journal());
+    assertTrue(desk.topUp(ANNA, topUp).isRepeat());
+    assertEquals(1, gateway.credits.size());
+  }
+
   /** Also asserts that the journal and the ledger are unchanged. */
   private void assertRefused(Code code, Executable request) throws IOException {
     byte[] journal = journal();
@@ -293,10 +307,7 @@ final class DeskTest {
 
   private Desk deskIn(Path nodeDirectory) throws Exception {
     return new Desk(
-        DeskJournal.open(nodeDirectory, TestNode.COMMITTEE),
-        client,
-        TestNode.COMMITTEE,
-        node.clockMillis::get);
+        DeskJournal.open(nodeDirectory, committee), client, () -> committee, node.clockMillis::get);
   }
 
   private byte[] journal() throws IOException {

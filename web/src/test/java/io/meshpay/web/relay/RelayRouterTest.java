@@ -90,7 +90,7 @@ class RelayRouterTest {
     assertUnsupported(GATEWAY, new AccountInfoRequest(3, account(1)));
     assertUnsupported(GATEWAY, new ArrivalRequest(4, account(1), 0, 1_000));
     assertUnsupported(NODES, query(5, 0));
-    assertUnsupported(0xFFFF, query(6, 0));
+    assertUnsupported(0xFF, query(6, 0));
     assertEquals(0, rig.forwarded());
     assertEquals(6, rig.count("refused", "reason", "unsupported"));
 
@@ -166,7 +166,14 @@ class RelayRouterTest {
 
     rig.router.onExcluded(1);
     assertEquals(
-        new RelayStatus(1, 0, 0, List.of(false, true, true, true, true), false, true),
+        new RelayStatus(
+            RouterRig.COMMITTEE.committee(),
+            1,
+            0,
+            0,
+            List.of(false, true, true, true, true),
+            false,
+            true),
         rig.router.status());
   }
 

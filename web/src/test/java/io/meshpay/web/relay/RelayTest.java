@@ -16,6 +16,9 @@ import io.meshpay.mesh.transport.MeshVertx;
 import io.meshpay.mesh.transport.TransportChoice;
 import io.meshpay.node.run.VertxFutures;
 import io.meshpay.protocol.buffer.Buffers;
+import io.meshpay.protocol.message.LinkRequest;
+import io.meshpay.protocol.message.LinkResponse;
+import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.message.MessageCodec;
 import io.meshpay.protocol.message.SettlementRequest;
 import io.meshpay.protocol.transport.FrameReceiver;
@@ -116,14 +119,21 @@ class RelayTest {
   private final class Node implements FrameReceiver {
     @Override
     public void onFrame(Link link, DirectBuffer buffer, int offset, int length) {
-      nodeLinks.add(link);
       byte[] bytes = new byte[length];
       buffer.getBytes(offset, bytes);
-      SettlementRequest request = (SettlementRequest) RouterRig.decode(bytes);
-      byte[] response = MessageCodec.encode(answer(request.requestId(), request.sequenceNumber()));
+      byte[] response = MessageCodec.encode(respond(link, RouterRig.decode(bytes)));
       link.send(Buffers.of(response), 0, response.length);
       link.flush();
       link.completed(1);
+    }
+
+    private Message respond(Link link, Message message) {
+      if (message instanceof LinkRequest request) {
+        return LinkResponse.of(committee.committee().chain(), request);
+      }
+      nodeLinks.add(link);
+      SettlementRequest request = (SettlementRequest) message;
+      return answer(request.requestId(), request.sequenceNumber());
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.meshpay.web.relay;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.meshpay.protocol.buffer.Buffers;
+import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.layout.MalformedMessageException;
 import io.meshpay.protocol.message.ErrorMessage;
@@ -30,6 +31,7 @@ final class RouterRig implements Upstream.Links {
 
   final List<ModelNode> nodes = Stream.generate(ModelNode::new).limit(NODES).toList();
   final RelayRouter router;
+  int changesSuspected;
   private final MeterRegistry registry = new SimpleMeterRegistry();
   private long nowMillis = -1_000_000; // System.nanoTime may be negative.
   private int phones;
@@ -82,7 +84,7 @@ final class RouterRig implements Upstream.Links {
     @Override
     public void send(byte[] frame) {
       if (isReading) {
-        inbox.add(new Received(RelayFrame.node(frame), decode(RelayFrame.message(frame))));
+        inbox.add(new Received(RelayFrame.address(frame), decode(RelayFrame.message(frame))));
         router.phones().onWritten(phone(), frame.length);
       }
     }
@@ -158,6 +160,16 @@ final class RouterRig implements Upstream.Links {
   public void reset(int node) {
     nodes.get(node).dropConnection();
     nodes.get(node).resets++;
+  }
+
+  @Override
+  public void switchTo(Committee committee) {
+    nodes.forEach(ModelNode::dropConnection);
+  }
+
+  @Override
+  public void suspectChange() {
+    changesSuspected++;
   }
 
   void disconnect(int node) {

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.client.wallet.DiskWalletStorage;
 import io.meshpay.client.wallet.Wallet;
+import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.committee.CommitteeJson;
 import io.meshpay.protocol.crypto.Domain;
 import io.meshpay.protocol.crypto.SignatureBatch;
 import io.meshpay.protocol.crypto.SignatureVerifiers;
@@ -17,6 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -105,6 +108,20 @@ final class StallCommandTest {
     Files.writeString(stalls, truncated);
     assertEquals("BAD_FILE", sign(2, "Tea", 9).text("code"));
     assertEquals(truncated, Files.readString(stalls));
+  }
+
+  @Test
+  void aRevokedGatewayCannotSign() throws Exception {
+    Committee genesis = TestNode.COMMITTEE;
+    TestCommittee revoked = TestCommittee.of(1).withGateways(TestCommittee.key(9).publicKey());
+    Files.writeString(
+        directory.resolve("committee.json"),
+        CommitteeJson.write(
+            revoked.next(genesis.gateways(), Set.of(0), genesis.tokens()).committee()));
+    TestNode.Run run = sign(1, "Coffee", 9);
+    assertEquals("USAGE", run.text("code"));
+    assertTrue(run.text("message").contains("revoked"), run.text("message"));
+    assertEquals(List.of(), StallFile.read(stalls));
   }
 
   private TestNode.Run sign(int stall, String name, int key) {

@@ -1,0 +1,104 @@
+import { rmSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { Committee, formatLink } from '../client/src/index.js';
+import { ServerProcess } from './server-process.js';
+import { type Site, expect, meshpay } from './site.js';
+import { charge, heading, openTill, test } from './till-page.js';
+import {
+  button,
+  expectBalance,
+  expectScreen,
+  newAccount,
+  openFundedWallet,
+  openWallet,
+  payLink,
+} from './wallet-page.js';
+import { expectAccount } from './wallet-probes.js';
+
+// A token list of its own gives this file a site of its own, whose committee it may change.
+test.use({ tokens: ['USD:2', 'EUR:2'] });
+
+/** Replaces the last authority, as docs/committee-change.md describes for a dead machine. */
+async function replaceLastAuthority(site: Site, dead: ServerProcess): Promise<void> {
+  const change = join(site.directory, 'change');
+  const plan = ['--committee', site.committeeFile, '--dir', change, '--replace', 'authority-4'];
+  await meshpay('committee', 'change', 'plan', ...plan);
+  const config = join(change, 'authority-4/authority.toml');
+  site.tuneAuthority(config);
+  const replacement = new ServerProcess('authority', config, dead.statusUrl);
+  site.authorities[3] = replacement;
+  const approve = ['committee', 'change', 'approve', '--plan', join(change, 'plan.json'), '--yes'];
+  await Promise.all([
+    replacement.start('/health'),
+    ...site.authorities.slice(0, 3).map((each) => meshpay(...approve, '--config', each.config)),
+  ]);
+  await meshpay('committee', 'change', 'apply', '--dir', change, '--yes');
+  await replacement.start();
+}
+
+test('an open wallet and till go on paying after an authority is replaced @https', async ({
+  page,
+  site,
+  newPhone,
+  customers,
+}) => {
+  const till = await newPhone();
+  const [visitor, payerKey] = await Promise.all([
+    openFundedWallet(page, site, '50.00'),
+    customers.fundedKey('1000'),
+    openTill(till),
+  ]);
+  await payLink(page, await charge(till, '5'));
+  await expect(heading(till, 'Paid')).toBeVisible();
+  await button(till, 'Next sale').click();
+  const openSale = await charge(till, '7');
+
+  // A program with the genesis committee file pays without a pause, from before the change to its end.
+  const [payer, payee] = [customers.wallet(payerKey), newAccount()];
+  const load = { isRunning: true, payments: 0, failures: [] as unknown[] };
+  const paying = (async () => {
+    while (load.isRunning) {
+      const result = await payer.pay({ to: payee.address, token: 'USD', amount: 1n });
+      if (result.status === 'paid') load.payments++;
+      else load.failures.push(result);
+    }
+  })();
+
+  try {
+    const [first, , , last] = site.authorities as [ServerProcess, ...ServerProcess[]];
+    await last!.kill();
+    rmSync(dirname(last!.config), { recursive: true });
+    await replaceLastAuthority(site, last!);
+    await first.kill();
+    const before = load.payments;
+    await expect.poll(() => load.payments).toBeGreaterThan(before + 1);
+  } finally {
+    load.isRunning = false;
+    await paying;
+  }
+  expect(load.failures).toEqual([]);
+
+  // Neither page has been reloaded, and every quorum now includes the new member.
+  await payLink(page, openSale);
+  await expect(heading(till, 'Paid')).toBeVisible();
+  await site.fund(visitor.address, '1.00');
+  await expectBalance(page, '39.00');
+  await expectAccount(site, visitor, { balance: '39.00', orders: 2 });
+  await expectAccount(site, payee, { balance: (load.payments / 100).toFixed(2), orders: 0 });
+  const rest = ((100_000 - load.payments) / 100).toFixed(2);
+  await expectAccount(
+    site,
+    { key: payerKey, address: payer.address },
+    { balance: rest, orders: load.payments },
+  );
+  expect(Committee.parse(site.committeeJson).epoch).toBe(2n);
+  const pinned = await page.evaluate(() => localStorage.getItem('meshpay.site') ?? '');
+  expect(Committee.parse((JSON.parse(pinned) as { committee: unknown }).committee).epoch).toBe(2n);
+
+  // A restored wallet finds the payments of both epochs.
+  const restored = await newPhone();
+  await openWallet(restored, formatLink(site.url, { kind: 'restore', seed: visitor.key.seed }));
+  await button(restored, 'History').click();
+  await expectScreen(restored, 'History');
+  await expect(restored.getByRole('listitem')).toHaveText([/1\.00/, /7\.00/, /5\.00/, /50\.00/]);
+});

@@ -1,0 +1,60 @@
+import type { VNode } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
+import { Button, Notice, Screen, Spinner, defineText, useSite } from '../common/index.js';
+import { ConditionNotice } from './failure.js';
+import { HOME, type ScreenProps } from './navigation.js';
+import type * as Unfreeze from './unfreeze.js';
+
+const useText = defineText(
+  {
+    frozen:
+      'This wallet is frozen, because two devices paid from it at the same time. It can pay again once you unfreeze it.',
+    unfreezing: 'Unfreezing has not finished yet. The wallet keeps trying while this page is open.',
+    unfreeze: 'Unfreeze wallet',
+    loadFailed: 'This screen could not be loaded. Check the Wi-Fi, and reload the page.',
+  },
+  {
+    frozen:
+      'Dieses Wallet ist gesperrt, weil zwei Geräte gleichzeitig damit bezahlt haben. Nach dem Entsperren können Sie wieder zahlen.',
+    unfreezing:
+      'Das Entsperren ist noch nicht abgeschlossen. Das Wallet versucht es weiter, solange die Seite offen ist.',
+    unfreeze: 'Wallet entsperren',
+    loadFailed:
+      'Diese Ansicht konnte nicht geladen werden. Prüfen Sie das WLAN und laden Sie die Seite neu.',
+  },
+);
+
+/** Says that the wallet is frozen or being unfrozen, and offers to unfreeze it if the site allows that. */
+export function FrozenNotice({ view, navigate }: ScreenProps): VNode | null {
+  const t = useText();
+  const { requiresEpochs } = useSite().committee;
+  const { unfreezing } = view.pending;
+  if (!view.state?.frozen)
+    return unfreezing ? <Notice kind="warning">{t.unfreezing}</Notice> : null;
+  if (!requiresEpochs) return <ConditionNotice failure="frozen" />;
+  return (
+    <>
+      <Notice kind={unfreezing ? 'warning' : 'error'}>
+        {unfreezing ? t.unfreezing : t.frozen}
+      </Notice>
+      <Button kind="secondary" onClick={() => navigate({ screen: 'unfreeze' })}>
+        {t.unfreeze}
+      </Button>
+    </>
+  );
+}
+
+/** Few users ever need the screen, so it is not part of the first load. */
+export function LazyUnfreezeScreen(props: ScreenProps): VNode {
+  const t = useText();
+  const [loaded, setLoaded] = useState<typeof Unfreeze | 'failed'>();
+  useEffect(() => {
+    import('./unfreeze.js').then(setLoaded, () => setLoaded('failed'));
+  }, []);
+  if (typeof loaded === 'object') return <loaded.UnfreezeScreen {...props} />;
+  return (
+    <Screen title={t.unfreeze} onBack={() => props.navigate(HOME)}>
+      {loaded === 'failed' ? <Notice kind="error">{t.loadFailed}</Notice> : <Spinner />}
+    </Screen>
+  );
+}
