@@ -7,6 +7,7 @@ import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.protocol.file.DurableFiles;
 import io.meshpay.protocol.layout.MalformedMessageException;
+import io.meshpay.protocol.order.Order;
 import io.meshpay.state.journal.format.ChangeKind;
 import io.meshpay.state.journal.read.JournalReader;
 import io.meshpay.state.journal.read.JournalRecord;
@@ -18,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
@@ -57,6 +59,9 @@ public final class AuditExportCommand implements Callable<Integer> {
 
   private long payments;
 
+  /** The summary for {@code --json}. Its positions are those of the last exported epoch. */
+  private final JsonObject summary = new JsonObject().put("status", "exported");
+
   @Mixin private JsonOption json;
 
   @Override
@@ -72,29 +77,39 @@ public final class AuditExportCommand implements Callable<Integer> {
   }
 
   private int export(AuditConsole console) throws OperatorException, IOException {
-    Committee committee = source.readCommittee();
-    try (OfflineDataDirectory data = source.openData(committee);
-        JournalReader reader = JournalReader.open(data.journal(), data.journalIdentity())) {
-      long end = reader.findEnd(0).position();
-      warnIfIncomplete(reader.firstPosition());
-      Path file = output;
-      if (file == null) {
-        Writer out = spec.commandLine().getOut();
-        write(reader, end, committee, out);
-        out.flush();
-      } else {
-        writeFile(file, out -> write(reader, end, committee, out));
-        console.result(
-            "",
-            new JsonObject()
-                .put("status", "exported")
-                .put("authority", data.name())
-                .put("firstPosition", Long.toString(reader.firstPosition()))
-                .put("journalPosition", Long.toString(end))
-                .put("payments", Long.toString(payments))
-                .put("file", file.toString()));
+    Committee newest = source.readCommittee();
+    List<AuditedEpoch> epochs = source.epochs(newest);
+    for (AuditedEpoch epoch : epochs) {
+      try (OfflineDataDirectory data = epoch.open()) {
+        var _ = data.journal(); // Reports unusable data before any output is written.
       }
-      return ExitCode.DONE;
+    }
+    Path file = output;
+    if (file == null) {
+      Writer out = spec.commandLine().getOut();
+      write(newest, epochs, out);
+      out.flush();
+    } else {
+      writeFile(file, out -> write(newest, epochs, out));
+      console.result(
+          "", summary.put("payments", Long.toString(payments)).put("file", file.toString()));
+    }
+    return ExitCode.DONE;
+  }
+
+  /** Warns if the export lacks payments because this authority lacks an epoch or its end. */
+  private void warnOfGaps(AuditedEpoch epoch, boolean isFirst) {
+    long number = epoch.committee().epoch();
+    if (isFirst && !epoch.isGenesis()) {
+      spec.commandLine().getErr().printf("meshpay: the export starts in epoch %d%n", number);
+    }
+    if (epoch.next() != null && !epoch.isMarkedComplete()) {
+      spec.commandLine()
+          .getErr()
+          .printf(
+              "meshpay: this authority did not end epoch %d in sync with the committee, so payments"
+                  + " may be missing; another authority's journal has them%n",
+              number);
     }
   }
 
@@ -115,7 +130,7 @@ public final class AuditExportCommand implements Callable<Integer> {
   }
 
   private interface WriteAction {
-    void to(Writer out) throws IOException;
+    void to(Writer out) throws OperatorException, IOException;
   }
 
   /** Creates the file, and deletes it again if writing fails. */
@@ -130,23 +145,52 @@ public final class AuditExportCommand implements Callable<Integer> {
     } catch (NoSuchFileException e) {
       throw OperatorException.configuration(
           "the directory of %s does not exist: create it first".formatted(file));
-    } catch (IOException failure) {
+    } catch (OperatorException | IOException failure) {
       Files.deleteIfExists(target);
       throw failure;
     }
   }
 
-  private void write(JournalReader reader, long end, Committee committee, Writer out)
+  private void write(Committee newest, List<AuditedEpoch> epochs, Writer out)
+      throws OperatorException, IOException {
+    List<String> names = ExportedExecution.names(newest);
+    for (AuditedEpoch epoch : epochs) {
+      boolean isFirst = epoch.equals(epochs.getFirst());
+      try (OfflineDataDirectory data = epoch.open();
+          JournalReader reader = JournalReader.open(data.journal(), data.journalIdentity())) {
+        long end = reader.findEnd(0).position();
+        warnOfGaps(epoch, isFirst);
+        warnIfIncomplete(reader.firstPosition());
+        if (isFirst) {
+          out.write(format.header(names));
+        }
+        writeEpoch(epoch, reader, end, names, out);
+        summary
+            .put("authority", data.name())
+            .put("firstPosition", Long.toString(reader.firstPosition()))
+            .put("journalPosition", Long.toString(end));
+      }
+    }
+  }
+
+  private void writeEpoch(
+      AuditedEpoch epoch, JournalReader reader, long end, List<String> names, Writer out)
       throws IOException {
-    out.write(format.header());
+    PaymentSelection selection = new PaymentSelection(epoch, reader, end);
     reader.forEach(
         reader.firstPosition(),
         end,
         record -> {
           if (record.kind() == ChangeKind.EXECUTION) {
-            payments++;
-            out.write(
-                format.line(new ExportedExecution(committee, record.position(), decode(record))));
+            Certificate certificate = decode(record);
+            for (Order order : selection.paidBy(certificate.order())) {
+              payments++;
+              out.write(
+                  format.line(
+                      names,
+                      new ExportedExecution(
+                          epoch.committee(), record.position(), certificate, order)));
+            }
           }
         });
   }

@@ -59,6 +59,14 @@ public final class AuditProveCommand implements Callable<Integer> {
   private @Nullable Path head;
 
   @Option(
+      names = "--opening",
+      paramLabel = "FILE",
+      description =
+          "The opening of the following epoch (DIR/epochs/N/opening). The proof then refers to this"
+              + " authority's tree head in it.")
+  private @Nullable Path opening;
+
+  @Option(
       names = "--json",
       description = "Also print failures to standard output, as one line of JSON.")
   private boolean areFailuresJson;
@@ -70,16 +78,26 @@ public final class AuditProveCommand implements Callable<Integer> {
   }
 
   private int prove(AuditConsole console) throws OperatorException, IOException {
-    Committee committee = source.readCommittee();
-    try (OfflineDataDirectory data = source.openData(committee);
+    if (head != null && opening != null) {
+      throw OperatorException.configuration("specify either --head or --opening, not both");
+    }
+    Committee newest = source.readCommittee();
+    List<AuditedEpoch> epochs = source.epochs(newest);
+    List<SavedTreeHead> heads =
+        opening != null
+            ? SavedTreeHead.readOpening(opening, newest)
+            : head != null ? List.of(SavedTreeHead.read(head)) : List.of();
+    AuditedEpoch epoch =
+        heads.isEmpty() ? epochs.getLast() : heads.getFirst().epochAmong(epochs, newest);
+    try (OfflineDataDirectory data = epoch.open();
         JournalReader reader = JournalReader.open(data.journal(), data.journalIdentity())) {
       JournalEnd end = reader.findEnd(0);
-      TreeHead tree = tree(data, committee, end);
+      TreeHead tree = tree(data, epoch.committee(), heads, end);
       if (position < 1 || position > tree.treeSize()) {
         throw OperatorException.configuration(
             "position %d is out of range: %s covers positions 1 to %d"
                 .formatted(
-                    position, head == null ? "the journal" : "the tree head", tree.treeSize()));
+                    position, heads.isEmpty() ? "the journal" : "the tree head", tree.treeSize()));
       }
       if (position < reader.firstPosition()) {
         throw OperatorException.configuration(
@@ -97,13 +115,22 @@ public final class AuditProveCommand implements Callable<Integer> {
   }
 
   /** Returns the head of the tree to which the proof refers. */
-  private TreeHead tree(OfflineDataDirectory data, Committee committee, JournalEnd end)
+  private TreeHead tree(
+      OfflineDataDirectory data, Committee committee, List<SavedTreeHead> heads, JournalEnd end)
       throws OperatorException, IOException {
-    if (head == null) {
+    if (heads.isEmpty()) {
       return new TreeHead(end.position(), 0, end.treeRoot());
     }
-    SavedTreeHead saved = SavedTreeHead.read(head);
-    saved.requireSignedByOwner(data, committee);
+    if (opening == null) {
+      heads.getFirst().requireOwner(data, committee);
+    }
+    SavedTreeHead saved = SavedTreeHead.find(heads, SavedTreeHead.ownerOf(data, committee));
+    if (saved == null) {
+      throw OperatorException.configuration(
+          "%s has no tree head of %s: use the data of one of %s"
+              .formatted(
+                  opening, data.name(), heads.stream().map(SavedTreeHead::authority).toList()));
+    }
     if (saved.head().treeSize() > end.position()) {
       throw new ViolationException(
           new Violation(

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 record AuditReport(
     String authority,
-    Digest committeeId,
+    Epoch epoch,
     Start start,
     JournalEnd end,
     long votes,
@@ -37,6 +37,23 @@ record AuditReport(
     boolean isCleanStop,
     int heads,
     List<Total> totals) {
+  /**
+   * The audited epoch.
+   *
+   * @param carried the number of orders that its opening carries
+   * @param supplySource what the totals were compared with
+   */
+  record Epoch(Committee committee, EpochEndCheck.Result ending, int carried, String supplySource) {
+    boolean isGenesis() {
+      return committee.epoch() == committee.genesisEpoch();
+    }
+
+    /** Returns whether the committee has never changed, so that epochs need no mention. */
+    boolean isOnly() {
+      return isGenesis() && ending == EpochEndCheck.Result.OPEN;
+    }
+  }
+
   /** The sum of all balances in one token. */
   record Total(Token token, BigInteger units) {}
 
@@ -50,7 +67,7 @@ record AuditReport(
 
   static AuditReport of(
       OfflineDataDirectory data,
-      Committee committee,
+      Epoch epoch,
       LedgerReplayCheck rules,
       Start start,
       JournalEnd end,
@@ -58,12 +75,12 @@ record AuditReport(
       int heads,
       long signatures) {
     List<Total> totals = new ArrayList<>();
-    for (Token token : committee.tokens()) {
+    for (Token token : epoch.committee().tokens()) {
       totals.add(new Total(token, rules.total(token.id())));
     }
     return new AuditReport(
         data.name(),
-        committee.id(),
+        epoch,
         start,
         end,
         rules.votes(),
@@ -111,7 +128,7 @@ record AuditReport(
         """
             .formatted(
                 isComplete() ? "sound" : "sound but incomplete",
-                authority,
+                epoch.isOnly() ? authority : authority + " in epoch " + epoch.committee().epoch(),
                 changes(),
                 votes,
                 executions,
@@ -124,6 +141,13 @@ record AuditReport(
                     : " (no clean stop recorded: the authority was killed, or copied"
                         + " while running)",
                 end.treeRoot().toHex()));
+    if (!epoch.isGenesis()) {
+      text.append(
+          "  started from the sealed opening, carried orders %d\n".formatted(epoch.carried()));
+    }
+    if (epoch.ending() != EpochEndCheck.Result.OPEN) {
+      text.append("  ").append(epoch.ending().text).append('\n');
+    }
     if (heads > 0) {
       text.append("  signed tree heads %d, all consistent with the journal\n".formatted(heads));
     }
@@ -132,7 +156,7 @@ record AuditReport(
           .append(total.token().format(total.units()))
           .append(' ')
           .append(total.token().symbol())
-          .append(" in all accounts, as in genesis\n");
+          .append(" in all accounts, as in " + epoch.supplySource() + "\n");
     }
     if (end.tornBytes() > 0) {
       text.append(
@@ -163,7 +187,10 @@ record AuditReport(
     return new JsonObject()
         .put("status", "sound")
         .put("authority", authority)
-        .put("committeeId", committeeId.toHex())
+        .put("committeeId", epoch.committee().id().toHex())
+        .put("epoch", Long.toString(epoch.committee().epoch()))
+        .put("carried", Integer.toString(epoch.carried()))
+        .put("ending", epoch.ending().code)
         .put("firstPosition", Long.toString(start.firstPosition()))
         .put("trustedPosition", Long.toString(start.trustedPosition()))
         .put("journalPosition", Long.toString(end.position()))

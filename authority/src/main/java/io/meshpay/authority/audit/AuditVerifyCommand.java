@@ -7,12 +7,14 @@ import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Genesis;
 import io.meshpay.protocol.console.Progress;
 import io.meshpay.protocol.error.ExitCode;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -27,7 +29,8 @@ import picocli.CommandLine.Spec;
       "Re-verify an authority's complete journal, using all cores.",
       "Checks every signature, certificate, sequence number and balance, the"
           + " conservation of money,",
-      "the Merkle tree, the final state digest, and any saved signed tree heads."
+      "the Merkle tree, the final state digest, any saved signed tree heads, and each epoch",
+      "against the opening that follows it."
     },
     mixinStandardHelpOptions = true,
     footer = {
@@ -65,45 +68,58 @@ public final class AuditVerifyCommand implements Callable<Integer> {
   }
 
   private int verify(AuditConsole console) throws OperatorException, IOException {
-    Committee committee = source.readCommittee();
-    Genesis opening = CommitteeFiles.readGenesis(genesisFile(), committee);
-    try (OfflineDataDirectory data = source.openData(committee)) {
-      List<SavedTreeHead> saved = readHeads(data, committee);
-      Progress line = Progress.on(spec.commandLine().getErr());
-      AuditReport report;
-      try {
-        report =
-            new JournalAudit(
-                    data, committee, opening, saved, new AuditProgress(line, System::nanoTime))
-                .run(Runtime.getRuntime().availableProcessors());
-      } finally {
-        line.clear();
-      }
-      console.result(report.describe(), report.toJson());
-      return ExitCode.DONE;
-    }
-  }
-
-  private Path genesisFile() throws OperatorException {
-    if (genesis != null) {
-      return genesis;
-    }
-    Path beside = source.genesisBesideCommittee();
-    if (!Files.exists(beside)) {
-      throw OperatorException.configuration(
-          "genesis.json not found next to the committee file: specify it with --genesis" + " FILE");
-    }
-    return beside;
-  }
-
-  private List<SavedTreeHead> readHeads(OfflineDataDirectory data, Committee committee)
-      throws OperatorException {
+    Committee newest = source.readCommittee();
+    List<AuditedEpoch> epochs = source.epochs(newest);
+    Genesis balances = readGenesis(newest, epochs.getFirst().isGenesis());
     List<SavedTreeHead> saved = new ArrayList<>();
     for (Path file : heads) {
-      SavedTreeHead head = SavedTreeHead.read(file);
-      head.requireSignedByOwner(data, committee);
-      saved.add(head);
+      saved.add(SavedTreeHead.read(file));
+      var _ = saved.getLast().epochAmong(epochs, newest);
     }
-    return saved;
+    epochs.getLast().open().close(); // Fails early if the authority is running.
+    List<AuditReport> reports = new ArrayList<>();
+    for (AuditedEpoch epoch : epochs) {
+      long number = epoch.committee().epoch();
+      reports.add(audit(epoch, balances, saved.stream().filter(h -> h.epoch() == number).toList()));
+    }
+    JsonObject result = reports.getLast().toJson();
+    if (newest.epoch() > newest.genesisEpoch()) {
+      result.put("epochs", reports.stream().map(AuditReport::toJson).toList());
+    }
+    console.result(
+        reports.stream().map(AuditReport::describe).collect(Collectors.joining()), result);
+    return ExitCode.DONE;
+  }
+
+  private AuditReport audit(
+      AuditedEpoch epoch, @Nullable Genesis balances, List<SavedTreeHead> saved)
+      throws OperatorException, IOException {
+    Progress line = Progress.on(spec.commandLine().getErr());
+    try (OfflineDataDirectory data = epoch.open()) {
+      for (SavedTreeHead head : saved) {
+        head.requireOwner(data, epoch.committee());
+      }
+      return new JournalAudit(
+              data, epoch, balances, saved, new AuditProgress(line, System::nanoTime))
+          .run(Runtime.getRuntime().availableProcessors());
+    } catch (ViolationException e) {
+      throw new ViolationException(e.violation().inEpoch(epoch.committee()));
+    } finally {
+      line.clear();
+    }
+  }
+
+  /** Returns null if there is no genesis file, which a member that joined later does not need. */
+  private @Nullable Genesis readGenesis(Committee newest, boolean isRequired)
+      throws OperatorException {
+    Path file = genesis != null ? genesis : source.genesisBesideCommittee();
+    if (genesis != null || Files.exists(file)) {
+      return CommitteeFiles.readGenesis(file, newest.chain().genesis());
+    }
+    if (isRequired) {
+      throw OperatorException.configuration(
+          "genesis.json not found next to the committee file: specify it with --genesis FILE");
+    }
+    return null;
   }
 }

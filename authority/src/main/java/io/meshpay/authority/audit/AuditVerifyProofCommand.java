@@ -8,9 +8,12 @@ import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.SignatureVerifiers;
 import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.protocol.order.Order;
+import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.state.journal.read.InclusionProof;
 import io.vertx.core.json.JsonObject;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
@@ -28,8 +31,8 @@ import picocli.CommandLine.Spec;
     name = "verify-proof",
     description = {
       "Verify a proof from \"audit prove\" without the authority's data.",
-      "The proof is checked either against a signed tree head and the committee file, or",
-      "against a Merkle root that you trust."
+      "The proof is checked against a signed tree head or an opening, with the committee file,",
+      "or against a Merkle root that you trust."
     },
     mixinStandardHelpOptions = true,
     footer = {"", "Exit codes: 0 the proof is valid, 1 it is invalid, 2 invalid usage or files."})
@@ -62,7 +65,7 @@ public final class AuditVerifyProofCommand implements Callable<Integer> {
     return console.run(() -> verify(console));
   }
 
-  private int verify(AuditConsole console) throws OperatorException {
+  private int verify(AuditConsole console) throws OperatorException, IOException {
     ProofDocument document;
     try {
       document = ProofDocument.parse(SmallFileReader.read(file, "proof"));
@@ -72,7 +75,7 @@ public final class AuditVerifyProofCommand implements Callable<Integer> {
     }
     Committee committee =
         committeeFile == null ? null : CommitteeFiles.readCommittee(committeeFile);
-    TrustAnchor trust = options.read(committee);
+    TrustAnchor trust = options.read(committee, document.proof());
     String defect = defect(document, trust, committee);
     OrderFormatter order = new OrderFormatter(committee, document.order());
     console.result(
@@ -111,8 +114,13 @@ public final class AuditVerifyProofCommand implements Callable<Integer> {
       InclusionProof proof, OrderFormatter text, TrustAnchor trust, @Nullable String defect) {
     Order order = text.order();
     String claim =
-        "%s of order %s, sequence number %d, at position %d"
-            .formatted(proof.kind(), order.orderId(), order.sequenceNumber(), proof.position());
+        "%s of %s %s, sequence number %d, at position %d"
+            .formatted(
+                proof.kind(),
+                order instanceof ThawOrder ? "thaw" : "order",
+                order.orderId(),
+                order.sequenceNumber(),
+                proof.position());
     if (defect != null) {
       return "invalid: %s: %s%n".formatted(claim, defect);
     }
@@ -121,17 +129,22 @@ public final class AuditVerifyProofCommand implements Callable<Integer> {
         head == null
             ? "under the root " + trust.root().toHex()
             : "of %d in the journal that %s signed on %s"
-                .formatted(proof.treeSize(), head.signed().authority(), head.time());
+                .formatted(proof.treeSize(), head.authority(), head.time());
+    StringBuilder result = new StringBuilder("valid: %s %s\n".formatted(claim, basis));
+    for (Order payment : order instanceof ThawOrder thaw ? thaw.orders() : List.of(order)) {
+      result.append(payment(new OrderFormatter(text.committee(), payment)));
+    }
+    return result.toString();
+  }
+
+  private static String payment(OrderFormatter text) {
     return """
-    valid: %s %s
       amount  %s
       from    %s
       to      %s
       signed  %s%s
     """
         .formatted(
-            claim,
-            basis,
             text.amountWithToken(),
             text.payer(),
             text.recipient(),
@@ -151,8 +164,12 @@ public final class AuditVerifyProofCommand implements Callable<Integer> {
     if (head != null) {
       // Only a signed head proves the tree size: one path often fits trees of several sizes.
       json.put("treeSize", Long.toString(proof.treeSize()))
-          .put("authority", head.signed().authority())
+          .put("epoch", Long.toString(head.epoch()))
+          .put("authority", head.authority())
           .put("timestampMicros", Long.toString(head.head().timestampMicros()));
+    }
+    if (text.order() instanceof ThawOrder thaw) {
+      json.put("listed", thaw.orders().stream().map(each -> each.digest().toHex()).toList());
     }
     return json.put("change", proof.kind().name())
         .put("position", Long.toString(proof.position()))

@@ -10,41 +10,43 @@ enum ExportFormat {
   /** RFC 4180 with a header row. No value needs quoting. */
   csv {
     @Override
-    String header() {
-      return String.join(",", ExportedExecution.NAMES) + "\n";
+    String header(List<String> names) {
+      return String.join(",", names) + "\n";
     }
 
     @Override
-    String line(ExportedExecution execution) {
-      return execution.values().stream().map(ExportFormat::cell).collect(Collectors.joining(","))
+    String line(List<String> names, ExportedExecution execution) {
+      return execution.values().stream()
+              .limit(names.size())
+              .map(ExportFormat::cell)
+              .collect(Collectors.joining(","))
           + "\n";
     }
   },
   /** JSON Lines: one object per line. */
   jsonl {
     @Override
-    String header() {
+    String header(List<String> names) {
       return "";
     }
 
     @Override
-    String line(ExportedExecution execution) {
+    String line(List<String> names, ExportedExecution execution) {
       JsonObject json = new JsonObject();
       List<Object> values = execution.values();
-      for (int i = 0; i < values.size(); i++) {
+      for (int i = 0; i < names.size(); i++) {
         Object value = values.get(i);
         json.put(
-            ExportedExecution.NAMES.get(i),
-            value instanceof List<?> list ? new JsonArray(List.copyOf(list)) : value);
+            names.get(i), value instanceof List<?> list ? new JsonArray(List.copyOf(list)) : value);
       }
       return json.encode() + "\n";
     }
   };
 
   /** Returns the text that precedes the first row. */
-  abstract String header();
+  abstract String header(List<String> names);
 
-  abstract String line(ExportedExecution execution);
+  abstract String line(List<String> names, ExportedExecution execution);
 
   private static String cell(Object value) {
     return value instanceof List<?> list

@@ -11,9 +11,11 @@ import java.util.Locale;
 /**
  * One row of {@code audit export}: an executed certificate, formatted but not verified. Tokens and
  * voters unknown to the committee appear as numbers.
+ *
+ * @param order the certified order, or a transfer that the certified thaw pays
  */
-record ExportedExecution(Committee committee, long position, Certificate certificate) {
-  static final List<String> NAMES =
+record ExportedExecution(Committee committee, long position, Certificate certificate, Order order) {
+  private static final List<String> NAMES =
       List.of(
           "position",
           "kind",
@@ -25,18 +27,24 @@ record ExportedExecution(Committee committee, long position, Certificate certifi
           "time",
           "orderId",
           "orderDigest",
-          "voters");
+          "voters",
+          "epoch");
+
+  /** Returns the field names. Only a committee that requires epochs has the last. */
+  static List<String> names(Committee newest) {
+    return newest.requiresEpochs() ? NAMES : NAMES.subList(0, NAMES.size() - 1);
+  }
 
   /**
-   * Returns the values for {@link #NAMES}: strings, except for the voters, which are a list of
+   * Returns the values for {@link #names}: strings, except for the voters, which are a list of
    * strings.
    */
   List<Object> values() {
-    Order order = certificate.order();
+
     OrderFormatter text = new OrderFormatter(committee, order);
     return List.of(
         Long.toString(position),
-        order.kind().name().toLowerCase(Locale.ROOT),
+        certificate.order().kind().name().toLowerCase(Locale.ROOT),
         text.payer(),
         text.recipient(),
         text.token(),
@@ -45,7 +53,8 @@ record ExportedExecution(Committee committee, long position, Certificate certifi
         text.time(),
         order.orderId().toString(),
         order.digest().toHex(),
-        certificate.votes().stream().map(this::voter).toList());
+        certificate.votes().stream().map(this::voter).toList(),
+        Long.toString(committee.epoch()));
   }
 
   private String voter(SignedLeaf vote) {

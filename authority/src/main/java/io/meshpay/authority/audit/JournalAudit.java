@@ -1,11 +1,13 @@
 package io.meshpay.authority.audit;
 
 import io.meshpay.authority.data.CleanStop;
+import io.meshpay.authority.data.EpochDirectories;
 import io.meshpay.authority.data.OfflineDataDirectory;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Genesis;
 import io.meshpay.protocol.committee.Token;
+import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.state.journal.format.JournalCorruptException;
 import io.meshpay.state.journal.read.JournalEnd;
@@ -21,13 +23,15 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Audits an authority's journal in one pass. If early segments are missing, the audit starts from
- * the oldest valid snapshot that covers them. Checks that must run sequentially (Merkle tree,
- * sequence numbers, balances) use the calling thread; signature checks run in parallel. The audit
- * stops at the earliest violation in the journal. If one position has several violations, an
+ * Audits one epoch of an authority's journal in one pass. If early segments are missing, the audit
+ * starts from the oldest valid snapshot that covers them. Checks that must run sequentially (Merkle
+ * tree, sequence numbers, balances) use the calling thread; signature checks run in parallel. The
+ * audit stops at the earliest violation in the journal. If one position has several violations, an
  * invalid signature takes precedence.
  */
 final class JournalAudit {
@@ -44,7 +48,14 @@ final class JournalAudit {
 
   private final OfflineDataDirectory data;
   private final Committee committee;
-  private final Genesis genesis;
+  private final AuditedEpoch epoch;
+  private final List<Order> carried;
+  private final EpochEndCheck endCheck;
+
+  /** Each token's supply, from the genesis file if there is one, or else from the opening. */
+  private final Map<Integer, BigInteger> supplies = new HashMap<>();
+
+  private final String supplySource;
   private final List<SavedTreeHead> heads;
   private final Progress progress;
   private final JournalMerkleVerifier tree = new JournalMerkleVerifier();
@@ -62,21 +73,46 @@ final class JournalAudit {
   private long endPosition;
 
   /**
+   * @param genesis required for the genesis epoch
    * @param heads tree heads signed by this authority, which the journal must match
    */
   JournalAudit(
       OfflineDataDirectory data,
-      Committee committee,
-      Genesis genesis,
+      AuditedEpoch epoch,
+      @Nullable Genesis genesis,
       List<SavedTreeHead> heads,
-      Progress progress) {
+      Progress progress)
+      throws IOException {
     this.data = data;
-    this.committee = committee;
-    this.genesis = genesis;
-    this.heads =
-        heads.stream().sorted(Comparator.comparingLong(saved -> saved.head().treeSize())).toList();
+    this.epoch = epoch;
     this.progress = progress;
-    rules = LedgerReplayCheck.atGenesis(committee, genesis);
+    committee = epoch.committee();
+    SealedOpening opening = epoch.readOpening();
+    carried = opening == null ? List.of() : opening.opening().carried();
+    rules =
+        opening == null
+            ? LedgerReplayCheck.atGenesis(committee, Objects.requireNonNull(genesis))
+            : atOpening(committee, opening);
+    for (Token token : committee.tokens()) {
+      int id = token.id();
+      supplies.put(id, genesis == null ? rules.total(id) : BigInteger.valueOf(genesis.supply(id)));
+    }
+    supplySource = genesis == null ? "the opening" : "genesis";
+    endCheck = new EpochEndCheck(epoch, SavedTreeHead.ownerOf(data, committee));
+    this.heads =
+        Stream.concat(heads.stream(), Stream.ofNullable(endCheck.reportedHead()))
+            .sorted(Comparator.comparingLong(saved -> saved.head().treeSize()))
+            .toList();
+  }
+
+  private static LedgerReplayCheck atOpening(Committee committee, SealedOpening opening)
+      throws ViolationException {
+    String defect =
+        opening.defect(Objects.requireNonNull(committee.chain().of(committee.epoch() - 1)));
+    if (defect != null) {
+      throw new ViolationException(new Violation(0, EpochDirectories.OPENING, 0, defect));
+    }
+    return LedgerReplayCheck.atOpening(committee, opening);
   }
 
   /**
@@ -100,9 +136,15 @@ final class JournalAudit {
       checkInitialState(end);
       visitAll(reader, end.position(), signatures);
       checkEnd(end, cleanStop);
+      EpochEndCheck.Result ending = endCheck.compare(rules.ledger());
+      if (ending == EpochEndCheck.Result.DIFFERENT && epoch.isMarkedComplete()) {
+        throw atEnd(
+            end,
+            "the epoch is marked as complete, but its accounts differ from the next opening's");
+      }
       return AuditReport.of(
           data,
-          committee,
+          new AuditReport.Epoch(committee, ending, carried.size(), supplySource),
           rules,
           new AuditReport.Start(firstPosition, trustedPosition),
           end,
@@ -130,7 +172,7 @@ final class JournalAudit {
       LedgerReplayCheck there =
           found == null || position < firstPosition - 1
               ? null
-              : LedgerReplayCheck.atSnapshot(committee, found, position);
+              : LedgerReplayCheck.atSnapshot(committee, carried, found, position);
       if (there != null) {
         rules = there;
         trustedPosition = position;
@@ -184,7 +226,7 @@ final class JournalAudit {
     long before = firstPosition - 1;
     String contradiction = checkHeads(before);
     if (contradiction == null && before == 0) {
-      contradiction = checkSnapshot(before);
+      contradiction = checkState(before);
     }
     if (contradiction != null) {
       throw new ViolationException(new Violation(before, end.file(), 0, contradiction));
@@ -217,13 +259,21 @@ final class JournalAudit {
 
   private void checkRules(JournalRecord record) throws IOException {
     String broken = rules.apply(record);
+    if (broken == null) {
+      broken = endCheck.checkExecution(record);
+    }
     if (broken != null) {
       throw new ViolationException(Violation.of(record, broken));
     }
-    String contradiction = checkSnapshot(record.position());
+    String contradiction = checkState(record.position());
     if (contradiction != null) {
       throw new ViolationException(Violation.of(record, contradiction));
     }
+  }
+
+  private @Nullable String checkState(long position) throws IOException {
+    String contradiction = checkSnapshot(position);
+    return contradiction != null ? contradiction : endCheck.checkReport(rules.ledger());
   }
 
   private @Nullable String checkSnapshot(long position) throws IOException {
@@ -270,13 +320,14 @@ final class JournalAudit {
       throw atEnd(end, "the Merkle peaks in the last segment's header do not match the journal");
     }
     for (Token token : committee.tokens()) {
-      BigInteger supply = BigInteger.valueOf(genesis.supply(token.id()));
+      BigInteger supply = supplies.getOrDefault(token.id(), BigInteger.ZERO);
       BigInteger total = rules.total(token.id());
       if (!total.equals(supply)) {
         throw atEnd(
             end,
-            "the balances add up to %s %s, but the genesis supply is %s"
-                .formatted(token.format(total), token.symbol(), token.format(supply)));
+            "the balances add up to %s %s, but the supply in %s is %s"
+                .formatted(
+                    token.format(total), token.symbol(), supplySource, token.format(supply)));
       }
     }
     if (cleanStop == null) {

@@ -3,12 +3,12 @@ package io.meshpay.authority.audit;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Genesis;
 import io.meshpay.protocol.committee.OpeningBalance;
-import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.crypto.AccountKeys;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.message.Settlement;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.order.OrderDigest;
+import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.sbe.OrderKind;
 import io.meshpay.protocol.sbe.SettlementDecoder;
 import io.meshpay.protocol.sbe.TransferOrderDecoder;
@@ -16,10 +16,8 @@ import io.meshpay.protocol.sbe.WithdrawalOrderDecoder;
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.state.journal.read.JournalRecord;
 import io.meshpay.state.recovery.StateRebuilder;
-import io.meshpay.state.rules.Issuers;
 import io.meshpay.state.rules.Ledger;
 import io.meshpay.state.rules.LedgerVerdict;
-import io.meshpay.state.rules.TokenSet;
 import io.meshpay.state.snapshot.Snapshot;
 import io.meshpay.state.snapshot.SnapshotCorruptException;
 import io.meshpay.state.snapshot.SnapshotStore;
@@ -29,6 +27,9 @@ import io.meshpay.state.store.HeapAccountStore;
 import io.meshpay.state.store.Int128;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.nio.ByteOrder;
+import java.security.SecureRandom;
+import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +40,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LedgerReplayCheck {
   private final Committee committee;
+  private final List<Order> carried;
   private final Ledger ledger;
   private final AccountStore store;
   private final LedgerVerdict verdict = new LedgerVerdict();
@@ -51,21 +53,22 @@ final class LedgerReplayCheck {
   private long votes;
   private long executions;
 
-  private LedgerReplayCheck(Committee committee, AccountStore store) {
+  private LedgerReplayCheck(Committee committee, List<Order> carried, AccountStore store) {
+    this.carried = carried;
     this.committee = committee;
     this.store = store;
     ledger = open(store);
   }
 
   private Ledger open(AccountStore accounts) {
-    TokenSet tokens = TokenSet.of(committee.tokens().stream().mapToInt(Token::id).toArray());
-    return new Ledger(accounts, tokens, Issuers.of(committee.issuers()), AccountKeys::isAcceptable);
+    return Ledger.open(
+        accounts, committee, carried, AccountKeys::isAcceptable, new SecureRandom()::nextLong);
   }
 
   /** Starts with the opening balances. */
   static LedgerReplayCheck atGenesis(Committee committee, Genesis genesis) {
     LedgerReplayCheck rules =
-        new LedgerReplayCheck(committee, new HeapAccountStore(Long.MAX_VALUE));
+        new LedgerReplayCheck(committee, List.of(), new HeapAccountStore(Long.MAX_VALUE));
     for (OpeningBalance balance : genesis.balances()) {
       UnsafeBuffer account = new UnsafeBuffer(balance.account().toBytes());
       rules.ledger.credit(account, 0, balance.token(), balance.amount());
@@ -73,13 +76,21 @@ final class LedgerReplayCheck {
     return rules;
   }
 
+  /** Starts a later epoch from its opening. */
+  static LedgerReplayCheck atOpening(Committee committee, SealedOpening sealed) {
+    AccountStore store = new HeapAccountStore(Integer.MAX_VALUE);
+    sealed.state().importInto(store, committee, sealed.opening().carried());
+    return new LedgerReplayCheck(committee, sealed.opening().carried(), store);
+  }
+
   /** Starts from a trusted snapshot. Returns null if the snapshot is corrupt. */
   static @Nullable LedgerReplayCheck atSnapshot(
-      Committee committee, SnapshotStore snapshots, long position) throws IOException {
+      Committee committee, List<Order> carried, SnapshotStore snapshots, long position)
+      throws IOException {
     AccountStore store = new HeapAccountStore(Long.MAX_VALUE);
     try {
       Snapshot snapshot = snapshots.load(position, store, loaded -> {});
-      LedgerReplayCheck rules = new LedgerReplayCheck(committee, store);
+      LedgerReplayCheck rules = new LedgerReplayCheck(committee, carried, store);
       boolean isValid =
           StateRebuilder.digestOf(rules.ledger).equals(snapshot.stateDigest())
               && rules.ledger.journalPosition() == position;
@@ -105,9 +116,18 @@ final class LedgerReplayCheck {
         (account, offset, slot, record) ->
             isContained[0] &=
                 whole.load(account, offset, slot, found)
-                    ? found.buffer().compareTo(record.buffer()) == 0
+                    ? isSame(slot, found, record)
                     : slot == AccountStore.RECEIPT_SLOT);
     return isContained[0];
+  }
+
+  /** Fingerprints are keyed with a store's own secret, so only their presence can be compared. */
+  private static boolean isSame(int slot, AccountRecord one, AccountRecord other) {
+    if (slot == AccountStore.HEAD_SLOT && one.fingerprint() != 0 && other.fingerprint() != 0) {
+      one.buffer()
+          .putLong(AccountRecord.FINGERPRINT_OFFSET, other.fingerprint(), ByteOrder.LITTLE_ENDIAN);
+    }
+    return slot == AccountStore.SALT_SLOT || one.buffer().compareTo(other.buffer()) == 0;
   }
 
   /** Applies the next change. Returns a short description of the rule that it violates, or null. */
@@ -119,16 +139,22 @@ final class LedgerReplayCheck {
     bytes.wrap(record.order());
     switch (record.kind()) {
       case VOTE -> {
+        // The journal does not keep the old certificate that selected one of several carried
+        // orders.
         if (isTransfer) {
-          ledger.vote(order.wrap(bytes, 0), verdict);
+          ledger.recertify(order.wrap(bytes, 0), verdict);
+        } else if (record.orderKind() == OrderKind.THAW) {
+          ledger.thaws().vote(ThawOrder.read(bytes, 0), verdict);
         } else {
-          ledger.withdrawals().vote(withdrawal.wrap(bytes, 0), verdict);
+          ledger.withdrawals().recertify(withdrawal.wrap(bytes, 0), verdict);
         }
         votes++;
       }
       case EXECUTION -> {
         if (isTransfer) {
           ledger.execute(order.wrap(bytes, 0), verdict);
+        } else if (record.orderKind() == OrderKind.THAW) {
+          ledger.thaws().execute(ThawOrder.read(bytes, 0), verdict);
         } else {
           orderDigest.compute(OrderKind.WITHDRAWAL, bytes, 0, digest, 0);
           ledger.withdrawals().execute(withdrawal.wrap(bytes, 0), digest, verdict);
@@ -138,6 +164,9 @@ final class LedgerReplayCheck {
       case SETTLEMENT -> {
         bytes.wrap(record.settlement());
         receipt.wrap(bytes, 0, SettlementDecoder.BLOCK_LENGTH, SettlementDecoder.SCHEMA_VERSION);
+        if (receipt.gateway() >= committee.gateways().size()) {
+          return subject(record) + ": the committee has no gateway " + receipt.gateway();
+        }
         ledger.withdrawals().settle(receipt, verdict);
         if (verdict.hasChanged()) {
           return null; // A contradicting receipt is journaled although it is refused.
@@ -178,8 +207,15 @@ final class LedgerReplayCheck {
       case CONFLICTING_ORDER ->
           "this authority already voted for another order with this sequence number";
       case INSUFFICIENT_BALANCE ->
-          "the amount is %d units, but the payer has only %d"
-              .formatted(order(record).amount(), verdict.detail());
+          record.orderKind() == OrderKind.THAW
+              ? "the payer's balance does not cover the transfers that the thaw lists"
+              : "the amount is %d units, but the payer has only %d"
+                  .formatted(order(record).amount(), verdict.detail());
+      case UNKNOWN_GATEWAY -> "the gateway is retired";
+      case SEVERAL_CARRIED -> "the opening carries other orders with this sequence number";
+      case THAW_PENDING -> "this authority already voted for a thaw that excludes it";
+      case THAW_INCOMPLETE ->
+          "the thaw omits an order that this authority voted for, executed or carries";
       case UNKNOWN_ACCOUNT -> "the payer has no account";
       case UNKNOWN_TOKEN -> "the committee has no token " + verdict.detail();
       case INVALID_AMOUNT -> order(record).amount() + " is not a valid amount";

@@ -1,68 +1,130 @@
 package io.meshpay.authority.audit;
 
+import io.meshpay.authority.change.InvalidChangeException;
+import io.meshpay.authority.change.opening.Opening;
 import io.meshpay.authority.data.OfflineDataDirectory;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.AuthorityMember;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.SignatureVerifiers;
+import io.meshpay.protocol.file.InputFile;
 import io.meshpay.protocol.treehead.SignedTreeHead;
 import io.meshpay.protocol.treehead.TreeHead;
 import io.meshpay.protocol.treehead.TreeHeadJson;
 import io.meshpay.protocol.value.Digest;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An authority's signed Merkle tree head, loaded from a file. It records the size and root hash
- * that the journal had at signing time, so an audit can detect a journal that was later truncated
- * or rewritten.
+ * An authority's signed Merkle tree head, loaded from a file or from an opening. It records the
+ * size and root hash that the journal had at signing time, so an audit can detect a journal that
+ * was later truncated or rewritten.
+ *
+ * @param signed null for a head from an opening, which the quorum's seals vouch for
  */
-record SavedTreeHead(Path file, SignedTreeHead signed) {
+record SavedTreeHead(
+    Path file, String authority, long epoch, TreeHead head, @Nullable SignedTreeHead signed) {
+  private static final int OPENING_BYTES_MAX = 1 << 28;
+
   /** Reads a tree head, either on its own or from a saved {@code /status} response. */
   static SavedTreeHead read(Path file) throws OperatorException {
     try {
-      return new SavedTreeHead(file, TreeHeadJson.parse(SmallFileReader.read(file, "tree head")));
+      SignedTreeHead signed = TreeHeadJson.parse(SmallFileReader.read(file, "tree head"));
+      return new SavedTreeHead(file, signed.authority(), signed.epoch(), signed.head(), signed);
     } catch (IllegalArgumentException e) {
       throw OperatorException.configuration(
           "%s is not a tree head: %s".formatted(file, e.getMessage()));
     }
   }
 
-  TreeHead head() {
-    return signed.head();
+  /** Reads the tree heads of an opening that a committee in the chain starts from. */
+  static List<SavedTreeHead> readOpening(Path file, Committee newest)
+      throws OperatorException, IOException {
+    Opening opening;
+    try {
+      opening = Opening.parse(InputFile.read(file, OPENING_BYTES_MAX));
+    } catch (InvalidChangeException e) {
+      throw OperatorException.configuration(file + ": " + e.getMessage());
+    }
+    for (Committee each : newest.chain().committees()) {
+      Committee previous = newest.chain().of(each.epoch() - 1);
+      if (previous != null && each.genesisDigest().equals(opening.digest())) {
+        return of(file, opening, previous);
+      }
+    }
+    throw OperatorException.configuration(
+        "%s is not the opening of any epoch in the committee file, which ends at epoch %d"
+            .formatted(file, newest.epoch()));
   }
 
-  /** Returns why no member of this committee validly signed the head, or null if one did. */
-  @Nullable String defect(Committee committee) {
+  /** Returns the tree heads with which the reporters of a sealed opening ended their epoch. */
+  static List<SavedTreeHead> of(Path file, Opening opening, Committee previous) {
+    List<SavedTreeHead> heads = new ArrayList<>();
+    for (Opening.Head head : opening.heads()) {
+      AuthorityMember member = previous.member(head.authority());
+      if (member != null) {
+        heads.add(new SavedTreeHead(file, member.name(), previous.epoch(), head.head(), null));
+      }
+    }
+    return heads;
+  }
+
+  static @Nullable SavedTreeHead find(List<SavedTreeHead> heads, String authority) {
+    return heads.stream().filter(each -> each.authority.equals(authority)).findAny().orElse(null);
+  }
+
+  /** Returns why no member of this chain validly signed the head, or null if one did. */
+  @Nullable String defect(Committee newest) {
+    if (signed == null) {
+      return null;
+    }
+    Committee committee = Objects.requireNonNullElse(newest.chain().of(epoch), newest);
     return switch (signed.check(committee, SignatureVerifiers.best())) {
       case GENUINE -> null;
       case OTHER_COMMITTEE ->
           "the tree head is for epoch %d of committee %s, not for this committee"
-              .formatted(signed.epoch(), signed.committeeId().toHex());
+              .formatted(epoch, signed.committeeId().toHex());
       case UNKNOWN_AUTHORITY ->
-          "the tree head names %s, which is not a member of the committee"
-              .formatted(signed.authority());
+          "the tree head names %s, which is not a member of the committee".formatted(authority);
       case BAD_SIGNATURE ->
-          "the tree head was not signed by %s: the signature is invalid"
-              .formatted(signed.authority());
+          "the tree head was not signed by %s: the signature is invalid".formatted(authority);
     };
   }
 
-  /** Rejects the head unless the authority that owns this data signed it. */
-  void requireSignedByOwner(OfflineDataDirectory data, Committee committee)
-      throws OperatorException {
-    String defect = defect(committee);
+  /** Returns the epoch that this head belongs to, and rejects a head that is not genuine. */
+  AuditedEpoch epochAmong(List<AuditedEpoch> epochs, Committee newest) throws OperatorException {
+    String defect = defect(newest);
     if (defect != null) {
       throw OperatorException.configuration(file + ": " + defect);
     }
-    AuthorityMember owner = committee.member(committee.indexOf(data.key()));
-    if (owner == null || !owner.name().equals(signed.authority())) {
+    for (AuditedEpoch each : epochs) {
+      if (each.committee().epoch() == epoch) {
+        return each;
+      }
+    }
+    throw OperatorException.configuration(
+        "%s: the tree head is for epoch %d, whose journal is missing or not selected"
+            .formatted(file, epoch));
+  }
+
+  /** Rejects the head unless it is that of the authority that owns this data. */
+  void requireOwner(OfflineDataDirectory data, Committee committee) throws OperatorException {
+    if (!ownerOf(data, committee).equals(authority)) {
       throw OperatorException.configuration(
           "%s: the tree head was signed by %s, but the data belongs to %s"
-              .formatted(file, signed.authority(), data.name()));
+              .formatted(file, authority, data.name()));
     }
+  }
+
+  /** Returns the name under which the committee lists the key that owns the data. */
+  static String ownerOf(OfflineDataDirectory data, Committee committee) {
+    return committee.members().get(committee.indexOf(data.key())).name();
   }
 
   /** Describes the violation of a journal that is shorter than the signed tree. */
@@ -70,7 +132,7 @@ record SavedTreeHead(Path file, SignedTreeHead signed) {
     return ("%s signed a tree of %d changes on %s, but the journal ends at %d: either this is"
             + " an older copy, or the authority lost changes that it had reported. Keep %s as"
             + " evidence")
-        .formatted(signed.authority(), head().treeSize(), time(), end, file);
+        .formatted(authority, head().treeSize(), time(), end, file);
   }
 
   /** Describes the violation of a journal whose root differs from the signed root. */
@@ -78,12 +140,7 @@ record SavedTreeHead(Path file, SignedTreeHead signed) {
     return ("%s signed the root %s over the first %d changes on %s, but the journal has %s: its"
             + " history was rewritten, or continued from an older copy. Keep %s as evidence")
         .formatted(
-            signed.authority(),
-            head().root().toHex(),
-            head().treeSize(),
-            time(),
-            found.toHex(),
-            file);
+            authority, head().root().toHex(), head().treeSize(), time(), found.toHex(), file);
   }
 
   /** Returns the signing time, labelled as the authority's own claim. */

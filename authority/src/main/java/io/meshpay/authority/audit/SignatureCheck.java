@@ -2,7 +2,6 @@ package io.meshpay.authority.audit;
 
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.certificate.CertificateCheck;
-import io.meshpay.protocol.certificate.Verdict;
 import io.meshpay.protocol.certificate.Verdict.Refused;
 import io.meshpay.protocol.committee.AuthorityMember;
 import io.meshpay.protocol.committee.Committee;
@@ -12,6 +11,7 @@ import io.meshpay.protocol.layout.MalformedMessageException;
 import io.meshpay.protocol.message.Settlement;
 import io.meshpay.protocol.message.SettlementCheck;
 import io.meshpay.protocol.order.Order;
+import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.sbe.OrderKind;
 import io.meshpay.state.journal.format.ChangeKind;
 import io.meshpay.state.journal.read.JournalRecord;
@@ -143,9 +143,14 @@ final class SignatureCheck {
   }
 
   private @Nullable String vote(Task task) {
-    signatures++;
-    Verdict verdict = check.checkOrder(task.order());
-    return verdict.isValid() ? null : "the payer's signature on the order is invalid";
+    List<Order> orders = new ArrayList<>(List.of(task.order()));
+    if (orders.getFirst() instanceof ThawOrder thaw) {
+      orders.addAll(thaw.orders());
+    }
+    signatures += orders.size();
+    return orders.stream().allMatch(order -> check.checkOrder(order).isValid())
+        ? null
+        : "the payer's signature on the order is invalid";
   }
 
   private @Nullable String settlement(Task task) {

@@ -3,13 +3,15 @@ package io.meshpay.authority.audit;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.value.Digest;
+import io.meshpay.state.journal.read.InclusionProof;
+import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /**
- * Command-line options that select the trust anchor for a proof: a Merkle root or a signed tree
- * head.
+ * Command-line options that select the trust anchor for a proof: a Merkle root, a signed tree head
+ * or an opening.
  */
 final class TrustOptions {
   @Option(
@@ -29,6 +31,15 @@ final class TrustOptions {
           "File containing a tree head signed by the authority, or a saved /status response.")
   private @Nullable Path head;
 
+  @Option(
+      names = "--opening",
+      required = true,
+      paramLabel = "FILE",
+      description =
+          "The opening of the following epoch, whose sealed tree heads stay trustworthy if the keys"
+              + " of the proof's epoch leak.")
+  private @Nullable Path opening;
+
   /**
    * The root against which a proof is checked.
    *
@@ -40,9 +51,14 @@ final class TrustOptions {
   /**
    * Reads the trust anchor.
    *
-   * @param committee required only for a signed head
+   * @param committee required unless the root is given
+   * @param proof selects one of an opening's tree heads
    */
-  TrustAnchor read(@Nullable Committee committee) throws OperatorException {
+  TrustAnchor read(@Nullable Committee committee, InclusionProof proof)
+      throws OperatorException, IOException {
+    if (opening != null) {
+      return fromOpening(opening, committee, proof);
+    }
     Path headFile = head;
     if (headFile == null) {
       return new TrustAnchor(parseRoot(), null, null);
@@ -53,6 +69,23 @@ final class TrustOptions {
     }
     SavedTreeHead saved = SavedTreeHead.read(headFile);
     return new TrustAnchor(saved.head().root(), saved, saved.defect(committee));
+  }
+
+  private static TrustAnchor fromOpening(
+      Path file, @Nullable Committee committee, InclusionProof proof)
+      throws OperatorException, IOException {
+    if (committee == null) {
+      throw OperatorException.configuration("--opening requires --committee to verify the opening");
+    }
+    for (SavedTreeHead saved : SavedTreeHead.readOpening(file, committee)) {
+      if (saved.head().treeSize() == proof.treeSize() && proof.isProofOf(saved.head().root())) {
+        return new TrustAnchor(saved.head().root(), saved, null);
+      }
+    }
+    return new TrustAnchor(
+        Digest.of(new byte[Digest.BYTES]),
+        null,
+        "the Merkle path leads to no tree head of the opening");
   }
 
   private Digest parseRoot() throws OperatorException {

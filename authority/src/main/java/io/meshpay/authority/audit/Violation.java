@@ -1,5 +1,7 @@
 package io.meshpay.authority.audit;
 
+import io.meshpay.authority.data.EpochDirectories;
+import io.meshpay.protocol.committee.Committee;
 import io.meshpay.state.journal.format.JournalCorruptException;
 import io.meshpay.state.journal.read.JournalRecord;
 
@@ -45,6 +47,14 @@ record Violation(Code code, long position, String file, long offset, String what
         damage.file(),
         damage.offset(),
         damage.detail() + CORRUPTION_ADVICE);
+  }
+
+  /** Names the file relative to the data directory, if it belongs to a later epoch. */
+  Violation inEpoch(Committee committee) {
+    String prefix = EpochDirectories.EPOCHS + "/";
+    return committee.epoch() == committee.genesisEpoch() || file.startsWith(prefix)
+        ? this
+        : new Violation(code, position, prefix + committee.epoch() + "/" + file, offset, what);
   }
 
   /** Describes corruption at an unknown position. */

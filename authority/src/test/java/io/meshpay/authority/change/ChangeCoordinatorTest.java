@@ -27,6 +27,7 @@ import io.meshpay.authority.change.message.MemberStatus;
 import io.meshpay.authority.change.message.Refusal;
 import io.meshpay.authority.change.opening.Report;
 import io.meshpay.authority.change.plan.ChangePlan;
+import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.certificate.WithdrawalCertificate;
 import io.meshpay.protocol.crypto.Signer;
 import io.meshpay.protocol.message.ChangeResponse;
@@ -34,7 +35,9 @@ import io.meshpay.protocol.message.LinkResponse;
 import io.meshpay.protocol.message.Settlement;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.sbe.Outcome;
+import io.meshpay.state.epoch.Amendment;
 import io.meshpay.state.epoch.EpochState;
+import io.meshpay.state.rules.EndedWithdrawal;
 import io.meshpay.testing.Seed;
 import io.meshpay.testing.TestCommittee;
 import java.time.Duration;
@@ -181,6 +184,26 @@ class ChangeCoordinatorTest {
     EpochState state = started(network, network.apply(plan), 0, 1, 2, 4);
 
     assertTrue(requireNonNull(state.ended(ALICE.publicKey(), 0)).contested());
+  }
+
+  @Test
+  void restoresAReceiptThatOnlyOneMemberHasStored() throws Exception {
+    WithdrawalCertificate withdrawal =
+        genesis.certificate(genesis.withdrawal(ALICE, 10, 0), 0, 1, 2);
+    Settlement receipt = receipt(Outcome.VOIDED, withdrawal, 1);
+    // A transfer to oneself spends the number like a voided withdrawal, and leaves no receipt.
+    Certificate toSelf =
+        genesis.certificate(genesis.order(ALICE, ALICE.publicKey(), 1, 0), 0, 1, 2);
+    network.nodes.forEach(node -> node.execute(toSelf));
+    network.node(0).exported =
+        state -> state.amended(List.of(new Amendment(receipt, false, USD, 10)));
+    network.node(3).isUp = false;
+    ChangePlan plan = network.replacing(3, 1);
+    network.approve(plan, 0, 1, 2);
+
+    EpochState state = started(network, network.apply(plan), 0, 1, 2, 4);
+
+    assertEquals(new EndedWithdrawal(receipt, USD, 10, false), state.ended(ALICE.publicKey(), 0));
   }
 
   private Settlement receipt(Outcome outcome, WithdrawalCertificate withdrawal, long micros) {

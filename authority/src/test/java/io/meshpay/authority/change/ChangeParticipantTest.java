@@ -58,6 +58,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -225,6 +226,22 @@ class ChangeParticipantTest {
     assertRefused(
         Refusal.SUPERSEDED, "later command", () -> send(0, COORDINATOR, ballot(1), 4, level));
     assertEquals(1, network.node(0).exports);
+  }
+
+  @Test
+  void refusesAmendmentsThatNoGatewaySignedOrThatHaveAnUnknownToken() throws Exception {
+    stopAll(1);
+    WithdrawalCertificate withdrawal =
+        network.genesis.certificate(network.genesis.withdrawal(BOB, 1, 0), 0, 1, 2);
+    Function<Signer, Command> level =
+        key -> {
+          Settlement receipt =
+              Settlement.sign(key, base.signingContext(), 0, Outcome.VOIDED, withdrawal, 1);
+          return new Command.Level(List.of(), List.of(new Amendment(receipt, false, 77, 1)));
+        };
+
+    assertRefused(Refusal.INVALID, "no gateway", () -> send(0, 1, level.apply(BOB)));
+    assertRefused(Refusal.INVALID, "token", () -> send(0, 1, level.apply(TestNetwork.GATEWAY)));
   }
 
   @Test

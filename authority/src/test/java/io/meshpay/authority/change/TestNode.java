@@ -42,6 +42,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -62,6 +63,9 @@ final class TestNode implements ChangeHost, ChangeLedger {
   @Nullable Opening opening;
   @Nullable EpochState openingState;
   boolean isHistoryComplete;
+
+  /** Replaces each exported state. */
+  UnaryOperator<EpochState> exported = UnaryOperator.identity();
 
   /** Replaces each response; null drops it. */
   BiFunction<Message.Request, Message.Response, Message.@Nullable Response> tamper =
@@ -214,7 +218,8 @@ final class TestNode implements ChangeHost, ChangeLedger {
     }
     exports++;
     TreeHead head = new TreeHead(ledger.journalPosition(), 0, committee.id());
-    Export export = new Export(EpochState.export(ledger), ledger.pendingOrders(), head);
+    Export export =
+        new Export(exported.apply(EpochState.export(ledger)), ledger.pendingOrders(), head);
     later(() -> done.accept(export));
   }
 

@@ -37,7 +37,7 @@ public final class AccountRecord {
   private static final int THAW_RESERVATIONS_OFFSET = 22;
   private static final int BALANCE_OFFSET = 24;
   private static final int LOCKED_OFFSET = 40;
-  private static final int FINGERPRINT_OFFSET = 48;
+  public static final int FINGERPRINT_OFFSET = 48;
   private static final int PENDING_OFFSET = PENDING_AMOUNT_OFFSET;
 
   private static final int RESERVES_ENTRY = 1;

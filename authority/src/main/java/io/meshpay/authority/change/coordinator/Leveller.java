@@ -190,6 +190,7 @@ final class Leveller {
     CertificateHarvest harvest = new CertificateHarvest(session, certificates);
     receipts.startRound(known, round >= CREDULOUS_ROUND);
     harvest.start(known, receipts::add);
+    receipts.finishRound(round);
     var _ = session.await(harvest::isFinished, scaled(FETCH_MICROS));
     harvest.cancel();
     listener.onProgress(

@@ -18,7 +18,9 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +45,7 @@ final class ReceiptPool {
 
   private final Committee base;
   private final SettlementCheck check;
+  private final LostReceipts lost;
   private final Map<Group, Amendment> amendments = new LinkedHashMap<>();
   private final Map<Group, Settlement> receipts = new LinkedHashMap<>();
   private final Map<Settlement, Boolean> verdicts = new HashMap<>();
@@ -52,6 +55,7 @@ final class ReceiptPool {
 
   ReceiptPool(ChangeSignatures signatures) {
     base = signatures.committee();
+    lost = new LostReceipts(base);
     check = new SettlementCheck(base, signatures.verifier());
   }
 
@@ -73,7 +77,12 @@ final class ReceiptPool {
   void add(int member, List<StateDifferences.ReceiptDifference> differences) {
     for (StateDifferences.ReceiptDifference difference : differences) {
       EndedWithdrawal own = difference.own();
-      if (own == null || forgers.contains(member)) {
+      if (forgers.contains(member)) {
+        return;
+      }
+      if (own == null) {
+        EpochState state = Objects.requireNonNull(states.get(member));
+        lost.addIfLost(member, state, difference.account(), difference.sequenceNumber());
         continue;
       }
       if (!isGenuine(own.receipt())) {
@@ -93,6 +102,12 @@ final class ReceiptPool {
         amend(receipt, true);
       }
     }
+  }
+
+  /** Completes the amendments after all differences have been added. */
+  void finishRound(int round) {
+    lost.choose(states, this::isGenuine, isCredulous ? round : -1);
+    states = Map.of();
   }
 
   private boolean isGenuine(Settlement receipt) {
@@ -141,7 +156,7 @@ final class ReceiptPool {
   }
 
   List<Amendment> amendments() {
-    return List.copyOf(amendments.values());
+    return Stream.concat(lost.amendments().stream(), amendments.values().stream()).toList();
   }
 
   /** Returns the receipts that a state does not reflect, or all if the state is unknown. */

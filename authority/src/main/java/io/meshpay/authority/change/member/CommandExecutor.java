@@ -160,6 +160,10 @@ final class CommandExecutor {
     if (!amendments.stream().allMatch(amendment -> receipts.isReceipt(amendment.receipt()))) {
       throw new InvalidChangeException("an amendment has a receipt that no gateway signed");
     }
+    if (amendments.stream()
+        .anyMatch(each -> each.token() != 0 && base.token(each.token()) == null)) {
+      throw new InvalidChangeException("an amendment has a token that the committee lacks");
+    }
   }
 
   private Answer report(ChangeLedger.@Nullable Export export, List<Amendment> amendments)

@@ -79,7 +79,7 @@ public sealed interface Command {
 
   private static Amendment readAmendment(FieldReader in) {
     if (in.message() instanceof Settlement receipt) {
-      return new Amendment(receipt, in.flag());
+      return new Amendment(receipt, in.flag(), in.i32(), in.i64());
     }
     throw new IllegalArgumentException("expected a receipt");
   }
@@ -103,7 +103,11 @@ public sealed interface Command {
         out.u8(2).list(level.missing, (message, to) -> to.bytes(MessageCodec.encode(message)));
         out.list(
             level.amendments,
-            (each, to) -> to.bytes(MessageCodec.encode(each.receipt())).flag(each.contested()));
+            (each, to) ->
+                to.bytes(MessageCodec.encode(each.receipt()))
+                    .flag(each.contested())
+                    .i32(each.token())
+                    .i64(each.amount()));
       }
       case Propose propose -> propose.reports.write(out.u8(3));
       case Resume resume -> resume.earlier.write(out.u8(4));
