@@ -71,7 +71,10 @@ final class GatewayCredit extends GatewaySubcommand {
 
   @Override
   int run(Output output) throws CommandFailure, IOException, WalletException, LedgerException {
-    Committee committee = mesh.newestCommittee();
+    Committee committee =
+        isDryRun
+            ? mesh.committee.read(mesh.network, tokenOption::isKnownTo)
+            : mesh.newestCommittee();
     CreditInput incoming = list.read(committee, tokenOption);
     if (incoming.isStatement()) {
       requireNoListOptions();

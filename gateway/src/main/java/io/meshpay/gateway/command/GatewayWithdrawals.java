@@ -97,10 +97,13 @@ final class GatewayWithdrawals extends GatewaySubcommand {
           "--reference requires --paid and can have at most " + Credit.TEXT_MAX + " characters");
     }
     order.check();
-    Committee members = committee.read(holds.network, _ -> false);
+    var _ = committee.read(); // Fails before a ledger is created.
     try (PrimaryLedger ledger = ledgerOptions.open()) {
-      if ((paid == null || order.file != null || sheet != null)
-          && !ledger.withdrawals().unpaid(1).isEmpty()) {
+      // Payouts are often recorded offline, so the network is used only if it is needed.
+      List<BookedWithdrawal> unpaid = ledger.withdrawals().unpaid(LISTED_MAX);
+      Committee members =
+          committee.read(holds.network, known -> !holds.isClaiming && hasTokens(known, unpaid));
+      if ((paid == null || order.file != null || sheet != null) && !unpaid.isEmpty()) {
         requireComplete(members, ledger);
       }
       holds.apply(members, ledger.withdrawals(), ledgerOptions.wallet);
@@ -147,6 +150,11 @@ final class GatewayWithdrawals extends GatewaySubcommand {
       new LedgerGuard(ledger, accounts, RollbackMarker.beside(ledgerOptions.wallet), self)
           .checkIfReachable();
     }
+  }
+
+  private static boolean hasTokens(Committee members, List<BookedWithdrawal> withdrawals) {
+    return withdrawals.stream()
+        .allMatch(each -> members.tokenBySymbol(each.withdrawal().token()) != null);
   }
 
   private static List<Payment> payments(List<BookedWithdrawal> payable, Committee members) {

@@ -258,4 +258,19 @@ interface WithdrawalRepositoryContract {
     }
     assertEquals(25, repository.after(0, 100).size());
   }
+
+  @Test
+  default void onlyAnUnacknowledgedReceiptIsReplacedAndOnlyOnce() throws Exception {
+    WithdrawalRepository repository = withdrawals();
+    BookedWithdrawal booked = repository.recordOutcome(withdrawal(0, false, "mp1one"));
+    assertFalse(repository.replaceUnacknowledged(booked, withdrawal(0, true, "mp1two")));
+    assertTrue(repository.replaceUnacknowledged(booked, withdrawal(0, false, "mp1two")));
+    assertFalse(repository.replaceUnacknowledged(booked, withdrawal(0, false, "mp1three")));
+    BookedWithdrawal replaced = repository.after(0, 10).getFirst();
+    assertEquals(withdrawal(0, false, "mp1two"), replaced.withdrawal());
+    assertEquals(State.PENDING, replaced.state());
+    repository.markAcknowledged(booked.id());
+    assertFalse(repository.replaceUnacknowledged(replaced, withdrawal(0, false, "mp1three")));
+    assertEquals(replaced.withdrawal(), repository.payable(10).getFirst().withdrawal());
+  }
 }

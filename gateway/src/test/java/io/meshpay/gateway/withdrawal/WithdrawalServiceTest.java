@@ -12,6 +12,7 @@ import io.meshpay.gateway.ledger.BookedWithdrawal;
 import io.meshpay.gateway.ledger.BookedWithdrawal.State;
 import io.meshpay.gateway.ledger.SimulatedWithdrawalRepository;
 import io.meshpay.protocol.certificate.WithdrawalCertificate;
+import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.SignatureVerifiers;
 import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.protocol.error.ErrorCode;
@@ -45,6 +46,7 @@ final class WithdrawalServiceTest {
   private final SimulatedWithdrawalRepository withdrawals =
       new SimulatedWithdrawalRepository(() -> 0);
   private final Mesh mesh = new Mesh();
+  private Committee current = committee.committee();
   private long nowMicros = TestCommittee.NOW_MICROS;
 
   /** A committee that acknowledges the first receipt and converges by precedence. */
@@ -95,21 +97,21 @@ final class WithdrawalServiceTest {
   }
 
   private WithdrawalReconciler reconciler(SimulatedWithdrawalRepository ledger) {
-    return new WithdrawalReconciler(committee.committee(), ledger, mesh);
+    return new WithdrawalReconciler(() -> current, ledger, mesh);
   }
 
   private WithdrawalService gateway(SigningKey key, SimulatedWithdrawalRepository ledger)
       throws Exception {
     WithdrawalDecider desk =
         new WithdrawalDecider(
-            committee.committee(), key, SignatureVerifiers.best(), ledger, () -> ++nowMicros);
+            () -> current, key, SignatureVerifiers.best(), ledger, () -> ++nowMicros, _ -> {});
     WithdrawalService service =
         new WithdrawalService(
             desk,
             ledger,
             mesh,
             reconciler(ledger),
-            WithdrawalSubsystem.isFirst(committee.committee(), key.publicKey()));
+            () -> WithdrawalSubsystem.isFirst(current, key.publicKey()));
     service.start();
     return service;
   }
@@ -264,5 +266,86 @@ final class WithdrawalServiceTest {
     BookedWithdrawal before = only(withdrawals);
     assertEquals(ErrorCode.UNKNOWN_WITHDRAWAL, refusal(settle(gateway, certificate(3_000, 0))));
     assertEquals(before, only(withdrawals));
+  }
+
+  private void revokeFirst() {
+    current = committee.next(current.gateways(), Set.of(0), current.tokens()).committee();
+    mesh.revoked.add(0);
+  }
+
+  /** Books a receipt of the first gateway that does not reach the authorities. */
+  private void leavePending(WithdrawalService first) {
+    mesh.undeliverable.add(withdrawal.order().digest());
+    var _ = receipt(settle(first, withdrawal));
+    mesh.undeliverable.clear();
+    assertEquals(State.PENDING, only(withdrawals).state());
+  }
+
+  @Test
+  void certificatesOfTwoEpochsAreOneWithdrawal() throws Exception {
+    WithdrawalService gateway = gateway(FIRST, withdrawals);
+    TestCommittee next = committee.next();
+    WithdrawalCertificate later = next.certificate(withdrawal.order(), 0, 1, 2);
+    assertEquals(ErrorCode.WRONG_EPOCH, refusal(settle(gateway, later)));
+    current = next.committee();
+    assertEquals(receipt(settle(gateway, withdrawal)), receipt(settle(gateway, later)));
+    assertEquals(State.PAYABLE, only(withdrawals).state());
+  }
+
+  @Test
+  void oldCertificateAloneIsNotBooked() throws Exception {
+    current = committee.next().committee();
+    mesh.forged.add(withdrawal.order().digest());
+    assertEquals(
+        ErrorCode.UNKNOWN_WITHDRAWAL, refusal(settle(gateway(FIRST, withdrawals), withdrawal)));
+    assertEquals(List.of(), withdrawals.after(0, 10));
+  }
+
+  @Test
+  void revokedGatewayEndsNothing() throws Exception {
+    WithdrawalService first = gateway(FIRST, withdrawals);
+    revokeFirst();
+    assertEquals(ErrorCode.UNKNOWN_GATEWAY, refusal(settle(first, withdrawal)));
+    assertEquals(List.of(), withdrawals.after(0, 10));
+  }
+
+  @Test
+  void sharedLedgerIsTakenOverWhenThePayerAsks() throws Exception {
+    leavePending(gateway(FIRST, withdrawals));
+    revokeFirst();
+    assertEquals(1, receipt(settle(gateway(SECOND, withdrawals), withdrawal)).gateway());
+    assertEquals(State.PAYABLE, only(withdrawals).state());
+  }
+
+  @Test
+  void sharedLedgerIsTakenOverInTheBackground() throws Exception {
+    leavePending(gateway(FIRST, withdrawals));
+    revokeFirst();
+    gateway(SECOND, withdrawals).takeOverFromRevoked();
+    assertEquals(State.PAYABLE, only(withdrawals).state());
+    assertEquals(1, WithdrawalEntryMapper.receipt(only(withdrawals)).gateway());
+  }
+
+  @Test
+  void receiptThatReachedTheAuthoritiesIsNotSignedAgain() throws Exception {
+    leavePending(gateway(FIRST, withdrawals));
+    Settlement booked = WithdrawalEntryMapper.receipt(only(withdrawals));
+    mesh.receipts.put(booked.orderDigest(), booked);
+    revokeFirst();
+    gateway(SECOND, withdrawals).takeOverFromRevoked();
+    assertEquals(State.PAYABLE, only(withdrawals).state());
+    assertEquals(booked, WithdrawalEntryMapper.receipt(only(withdrawals)));
+  }
+
+  @Test
+  void separateLedgersPayARevokedGatewaysWithdrawalOnce() throws Exception {
+    leavePending(gateway(FIRST, withdrawals));
+    revokeFirst();
+    assertThrows(IOException.class, () -> reconciler(withdrawals).confirm(only(withdrawals)));
+    SimulatedWithdrawalRepository own = new SimulatedWithdrawalRepository(() -> 0);
+    var _ = receipt(settle(gateway(SECOND, own), withdrawal));
+    reconciler(withdrawals).confirm(only(withdrawals));
+    assertEquals(State.PAYABLE, only(own).state());
+    assertEquals(State.CONTRADICTED, only(withdrawals).state());
   }
 }
