@@ -40,7 +40,7 @@ final class StateWriter implements StateSink {
     ByteBuffer into = StateFormat.at(bytes, 0).putLong(StateFormat.MAGIC);
     into.putInt(accounts.items).putInt(ended.items).putInt(carried.items);
     for (Section section : List.of(accounts, ended, carried)) {
-      section.chunks.forEach(chunk -> into.put(chunk.array(), 0, chunk.position()));
+      section.chunks.forEach(chunk -> into.put(chunk.duplicate().flip()));
     }
     return bytes;
   }
