@@ -57,6 +57,7 @@ abstract class ChangeSubcommand implements Callable<Integer> {
   }
 
   /** Asks the operator on the terminal, and returns only if the answer is yes. */
+  @SuppressWarnings("SystemConsoleNull") // Since JDK 25 it is null again without a terminal.
   static void confirm(String question) throws CommandFailure {
     Console console = System.console();
     if (console == null || !console.isTerminal()) {

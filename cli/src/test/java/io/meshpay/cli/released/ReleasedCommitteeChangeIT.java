@@ -25,11 +25,10 @@ import tools.jackson.databind.json.JsonMapper;
 /** Changes the committees that released versions created. Their READMEs list the values. */
 final class ReleasedCommitteeChangeIT {
   @TempDir private Path folder;
-  private ReleasedCommittee committee;
 
   @Test
   void revokesAGatewayAndAddsAToken() throws Exception {
-    committee = ReleasedCommittee.unpack("a68d1f16", folder);
+    ReleasedCommittee committee = ReleasedCommittee.unpack("a68d1f16", folder);
     Path oldFile =
         Files.copy(committee.file("committee.json"), folder.resolve("old-committee.json"));
     Endpoint endpoint = new Endpoint("127.0.0.1", FreePorts.onLoopback(1).getFirst());
@@ -105,7 +104,7 @@ final class ReleasedCommitteeChangeIT {
 
   @Test
   void rotatesTheEncryptedKeysOfTheFirstRelease() throws Exception {
-    committee = ReleasedCommittee.unpack("8e50caa", folder);
+    ReleasedCommittee committee = ReleasedCommittee.unpack("8e50caa", folder);
     try (Running _ = committee.start()) {
       JsonNode before = wallet("balance", "0001").path("balances");
       change();
@@ -202,6 +201,6 @@ final class ReleasedCommitteeChangeIT {
   }
 
   private Path path(String name) {
-    return committee.file(name);
+    return folder.resolve("net").resolve(name);
   }
 }

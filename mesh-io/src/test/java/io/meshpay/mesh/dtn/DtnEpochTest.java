@@ -13,6 +13,7 @@ import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.testing.Await;
 import io.meshpay.testing.TestCommittee;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,7 +70,10 @@ final class DtnEpochTest {
             null,
             DtnSignatureCheck.of(committee.certificateCheck()),
             DtnSettings.DEFAULT),
-        new DtnSocketConfig(null, port, List.of(new InetSocketAddress("127.0.0.1", neighbourPort))),
+        new DtnSocketConfig(
+            null,
+            port,
+            List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), neighbourPort))),
         onChange);
   }
 }
