@@ -80,7 +80,7 @@ public interface AnswerCheck {
   static AnswerCheck of(CertificateCheck check) {
     SettlementCheck receipts = new SettlementCheck(check.committee(), check.verifier());
     return new AnswerCheck() {
-      /** Kept so that clients that share this check also share the next one's cache. */
+      // Kept so that clients that share this check also share the next one's cache.
       private final Map<Committee, AnswerCheck> successors = new HashMap<>();
 
       @Override

@@ -216,6 +216,7 @@ public final class PaymentFlow implements Flow {
     } else if (!(order instanceof ThawOrder)) { // A change drops pending thaws.
       certificate = held;
       sender.setEarlierCertificate(held);
+      votes.recertify();
     }
   }
 

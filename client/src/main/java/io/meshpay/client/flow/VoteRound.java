@@ -25,6 +25,7 @@ final class VoteRound {
   private final RequestSender sender;
   private final Courier courier;
   private long votedPower;
+  private boolean isRecertifying;
   private @Nullable Order conflicting;
 
   VoteRound(
@@ -36,6 +37,14 @@ final class VoteRound {
     this.peers = peers;
     this.sender = sender;
     this.courier = courier;
+  }
+
+  /**
+   * Makes a rejection conclusive only from a quorum. A recertification does not name the current
+   * epoch, so a member that has missed the change may reject it on the basis of its old state.
+   */
+  void recertify() {
+    isRecertifying = true;
   }
 
   /** Returns the voting power that has voted for the order. */
@@ -121,6 +130,14 @@ final class VoteRound {
             sender.pause(peer, error.code(), nowMicros);
             yield true;
           }
+          case UNSUPPORTED -> {
+            // A member that is still in the genesis epoch does not know the newer requests.
+            boolean isBehind = context.committee().epoch() > context.committee().genesisEpoch();
+            if (isBehind) {
+              sender.pause(peer, error.code(), nowMicros);
+            }
+            yield isBehind;
+          }
           case CONFLICTING_ORDER -> {
             boolean isProven = isConflict(error.pendingOrder());
             if (isProven) {
@@ -168,7 +185,7 @@ final class VoteRound {
       power += other.refusal == code || (isProbe && other.refusal != null) ? other.power : 0;
     }
     Committee committee = context.committee();
-    if (isProbe ? power < committee.quorum() : power <= committee.faultyMax()) {
+    if (isProbe || isRecertifying ? power < committee.quorum() : power <= committee.faultyMax()) {
       return null;
     }
     Order proof = code == ErrorCode.CONFLICTING_ORDER ? conflicting : null;

@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
@@ -112,7 +113,7 @@ public final class ClientLoop {
   void closeUnusedDiscoveries() {
     for (Committee committee : List.copyOf(discoveries.keySet())) {
       if (clientsOf(committee).findAny().isEmpty()) {
-        discoveries.remove(committee).close();
+        Objects.requireNonNull(discoveries.remove(committee)).close();
         securities.remove(committee);
       }
     }

@@ -204,7 +204,7 @@ public final class CommitteeClient implements CommitteeFlows, AutoCloseable {
 
   @Override
   public void adopt(Committee newer) {
-    runner.requireSameLedger(newer);
+    Succession.requireSameLedger(committee(), newer);
     execute(
         () -> {
           runner.adopt(newer);
@@ -429,9 +429,11 @@ public final class CommitteeClient implements CommitteeFlows, AutoCloseable {
     @Override
     public void switchTo(Committee next) {
       var _ = links().close();
+      loop.discovery(next).inheritLaterEpochNodes(links().discovery());
       customConnector = customConnector == null ? null : customConnector.forCommittee(next);
       openLinks(next);
       loop.closeUnusedDiscoveries();
+      context.runOnContext(_ -> onLaterEpochNodes());
     }
 
     @Override

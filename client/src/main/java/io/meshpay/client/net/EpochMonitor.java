@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 final class EpochMonitor {
   /** The runner, as seen by its monitor. */
   interface Client {
-    void send(int node, Message.Request request);
+    void send(int node, Message.Request request, boolean overStream);
 
     /** Returns whether any listener is waiting for an outcome. */
     boolean isAnyoneWaiting();
@@ -70,6 +70,9 @@ final class EpochMonitor {
   /** The authorities with an unanswered probe. This limits how often one can resume all flows. */
   private final BitSet probed = new BitSet();
 
+  /** The nodes whose responses do not fit into a datagram. */
+  private final BitSet overStream = new BitSet();
+
   private long pollAtMicros = Flow.NEVER;
   private int polls;
   private long delayedUntilMicros = Long.MIN_VALUE;
@@ -86,7 +89,11 @@ final class EpochMonitor {
     this.client = client;
     linkRequestId = firstRequestId;
     probe = new AccountInfoRequest(firstRequestId + 1, committee.members().getFirst().key());
-    poller = new LinkPoller(committee, verifier, linkRequestId, client::send);
+    poller = new LinkPoller(committee, verifier, linkRequestId, this::send);
+  }
+
+  private void send(int node, Message.Request request) {
+    client.send(node, request, overStream.get(node));
   }
 
   /** Waits for the members of a new epoch to start, and looks for a further link. */
@@ -109,13 +116,20 @@ final class EpochMonitor {
       poller.poll(node, nowMicros);
     }
     if (response instanceof ErrorMessage error
-        && (error.code() == ErrorCode.NOT_VOTING || error.code() == ErrorCode.WRONG_EPOCH)
+        && isHalt(error.code())
         && node < committee.members().size()) {
       halted.set(node);
       if (pollAtMicros > nowMicros + POLL_MICROS && isQuorumHalted()) {
         pollAtMicros = nowMicros;
       }
     }
+  }
+
+  private boolean isHalt(ErrorCode code) {
+    // A member that is still in the genesis epoch does not know the newer requests.
+    return code == ErrorCode.NOT_VOTING
+        || code == ErrorCode.WRONG_EPOCH
+        || (code == ErrorCode.UNSUPPORTED && committee.epoch() > committee.genesisEpoch());
   }
 
   /** Notes that the timer of a flow whose listener is waiting has fired. */
@@ -153,7 +167,12 @@ final class EpochMonitor {
    * @throws InvalidLinkException if the chain has forked
    */
   void onAnswer(int node, Message.Response response, long nowMicros) throws InvalidLinkException {
-    if (response.requestId() == linkRequestId) {
+    if (response instanceof ErrorMessage error && error.code() == ErrorCode.MESSAGE_TOO_LARGE) {
+      if (!overStream.get(node)) {
+        overStream.set(node);
+        poller.onReachable(node, nowMicros);
+      }
+    } else if (response.requestId() == linkRequestId) {
       poller.onResponse(node, response, nowMicros);
     } else if (response instanceof AccountInfoResponse) {
       onVoting(node);
@@ -184,7 +203,7 @@ final class EpochMonitor {
     probed.or(halted);
     for (int node = halted.nextSetBit(0); node >= 0; node = halted.nextSetBit(node + 1)) {
       client.onAwaited(node);
-      client.send(node, probe);
+      send(node, probe);
     }
     poller.pollAll(nowMicros);
   }

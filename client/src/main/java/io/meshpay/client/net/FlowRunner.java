@@ -141,7 +141,7 @@ public final class FlowRunner implements CommitteeFlows {
   private volatile Committee committee;
   private AnswerCheck check;
   private EpochMonitor monitor;
-  private final List<Consumer<Committee>> changeListeners = new ArrayList<>();
+  private final Succession succession;
   private final LongSupplier microClock;
   private final Outlet outlet;
   private final ClientCounters counters;
@@ -174,10 +174,6 @@ public final class FlowRunner implements CommitteeFlows {
   /** Creates the failure of a new flow; null while the runner is open. */
   private @Nullable Supplier<Exception> rejection;
 
-  // Both wait for the next timer, because a listener may have set them in the middle of a step.
-  private @Nullable Committee adopted;
-  private @Nullable InvalidLinkException fork;
-
   /**
    * Creates a runner.
    *
@@ -186,6 +182,7 @@ public final class FlowRunner implements CommitteeFlows {
   public FlowRunner(Committee committee, AnswerCheck check, Setup setup, Outlet outlet) {
     this.committee = committee;
     this.check = check;
+    succession = new Succession(committee);
     this.outlet = outlet;
     microClock = setup.microClock();
     counters = setup.counters();
@@ -215,28 +212,13 @@ public final class FlowRunner implements CommitteeFlows {
 
   @Override
   public void onCommitteeChange(Consumer<Committee> listener) {
-    changeListeners.add(listener);
+    succession.addListener(listener);
   }
 
   /** The switch takes place in the next call of {@link #onTime}, which is due at once. */
   @Override
   public void adopt(Committee newer) {
-    requireSameLedger(newer);
-    try {
-      Committee newest =
-          (adopted == null ? committee : adopted).chain().merge(newer.chain()).current();
-      adopted = newest.epoch() > committee.epoch() ? newest : null;
-    } catch (InvalidLinkException e) {
-      fork = e;
-    }
-  }
-
-  /** Thread-safe. */
-  void requireSameLedger(Committee other) {
-    if (!other.genesisId().equals(committee.genesisId())) {
-      throw new IllegalArgumentException(
-          "cannot adopt " + other + ": it belongs to another ledger than " + committee);
-    }
+    succession.offer(newer);
   }
 
   @Override
@@ -431,7 +413,7 @@ public final class FlowRunner implements CommitteeFlows {
     try {
       monitor.onAnswer(node, response, microClock.getAsLong());
     } catch (InvalidLinkException e) {
-      fork = e;
+      succession.onFork(e);
     }
     followChain();
   }
@@ -450,18 +432,17 @@ public final class FlowRunner implements CommitteeFlows {
     if (linked != null) {
       adopt(linked);
     }
-    InvalidLinkException forked = fork;
+    InvalidLinkException forked = succession.fork();
     if (forked != null) {
       LOG.debug("the chain of committees has forked", forked);
       stop(() -> new CommitteeForkException(forked), () -> new CommitteeForkException(forked));
-    } else if (adopted != null) {
-      switchTo(adopted);
+    } else if (succession.isPending()) {
+      switchTo(succession.advance());
     }
   }
 
   private void switchTo(Committee next) {
     long now = microClock.getAsLong();
-    adopted = null;
     committee = next;
     check = check.forCommittee(next);
     health = health == null ? null : new AuthorityHealth(next);
@@ -488,7 +469,7 @@ public final class FlowRunner implements CommitteeFlows {
       }
     }
     monitor.onEpochEntered(now);
-    List.copyOf(changeListeners).forEach(this::announceChange);
+    succession.announce();
     finished.forEach(ActiveFlow::ended);
     restarted.forEach(
         (active, effects) -> {
@@ -496,14 +477,6 @@ public final class FlowRunner implements CommitteeFlows {
             step(active, effects);
           }
         });
-  }
-
-  private void announceChange(Consumer<Committee> listener) {
-    try {
-      listener.accept(committee);
-    } catch (RuntimeException e) {
-      LOG.warn("a listener failed to handle the change to {}", committee, e);
-    }
   }
 
   /** Returns whether the flow talks to this node. Only withdrawals involve gateways. */
@@ -561,7 +534,7 @@ public final class FlowRunner implements CommitteeFlows {
     if (rejection != null) {
       return Flow.NEVER;
     }
-    return adopted != null || fork != null
+    return succession.isPending()
         ? microClock.getAsLong()
         : Math.min(wakes.nextMicros(), monitor.wakeAtMicros());
   }
@@ -704,9 +677,9 @@ public final class FlowRunner implements CommitteeFlows {
 
   private final class Monitored implements EpochMonitor.Client {
     @Override
-    public void send(int node, Message.Request request) {
+    public void send(int node, Message.Request request, boolean overStream) {
       encode(request);
-      outlet.send(node, buffer, encodedLength, false);
+      outlet.send(node, buffer, encodedLength, overStream);
     }
 
     @Override

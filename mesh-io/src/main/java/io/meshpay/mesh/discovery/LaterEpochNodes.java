@@ -3,13 +3,13 @@ package io.meshpay.mesh.discovery;
 import io.meshpay.protocol.committee.Endpoint;
 import io.meshpay.protocol.message.PeerDiscovery;
 import java.net.InetAddress;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The addresses announced by nodes of a later epoch, whose keys this node does not know yet. One
- * thread {@linkplain #accept accepts} announcements; any thread may read.
+ * The addresses announced by nodes of a later epoch, whose keys this node does not know yet.
+ * Thread-safe.
  *
  * <p>The announcements cannot be verified, so their effect is limited. An announcement counts only
  * if it comes from the address that it announces, which keeps it from directing connections to
@@ -20,33 +20,44 @@ final class LaterEpochNodes {
   static final int ENDPOINTS_MAX = 8;
   static final long REPLACE_MILLIS = TimeUnit.SECONDS.toMillis(1);
 
-  private volatile List<Endpoint> endpoints = List.of();
+  private record Node(Endpoint endpoint, long epoch) {}
+
+  private final List<Node> nodes = new CopyOnWriteArrayList<>();
   private long addedMillis;
 
   /** Records an untrusted announcement, and returns whether the endpoints have changed. */
-  boolean accept(
+  synchronized boolean accept(
       PeerDiscovery announcement, InetAddress sender, String interfaceName, long nowMillis) {
     Endpoint endpoint = NodeDirectory.endpoint(announcement.endpoint(), interfaceName);
     if (endpoint == null
-        || endpoints.contains(endpoint)
+        || endpoints().contains(endpoint)
         || !InetAddress.ofLiteral(endpoint.host().replaceAll("%.*", "")).equals(sender)) {
       return false;
     }
-    List<Endpoint> next = new ArrayList<>(endpoints);
-    if (next.size() == ENDPOINTS_MAX) {
+    if (nodes.size() == ENDPOINTS_MAX) {
       if (nowMillis - addedMillis < REPLACE_MILLIS) {
         return false;
       }
-      next.removeFirst();
+      nodes.removeFirst();
     }
-    next.add(endpoint);
+    nodes.add(new Node(endpoint, announcement.epoch()));
     addedMillis = nowMillis;
-    endpoints = List.copyOf(next);
     return true;
+  }
+
+  /** Adds the nodes of another list that claim an epoch after this one, as far as they fit. */
+  synchronized void inherit(LaterEpochNodes other, long epoch) {
+    for (Node node : other.nodes) {
+      if (node.epoch > epoch
+          && nodes.size() < ENDPOINTS_MAX
+          && !endpoints().contains(node.endpoint)) {
+        nodes.add(node);
+      }
+    }
   }
 
   /** Returns the endpoints, oldest first. */
   List<Endpoint> endpoints() {
-    return endpoints;
+    return nodes.stream().map(Node::endpoint).toList();
   }
 }

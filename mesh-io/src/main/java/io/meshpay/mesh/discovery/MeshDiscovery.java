@@ -164,6 +164,14 @@ public final class MeshDiscovery implements AutoCloseable {
     return laterEpoch.endpoints();
   }
 
+  /**
+   * Takes over the nodes that an earlier epoch's discovery has found and that are still ahead, so
+   * that a client that is several epochs behind need not discover them again. Thread-safe.
+   */
+  public void inheritLaterEpochNodes(MeshDiscovery earlier) {
+    laterEpoch.inherit(earlier.laterEpoch, directory.committee().epoch());
+  }
+
   /** Sets the task that the discovery thread runs when {@link #laterEpochEndpoints} changes. */
   public void onLaterEpoch(Runnable task) {
     onLaterEpoch = task;

@@ -71,6 +71,10 @@ public final class CommitteeLinks {
     return new AuthorityLink(node, endpoint, isUdp, connector, jitter, context, events);
   }
 
+  public MeshDiscovery discovery() {
+    return discovery;
+  }
+
   /** Returns the link to a node, or null if there is none. */
   public @Nullable AuthorityLink link(int node) {
     return node < links.size() ? links.get(node) : null;

@@ -142,6 +142,10 @@ public final class CommitteeWatcher implements AutoCloseable {
       committee = next;
       fastUntilMicros = nowMicros() + FAST_PERIOD_MICROS;
       enterEpoch();
+      if (epoch != null) {
+        epoch.discovery.inheritLaterEpochNodes(current.discovery);
+        epoch.addLaterEpochNodes();
+      }
       onChange.accept(next);
     } else if (current.poller.isNewest()) {
       synced.complete(committee);

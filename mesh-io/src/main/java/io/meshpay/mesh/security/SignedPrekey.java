@@ -64,8 +64,11 @@ final class SignedPrekey {
 
   /** Returns a KEY envelope that belongs to no epoch and has a signature of zeros. */
   byte[] anonymous() {
-    ByteBuffer fields = EnvelopeType.KEY.newBuffer();
-    return fields.putLong(ANONYMOUS).putShort((short) ANONYMOUS).putInt(id).put(key).array();
+    byte[] envelope = new byte[EnvelopeType.KEY.bytes()];
+    ByteBuffer fields = ByteBuffer.wrap(envelope).order(ByteOrder.LITTLE_ENDIAN);
+    EnvelopeType.KEY.writeHeader(fields);
+    fields.putLong(ANONYMOUS).putShort((short) ANONYMOUS).putInt(id).put(key);
+    return envelope;
   }
 
   /** Returns the epoch that a KEY envelope claims. */
