@@ -185,7 +185,8 @@ final class VoteRound {
       power += other.refusal == code || (isProbe && other.refusal != null) ? other.power : 0;
     }
     Committee committee = context.committee();
-    if (isProbe || isRecertifying ? power < committee.quorum() : power <= committee.faultyMax()) {
+    boolean needsQuorum = isProbe || isRecertifying;
+    if (needsQuorum ? power < committee.quorum() : power <= committee.faultyMax()) {
       return null;
     }
     Order proof = code == ErrorCode.CONFLICTING_ORDER ? conflicting : null;
