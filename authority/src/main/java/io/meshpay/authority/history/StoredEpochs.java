@@ -11,6 +11,7 @@ import io.meshpay.state.epoch.StateFileIndex;
 import io.meshpay.state.journal.format.JournalIdentity;
 import io.meshpay.state.rules.AccountState;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -78,7 +79,7 @@ public final class StoredEpochs implements EarlierEpochs {
                 .resolve(DataDirectory.HISTORY + "-" + epoch)
             : folder.resolve(DataDirectory.HISTORY);
     return HistoryReader.openEnded(
-        FileDisk.open(indexDirectory),
+        FileDisk.open(Files.createDirectories(indexDirectory)),
         FileDisk.existing(folder.resolve(DataDirectory.JOURNAL)),
         archive == null ? null : directories.archive(archive, epoch),
         identity,

@@ -58,7 +58,7 @@ final class EpochHistoryTest {
   private final class Earlier implements EarlierEpochs {
     @Override
     public long count() {
-      return committees.size() - 1;
+      return committees.size() - 1L;
     }
 
     @Override
@@ -94,6 +94,7 @@ final class EpochHistoryTest {
   @BeforeEach
   void startGenesis() throws IOException {
     start(TestCommittee.of(1).withEpochs());
+    openIndex();
   }
 
   private void start(TestCommittee committee) throws IOException {
@@ -109,7 +110,6 @@ final class EpochHistoryTest {
                 JournalSettings.GROUP_BYTES_MIN,
                 JournalSync.COMMIT),
             0);
-    openIndex();
   }
 
   private void openIndex() throws IOException {
@@ -127,6 +127,7 @@ final class EpochHistoryTest {
   private void nextEpoch() throws IOException {
     close();
     start(committees.getLast().next());
+    openIndex();
   }
 
   @AfterEach
