@@ -61,7 +61,8 @@ final class TestNetwork implements ChangeNetwork {
   long requestsLeft = Long.MAX_VALUE;
 
   private final PriorityQueue<Event> events =
-      new PriorityQueue<>(Comparator.comparingLong(Event::dueMicros).thenComparing(Event::number));
+      new PriorityQueue<>(
+          Comparator.comparingLong(Event::dueMicros).thenComparingLong(Event::number));
   private final Queue<Reply> replies = new ArrayDeque<>();
   private long nowMicros;
   private long eventCount;

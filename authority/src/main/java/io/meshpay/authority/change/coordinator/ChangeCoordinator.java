@@ -175,7 +175,7 @@ public final class ChangeCoordinator {
         }
         attempt(key, attempts, deadlineMicros);
         long pauseMicros =
-            random.nextLong(2 * BACKOFF_MICROS << Math.min(attempts, BACKOFF_DOUBLINGS_MAX));
+            random.nextLong((2 * BACKOFF_MICROS) << Math.min(attempts, BACKOFF_DOUBLINGS_MAX));
         var _ =
             loop.awaitUntil(
                 this::hasLink, Math.min(deadlineMicros, loop.nowMicros() + pauseMicros));
