@@ -98,6 +98,9 @@ class ChangeCoordinatorTest {
 
     EpochState state = started(network, outcome, 0, 1, 2, 4);
     assertTrue(outcome.isOwnPlan());
+    assertEquals(List.of(), outcome.notStarted());
+    assertEquals(
+        List.of(), network.progress.stream().filter(line -> line.contains("warning")).toList());
     assertEquals(1057, state.balance(CAROL.publicKey(), USD).longValueExact());
     assertEquals(
         List.of(true, true, true, false, false),

@@ -54,7 +54,7 @@ public record CommitteeStatus(Committee newest, List<Entry> members) {
       if (ownStatus() == null) {
         return switch (status.phase()) {
           case RETIRED -> "a retired authority answers at its address";
-          case STANDBY -> "a standby authority with another key answers at its address";
+          case STANDBY -> "gone; a new member waits in standby at its address";
           default -> "answers with another key, in epoch " + status.epoch();
         };
       }

@@ -31,7 +31,7 @@ final class EpochStarter {
   private static final long POLL_MICROS_MAX = 250_000;
 
   /** How long members beyond a quorum are waited for, if they are answering. */
-  private static final long GRACE_MICROS = 300_000;
+  private static final long GRACE_MICROS = 3_000_000;
 
   private final EventLoop loop;
   private final Committee next;

@@ -107,16 +107,21 @@ final class PreflightCheck {
   private void checkCurrentQuorum(List<String> findings) {
     long power = 0;
     List<String> reasons = new ArrayList<>();
+    List<String> unexpected = new ArrayList<>();
     for (CommitteeStatus.Entry entry : current()) {
       String reason = whyUnableToClose(entry);
       if (reason == null) {
         power += entry.member().votingPower();
       } else {
         reasons.add(entry.member().name() + ": " + reason);
+        // That a leaving member has failed is the usual reason for a change.
+        if (plan.continues(entry.member().name())) {
+          unexpected.add(reasons.getLast());
+        }
       }
     }
     if (power >= base.quorum()) {
-      warnings.addAll(reasons);
+      warnings.addAll(unexpected);
     } else {
       findings.add(
           "the current members that are ready have voting power %d, but %d is needed (%s). Start them and let them catch up"
