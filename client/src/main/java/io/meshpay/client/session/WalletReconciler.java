@@ -8,6 +8,7 @@ import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.certificate.ThawCertificate;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.order.Order;
+import io.meshpay.protocol.order.WithdrawalOrder;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -107,12 +108,14 @@ final class WalletReconciler {
               none.answeredPower(), none.quorum(), none.answers(), staysPending());
       case QueryOutcome.Answered account ->
           account.nextSequenceNumber() > order.sequenceNumber()
-              ? spent(order, account.nextSequenceNumber())
+              ? spent(order, account)
               : outcomeUnknown(order);
     };
   }
 
-  private PaymentResult spent(Order order, long next) throws IOException, WalletException {
+  private PaymentResult spent(Order order, QueryOutcome.Answered account)
+      throws IOException, WalletException {
+    long next = account.nextSequenceNumber();
     long number = order.sequenceNumber();
     List<Certificate> found =
         new SentCertificateFetcher(calls, wallet.account()).fetch(number, next);
@@ -132,10 +135,16 @@ final class WalletReconciler {
       return result;
     }
     if (spent != null && spent.order().equals(order)) {
-      wallet.certified(spent);
-      wallet.finish(true);
+      PaymentResult result = finishExecuted(spent);
       importSent(later, next);
-      return new PaymentResult.Confirmed(spent, true);
+      return result;
+    }
+    PaymentResult reopened = spent == null ? recertifyIfOpen(order, account) : null;
+    if (reopened != null) {
+      if (wallet.pendingOrder() == null) {
+        importSent(later, next);
+      }
+      return reopened;
     }
     // An unknown order with the next number may be a thaw that has paid this order too.
     boolean mayBeThawed =
@@ -148,6 +157,40 @@ final class WalletReconciler {
     wallet.supersede();
     importSent(later, next);
     return outcomeUnknown(order);
+  }
+
+  /**
+   * Obtains a new certificate for an executed withdrawal that no authority's history has any more.
+   * Without one its amount would stay locked for ever. Authorities vote again only for the
+   * withdrawal that they hold open.
+   *
+   * @return null if the order is not the account's open withdrawal
+   */
+  private @Nullable PaymentResult recertifyIfOpen(Order order, QueryOutcome.Answered account)
+      throws IOException {
+    boolean mayBeOpen =
+        order instanceof WithdrawalOrder
+            && calls.committee().requiresEpochs()
+            && account.balances().stream()
+                .anyMatch(each -> each.token() == order.token() && each.locked().signum() > 0);
+    if (!mayBeOpen) {
+      return null;
+    }
+    return switch (calls.pay(
+        order, wallet.evidence(), SharedDeadlineCalls.PaymentRecorder.NOTHING)) {
+      case PaymentOutcome.Confirmed made -> finishExecuted(made.certificate());
+      case PaymentOutcome.Certified made -> finishExecuted(made.certificate());
+      case PaymentOutcome.NoQuorum none ->
+          new PaymentResult.NoQuorum(
+              none.votedPower(), none.quorum(), none.answers(), staysPending());
+      case PaymentOutcome.Refused _ -> null;
+    };
+  }
+
+  private PaymentResult finishExecuted(Certificate certificate) throws IOException {
+    wallet.certified(certificate);
+    wallet.finish(true);
+    return new PaymentResult.Confirmed(certificate, true);
   }
 
   /** Ends the pending order after a copy of the wallet has unfrozen the account. */
@@ -225,7 +268,7 @@ final class WalletReconciler {
           return frozen;
         }
         if (account.nextSequenceNumber() > order.sequenceNumber()) {
-          return spent(order, account.nextSequenceNumber());
+          return spent(order, account);
         }
         Order first =
             account.pendingOrders().stream()

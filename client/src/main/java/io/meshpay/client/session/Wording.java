@@ -182,6 +182,8 @@ public final class Wording {
               + " the wallet that made the payment";
       case TIMESTAMP_IN_FUTURE ->
           describeClockSkew(order.timestampMicros(), detail, nowMicros) + resumeCommand;
+      case UNKNOWN_GATEWAY ->
+          "this wallet belongs to a gateway that the committee has revoked, so it cannot pay; use another gateway";
       case BAD_SIGNATURE, WRONG_EPOCH ->
           "the authorities belong to a different committee than the one in this"
               + " committee file; use their committee file";

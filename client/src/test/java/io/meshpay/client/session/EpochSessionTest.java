@@ -18,6 +18,7 @@ import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.protocol.sbe.Outcome;
 import io.meshpay.testing.TestCommittee;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -133,5 +134,21 @@ final class EpochSessionTest extends ScriptedSessionFixture {
     assertEquals(new SettlementOutcome.Ended(other), session().settle());
     assertNotNull(flows.voidings.getFirst(), "the other gateway must not be asked to pay it out");
     assertNull(wallet.openWithdrawal());
+  }
+
+  @Test
+  void executedWithdrawalWithoutHistoryIsNotLost() throws Exception {
+    WithdrawalOrder order =
+        wallet.signWithdrawal(
+            ALICE, flows.committee(), 0, new UUID(1, 2), "desk", TestCommittee.USD, 5, 1, 2);
+    sleepThroughTwoChanges();
+    flows.next = 1;
+    flows.locked = 5;
+    flows.onOrder = _ -> ScriptedFlows.NO_QUORUM;
+    assertInstanceOf(PaymentResult.NoQuorum.class, session().resume());
+    assertNotNull(wallet.pendingOrder());
+    flows.onOrder = flows::confirmed;
+    assertInstanceOf(PaymentResult.Confirmed.class, session().resume());
+    assertEquals(order, Objects.requireNonNull(wallet.openWithdrawal()).certificate().order());
   }
 }

@@ -49,6 +49,7 @@ final class ScriptedFlows implements CommitteeFlows {
   TestCommittee committee;
   long next;
   long balance = 1_000;
+  long locked;
   boolean isFrozen;
   final List<Order> conflicting = new ArrayList<>();
 
@@ -157,7 +158,8 @@ final class ScriptedFlows implements CommitteeFlows {
 
   @Override
   public void query(PublicKey account, FlowSettings settings, QueryListener listener) {
-    Balance usd = new Balance(TestCommittee.USD, BigInteger.valueOf(balance), BigInteger.ZERO);
+    Balance usd =
+        new Balance(TestCommittee.USD, BigInteger.valueOf(balance), BigInteger.valueOf(locked));
     listener.onOutcome(
         new QueryOutcome.Answered(account, true, next, List.of(usd), conflicting, 4, isFrozen));
   }
