@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.meshpay.authority.Authority;
 import io.meshpay.authority.change.plan.ChangePlan;
+import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.cli.CommandRun;
 import io.meshpay.mesh.FreePorts;
 import io.meshpay.protocol.committee.Token;
@@ -98,11 +100,14 @@ final class ChangeCommandTest {
   }
 
   @Test
-  void approveNeedsConsentAndAnIntactPlan() throws IOException {
+  void approveNeedsConsentAndAnIntactPlan() throws Exception {
     assertEquals(0, plan("--add-token PTS:0").exitCode());
     Path home = folder.resolve("c/authority-1");
     String approve =
         "approve --plan " + change.plan() + " --config " + home.resolve("authority.toml");
+    assertTrue(
+        Authority.start(AuthorityConfig.read(home.resolve("authority.toml")), null, false, () -> 0)
+            .stop());
     List<Path> before = filesIn(home);
 
     assertTrue(run(approve).err().contains("--yes"));
@@ -112,7 +117,8 @@ final class ChangeCommandTest {
     assertEquals(before, filesIn(home));
 
     Files.writeString(change.plan(), "\uFEFF" + text.replace("\n", "\r\n"));
-    assertEquals(0, run(approve + " --yes").exitCode());
+    CommandRun approved = run(approve + " --yes");
+    assertEquals(0, approved.exitCode(), approved.err());
     assertNotEquals(before, filesIn(home));
   }
 
