@@ -41,6 +41,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -75,11 +76,15 @@ final class EpochWalletsIT {
     gateways.close();
   }
 
-  @Test
-  void everythingCarriesOver() throws Exception {
+  @BeforeEach
+  void createCommittee() throws IOException {
     fixture = CommitteeFixture.create(folder.resolve("c"), ACCOUNTS, 1);
     genesisFile = Files.readString(fixture.files().committee());
     payee = CommandRun.of("wallet", "address", "--wallet=" + wallet(PAYEE)).out().strip();
+  }
+
+  @Test
+  void everythingCarriesOver() throws Exception {
     try (var _ = EmbeddedAuthorities.start(fixture.members())) {
       Path device = Files.copy(wallet(FROZEN), folder.resolve("device.wallet"));
       leaveUnfinishedWork(device);

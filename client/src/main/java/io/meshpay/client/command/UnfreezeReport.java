@@ -21,7 +21,8 @@ final class UnfreezeReport {
       Committee committee, UnfreezeResult.Planned plan, FollowUpCommands next, ObjectNode json) {
     List<String> lines = new ArrayList<>();
     lines.add(
-        "Copies of this wallet signed different payments with sequence number %d. Any of them may have been certified, so unfreezing pays ALL of them:"
+        ("Copies of this wallet signed different payments with sequence number %d."
+                + " Any of them may have been certified, so unfreezing pays ALL of them:")
             .formatted(plan.orders().getFirst().sequenceNumber()));
     ArrayNode payments = json.putArray("payments");
     for (TransferOrder order : plan.orders()) {

@@ -18,8 +18,13 @@ import picocli.CommandLine.Option;
 @Command(
     name = "unfreeze",
     description = {
-      "Unfreeze an account that cannot pay, because copies of the wallet signed different payments with one sequence number.",
-      "Any of these payments may have been certified, so all of them are paid. The command lists them and asks first. Without a terminal, or with --json, it pays only with --yes, and otherwise ends with exit code 1 (CONSENT_REQUIRED). After an interruption, repeat the command or run \"wallet resume\"."
+      "Unfreeze an account that cannot pay, because copies of the wallet signed"
+          + " different payments with one sequence number.",
+      "Any of these payments may have been certified, so all of them are paid."
+          + " The command lists them and asks first. Without a terminal, or with"
+          + " --json, it pays only with --yes, and otherwise ends with exit code 1"
+          + " (CONSENT_REQUIRED). After an interruption, repeat the command or run"
+          + " \"wallet resume\"."
     },
     mixinStandardHelpOptions = true)
 final class WalletUnfreezeCommand extends WalletSubcommand {

@@ -109,14 +109,18 @@ final class ReceiptAcceptance {
         havePower,
         needPower,
         answers,
-        ("the receipt is from the earlier epoch %d and was not accepted, because the current committee has not confirmed it. Try again when the authorities are reachable and have that epoch's history")
+        ("the receipt is from the earlier epoch %d and was not accepted, because"
+                + " the current committee has not confirmed it. Try again when the"
+                + " authorities are reachable and have that epoch's history")
             .formatted(receipt.epoch()));
   }
 
   private static PaymentResult forged(Certificate receipt, PaymentOutcome.Refused refused) {
     return new PaymentResult.Refused(
         "NOT_VALID",
-        ("the receipt is from the earlier epoch %d, and the current committee rejects its payment (%s), so it was probably forged with retired keys. You were not paid; tell the committee's operator")
+        ("the receipt is from the earlier epoch %d, and the current committee"
+                + " rejects its payment (%s), so it was probably forged with retired keys."
+                + " You were not paid; tell the committee's operator")
             .formatted(receipt.epoch(), refused.code()));
   }
 }

@@ -89,7 +89,8 @@ final class ThawRunner {
         ? paidWithoutReceipt(calls.committee(), pending)
         : new PaymentResult.Refused(
             "NUMBER_SPENT",
-            "the account was unfrozen, which paid %s. The pending order of %s was not paid: repeat it if you still want to make it"
+            ("the account was unfrozen, which paid %s. The pending order of %s was not"
+                    + " paid: repeat it if you still want to make it")
                 .formatted(
                     Wording.payments(calls.committee(), unfrozen.orders()),
                     Wording.payment(calls.committee(), pending)));
@@ -162,7 +163,9 @@ final class ThawRunner {
               "the balance does not cover all conflicting payments (%s). Top the account up, and run: %s"
                   .formatted(Wording.payments(calls.committee(), order.orders()), resumeCommand);
           case THAW_INCOMPLETE, THAW_PENDING ->
-              "authorities know a conflicting payment or another unfreeze that this one does not cover. Run: %s. If that fails too, ask the operator to run \"meshpay committee change\", which drops unfinished unfreezes"
+              ("authorities know a conflicting payment or another unfreeze that this one"
+                      + " does not cover. Run: %s. If that fails too, ask the operator to run"
+                      + " \"meshpay committee change\", which drops unfinished unfreezes")
                   .formatted(unfreeze);
           default ->
               "authorities reject the unfreeze: %s. To try again, run: %s"
@@ -187,7 +190,8 @@ final class ThawRunner {
     wallet.thaws().abandon();
     return refused(
         "NOT_FROZEN",
-        "the account is no longer frozen, so the unfreeze was dropped. To see which payments were made, run: "
+        "the account is no longer frozen, so the unfreeze was dropped. To see"
+            + " which payments were made, run: "
             + resumeCommand);
   }
 

@@ -102,7 +102,9 @@ final class UnfreezePlanner {
         ? planned
         : refused(
             ErrorCode.INSUFFICIENT_BALANCE.name(),
-            "unfreezing pays all conflicting payments (%s), and the balance is %s short. Nothing was signed. The account still receives payments: top it up at %s, and unfreeze it again"
+            ("unfreezing pays all conflicting payments (%s), and the balance is %s"
+                    + " short. Nothing was signed. The account still receives payments: top it"
+                    + " up at %s, and unfreeze it again")
                 .formatted(
                     Wording.payments(calls.committee(), planned.orders()),
                     String.join(" and ", missing),
@@ -120,7 +122,8 @@ final class UnfreezePlanner {
 
   private UnfreezeResult obstructed(UnfreezePlan.Obstacle obstacle) {
     String advice =
-        " Nothing was signed. Ask the operator to run \"meshpay committee change\", which drops orders that cannot have a certificate; then run: "
+        " Nothing was signed. Ask the operator to run \"meshpay committee"
+            + " change\", which drops orders that cannot have a certificate; then run: "
             + resumeCommand
             + ". If the account is still frozen then, use a new wallet, and keep this one";
     return switch (obstacle) {

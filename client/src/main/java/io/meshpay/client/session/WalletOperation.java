@@ -127,7 +127,8 @@ final class WalletOperation {
     if (gateway >= 0 && calls.committee().isRetired(gateway)) {
       return refused(
           ErrorCode.UNKNOWN_GATEWAY.name(),
-          "this wallet belongs to a gateway that the committee has revoked, so it cannot pay. Nothing was signed; use another gateway");
+          "this wallet belongs to a gateway that the committee has revoked, so it"
+              + " cannot pay. Nothing was signed; use another gateway");
     }
     importExecuted(account);
     PaymentResult frozen = reconciler.frozen(account);

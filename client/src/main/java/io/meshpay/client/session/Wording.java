@@ -24,7 +24,9 @@ import java.util.regex.Pattern;
 /** Formats amounts, payments and rejections for messages to users. */
 public final class Wording {
   static final String UNFREEZE_DISABLED =
-      "this committee has not enabled unfreezing. Ask its operator to run \"meshpay committee change\", which enables it, and then unfreeze the account";
+      "this committee has not enabled unfreezing. Ask its operator to run"
+          + " \"meshpay committee change\", which enables it, and then unfreeze the"
+          + " account";
 
   private static final String UNFREEZE_COMMAND = "meshpay wallet unfreeze";
   private static final Pattern RESUME = Pattern.compile("( wallet )resume");
@@ -89,7 +91,9 @@ public final class Wording {
         + account.nextSequenceNumber()
         + " by copies of this wallet"
         + (areKnown ? " (" + payments(committee, rivals) + ")" : "")
-        + ", and the authorities' votes are split between these payments, so none can complete. The account keeps its balance and still receives payments, but cannot pay until it is unfrozen, which pays all of them. "
+        + ", and the authorities' votes are split between these payments, so none"
+        + " can complete. The account keeps its balance and still receives"
+        + " payments, but cannot pay until it is unfrozen, which pays all of them. "
         + (committee.requiresEpochs() ? "Run: " : "However, " + UNFREEZE_DISABLED + " with: ")
         + unfreezeCommand;
   }
@@ -111,12 +115,15 @@ public final class Wording {
   /** Explains why a receipt failed verification. */
   public static String invalid(Committee committee, Certificate certificate, ErrorCode code) {
     if (certificate instanceof ThawCertificate) {
-      return "it is the certificate of an unfreeze, which is no proof of payment; ask the payer for the payment's own receipt";
+      return "it is the certificate of an unfreeze, which is no proof of payment; ask"
+          + " the payer for the payment's own receipt";
     }
     Order order = certificate.order();
     return switch (code) {
       case WRONG_EPOCH ->
-          ("it claims to be from epoch %d, which this committee file (epoch %d) does not cover, and no authority has supplied that epoch. Check the network, or get the newest committee file")
+          ("it claims to be from epoch %d, which this committee file (epoch %d) does"
+                  + " not cover, and no authority has supplied that epoch. Check the network,"
+                  + " or get the newest committee file")
               .formatted(certificate.epoch(), committee.epoch());
       case UNKNOWN_TOKEN -> "it uses a token that the committee does not have";
       case INVALID_AMOUNT ->
@@ -129,7 +136,9 @@ public final class Wording {
 
   /** Explains that a valid receipt of an earlier epoch does not suffice for a new sale. */
   public static String earlierEpoch(Committee committee, Certificate certificate) {
-    return ("this receipt is valid for epoch %d, but the committee is now in epoch %d, and retired keys may have leaked. Before you accept it as a new payment, check it online with \"wallet receive\"")
+    return ("this receipt is valid for epoch %d, but the committee is now in epoch"
+            + " %d, and retired keys may have leaked. Before you accept it as a new"
+            + " payment, check it online with \"wallet receive\"")
         .formatted(certificate.epoch(), committee.epoch());
   }
 
@@ -183,7 +192,8 @@ public final class Wording {
       case TIMESTAMP_IN_FUTURE ->
           describeClockSkew(order.timestampMicros(), detail, nowMicros) + resumeCommand;
       case UNKNOWN_GATEWAY ->
-          "this wallet belongs to a gateway that the committee has revoked, so it cannot pay; use another gateway";
+          "this wallet belongs to a gateway that the committee has revoked, so it"
+              + " cannot pay; use another gateway";
       case BAD_SIGNATURE, WRONG_EPOCH ->
           "the authorities belong to a different committee than the one in this"
               + " committee file; use their committee file";

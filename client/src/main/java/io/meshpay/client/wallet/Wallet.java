@@ -236,7 +236,8 @@ public final class Wallet implements AutoCloseable {
     if (files.document().thaw() != null) {
       throw new WalletException(
           Reason.UNSUITABLE,
-          "the account is being unfrozen, so nothing else can be signed; finish that with \"wallet resume\"");
+          "the account is being unfrozen, so nothing else can be signed; finish"
+              + " that with \"wallet resume\"");
     }
     sent.requireNonePending();
     return Math.max(files.document().nextSequenceNumber(), least);

@@ -39,7 +39,8 @@ abstract class ScriptedSessionFixture {
   @BeforeEach
   void createWallet() throws Exception {
     Wallet.create(storage, ALICE, null);
-    reopen();
+    storage.close();
+    wallet = Wallet.open(storage);
   }
 
   /** Simulates a power failure. */

@@ -49,7 +49,8 @@ final class GatewayAdmission {
         return newest;
       }
       output.note(
-          ("meshpay: %s is not a gateway wallet of this committee in epoch %d; waiting for the committee change that adds %s")
+          ("meshpay: %s is not a gateway wallet of this committee in epoch %d;"
+                  + " waiting for the committee change that adds %s")
               .formatted(wallet, newest.epoch(), Address.format(account)));
       while (!CommitteeRefresh.of(client, options).issuers().contains(account)) {
         if (stopRequested.await(POLL_MILLIS, TimeUnit.MILLISECONDS)) {

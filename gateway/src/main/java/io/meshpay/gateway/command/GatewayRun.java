@@ -56,7 +56,8 @@ import tools.jackson.databind.node.ObjectNode;
       "Run the gateway until SIGTERM or Ctrl-C: accept credits from your own systems"
           + " over HTTP and pay them, and accept withdrawals from the mesh.",
       "Also pays credits that other processes book in the same ledger.",
-      "The gateway follows committee changes by itself. A new gateway waits for the change that adds it, and a revoked one stops with exit code 2."
+      "The gateway follows committee changes by itself. A new gateway waits for"
+          + " the change that adds it, and a revoked one stops with exit code 2."
     },
     mixinStandardHelpOptions = true,
     footer = {

@@ -81,7 +81,8 @@ final class GatewayStatus extends GatewaySubcommand {
         isConsistent = false;
         contradicted.add(Long.toString(each.id()));
         lines.add(
-            "Withdrawal %1$d has a different receipt on the mesh. Do not pay it; run \"meshpay gateway withdrawals --resolve %1$d\"."
+            ("Withdrawal %1$d has a different receipt on the mesh. Do not pay it; run"
+                    + " \"meshpay gateway withdrawals --resolve %1$d\".")
                 .formatted(each.id()));
       }
       if (isConsistent && receipts.unanswered() > 0) {
@@ -117,7 +118,8 @@ final class GatewayStatus extends GatewaySubcommand {
         if (lost.signum() > 0) {
           isConsistent = false;
           lines.add(
-              "%s: the ledger lacks withdrawals of %s that this gateway has settled. Run \"meshpay gateway restore\", with --payer if it does not find them."
+              ("%s: the ledger lacks withdrawals of %s that this gateway has settled."
+                      + " Run \"meshpay gateway restore\", with --payer if it does not find them.")
                   .formatted(token.symbol(), token.format(lost)));
         }
         if (owed.signum() > 0) {

@@ -112,7 +112,8 @@ final class GatewayWithdrawals extends GatewaySubcommand {
             "NOT_PAYABLE",
             "withdrawal "
                 + paid
-                + " is not payable: it is unknown, voided, already paid, contradicted, or not yet acknowledged by a quorum");
+                + " is not payable: it is unknown, voided, already paid, contradicted, or"
+                + " not yet acknowledged by a quorum");
       }
       List<BookedWithdrawal> payable = ledger.withdrawals().payable(LISTED_MAX);
       CreditTransfer written = null;
