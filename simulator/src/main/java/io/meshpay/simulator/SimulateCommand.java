@@ -69,7 +69,7 @@ public final class SimulateCommand implements Callable<Integer> {
       paramLabel = "NAME|FILE",
       defaultValue = "all",
       description =
-          "Set of faults to inject: all, attacks, calm, crashes, disks, gateways,"
+          "Set of faults to inject: all, attacks, calm, crashes, disks, epochs, gateways,"
               + " network or overload. Alternatively, a TOML file with the keys authorities,"
               + " wallets, payments, real_signatures and troubles (the faults, such as"
               + " \"loss, kill\").")
@@ -96,7 +96,9 @@ public final class SimulateCommand implements Callable<Integer> {
               + " slow-disk, full-disk, clock, wallet-kill, gateway-kill, faulty-authorities,"
               + " thief, wallet-disk, transient-errors, separate-ledgers, ledger-restore,"
               + " equivocating-gateway, pruned-segments, isolated-authorities, member-flood,"
-              + " client-flood and full-account-map. See docs/simulator.md.")
+              + " client-flood, full-account-map, committee-change, two-operators,"
+ + " coordinator-kill, two-openings, change-crash, disk-loss, hidden-certificates,"
+ + " sleeping-wallet, leaked-keys, forged-links and two-devices. See docs/simulator.md.")
   private @Nullable String faults;
 
   @Option(

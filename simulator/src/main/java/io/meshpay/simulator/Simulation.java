@@ -5,6 +5,7 @@ import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.simulator.invariant.Invariant;
 import io.meshpay.simulator.replica.SimulatedGenesis;
+import io.meshpay.simulator.world.ChangeCounts;
 import io.meshpay.simulator.world.EquivocationChecker;
 import io.meshpay.simulator.world.EventTrace;
 import io.meshpay.simulator.world.FinalStateChecker;
@@ -21,9 +22,10 @@ final class Simulation {
    * @param digest a hash of all events; equal for the same scenario and seed
    * @param payments the number of certified transfers
    * @param micros the simulated duration
-   * @param state the final state digest of all honest authorities
+   * @param changes what the run has exercised of committee changes
+ * @param state the final state digest of all honest authorities
    */
-  record Outcome(long digest, long events, int payments, long micros, Digest state) {}
+  record Outcome(long digest, long events, int payments, long micros, Digest state, ChangeCounts changes) {}
 
   /**
    * How long after the faults stop every wallet must have finished, with the default number of
@@ -57,7 +59,7 @@ final class Simulation {
 
   private static int payments(SimulatedWorld world) {
     return (int)
-        world.checker().certificates().values().stream()
+        world.checker().certificates().stream()
             .filter(each -> each.order() instanceof TransferOrder)
             .count();
   }
@@ -80,7 +82,7 @@ final class Simulation {
         long finishMicrosMax = finishMicrosMax(world);
         while (!world.isQuiescent()) {
           if (!world.scheduler().next() || world.microsSinceFaultPhase() > finishMicrosMax) {
-            throw Invariant.LIVENESS.violation(world.describeUnfinished());
+            throw world.unfinished();
           }
         }
         while (!EquivocationChecker.areAllDetected(world)) {
@@ -94,7 +96,7 @@ final class Simulation {
             world.scheduler().eventCount(),
             payments(world),
             world.scheduler().nowMicros(),
-            state);
+            state, ChangeCounts.of(world));
       } finally {
         world.stop();
       }

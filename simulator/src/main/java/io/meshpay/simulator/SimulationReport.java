@@ -2,6 +2,7 @@ package io.meshpay.simulator;
 
 import io.meshpay.simulator.SimulationRunner.FailedRun;
 import io.meshpay.simulator.engine.SignatureMode;
+import io.meshpay.simulator.world.ChangeCounts;
 import io.meshpay.simulator.world.Scenario;
 import java.util.List;
 import java.util.Locale;
@@ -32,11 +33,11 @@ record SimulationReport(
     text.append(
         String.format(
             Locale.ROOT,
-            "%s from seed %d, %s, %s in %.1f s%s",
+            "%s from seed %d, %s, %s%s in %.1f s%s",
             count(runs.runs(), "run"),
             firstSeed,
             count(runs.payments(), "payment"),
-            count(runs.events(), "event"),
+            describe(runs.changes()), count(runs.events(), "event"),
             seconds,
             scenario.signatures() == SignatureMode.QUICK ? ", with simulated signatures" : ""));
     if (shrunk.isEmpty()) {
@@ -59,6 +60,12 @@ record SimulationReport(
     return text.toString();
   }
 
+  private static String describe(ChangeCounts counts) {
+    return counts.equals(ChangeCounts.NONE)
+        ? ""
+        : String.format(Locale.ROOT, "%s, %s (%,d conflicting), %s, ", count(counts.changes(), "committee change"), count(counts.carriedOrders(), "carried order"), counts.conflictingOrders(), count(counts.thaws(), "thaw"));
+  }
+
   private static String count(long number, String what) {
     return String.format(Locale.ROOT, "%,d %s%s", number, what, number == 1 ? "" : "s");
   }
@@ -68,6 +75,10 @@ record SimulationReport(
     root.put("runs", runs.runs());
     root.put("firstSeed", firstSeed);
     root.put("payments", runs.payments());
+    root.put("changes", runs.changes().changes());
+    root.put("carriedOrders", runs.changes().carriedOrders());
+    root.put("conflictingCarriedOrders", runs.changes().conflictingOrders());
+    root.put("thaws", runs.changes().thaws());
     root.put("events", runs.events());
     root.put("seconds", seconds);
     root.put("signatures", scenario.signatures() == SignatureMode.REAL ? "ed25519" : "simulated");

@@ -2,6 +2,7 @@ package io.meshpay.simulator;
 
 import io.meshpay.protocol.console.Progress;
 import io.meshpay.simulator.invariant.Invariant;
+import io.meshpay.simulator.world.ChangeCounts;
 import io.meshpay.simulator.world.EventTrace;
 import io.meshpay.simulator.world.Scenario;
 import java.util.ArrayList;
@@ -29,6 +30,7 @@ final class SimulationRunner {
   private long runs;
   private long events;
   private long payments;
+ private ChangeCounts changes = ChangeCounts.NONE;
 
   SimulationRunner(Scenario scenario, Progress progress) {
     this.scenario = scenario;
@@ -90,6 +92,7 @@ final class SimulationRunner {
     runs++;
     events += outcome.events();
     payments += outcome.payments();
+ changes = changes.plus(outcome.changes());
   }
 
   private synchronized void add(FailedRun run) {
@@ -105,7 +108,9 @@ final class SimulationRunner {
     return events;
   }
 
-  synchronized long payments() {
+  synchronized ChangeCounts changes() { return changes; }
+
+ synchronized long payments() {
     return payments;
   }
 

@@ -1,5 +1,11 @@
 package io.meshpay.simulator.engine;
 
+import io.meshpay.authority.change.InvalidChangeException;
+import io.meshpay.authority.change.message.Answer;
+import io.meshpay.authority.change.message.CommandChunk;
+import io.meshpay.authority.change.message.MemberStatus;
+import io.meshpay.authority.change.message.Query;
+import io.meshpay.authority.change.opening.Report;
 import io.meshpay.client.flow.SettlementOutcome;
 import io.meshpay.client.session.PaymentResult;
 import io.meshpay.pipeline.request.FrameDestination;
@@ -11,6 +17,8 @@ import io.meshpay.protocol.message.AccountInfoRequest;
 import io.meshpay.protocol.message.AccountInfoResponse;
 import io.meshpay.protocol.message.ChainRequest;
 import io.meshpay.protocol.message.ChainResponse;
+import io.meshpay.protocol.message.ChangeRequest;
+import io.meshpay.protocol.message.ChangeResponse;
 import io.meshpay.protocol.message.ConfirmationRequest;
 import io.meshpay.protocol.message.ConfirmationResponse;
 import io.meshpay.protocol.message.ErrorMessage;
@@ -21,8 +29,11 @@ import io.meshpay.protocol.message.GossipItem;
 import io.meshpay.protocol.message.GossipItem.CertificateItem;
 import io.meshpay.protocol.message.GossipItem.EquivocationProof;
 import io.meshpay.protocol.message.Heartbeat;
+import io.meshpay.protocol.message.LinkRequest;
+import io.meshpay.protocol.message.LinkResponse;
 import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.message.MessageCodec;
+import io.meshpay.protocol.message.RecertifyRequest;
 import io.meshpay.protocol.message.Settlement;
 import io.meshpay.protocol.message.SettlementRequest;
 import io.meshpay.protocol.message.SettlementResponse;
@@ -39,6 +50,10 @@ import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.order.WithdrawalOrder;
+import io.meshpay.protocol.sbe.ChangeResponseDecoder;
+import io.meshpay.protocol.sbe.ErrorDecoder;
+import io.meshpay.protocol.sbe.LinkRequestDecoder;
+import io.meshpay.protocol.sbe.MessageHeaderDecoder;
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.protocol.value.PublicKey;
 import java.util.stream.Collectors;
@@ -76,6 +91,18 @@ public final class SimulatorMessages {
   public static boolean isResponse(byte[] bytes) {
     return FrameRoutingTable.destination(new UnsafeBuffer(bytes), 0, bytes.length)
         == FrameDestination.Undeliverable.RESPONSE;
+  }
+
+  /** Returns whether untrusted bytes may be a link or change message, or the refusal of one. */
+  public static boolean concernsChanges(byte[] bytes) {
+    if (bytes.length < MessageHeaderDecoder.ENCODED_LENGTH) {
+      return false;
+    }
+    int template = new MessageHeaderDecoder().wrap(new UnsafeBuffer(bytes), 0).templateId();
+    if (template == ErrorDecoder.TEMPLATE_ID && decodeOrNull(bytes) instanceof ErrorMessage refusal) {
+      template = refusal.requestTemplateId();
+    }
+    return template >= LinkRequestDecoder.TEMPLATE_ID && template <= ChangeResponseDecoder.TEMPLATE_ID;
   }
 
   /** Decodes a {@linkplain #isResponse response}. */
@@ -156,8 +183,39 @@ public final class SimulatorMessages {
               + shortHex(beat.stateDigest());
       case Gossip gossip ->
           "gossips " + gossip.items().stream().map(SimulatorMessages::describe).toList();
+      case ThawRequest asked -> "order " + describe(asked.order());
+      case RecertifyRequest asked -> "earlier certificate of " + describe(asked.certificate().order());
+      case LinkRequest asked -> "link query from epoch " + asked.epoch();
+      case LinkResponse given -> "is in epoch " + given.epoch() + ", link of " + given.totalBytes() + " bytes";
+      case ChangeRequest asked -> describeChange(asked);
+      case ChangeResponse given -> describeChange(given);
       default -> message.getClass().getSimpleName();
     };
+  }
+
+  private static String describeChange(ChangeRequest request) {
+    try {
+      Query query = Query.parse(request.payload());
+      return query instanceof CommandChunk chunk
+          ? "change: command %d, chunk %d, of ballot %s".formatted(chunk.sequence(), chunk.index(), shortHex(chunk.ballot().digest()))
+          : "change: " + query.getClass().getSimpleName();
+    } catch (InvalidChangeException e) {
+      return "change: malformed";
+    }
+  }
+
+  private static String describeChange(ChangeResponse response) {
+    try {
+      return "change: "
+          + switch (Answer.parse(response.payload())) {
+            case Answer.Refused refused -> refused.reason() + ", " + refused.detail();
+            case Answer.Reported(Report report) -> "reports state " + shortHex(report.state().hash());
+            case MemberStatus status -> status.phase() + " in epoch " + status.epoch();
+            case Answer other -> other.getClass().getSimpleName();
+          };
+    } catch (InvalidChangeException e) {
+      return "change: malformed";
+    }
   }
 
   public static String describe(Settlement receipt) {
@@ -204,6 +262,9 @@ public final class SimulatorMessages {
   }
 
   public static String describe(Order order) {
+    if (order instanceof ThawOrder thaw) {
+      return "%s #%d: thaw of %s (%s)".formatted(shortHex(order.payer()), order.sequenceNumber(), thaw.orders().stream().map(each -> shortHex(each.digest())).toList(), shortHex(order.digest()));
+    }
     return "%s #%d: %d of token %d (%s)"
         .formatted(
             shortHex(order.payer()),
@@ -233,7 +294,7 @@ public final class SimulatorMessages {
     return account.toHex().substring(0, SHORT_DIGITS);
   }
 
-  private static String shortHex(Digest order) {
+  public static String shortHex(Digest order) {
     return order.toHex().substring(0, SHORT_DIGITS);
   }
 }

@@ -24,6 +24,12 @@ public enum Invariant {
   LIVENESS("after the faults stop, every wallet completes its pending operations"),
   FOUND_OUT("every honest authority detects each equivocating payer, and accuses no other"),
   ACCOUNTED("exactly the payments reported as final are executed, each once"),
+  ONE_SUCCESSOR("an epoch has at most one successor"),
+  STOP_IS_FINAL("an authority signs no vote or acknowledgement after it has reported its state"),
+  CERTIFICATE_PAID("every certificate is paid exactly once, in whichever epoch it is shown"),
+  CARRIED_OVER("balances, sequence numbers and withdrawals carry over to the next epoch"),
+  REVOKED("a revoked gateway gets no vote for a new order"),
+  CHANGE_COMPLETES("after the faults stop, every change and every covered thaw completes"),
   NO_EXCEPTION("no external input causes an unexpected exception");
 
   private final String text;

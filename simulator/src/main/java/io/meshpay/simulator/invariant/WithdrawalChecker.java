@@ -2,7 +2,6 @@ package io.meshpay.simulator.invariant;
 
 import static java.util.Objects.requireNonNull;
 
-import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.message.Settlement;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.sbe.Outcome;
@@ -12,10 +11,11 @@ import io.meshpay.simulator.invariant.InvariantChecker.OrderNumber;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
 
 /** Checks the invariants of withdrawals: their receipts, acknowledgements and payouts. */
 public final class WithdrawalChecker {
@@ -23,21 +23,28 @@ public final class WithdrawalChecker {
   private static final class Observed {
     final List<Settlement> receipts = new ArrayList<>();
 
-    /** The first receipt that each honest authority acknowledged, by the authority's index. */
-    final Map<Integer, Settlement> acknowledged = new TreeMap<>();
+    /** The first receipt that each honest authority acknowledged, by epoch and authority. */
+    final Map<EpochChecker, Map<Integer, Settlement>> acknowledged = new LinkedHashMap<>();
 
-    boolean isPaidOut;
+    /** The receipt in the newest opening. */
+    @Nullable Settlement carried;
+
+    /** Whether an opening has superseded a receipt that a quorum had acknowledged. */
+ boolean isContested;
+
+ boolean isPaidOut;
   }
 
-  private final Committee committee;
-  private final IntPredicate isHonest;
+  private final List<EpochChecker> epochs;
   private final Map<OrderNumber, Observed> withdrawals = new HashMap<>();
   private final Map<Digest, Settlement> byDigest = new HashMap<>();
   private boolean areGatewaysReliable = true;
 
-  WithdrawalChecker(Committee committee, IntPredicate isHonest) {
-    this.committee = committee;
-    this.isHonest = isHonest;
+  /**
+   * @param epochs a view of the epochs so far
+   */
+  WithdrawalChecker(List<EpochChecker> epochs) {
+    this.epochs = epochs;
   }
 
   /**
@@ -59,12 +66,19 @@ public final class WithdrawalChecker {
     if (receipts.contains(receipt)) {
       return;
     }
-    if (areGatewaysReliable && !receipts.isEmpty()) {
+    if (areGatewaysReliable && !isRefused(receipt) && !receipts.stream().allMatch(this::isRefused)) {
       throw Invariant.ONE_END.violation(
           "the gateways have issued two receipts: " + both(receipts.getFirst(), receipt));
     }
     receipts.add(receipt);
     byDigest.put(receipt.digest(), receipt);
+  }
+
+  /** Returns whether the receipt's gateway was revoked before an opening included the receipt. */
+  private boolean isRefused(Settlement receipt) {
+    Settlement carried = observed(receipt).carried;
+    return epochs.getLast().committee().isRetired(receipt.gateway())
+        && (carried == null || rank(carried) != rank(receipt));
   }
 
   /** Returns whether a conflicting receipt has been issued for the same withdrawal. */
@@ -80,13 +94,60 @@ public final class WithdrawalChecker {
    * Records that an honest authority acknowledged the {@linkplain #isReceipt receipt} with this
    * digest.
    */
-  void acknowledged(int authority, Digest digest) {
+  void acknowledged(EpochChecker epoch, int authority, Digest digest) {
     Settlement receipt = requireNonNull(byDigest.get(digest));
-    Settlement first = observed(receipt).acknowledged.putIfAbsent(authority, receipt);
+    Settlement first = observed(receipt).acknowledged.computeIfAbsent(epoch, _ -> new TreeMap<>()).putIfAbsent(authority, receipt);
     if (first != null && rank(first) != rank(receipt)) {
       throw Invariant.ONE_ACKNOWLEDGEMENT.violation(
-          "authority-" + (authority + 1) + " has acknowledged " + both(first, receipt));
+          epoch.name(authority) + " has acknowledged " + both(first, receipt));
     }
+    Settlement carried = observed(receipt).carried;
+    if (epoch == epochs.getLast() && carried != null && rank(carried) != rank(receipt)) {
+      throw Invariant.ONE_ACKNOWLEDGEMENT.violation(
+          epoch.name(authority) + " contradicts its opening: " + both(carried, receipt));
+    }
+    if (epoch == epochs.getLast() && observed(receipt).isContested) {
+      throw Invariant.ONE_ACKNOWLEDGEMENT.violation(
+          epoch.name(authority) + " acknowledges a receipt that superseded an acknowledged one: " + SimulatorMessages.describe(receipt));
+    }
+  }
+
+  /** Returns whether a quorum of some epoch can have acknowledged a receipt like this one. */
+  private boolean isFinal(Settlement receipt) {
+    return observed(receipt).acknowledged.entrySet().stream()
+        .anyMatch(
+            epoch ->
+                epoch
+                    .getKey()
+                    .isQuorumWithFaulty(
+                        authority -> {
+                          Settlement given = epoch.getValue().get(authority);
+                          return given != null && rank(given) == rank(receipt);
+                        }));
+  }
+
+  /**
+   * Checks and returns the receipt with which an opening lists an executed withdrawal.
+   *
+   * @param listed null if the opening lists the withdrawal as open
+   */
+  @Nullable Settlement carriedOver(Order order, @Nullable Settlement listed) {
+    if (listed != null && !receipts(order).contains(listed.withRequestId(0))) {
+      throw Invariant.CARRIED_OVER.violation("no gateway has sent that " + SimulatorMessages.describe(listed));
+    }
+    for (Settlement receipt : receipts(order)) {
+      Observed withdrawal = observed(receipt);
+      boolean isKept = isFinal(receipt) || receipt.equals(withdrawal.carried);
+      if (isKept && (listed == null || rank(listed) > rank(receipt))) {
+        throw Invariant.CARRIED_OVER.violation(
+            "an opening has lost that " + SimulatorMessages.describe(receipt));
+      }
+      withdrawal.isContested |= listed != null && isFinal(receipt) && rank(listed) != rank(receipt);
+    }
+    if (listed != null) {
+      observed(listed).carried = listed.withRequestId(0);
+    }
+    return listed;
   }
 
   /** Records that a treasurer paid the recipient based on this receipt. */
@@ -97,16 +158,8 @@ public final class WithdrawalChecker {
           "paid out twice: " + SimulatorMessages.describe(receipt));
     }
     withdrawal.isPaidOut = true;
-    long power = 0;
-    for (int authority = 0; authority < committee.members().size(); authority++) {
-      Settlement acknowledged = withdrawal.acknowledged.get(authority);
-      if (!isHonest.test(authority)
-          || (acknowledged != null && rank(acknowledged) == rank(receipt))) {
-        power += committee.members().get(authority).votingPower();
-      }
-    }
-    if (power < committee.quorum()) {
-      throw Invariant.ONE_PAYOUT.violation(
+    if (!isFinal(receipt)) {
+throw Invariant.ONE_PAYOUT.violation(
           "paid out before a quorum has acknowledged it: " + SimulatorMessages.describe(receipt));
     }
   }
@@ -123,15 +176,16 @@ public final class WithdrawalChecker {
    */
   public Settlement decisive(Order order) {
     Settlement receipt =
-        receipts(order).stream()
-            .min(Comparator.comparingInt(WithdrawalChecker::rank))
+        receipts(order).stream().filter(each -> !isRefused(each)).min(Comparator.comparingInt(WithdrawalChecker::rank))
             .orElseThrow(
                 () ->
                     Invariant.ONE_END.violation(
                         SimulatorMessages.describe(order)
                             + " is still open at the end of the run"));
     boolean isSettled = receipt.outcome() == Outcome.SETTLED;
-    if (areGatewaysReliable && isSettled != observed(receipt).isPaidOut) {
+    // The receipts of a revoked gateway are left to the operator.
+    boolean isRevoked = isSettled && epochs.getLast().committee().isRetired(receipt.gateway());
+    if (areGatewaysReliable && !isRevoked && isSettled != observed(receipt).isPaidOut) {
       throw Invariant.ONE_PAYOUT.violation(
           SimulatorMessages.describe(receipt)
               + (isSettled ? ", but was never" : ", but was")

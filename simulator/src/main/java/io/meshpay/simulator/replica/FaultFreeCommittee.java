@@ -83,7 +83,7 @@ public final class FaultFreeCommittee {
     Authority(int index, SeededRandom seededRandom, LongSupplier epochMicros) throws IOException {
       SimulatedAuthorityStorage storage =
           new SimulatedAuthorityStorage(
-              genesis, index, seededRandom.streamFor("authority-" + (index + 1)));
+              EpochStart.of(genesis), index, seededRandom.streamFor("authority-" + (index + 1)));
       messageBytesMax = MessageLimits.of(committee(), 1).messageBytesMax();
       Signer signer = SignatureMode.QUICK.signer(genesis.members().get(index));
       opened =
@@ -106,7 +106,7 @@ public final class FaultFreeCommittee {
               .receiver(
                   Map.of(
                       AuxiliaryService.HISTORY,
-                      new SimulatedHistoryService(storage, opened.pipeline())));
+                      new SimulatedHistoryService(storage, opened.pipeline(), List.of())));
     }
 
     List<Message.Response> call(byte[] request) {

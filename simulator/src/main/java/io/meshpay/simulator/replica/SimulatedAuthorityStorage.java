@@ -2,7 +2,6 @@ package io.meshpay.simulator.replica;
 
 import io.meshpay.authority.maintenance.PruneGuard;
 import io.meshpay.authority.peer.sync.ReplicationTracker;
-import io.meshpay.protocol.committee.OpeningBalance;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.protocol.value.PublicKey;
@@ -18,13 +17,8 @@ import io.meshpay.state.journal.write.JournalExpectation;
 import io.meshpay.state.journal.write.JournalSettings;
 import io.meshpay.state.journal.write.JournalSync;
 import io.meshpay.state.recovery.StateRebuilder;
-import io.meshpay.state.rules.AccountKeyCheck;
-import io.meshpay.state.rules.Issuers;
-import io.meshpay.state.rules.Ledger;
 import io.meshpay.state.rules.TokenSet;
 import io.meshpay.state.snapshot.SnapshotStore;
-import io.meshpay.state.store.AccountStore;
-import io.meshpay.state.store.HeapAccountStore;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -38,18 +32,12 @@ import org.agrona.concurrent.UnsafeBuffer;
  * from them.
  */
 public final class SimulatedAuthorityStorage {
-  /**
-   * Skips key validation, which would dominate the run time; the simulator generates the keys
-   * itself.
-   */
-  private static final AccountKeyCheck ANY_KEY = (buffer, offset) -> true;
-
-  private final SimulatedGenesis founding;
+  private final EpochStart start;
   private final int authority;
   private final JournalIdentity identity;
   private final TokenSet tokens;
 
-  /** By payer, the lowest sequence number whose certificate was not pruned; absent for 0. */
+  /** By payer, the lowest sequence number whose certificate was not pruned; absent if none was. */
   private final Map<PublicKey, Long> firstKept = new HashMap<>();
 
   private final SplittableRandom salts;
@@ -57,9 +45,9 @@ public final class SimulatedAuthorityStorage {
   private final SimulatedDisk snapshots;
 
   public SimulatedAuthorityStorage(
-      SimulatedGenesis founding, int authority, SplittableRandom random) {
+      EpochStart start, int authority, SplittableRandom random) {
     this(
-        founding,
+        start,
         authority,
         random.split(),
         new SimulatedDisk(random.split()),
@@ -67,36 +55,38 @@ public final class SimulatedAuthorityStorage {
   }
 
   private SimulatedAuthorityStorage(
-      SimulatedGenesis founding,
+      EpochStart start,
       int authority,
       SplittableRandom salts,
       SimulatedDisk journal,
       SimulatedDisk snapshots) {
-    this.founding = founding;
+    this.start = start;
     this.authority = authority;
     this.salts = salts;
     this.journal = journal;
     this.snapshots = snapshots;
     identity =
         new JournalIdentity(
-            founding.committee().epoch(),
-            founding.committee().id(),
-            founding.members().get(authority).publicKey());
+            start.committee().epoch(),
+            start.committee().id(),
+            start.committee().members().get(authority).key());
     tokens =
-        TokenSet.of(founding.committee().tokens().stream().mapToInt(token -> token.id()).toArray());
+        TokenSet.of(start.committee());
   }
 
   public PruneGuard newPruneGuard(ReplicationTracker replicas, LongSupplier nanoClock) {
     return new PruneGuard(
-        founding.committee(), authority, List.of(), replicas, journal, identity, nanoClock);
+        start.committee(), authority, List.of(), replicas, journal, identity, nanoClock);
   }
 
   /** Returns the account's lowest sequence number whose certificate was not pruned. */
-  long firstKeptSequenceNumber(PublicKey account) {
-    return firstKept.getOrDefault(account, 0L);
+  public long firstKeptSequenceNumber(PublicKey account) {
+    return firstKept.getOrDefault(account, start.nextSequenceNumber(account));
   }
 
-  public TokenSet tokens() {
+  EpochStart start() { return start; }
+
+ public TokenSet tokens() {
     return tokens;
   }
 
@@ -107,7 +97,7 @@ public final class SimulatedAuthorityStorage {
   /** Returns an independent copy of both directories. */
   public SimulatedAuthorityStorage copy(SplittableRandom random) {
     return new SimulatedAuthorityStorage(
-        founding,
+        start,
         authority,
         random.split(),
         journal.copy(random.split()),
@@ -156,24 +146,9 @@ public final class SimulatedAuthorityStorage {
             journal,
             identity,
             new SnapshotStore(snapshots, identity),
-            this::ledger,
-            () -> this::fund)
-        .rebuildAt(position, this::emptyStore, new SilentProgress());
-  }
-
-  private AccountStore emptyStore() {
-    return new HeapAccountStore(founding.entriesMax());
-  }
-
-  private Ledger ledger(AccountStore store) {
-    return new Ledger(store, tokens, Issuers.of(founding.committee().issuers()), ANY_KEY);
-  }
-
-  private void fund(AccountStore store) {
-    Ledger ledger = ledger(store);
-    for (OpeningBalance balance : founding.genesis().balances()) {
-      ledger.credit(bytes(balance.account()), 0, balance.token(), balance.amount());
-    }
+            store -> start.ledger(store, salts::nextLong),
+            () -> start.funding()::accept)
+        .rebuildAt(position, start::emptyStore, new SilentProgress());
   }
 
   public static UnsafeBuffer bytes(PublicKey account) {
@@ -218,7 +193,7 @@ public final class SimulatedAuthorityStorage {
   private void notePruned(JournalRecord record) {
     if (record.kind() == ChangeKind.EXECUTION) {
       Order order = Order.read(record.orderKind(), record.order(), 0);
-      firstKept.put(order.payer(), order.sequenceNumber() + 1);
+      firstKept.merge(order.payer(), order.sequenceNumber() + 1, Math::max);
     }
   }
 

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -35,13 +36,19 @@ public record SimulatedGenesis(
   /** The account from which the {@code AccountSpammer} pays. */
   public static final SigningKey SPAMMER = keys('s', 1).getFirst();
 
-  private static final SigningKey SECOND_GATEWAY = keys('g', 1).getFirst();
+  /** The account that two devices share. */
+  public static final SigningKey SHARED_ACCOUNT = key('x', 0);
+
+  /** The most gateways that a committee has, including those that changes add. */
+  public static final int GATEWAYS_MAX = 4;
+
+  private static final List<SigningKey> LATER_GATEWAYS = keys('g', GATEWAYS_MAX - 1);
 
   private record Size(int authorities, int wallets, boolean isCrowded) {}
 
   private static final Map<Size, SimulatedGenesis> CACHE = new ConcurrentHashMap<>();
   private static final int CROWDED_FREE_ENTRIES = 2;
-  private static final int UNUSED_PORT = 1;
+  
 
   public SimulatedGenesis {
     members = List.copyOf(members);
@@ -59,6 +66,16 @@ public record SimulatedGenesis(
   public SimulatedGenesis crowded() {
     return CACHE.computeIfAbsent(
         new Size(members.size(), wallets.size(), true), SimulatedGenesis::create);
+  }
+
+  /** Returns this setup with a committee that allows unfreezing from the start. */
+  public SimulatedGenesis withEpochs() {
+    return new SimulatedGenesis(members, wallets, doubleSpender, committee.withEpochs(), genesis);
+  }
+
+  /** Returns whether an account's owner may sign several orders with one sequence number. */
+  public boolean mayEquivocate(PublicKey account) {
+    return account.equals(doubleSpender.publicKey()) || account.equals(SHARED_ACCOUNT.publicKey());
   }
 
   /** Returns the capacity of each authority's account map. */
@@ -80,7 +97,7 @@ public record SimulatedGenesis(
     SigningKey doubleSpender = keys('t', 1).getFirst();
     List<OpeningBalance> balances = new ArrayList<>();
     for (SigningKey wallet :
-        Stream.concat(wallets.stream().skip(1), Stream.of(doubleSpender, SPAMMER)).toList()) {
+        Stream.concat(wallets.stream().skip(1), Stream.of(doubleSpender, SPAMMER, SHARED_ACCOUNT)).toList()) {
       for (Token token : tokens) {
         balances.add(new OpeningBalance(wallet.publicKey(), token.id(), FUNDS));
       }
@@ -99,35 +116,41 @@ public record SimulatedGenesis(
           new AuthorityMember(
               "authority-" + (members.size() + 1),
               key.publicKey(),
-              new Endpoint("127.0.0.1", UNUSED_PORT),
+              endpoint(members.size()),
               1));
     }
     Genesis genesis = new Genesis(balances);
     List<GatewayMember> gateways =
         List.of(
             new GatewayMember("gateway-1", wallets.getFirst().publicKey()),
-            new GatewayMember("gateway-2", SECOND_GATEWAY.publicKey()));
+            new GatewayMember("gateway-2", LATER_GATEWAYS.getFirst().publicKey()));
     Committee committee = new Committee(1, genesis.digest(), members, gateways, tokens);
     return new SimulatedGenesis(keys, wallets, doubleSpender, committee, genesis);
   }
 
+  /** Returns the address of a simulated machine. No socket is opened. */
+  public static Endpoint endpoint(int machine) {
+    return new Endpoint("127.0.0.1", machine + 1);
+  }
+
   private static List<SigningKey> keys(char kind, int count) {
-    List<SigningKey> keys = new ArrayList<>();
-    for (int i = 0; i < count; i++) {
-      byte[] seed = new byte[SigningKey.SEED_BYTES];
-      seed[0] = (byte) kind;
-      seed[1] = (byte) i;
-      seed[2] = (byte) (i >> Byte.SIZE);
-      keys.add(SigningKey.fromSeed(seed));
-    }
-    return keys;
+    return IntStream.range(0, count).mapToObj(i -> key(kind, i)).toList();
+  }
+
+  /** Derives a key from a letter for its purpose and a number. */
+  public static SigningKey key(char kind, int number) {
+    byte[] seed = new byte[SigningKey.SEED_BYTES];
+    seed[0] = (byte) kind;
+    seed[1] = (byte) number;
+    seed[2] = (byte) (number >> Byte.SIZE);
+    return SigningKey.fromSeed(seed);
   }
 
   /**
-   * Returns the key of the committee's first or second gateway. Only the first also has a wallet.
+   * Returns the key of a gateway. Only the first also has a wallet.
    */
   public SigningKey gatewayKey(int index) {
-    return index == 0 ? wallets.getFirst() : SECOND_GATEWAY;
+    return index == 0 ? wallets.getFirst() : LATER_GATEWAYS.get(index - 1);
   }
 
   /** Returns the index of the wallet that owns the account, or -1. */

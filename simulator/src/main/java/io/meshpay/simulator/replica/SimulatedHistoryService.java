@@ -3,21 +3,17 @@ package io.meshpay.simulator.replica;
 import io.meshpay.authority.history.ExecutionPager;
 import io.meshpay.pipeline.Pipeline;
 import io.meshpay.pipeline.admission.MessageHandler;
-import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.message.ErrorMessage;
 import io.meshpay.protocol.message.ExecutionsRequest;
+import io.meshpay.protocol.message.HistoryRequest;
 import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.message.Settlement;
 import io.meshpay.protocol.message.SettlementRequest;
 import io.meshpay.protocol.message.SettlementResponse;
 import io.meshpay.protocol.message.SyncRequest;
-import io.meshpay.protocol.message.SyncResponse;
-import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.transport.Link;
 import io.meshpay.simulator.engine.SimulatorMessages;
-import io.meshpay.state.journal.format.ChangeKind;
-import io.meshpay.state.journal.read.JournalReader;
 import io.meshpay.state.journal.read.SegmentsMissingException;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -38,8 +34,13 @@ public final class SimulatedHistoryService implements MessageHandler {
   private final SimulatedAuthorityStorage storage;
   private final ExecutionPager lists;
   private final Pipeline pipeline;
+ private final List<JournalHistory.Era> earlierEpochs;
 
-  public SimulatedHistoryService(SimulatedAuthorityStorage storage, Pipeline pipeline) {
+  /**
+   * @param earlierEpochs what the machine has of the epochs before this one
+   */
+  public SimulatedHistoryService(SimulatedAuthorityStorage storage, Pipeline pipeline, List<JournalHistory.Era> earlierEpochs) {
+ this.earlierEpochs = earlierEpochs;
     this.storage = storage;
     this.pipeline = pipeline;
     lists = new ExecutionPager(storage::openReader);
@@ -55,7 +56,8 @@ public final class SimulatedHistoryService implements MessageHandler {
       switch (request) {
         case ExecutionsRequest asked ->
             send(link, lists.find(asked, pipeline.durablePosition(), PAGE_BYTES));
-        case SyncRequest asked -> serveCertificates(link, asked);
+        case SyncRequest asked -> send(link, history().answer(asked));
+ case HistoryRequest asked -> send(link, history().answer(asked));
         case SettlementRequest asked -> serveReceipt(link, asked);
         default -> link.completed(1); // Simulated nodes use no other request types.
       }
@@ -79,34 +81,10 @@ public final class SimulatedHistoryService implements MessageHandler {
     link.completed(1);
   }
 
-  private void serveCertificates(Link link, SyncRequest asked) throws IOException {
-    long firstKept = storage.firstKeptSequenceNumber(asked.account());
-    if (asked.firstSequenceNumber() < firstKept) {
-      refuse(link, asked, ErrorCode.HISTORY_UNAVAILABLE, firstKept);
-      return;
-    }
-    List<Certificate> found = new ArrayList<>();
-    long[] next = {firstKept};
-    try (JournalReader reader = storage.openReader()) {
-      reader.forEach(
-          reader.firstPosition(),
-          pipeline.durablePosition(),
-          record -> {
-            if (record.kind() != ChangeKind.EXECUTION) {
-              return;
-            }
-            Order order = Order.read(record.orderKind(), record.order(), 0);
-            if (order.payer().equals(asked.account())) {
-              next[0] = order.sequenceNumber() + 1;
-              if (order.sequenceNumber() >= asked.firstSequenceNumber() && found.isEmpty()) {
-                byte[] certificate = new byte[record.certificate().capacity()];
-                record.certificate().getBytes(0, certificate);
-                found.add(SimulatorMessages.certificate(certificate));
-              }
-            }
-          });
-    }
-    send(link, new SyncResponse(asked.requestId(), asked.account(), next[0], found));
+  private JournalHistory history() {
+    List<JournalHistory.Era> eras = new ArrayList<>(earlierEpochs);
+    eras.add(new JournalHistory.Era(storage.start(), storage, pipeline.durablePosition()));
+    return new JournalHistory(eras);
   }
 
   /** The result of a receipt lookup, with the journal position at which it was read. */
@@ -120,7 +98,7 @@ public final class SimulatedHistoryService implements MessageHandler {
                     ledger.withdrawals().receipt(asked.account(), asked.sequenceNumber()),
                     ledger.journalPosition()),
             found -> {
-              if (found.journalPosition() > pipeline.durablePosition()) {
+              if (found.journalPosition() > pipeline.durablePosition() || pipeline.isStopped()) {
                 refuse(link, asked, ErrorCode.NOT_VOTING, 0);
               } else if (found.receipt() == null) {
                 refuse(link, asked, ErrorCode.NOT_ENDED, 0);

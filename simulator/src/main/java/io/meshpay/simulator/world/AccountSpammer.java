@@ -1,9 +1,7 @@
 package io.meshpay.simulator.world;
 
 import io.meshpay.protocol.certificate.Certificate;
-import io.meshpay.protocol.certificate.CertificateCheck;
 import io.meshpay.protocol.certificate.SignedLeaf;
-import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.message.ConfirmationRequest;
@@ -12,14 +10,11 @@ import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.message.TransferRequest;
 import io.meshpay.protocol.message.TransferResponse;
 import io.meshpay.protocol.order.TransferOrder;
-import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.simulator.engine.SimulatorMessages;
 import io.meshpay.simulator.invariant.Invariant;
 import io.meshpay.simulator.replica.SimulatedGenesis;
 import io.meshpay.simulator.world.SimulatedNetwork.Node;
-import java.util.Map;
 import java.util.SplittableRandom;
-import java.util.TreeMap;
 import java.util.UUID;
 
 /**
@@ -30,8 +25,7 @@ import java.util.UUID;
 final class AccountSpammer implements Node {
   private final SimulatedWorld world;
   private final SplittableRandom random;
-  private final CertificateCheck check;
-  private final Map<Integer, SignedLeaf> votes = new TreeMap<>();
+  private final VoteCollector votes;
   private TransferOrder order;
   private boolean isCrediting;
   private boolean hasFinished;
@@ -39,9 +33,8 @@ final class AccountSpammer implements Node {
   AccountSpammer(SimulatedWorld world, SplittableRandom random) {
     this.world = world;
     this.random = random;
-    check =
-        new CertificateCheck(world.genesis().committee(), world.scenario().signatures().verifier());
-    order = sign(SimulatedGenesis.SPAMMER, 0);
+    votes = new VoteCollector(world);
+order = sign(SimulatedGenesis.SPAMMER, 0);
   }
 
   @Override
@@ -51,17 +44,16 @@ final class AccountSpammer implements Node {
 
   @Override
   public int id() {
-    return world.nodes() - 1;
+    return world.topology().attackerId();
   }
 
   private TransferOrder sign(SigningKey payer, long sequenceNumber) {
-    byte[] fresh = new byte[PublicKey.BYTES];
-    random.nextBytes(fresh);
+    
     return TransferOrder.sign(
         world.scenario().signatures().signer(payer),
         world.genesis().committee().signingContext(),
         new UUID(random.nextLong(), random.nextLong()),
-        PublicKey.of(fresh),
+        world.keys().fresh().publicKey(),
         1,
         1,
         sequenceNumber,
@@ -71,7 +63,7 @@ final class AccountSpammer implements Node {
   /** Requests the votes that the current order is still missing. */
   void requestVotes() {
     if (!hasFinished && world.isInFaultPhase()) {
-      send(new TransferRequest(requestId(), world.genesis().committee().epoch(), order));
+      send(new TransferRequest(requestId(), world.epoch().committee().epoch(), order));
     }
   }
 
@@ -82,9 +74,9 @@ final class AccountSpammer implements Node {
   private void send(Message request) {
     byte[] message = SimulatorMessages.encode(request);
     world.checker().onRequest(message);
-    for (int authority = 0; authority < world.authorities().size(); authority++) {
-      if (!votes.containsKey(authority)) {
-        world.network().send(this, world.host(authority), message);
+    for (int authority = 0; authority < world.epoch().members().size(); authority++) {
+      if (!votes.hasVote(order, authority)) {
+        world.sendToMember(this, authority, message);
       }
     }
   }
@@ -95,11 +87,8 @@ final class AccountSpammer implements Node {
       return;
     }
     switch (SimulatorMessages.response(message)) {
-      case TransferResponse vote
-          when vote.orderDigest().equals(order.digest())
-              && check.checkVote(order.digest(), vote.vote()).isValid() ->
-          count(vote.vote());
-      case ErrorMessage refusal
+      case TransferResponse vote when vote.orderDigest().equals(order.digest()) -> count(vote.vote());
+case ErrorMessage refusal
           when refusal.code() == ErrorCode.ACCOUNTS_FULL && refusal.requestId() == requestId() ->
           onFull(from);
       default -> {}
@@ -107,12 +96,10 @@ final class AccountSpammer implements Node {
   }
 
   private void count(SignedLeaf vote) {
-    Committee committee = world.genesis().committee();
-    votes.put(vote.authority(), vote);
-    if (votes.size() == committee.quorum()) {
-      Certificate certificate = Certificate.of(committee, order, votes.values(), 0);
-      votes.clear();
-      send(new ConfirmationRequest(0, certificate));
+    Certificate certificate = votes.add(order, vote);
+ if (certificate != null) {
+ votes.clear();
+send(new ConfirmationRequest(0, certificate));
       hasFinished = isCrediting;
       order = sign(SimulatedGenesis.SPAMMER, order.sequenceNumber() + 1);
       requestVotes();
@@ -125,7 +112,7 @@ final class AccountSpammer implements Node {
       votes.clear();
       order = sign(world.genesis().gatewayKey(1), 0);
       requestVotes();
-    } else if (world.checker().isHonest(authority.id())) {
+    } else if (world.epochs().stream().allMatch(epoch -> epoch.isHonest(authority))) {
       throw Invariant.RESERVED_CAPACITY.violation(
           authority.name() + " has no capacity for a gateway's credit");
     }

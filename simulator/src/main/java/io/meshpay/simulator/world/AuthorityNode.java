@@ -2,6 +2,9 @@ package io.meshpay.simulator.world;
 
 import static java.util.Objects.requireNonNull;
 
+import io.meshpay.authority.change.member.ChangeLedger;
+import io.meshpay.authority.change.member.PipelineLedger;
+import io.meshpay.authority.change.message.MemberHealth;
 import io.meshpay.authority.peer.PeerMessageHandler;
 import io.meshpay.pipeline.AuthorityIdentity;
 import io.meshpay.pipeline.FailureListeners;
@@ -11,13 +14,14 @@ import io.meshpay.pipeline.driver.SteppingDriver;
 import io.meshpay.pipeline.request.AuxiliaryService;
 import io.meshpay.pipeline.request.SlotQueue;
 import io.meshpay.protocol.crypto.Signer;
+import io.meshpay.protocol.crypto.SigningKey;
+import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.message.MessageLimits;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.transport.FrameReceiver;
 import io.meshpay.protocol.transport.Link;
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.protocol.value.PublicKey;
-import io.meshpay.simulator.engine.EventScheduler;
 import io.meshpay.simulator.engine.SeededRandom;
 import io.meshpay.simulator.engine.SimulatorMessages;
 import io.meshpay.simulator.invariant.Invariant;
@@ -34,22 +38,22 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
-import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A simulated authority: the production pipeline, journal and recovery code on a simulated disk.
- * Stages run as separate events, so a crash can occur between any two of them.
+ * The authority of one epoch on one machine: the production pipeline, journal and recovery code on
+ * a simulated disk. Stages run as separate events, so a crash can occur between any two of them.
  */
-final class AuthorityNode implements Node {
+final class AuthorityNode {
   private static final int SLOTS = 8;
   private static final int BATCH_SLOTS_MAX = 4;
   private static final int LEAVES_MAX = 2;
   private static final int RESPONSES_PER_DURABILITY_CHECK = 200;
   private static final long TURN_MICROS = 5;
   private static final long TURN_MICROS_MAX = 500;
-  private static final long RESTART_MICROS = TimeUnit.MILLISECONDS.toMicros(10);
+  
 
   /** The in-memory state of one run of the authority process, from start to crash. */
   private static final class Incarnation {
@@ -60,8 +64,7 @@ final class AuthorityNode implements Node {
     final SimulatedPeerServices peers;
     final CheckedHistoryQueue history;
 
-    Incarnation(
-        Pipeline pipeline,
+    Incarnation(long epoch, Pipeline pipeline,
         SteppingDriver driver,
         Ledger ledger,
         CheckedHistoryQueue history,
@@ -79,16 +82,17 @@ final class AuthorityNode implements Node {
                   AuxiliaryService.CHAINS,
                   peers.chainMessages(),
                   AuxiliaryService.PEERS,
-                  new PeerMessageHandler(
-                      peers.inbox()::offerHeartbeat, peers.inbox()::offerGossip)));
+                  new PeerMessageHandler(epoch, peers.inbox()::offerHeartbeat, peers.inbox()::offerGossip)));
     }
   }
 
   private final SimulatedWorld world;
+  private final AuthorityHost host;
+  private final SimulatedEpoch epoch;
   private final int index;
   private final SplittableRandom random;
   private final Signer signer;
-  private final EventScheduler.Clock clock;
+  
   private final SimulatedAuthorityStorage storage;
   private final Map<Node, Link> links = new HashMap<>();
   private final List<Boolean> isTurnPlanned = new ArrayList<>();
@@ -98,7 +102,9 @@ final class AuthorityNode implements Node {
   /** Whether the disk has failed, after which the authority serves only reads. */
   private boolean hasDiskFailed;
 
-  private boolean isRetired;
+ private boolean hasCompleteHistory;
+
+  
 
   /** The contents of its {@code peers} file. */
   private SimulatedPeerServices.SavedProgress saved = SimulatedPeerServices.SavedProgress.NONE;
@@ -109,40 +115,44 @@ final class AuthorityNode implements Node {
    */
   private long partitionedSinceMicros;
 
-  /** The factor by which this disk is slower than normal. */
-  private int diskSlowdown = 1;
-
-  AuthorityNode(SimulatedWorld world, int index) {
+  AuthorityNode(SimulatedWorld world, AuthorityHost host, SimulatedEpoch epoch, SigningKey key, SplittableRandom random) {
     this.world = world;
-    this.index = index;
-    random = world.seededRandom().streamFor(name());
-    signer = world.scenario().signatures().signer(world.genesis().members().get(index));
-    clock = world.scheduler().new Clock();
-    storage = new SimulatedAuthorityStorage(world.genesis(), index, random);
-    messageBytesMax = MessageLimits.of(world.genesis().committee()).messageBytesMax();
+    this.host = host;
+    this.epoch = epoch;
+    this.random = random;
+    index = epoch.indexOf(host);
+    signer = world.scenario().signatures().signer(key);
+    storage = new SimulatedAuthorityStorage(epoch.start(), index, random);
+    messageBytesMax = MessageLimits.of(epoch.committee()).messageBytesMax();
   }
 
-  @Override
-  public String name() {
-    return "authority-" + (index + 1);
+  String name() {
+    return host.name();
   }
 
-  @Override
-  public int id() {
+  /** Returns the index in the committee of this epoch. */
+  int index() {
     return index;
   }
 
-  EventScheduler.Clock clock() {
-    return clock;
+  AuthorityHost host() {
+    return host;
+  }
+
+  SimulatedEpoch epoch() {
+    return epoch;
+  }
+
+  @Nullable ByzantineAuthority byzantine() {
+    return epoch.byzantine(index);
   }
 
   SimulatedAuthorityStorage storage() {
     return storage;
   }
 
-  /** Returns whether the authority is running and can vote. */
-  boolean isUp() {
-    return incarnation != null && !hasDiskFailed;
+  boolean hasDiskFailed() {
+    return hasDiskFailed;
   }
 
   boolean isRunning() {
@@ -168,47 +178,31 @@ final class AuthorityNode implements Node {
   void connected(AuthorityNode other) {
     Incarnation current = incarnation;
     if (current != null) {
-      current.peers.connected(other.id());
+      current.peers.connected(other.index);
     }
+  }
+
+  /** Returns whether the authority has finished starting. */
+  boolean isReady() {
+    return incarnation != null && !hasDiskFailed && incarnation.peers.isDecided();
   }
 
   /**
-   * Returns whether the authority has finished starting. A retired authority counts as ready,
-   * because it will never start.
+   * Recovers from disk and starts.
+   *
+   * @param isStopped whether a change has ended this epoch's voting
    */
-  boolean isReady() {
-    return isRetired || (incarnation != null && !hasDiskFailed && incarnation.peers.isDecided());
-  }
-
-  /** Stops the authority permanently. */
-  void retire() {
-    isRetired = true;
-    incarnation = null;
-  }
-
-  /** Multiplies the duration of every later fsync by {@code times}. */
-  void slowDisk(int times) {
-    diskSlowdown = times;
-  }
-
-  /** Recovers from disk and starts. If that fails, schedules another attempt. */
-  void start() {
-    if (incarnation != null || isRetired) {
-      return;
+  void start(boolean isStopped) throws IOException {
+    Incarnation launched = open();
+    if (isStopped) {
+      var _ = launched.pipeline.stopEpoch(() -> {});
     }
-    try {
-      Incarnation launched = open();
-      incarnation = launched;
-      hasDiskFailed = false;
-      links.clear();
-      trace("starts at position " + launched.ledger.journalPosition());
-      world.checker().checkAfterRestart(index, launched.ledger, new AccountView(storage.tokens()));
-      world.reachable(this);
-      launched.peers.start(saved);
-    } catch (IOException e) {
-      trace("cannot start: " + e.getMessage());
-      stop(true);
-    }
+    incarnation = launched;
+    hasDiskFailed = false;
+    links.clear();
+    trace("starts epoch " + epoch.committee().epoch() + " at position " + launched.ledger.journalPosition());
+    epoch.checker().checkAfterRestart(index, launched.ledger, new AccountView(storage.tokens()));
+    launched.peers.start(saved);
   }
 
   private Incarnation open() throws IOException {
@@ -217,11 +211,11 @@ final class AuthorityNode implements Node {
     SteppedPipeline opened =
         SteppedPipeline.open(
             storage,
-            new AuthorityIdentity(world.genesis().committee(), index, signer),
+            new AuthorityIdentity(epoch.committee(), index, signer),
             world.scenario().signatures().verifier(),
             new PipelineLimits(
                 slots, messageBytesMax, BATCH_SLOTS_MAX, LEAVES_MAX, random.nextBoolean(), 0),
-            clock::epochMicros,
+            host.clock()::epochMicros,
             new FailureListeners(broken -> onDiskFailure(), failure -> {}));
     Pipeline pipeline = opened.pipeline();
     SteppingDriver driver = opened.driver();
@@ -235,11 +229,11 @@ final class AuthorityNode implements Node {
         new CheckedHistoryQueue(
             world,
             name(),
-            new SimulatedHistoryService(storage, pipeline),
+            new SimulatedHistoryService(storage, pipeline, host.historyBefore(epoch)),
             peers.inbox()::memberOf,
             () -> isCurrentIncarnation(peers),
             this::planTurn);
-    return new Incarnation(pipeline, driver, opened.ledger(), history, peers);
+    return new Incarnation(epoch.committee().epoch(), pipeline, driver, opened.ledger(), history, peers);
   }
 
   /** Returns whether {@code peers} belongs to the currently running process. */
@@ -255,62 +249,65 @@ final class AuthorityNode implements Node {
     world
         .scheduler()
         .after(
-            SeededRandom.logUniform(RESTART_MICROS, world.pauseMicrosMax(), random),
+            host.restartMicros(),
             () -> {
-              if (incarnation == broken) {
-                stop(random.nextBoolean());
+              if (incarnation == broken && broken != null) {
+                host.stop(random.nextBoolean());
               }
             });
   }
 
-  /**
-   * Crashes immediately and restarts after a random delay.
-   *
-   * @param isPowerLoss whether the machine also loses power
-   */
-  void stop(boolean isPowerLoss) {
-    trace(isPowerLoss ? "loses power" : "is killed");
+  /** Loses what a killed process or, in a power loss, the machine had not made durable. */
+  void crash(boolean isPowerLoss) {
     if (incarnation != null && !hasDiskFailed && random.nextBoolean()) {
       saved = incarnation.peers.progress();
     }
-    incarnation = null;
     if (isPowerLoss) {
       storage.crash();
     } else {
       storage.kill();
     }
-    world
-        .scheduler()
-        .after(
-            SeededRandom.logUniform(RESTART_MICROS, world.pauseMicrosMax(), random), this::start);
   }
 
-  /**
-   * Takes a backup now and restores it later, an operator error that the manual forbids. The
-   * authority counts as faulty from now on, because it may vote twice for one sequence number.
-   */
-  void restoreLater(long micros) {
-    SimulatedAuthorityStorage backup = storage.copy(random);
-    world.checker().markFaulty(index);
-    world
-        .scheduler()
-        .after(
-            micros,
-            () -> {
-              trace("is restored from an old backup");
-              storage.restore(backup);
-              saved = SimulatedPeerServices.SavedProgress.NONE;
-              incarnation = null;
-              start();
-            });
+  /** Gives the change protocol access to the running pipeline. */
+  ChangeLedger changeLedger(Consumer<Runnable> thread) {
+    return new PipelineLedger(requireNonNull(incarnation).pipeline, thread);
+  }
+
+  MemberHealth health() {
+    Incarnation current = incarnation;
+    return current == null ? new MemberHealth(false, false, false, 0) : current.peers.health();
+  }
+
+  /** Keeps the data of an ended epoch for history requests, if it is complete. */
+  void archive(boolean isHistoryComplete) {
+    hasCompleteHistory = isHistoryComplete;
+    // The disk faults of an epoch end with it.
+    storage.kill();
+  }
+
+  boolean hasCompleteHistory() {
+    return hasCompleteHistory;
+  }
+
+  /** Discards everything in memory. */
+  void halt() {
+    incarnation = null;
+  }
+
+  /** Replaces the data of a halted authority with a backup. */
+  void restore(SimulatedAuthorityStorage backup) {
+    storage.restore(backup);
+    saved = SimulatedPeerServices.SavedProgress.NONE;
   }
 
   private Link newLink(Node to) {
     return new SimulatedResponseLink(
-        world,
-        this,
-        to,
         messageBytesMax,
+        response -> {
+          epoch.checker().onResponse(index, response);
+          world.network().send(host, to, response);
+        },
         () -> {
           if (SeededRandom.oneIn(RESPONSES_PER_DURABILITY_CHECK, random)) {
             checkDurability();
@@ -326,7 +323,7 @@ final class AuthorityNode implements Node {
     left.crash();
     try {
       Ledger ledger = left.rebuild(left.openJournal(messageBytesMax).position()).ledger();
-      world.checker().checkDurable(index, ledger, new AccountView(left.tokens()));
+      epoch.checker().checkDurable(index, ledger, new AccountView(left.tokens()));
     } catch (IOException e) {
       throw Invariant.DURABLE_VOTE.violation(name() + " could not restart: " + e, e);
     }
@@ -360,12 +357,12 @@ final class AuthorityNode implements Node {
     }
   }
 
-  @Override
-  public void receive(Node from, byte[] message) {
+  void receive(Node from, byte[] message) {
     Incarnation current = incarnation;
     if (current != null) {
-      if (from.id() < world.authorities().size() && SimulatorMessages.isResponse(message)) {
-        current.peers.inbox().offerAnswer(from.id(), SimulatorMessages.response(message));
+      int member = epoch.indexOf(from);
+      if (member >= 0 && SimulatorMessages.isResponse(message)) {
+        current.peers.inbox().offerAnswer(member, SimulatorMessages.response(message));
       } else {
         Link link = links.computeIfAbsent(from, this::newLink);
         current.receiver.onFrame(link, new UnsafeBuffer(message), 0, message.length);
@@ -378,9 +375,9 @@ final class AuthorityNode implements Node {
   /** Makes another member flood the peer inbox for {@code beats} heartbeat intervals. */
   void floodInbox(Node member, int beats) {
     Link link = links.get(member);
-    if (incarnation != null && link != null) {
+    if (incarnation != null && link != null && epoch.indexOf(member) >= 0) {
       trace("is flooded by " + member.name());
-      incarnation.peers.inbox().flood(member.id(), link, beats);
+      incarnation.peers.inbox().flood(epoch.indexOf(member), link, beats);
     }
   }
 
@@ -418,25 +415,22 @@ final class AuthorityNode implements Node {
     if (current.driver.hasWork(group) && !isTurnPlanned.get(group)) {
       isTurnPlanned.set(group, true);
       long slowest =
-          group == current.driver.groups() - 1 ? TURN_MICROS_MAX * diskSlowdown : TURN_MICROS_MAX;
+          group == current.driver.groups() - 1 ? TURN_MICROS_MAX * host.diskSlowdown() : TURN_MICROS_MAX;
       world
           .scheduler()
           .after(SeededRandom.logUniform(TURN_MICROS, slowest, random), () -> turn(current, group));
     }
   }
 
-  /** Clears all disk faults: slowness, write errors and the space limit. */
-  void repairDisk() {
-    slowDisk(1);
+  /** Clears write errors and the space limit, and returns false if the disk has already failed. */
+  boolean repairDisk() {
     storage.journalDisk().failAfter(Long.MAX_VALUE);
     freeDiskSpace();
     try {
       var _ = storage.journalDisk().list();
+      return true;
     } catch (IOException e) {
-      // The disk failed outside the pipeline, which would notice only at its next write.
-      if (isUp()) {
-        stop(true);
-      }
+      return false;
     }
   }
 
@@ -493,5 +487,18 @@ final class AuthorityNode implements Node {
 
   private void trace(String what) {
     world.trace().log(name(), what);
+  }
+
+  /** Processes one request immediately, bypassing the network, and returns the response. */
+  Message.Response call(Message request) {
+    Incarnation current = requireNonNull(incarnation, "the authority is not running");
+    current.driver.run(); // A busy authority could otherwise refuse the request.
+    List<byte[]> responses = new ArrayList<>();
+    byte[] bytes = SimulatorMessages.encode(request);
+    Link link = new SimulatedResponseLink(messageBytesMax, responses::add, () -> {});
+    current.receiver.onFrame(link, new UnsafeBuffer(bytes), 0, bytes.length);
+    current.driver.run();
+    epoch.checker().onResponse(index, responses.getFirst());
+    return SimulatorMessages.response(responses.getFirst());
   }
 }

@@ -2,6 +2,7 @@ package io.meshpay.simulator.world;
 
 import io.meshpay.protocol.certificate.LeafHash;
 import io.meshpay.protocol.certificate.SignedLeaf;
+import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.Domain;
 import io.meshpay.protocol.crypto.Signer;
 import io.meshpay.protocol.error.ErrorCode;
@@ -14,6 +15,8 @@ import io.meshpay.protocol.message.ChainRequest;
 import io.meshpay.protocol.message.ChainResponse;
 import io.meshpay.protocol.message.ConfirmationRequest;
 import io.meshpay.protocol.message.ConfirmationResponse;
+import io.meshpay.protocol.message.ConflictRequest;
+import io.meshpay.protocol.message.ConflictResponse;
 import io.meshpay.protocol.message.ErrorMessage;
 import io.meshpay.protocol.message.ExecutionsRequest;
 import io.meshpay.protocol.message.ExecutionsResponse;
@@ -23,14 +26,19 @@ import io.meshpay.protocol.message.GossipItem.EquivocationProof;
 import io.meshpay.protocol.message.Heartbeat;
 import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.message.MessageCodec;
+import io.meshpay.protocol.message.RecertifyRequest;
 import io.meshpay.protocol.message.Settlement;
 import io.meshpay.protocol.message.SyncRequest;
 import io.meshpay.protocol.message.SyncResponse;
+import io.meshpay.protocol.message.ThawReceiptRequest;
+import io.meshpay.protocol.message.ThawRequest;
 import io.meshpay.protocol.message.TransferRequest;
 import io.meshpay.protocol.message.TransferResponse;
 import io.meshpay.protocol.message.WithdrawalRequest;
 import io.meshpay.protocol.message.WithdrawalResponse;
+import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.order.TransferOrder;
+import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.protocol.value.Signature;
@@ -49,7 +57,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * A simulated Byzantine authority. It holds a valid committee key and deviates from the protocol in
  * randomly chosen ways.
  */
-final class ByzantineAuthority implements Node {
+final class ByzantineAuthority {
   /** How the authority reacts to a request. */
   enum Behaviour {
     SILENCE,
@@ -81,18 +89,24 @@ final class ByzantineAuthority implements Node {
   private static final int FLOOD_MESSAGES = 30;
 
   private final SimulatedWorld world;
+  private final AuthorityHost host;
+  private final Committee committee;
   private final int index;
   private final SplittableRandom random;
   private final Signer signer;
   private final Behaviour[] behaviours;
   private final List<byte[]> sentResponses = new ArrayList<>();
   private final List<TransferOrder> orders = new ArrayList<>();
+ private final ByzantineChangeMember changes;
 
-  ByzantineAuthority(SimulatedWorld world, int index, SplittableRandom random) {
-    this.world = world;
-    this.index = index;
+  ByzantineAuthority(SimulatedWorld world, SimulatedEpoch epoch, AuthorityHost host, SplittableRandom random) {
+ this.world = world;
+ this.host = host;
+ committee = epoch.committee();
+ index = epoch.indexOf(host);
     this.random = random;
-    signer = world.scenario().signatures().signer(world.genesis().members().get(index));
+    signer = world.signerOf(committee.members().get(index).key());
+ changes = new ByzantineChangeMember(committee, signer, orders, random.split());
     Behaviour[] all = Behaviour.values();
     behaviours =
         random
@@ -101,18 +115,33 @@ final class ByzantineAuthority implements Node {
             .toArray(Behaviour[]::new);
   }
 
-  @Override
-  public String name() {
-    return "liar-" + (index + 1);
-  }
-
-  @Override
-  public int id() {
+  /** Returns the index in the committee. */
+  int index() {
     return index;
   }
 
-  @Override
-  public void receive(Node from, byte[] message) {
+  ByzantineChangeMember changes() {
+    return changes;
+  }
+
+  /**
+   * Handles a message in a run with changes, in which the member also runs production code to have a
+   * plausible state. Returns whether that code gets the message, too.
+   */
+  boolean receiveOrPass(Node from, byte[] message) {
+    Message decoded = SimulatorMessages.decodeOrNull(message);
+    boolean isFromAccomplice = from instanceof AuthorityHost other && other.isByzantine();
+    if (decoded == null || decoded instanceof Message.Response || isFromAccomplice || random.nextInt(4) == 0) {
+      return true;
+    }
+    if (decoded instanceof TransferRequest asked) {
+      orders.add(asked.order());
+    }
+    receive(from, message);
+    return !(decoded instanceof Message.Request) || decoded instanceof ConfirmationRequest || decoded instanceof Settlement;
+  }
+
+  void receive(Node from, byte[] message) {
     switch (behaviours[random.nextInt(behaviours.length)]) {
       case SILENCE -> {}
       case ACCEPT_ALL -> answer(from, message, Behaviour.ACCEPT_ALL);
@@ -132,14 +161,14 @@ final class ByzantineAuthority implements Node {
         for (int i = random.nextInt(4); i >= 0; i--) {
           nonsense[random.nextInt(nonsense.length)] = (byte) random.nextInt();
         }
-        world.network().send(this, from, nonsense);
+        world.network().send(host, from, nonsense);
       }
     }
   }
 
   private void replay(Node to, int times) {
     for (int i = 0; i < times && !sentResponses.isEmpty(); i++) {
-      world.network().send(this, to, sentResponses.get(random.nextInt(sentResponses.size())));
+      world.network().send(host, to, sentResponses.get(random.nextInt(sentResponses.size())));
     }
   }
 
@@ -154,16 +183,16 @@ final class ByzantineAuthority implements Node {
       orders.add(asked.order());
     }
     if (message instanceof Heartbeat heard) {
-      world.network().send(this, from, SimulatorMessages.encode(beat(heard, behaviour)));
+      world.network().send(host, from, SimulatorMessages.encode(beat(heard, behaviour)));
       if (!orders.isEmpty()) {
-        world.network().send(this, from, SimulatorMessages.encode(accusePayer(behaviour)));
+        world.network().send(host, from, SimulatorMessages.encode(accusePayer(behaviour)));
       }
     } else if (message instanceof Message.Request request) {
       byte[] answer =
           SimulatorMessages.encode(
               behaviour == Behaviour.REFUSAL ? refusal(request) : acceptAll(request, behaviour));
       sentResponses.add(answer);
-      world.network().send(this, from, answer);
+      world.network().send(host, from, answer);
     }
   }
 
@@ -173,17 +202,14 @@ final class ByzantineAuthority implements Node {
     TransferOrder other =
         random.nextBoolean()
             ? orders.get(random.nextInt(orders.size()))
-            : new TransferOrder(
-                order.orderId(),
-                order.sender(),
-                order.recipient(),
-                order.token(),
-                order.amount() + 1,
-                order.sequenceNumber(),
-                order.timestampMicros(),
-                order.signature());
-    long epoch = world.genesis().committee().epoch() + (behaviour == Behaviour.REFUSAL ? 1 : 0);
+            : withOtherAmount(order);
+long epoch = committee.epoch() + (behaviour == Behaviour.REFUSAL ? 1 : 0);
     return new Gossip(epoch, index, List.of(new EquivocationProof(order, other)));
+  }
+
+  /** Returns an order that its payer has not signed. */
+  static TransferOrder withOtherAmount(TransferOrder order) {
+    return new TransferOrder(order.orderId(), order.sender(), order.recipient(), order.token(), order.amount() + 1, order.sequenceNumber(), order.timestampMicros(), order.signature());
   }
 
   /**
@@ -195,9 +221,7 @@ final class ByzantineAuthority implements Node {
     Digest state = random.nextBoolean() ? heard.stateDigest() : Digest.of(new byte[Digest.BYTES]);
     Heartbeat unsigned = beat(heard, position, state, Signature.of(new byte[Signature.BYTES]));
     byte[] message =
-        world
-            .genesis()
-            .committee()
+        committee
             .signingContext()
             .message(Domain.HEARTBEAT, unsigned.signedBody());
     return behaviour == Behaviour.WRONG_SIGNATURE
@@ -218,16 +242,12 @@ final class ByzantineAuthority implements Node {
 
   private Message acceptAll(Message.Request request, Behaviour behaviour) {
     return switch (request) {
-      case TransferRequest asked -> {
-        Digest digest = asked.order().digest();
-        yield new TransferResponse(
-            asked.requestId(), digest, sign(Domain.VOTE_ROOT, digest, behaviour));
-      }
-      case WithdrawalRequest asked -> {
-        Digest digest = asked.order().digest();
-        yield new WithdrawalResponse(
-            asked.requestId(), digest, sign(Domain.VOTE_ROOT, digest, behaviour));
-      }
+      case TransferRequest asked -> vote(asked, asked.order(), behaviour);
+      case WithdrawalRequest asked -> vote(asked, asked.order(), behaviour);
+      case ThawRequest asked -> vote(asked, asked.order(), behaviour);
+      case RecertifyRequest asked -> vote(asked, asked.certificate().order(), behaviour);
+      case ThawReceiptRequest asked -> vote(asked, asked.acknowledged().order().orders().get(asked.index()), behaviour);
+      case ConflictRequest asked -> claimConflict(asked);
       case Settlement asked -> {
         Digest digest = asked.digest();
         yield new ConfirmationResponse(
@@ -264,9 +284,27 @@ final class ByzantineAuthority implements Node {
               asked.requestId(),
               asked.account(),
               random.nextInt(10),
-              world.checker().certificates().values().stream().limit(random.nextInt(3)).toList());
+              world.checker().certificates().stream().limit(random.nextInt(3)).toList());
       default -> refusal(request);
     };
+  }
+
+  private Message vote(Message.Request request, Order order, Behaviour behaviour) {
+    SignedLeaf vote = sign(Domain.VOTE_ROOT, order.digest(), behaviour);
+    return order instanceof WithdrawalOrder
+        ? new WithdrawalResponse(request.requestId(), order.digest(), vote)
+        : new TransferResponse(request.requestId(), order.digest(), vote);
+  }
+
+  /** Lists an order that it has seen, or one that the payer has not signed. */
+  private Message claimConflict(ConflictRequest asked) {
+    for (TransferOrder order : orders.reversed()) {
+      if (order.payer().equals(asked.account())) {
+        Order claimed = random.nextBoolean() ? order : withOtherAmount(order);
+        return new ConflictResponse(asked.requestId(), asked.account(), order.sequenceNumber(), List.of(claimed), null);
+      }
+    }
+    return refusal(asked);
   }
 
   /**
@@ -297,7 +335,7 @@ final class ByzantineAuthority implements Node {
 
   private List<SignedLeaf> sign(Domain domain, List<Digest> leaves) {
     return SignedLeaf.sign(
-        signer, world.genesis().committee().signingContext(), domain, index, leaves);
+        signer, committee.signingContext(), domain, index, leaves);
   }
 
   /** Corrupts the leaf index, the leaf count or the Merkle path. */

@@ -32,7 +32,7 @@ final class CertificateReplayer implements Node {
 
   @Override
   public int id() {
-    return world.nodes() - 1;
+    return world.topology().attackerId();
   }
 
   void onCertified(WithdrawalCertificate withdrawal) {
@@ -54,8 +54,8 @@ final class CertificateReplayer implements Node {
     if (from instanceof GatewayNode
         && SimulatorMessages.response(message) instanceof SettlementResponse given
         && world.isInFaultPhase()) {
-      int authority = random.nextInt(world.authorities().size());
-      world.network().send(this, world.host(authority), SimulatorMessages.encode(given.receipt()));
+      int authority = random.nextInt(world.epoch().members().size());
+      world.sendToMember(this, authority, SimulatorMessages.encode(given.receipt()));
     }
   }
 }

@@ -27,7 +27,7 @@ final class CheckedInbox implements PeerInbox.Handler {
   private record Watched(Heartbeat beat, long sinceMicros) {}
 
   private final SimulatedWorld world;
-  private final String name;
+  private final AuthorityNode node;
   private final PeerInbox inbox;
   private final PeerInbox.Handler handler;
   private final QueueConsumer consumer;
@@ -41,14 +41,14 @@ final class CheckedInbox implements PeerInbox.Handler {
 
   CheckedInbox(
       SimulatedWorld world,
-      String name,
+      AuthorityNode node,
       PeerInbox.Handler handler,
       BooleanSupplier isAlive,
       Runnable afterTurn) {
     this.world = world;
-    this.name = name;
+    this.node = node;
     this.handler = handler;
-    int members = world.authorities().size();
+    int members = node.epoch().members().size();
     waiting = new int[members];
     newest = new Heartbeat[members];
     watched = new Watched[members];
@@ -71,7 +71,7 @@ final class CheckedInbox implements PeerInbox.Handler {
         consumer.isFlooded()
             && member == inbox.memberOf(link)
             && member != flooder
-            && world.checker().isHonest(member)
+            && node.epoch().checker().isHonest(member)
             && waiting[member] == 0;
     boolean isQueued = offer(link, beat);
     if (isEntitled && !isQueued) {
@@ -124,7 +124,7 @@ final class CheckedInbox implements PeerInbox.Handler {
   private Invariant.ViolationException starved(String how, int member) {
     return Invariant.NO_STARVATION.violation(
         "%s %s a heartbeat of authority-%d while authority-%d floods it"
-            .formatted(name, how, member + 1, flooder + 1));
+            .formatted(node.name(), how, member + 1, flooder + 1));
   }
 
   @Override

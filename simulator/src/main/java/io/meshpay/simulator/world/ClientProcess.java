@@ -3,6 +3,7 @@ package io.meshpay.simulator.world;
 import io.meshpay.client.flow.AnswerCheck;
 import io.meshpay.client.flow.Flow;
 import io.meshpay.client.flow.FlowSettings;
+import io.meshpay.client.net.CommitteeFlows;
 import io.meshpay.client.net.FlowRunner;
 import io.meshpay.client.session.ClientCalls;
 import io.meshpay.client.wallet.SimulatedWalletStorage.KilledError;
@@ -39,19 +40,18 @@ final class ClientProcess implements SimulatedThread.Observer {
   private boolean isEnded;
 
   /**
+   * @param committee the contents of the committee file
    * @param onExit receives what the program threw, or null if it returned; not called after {@link
    *     #end}
    */
   ClientProcess(
       SimulatedWorld world,
-      Node node,
-      SplittableRandom random,
-      Program program,
+      Node node, Committee committee, SplittableRandom random, Program program,
       Consumer<@Nullable Throwable> onExit) {
     this.world = world;
     this.node = node;
     this.onExit = onExit;
-    Committee committee = world.genesis().committee();
+    
     SignatureVerifier verifier = world.scenario().signatures().verifier();
     CertificateCheck check =
         new CertificateCheck(committee, verifier, new VerifiedSignatures(SIGNATURES_REMEMBERED));
@@ -62,8 +62,8 @@ final class ClientProcess implements SimulatedThread.Observer {
             new FlowRunner.Setup(world.scheduler()::nowMicros, random.nextLong())
                 .withThrift(random.nextBoolean()),
             this::send);
-    thread =
-        new SimulatedThread(world.scheduler(), person -> program.run(person, calls(person)), this);
+    runner.onCommitteeChange(world.changes()::checkLink);
+ thread = new SimulatedThread(world.scheduler(), person -> program.run(person, calls(person)), this);
   }
 
   private ClientCalls calls(SimulatedThread person) {
@@ -75,7 +75,17 @@ final class ClientProcess implements SimulatedThread.Observer {
         ClientCalls.ProgressDisplay.NONE);
   }
 
-  void start() {
+  /** Adds a listener for the committees to which the client follows a link. */
+  void onCommitteeChange(Consumer<Committee> listener) {
+    runner.onCommitteeChange(listener);
+  }
+
+  /** Returns the event loop; only this process may call it. */
+ CommitteeFlows flows() {
+ return runner;
+ }
+
+ void start() {
     thread.start();
   }
 
@@ -90,23 +100,24 @@ final class ClientProcess implements SimulatedThread.Observer {
       byte[] message = new byte[length];
       buffer.getBytes(0, message);
       world.checker().onRequest(message);
-      world.network().send(this.node, world.host(node), message);
+      world.network().send(this.node, world.topology().nodeAt(runner.committee(), node), message);
     }
   }
 
   /** Delivers a response to the event loop. */
   void receive(Node from, byte[] message) {
-    // A client numbers the gateways after the authorities.
-    int sender =
-        from instanceof GatewayNode gateway
-            ? world.authorities().size() + gateway.index()
-            : from.id();
-    step(() -> runner.onFrame(sender, new UnsafeBuffer(message), 0, message.length));
+    int sender = world.topology().indexOf(runner.committee(), from);
+    if (sender >= 0) {
+      step(() -> runner.onFrame(sender, new UnsafeBuffer(message), 0, message.length));
+    }
   }
 
   /** Reports that a connection to an authority has been established again. */
-  void reaches(AuthorityNode authority) {
-    step(() -> runner.onReachable(authority.id()));
+  void reaches(AuthorityHost host) {
+    int authority = world.topology().indexOf(runner.committee(), host);
+    if (authority >= 0) {
+      step(() -> runner.onReachable(authority));
+    }
   }
 
   private void step(Runnable event) {

@@ -1,18 +1,25 @@
 package io.meshpay.simulator.world;
 
 import io.meshpay.protocol.certificate.Certificate;
-import io.meshpay.protocol.certificate.CertificateCheck;
 import io.meshpay.protocol.certificate.SignedLeaf;
+import io.meshpay.protocol.certificate.ThawCertificate;
 import io.meshpay.protocol.certificate.TransferCertificate;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.Signer;
 import io.meshpay.protocol.crypto.SigningKey;
-import io.meshpay.protocol.layout.MalformedMessageException;
+import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.message.ChainRequest;
 import io.meshpay.protocol.message.ConfirmationRequest;
-import io.meshpay.protocol.message.MessageCodec;
+import io.meshpay.protocol.message.ConfirmationResponse;
+import io.meshpay.protocol.message.ErrorMessage;
+import io.meshpay.protocol.message.Message;
+import io.meshpay.protocol.message.RecertifyRequest;
+import io.meshpay.protocol.message.ThawReceiptRequest;
+import io.meshpay.protocol.message.ThawRequest;
 import io.meshpay.protocol.message.TransferRequest;
 import io.meshpay.protocol.message.TransferResponse;
+import io.meshpay.protocol.order.Order;
+import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.protocol.value.PublicKey;
@@ -24,17 +31,19 @@ import io.meshpay.simulator.world.SimulatedNetwork.Node;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.UUID;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * A simulated payer that tries to double-spend. It signs several orders with the same sequence
  * number, some of which exceed its balance. It sends different orders to different authorities, and
- * builds certificates from any votes it gets.
+ * builds certificates from any votes it gets. Where thaws are allowed, it also thaws arbitrary
+ * subsets of its orders.
  */
 final class DoubleSpender implements Node {
   private static final int ORDERS_PER_NUMBER = 3;
@@ -43,9 +52,15 @@ final class DoubleSpender implements Node {
   private final SplittableRandom random;
   private final SigningKey key;
   private final Signer signer;
-  private final CertificateCheck check;
-  private final Map<Digest, TransferOrder> orders = new LinkedHashMap<>();
-  private final Map<Digest, Map<Integer, SignedLeaf>> votes = new HashMap<>();
+  private final VoteCollector votes;
+  private final Map<Digest, Order> orders = new LinkedHashMap<>();
+
+  /** The certificates that only a payee has seen. */
+  private final List<Certificate> hidden = new ArrayList<>();
+
+  /** The unverified acknowledgements of each thaw. */
+  private final Map<Digest, Map<Integer, SignedLeaf>> acknowledgements = new HashMap<>();
+
   private long number;
 
   DoubleSpender(SimulatedWorld world, SplittableRandom random) {
@@ -53,9 +68,8 @@ final class DoubleSpender implements Node {
     this.random = random;
     key = world.genesis().doubleSpender();
     signer = world.scenario().signatures().signer(key);
-    check =
-        new CertificateCheck(world.genesis().committee(), world.scenario().signatures().verifier());
-  }
+    votes = new VoteCollector(world);
+}
 
   @Override
   public String name() {
@@ -64,29 +78,53 @@ final class DoubleSpender implements Node {
 
   @Override
   public int id() {
-    return world.nodes() - 1;
+    return world.topology().attackerId();
   }
 
   /** Makes one randomly chosen attempt. */
   void attack() {
-    int authorities = world.genesis().committee().members().size();
+    Committee committee = world.epoch().committee();
+    int authorities = committee.members().size();
     TransferOrder order = anyOrder();
     if (random.nextInt(4) == 0) {
       forge(authorities, order);
     }
     if (random.nextInt(4) == 0) {
       // The votes may belong to this order or to another.
-      List<SignedLeaf> given =
-          List.copyOf(votes.getOrDefault(anyOrder().digest(), Map.of()).values());
-      send(
-          random.nextInt(authorities),
-          SimulatorMessages.encode(new ChainRequest(0, 1, order, given)));
+      List<SignedLeaf> given = List.copyOf(votes.of(anyOrder()).values());
+      send(random.nextInt(authorities), new ChainRequest(0, committee.epoch(), order, given));
     }
-    for (int authority = 0; authority < authorities; authority++) {
-      if (random.nextInt(3) != 0) {
-        send(authority, SimulatorMessages.encode(new TransferRequest(0, 1, order)));
+    if (!hidden.isEmpty() && random.nextInt(4) == 0) {
+      Certificate old = hidden.get(random.nextInt(hidden.size()));
+      if (old.epoch() < committee.epoch()) {
+        sendToMost(random.nextBoolean() ? new RecertifyRequest(-1, old) : new ConfirmationRequest(-1, old));
       }
     }
+    if (committee.requiresEpochs() && random.nextInt(4) == 0) {
+      sendToMost(new ThawRequest(-1, committee.epoch(), signThaw(order)));
+    } else {
+      sendToMost(new TransferRequest(number, committee.epoch(), order));
+    }
+  }
+
+  private void sendToMost(Message request) {
+    for (int authority = 0; authority < world.epoch().members().size(); authority++) {
+      if (random.nextInt(3) != 0) {
+        send(authority, request);
+      }
+    }
+  }
+
+  private ThawOrder signThaw(TransferOrder order) {
+    Set<TransferOrder> listed = new LinkedHashSet<>(List.of(order));
+    for (TransferOrder other : signedOrders()) {
+      if (listed.size() < ThawOrder.ORDERS_MAX && random.nextInt(4) != 0) {
+        listed.add(other);
+      }
+    }
+    ThawOrder thaw = ThawOrder.sign(signer, world.genesis().committee().signingContext(), listed);
+    orders.put(thaw.digest(), thaw);
+    return thaw;
   }
 
   /** Submits a certificate in which most votes are forged. */
@@ -95,23 +133,30 @@ final class DoubleSpender implements Node {
     signature[0] = (byte) random.nextInt();
     List<SignedLeaf> forged = new ArrayList<>();
     for (int authority = 0; authority < authorities; authority++) {
-      SignedLeaf vote = votes.getOrDefault(order.digest(), Map.of()).get(authority);
+      SignedLeaf vote = votes.of(order).get(authority);
       forged.add(
           vote != null
               ? vote
               : new SignedLeaf(authority, 0, 1, Signature.of(signature), List.of()));
     }
     Certificate certificate =
-        new TransferCertificate(world.genesis().committee().epoch(), order, forged);
+        new TransferCertificate(world.epoch().committee().epoch(), order, forged);
     send(
         random.nextInt(authorities),
-        SimulatorMessages.encode(new ConfirmationRequest(0, certificate)));
+        new ConfirmationRequest(-1, certificate));
+  }
+
+  /** Returns the transfers with the current sequence number. */
+  private List<TransferOrder> signedOrders() {
+    return orders.values().stream()
+        .filter(order -> order instanceof TransferOrder && order.sequenceNumber() == number)
+        .map(TransferOrder.class::cast)
+        .toList();
   }
 
   private TransferOrder anyOrder() {
-    List<TransferOrder> known =
-        orders.values().stream().filter(order -> order.sequenceNumber() == number).toList();
-    return known.size() < ORDERS_PER_NUMBER || random.nextBoolean()
+    List<TransferOrder> known = signedOrders();
+    return known.size() < ORDERS_PER_NUMBER || random.nextInt(4) == 0
         ? sign()
         : known.get(random.nextInt(known.size()));
   }
@@ -133,40 +178,66 @@ final class DoubleSpender implements Node {
     return order;
   }
 
-  private void send(int authority, byte[] message) {
+  private void send(int authority, Message request) {
+    byte[] message = SimulatorMessages.encode(request);
     world.checker().onRequest(message);
-    world.network().send(this, world.host(authority), message);
+    world.sendToMember(this, authority, message);
   }
 
   @Override
   public void receive(Node from, byte[] message) {
-    try {
-      if (MessageCodec.decode(new UnsafeBuffer(message), 0, message.length)
-          instanceof TransferResponse vote) {
-        count(vote);
-      }
-    } catch (MalformedMessageException e) {
-      // Garbage from a Byzantine authority.
+    switch (SimulatorMessages.decodeOrNull(message)) {
+      case TransferResponse vote -> count(vote);
+      case ConfirmationResponse given
+          when orders.get(given.orderDigest()) instanceof ThawOrder thaw ->
+          requestReceipts(thaw, given.acknowledgement());
+      case ErrorMessage refusal
+          when refusal.code() == ErrorCode.SEQUENCE_ALREADY_USED
+              && refusal.requestId() == number
+              && world.epoch().isHonest(from) ->
+          number++;
+      case null, default -> {}
     }
   }
 
   private void count(TransferResponse response) {
-    TransferOrder order = orders.get(response.orderDigest());
-    SignedLeaf vote = response.vote();
-    if (order == null || !check.checkVote(response.orderDigest(), vote).isValid()) {
+    Order order = orders.get(response.orderDigest());
+    Certificate certificate = order == null ? null : votes.add(order, response.vote());
+    if (certificate == null) {
       return;
     }
-    Map<Integer, SignedLeaf> given =
-        votes.computeIfAbsent(response.orderDigest(), _ -> new TreeMap<>());
-    Committee committee = world.genesis().committee();
-    if (given.put(vote.authority(), vote) == null && given.size() == committee.quorum()) {
-      Certificate certificate = Certificate.of(committee, order, given.values(), 0);
-      number = Math.max(number, order.sequenceNumber() + 1);
-      for (int authority = 0; authority < committee.members().size(); authority++) {
-        if (random.nextBoolean()) {
-          send(authority, SimulatorMessages.encode(new ConfirmationRequest(0, certificate)));
-        }
+    world.checker().certified(certificate);
+    WalletNode payee = world.payee(certificate);
+    if (payee != null && world.has(Fault.HIDDEN_CERTIFICATES) && random.nextInt(4) != 0) {
+      hidden.add(certificate);
+      payee.owner().acceptOffline(certificate);
+      return;
+    }
+    if (certificate instanceof ThawCertificate thaw) {
+      // Votes are no proof that the thaw is final.
+      sendToMost(new ThawReceiptRequest(-1, 0, thaw));
+    } else {
+      number = Math.max(number, certificate.order().sequenceNumber() + 1);
+    }
+    for (int authority = 0; authority < world.epoch().members().size(); authority++) {
+      if (random.nextBoolean()) {
+        send(authority, new ConfirmationRequest(-1, certificate));
       }
+    }
+  }
+
+  /** Asks for the certificates of a thaw's orders, with or without a quorum of acknowledgements. */
+  private void requestReceipts(ThawOrder thaw, SignedLeaf acknowledgement) {
+    Map<Integer, SignedLeaf> given =
+        acknowledgements.computeIfAbsent(thaw.digest(), _ -> new TreeMap<>());
+    if (given.put(acknowledgement.authority(), acknowledgement) == null) {
+      long epoch = world.epoch().committee().epoch();
+      ThawCertificate proof = new ThawCertificate(epoch, thaw, List.copyOf(given.values()));
+      int index = random.nextInt(thaw.orders().size());
+      sendToMost(
+          random.nextBoolean()
+              ? new ThawReceiptRequest(-1, index, proof)
+              : new TransferRequest(-1, epoch, thaw.orders().get(index)));
     }
   }
 }

@@ -27,7 +27,7 @@ final class EquivocatingGateway implements Node {
   EquivocatingGateway(SimulatedWorld world, SplittableRandom random) {
     this.world = world;
     this.random = random;
-    gateway = random.nextInt(world.gateways().size());
+    gateway = random.nextInt(world.genesis().committee().gateways().size());
     signer = world.scenario().signatures().signer(world.genesis().gatewayKey(gateway));
   }
 
@@ -38,7 +38,7 @@ final class EquivocatingGateway implements Node {
 
   @Override
   public int id() {
-    return world.nodes() - 1;
+    return world.topology().attackerId();
   }
 
   /**
@@ -59,11 +59,11 @@ final class EquivocatingGateway implements Node {
     }
     List<byte[]> receipts =
         List.of(sign(Outcome.SETTLED, withdrawal), sign(Outcome.VOIDED, withdrawal));
-    for (int authority = 0; authority < world.authorities().size(); authority++) {
+    for (int authority = 0; authority < world.epoch().members().size(); authority++) {
       if (random.nextInt(4) != 0) {
         byte[] receipt = receipts.get(random.nextInt(receipts.size()));
         world.checker().onRequest(receipt);
-        world.network().send(this, world.host(authority), receipt);
+        world.sendToMember(this, authority, receipt);
       }
     }
   }

@@ -28,7 +28,7 @@ public final class EquivocationChecker {
 
   private static List<String> unaware(SimulatedWorld world) {
     List<AuthorityNode> honest =
-        world.authorities().stream().filter(each -> world.checker().isHonest(each.id())).toList();
+        world.honestAuthorities();
     Map<InvariantChecker.OrderNumber, Order> first = new HashMap<>();
     List<String> unaware = new ArrayList<>();
     for (AuthorityNode authority : honest) {

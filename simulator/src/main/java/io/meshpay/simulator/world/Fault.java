@@ -2,8 +2,10 @@ package io.meshpay.simulator.world;
 
 import io.meshpay.protocol.message.SettlementRequest;
 import io.meshpay.protocol.message.SyncRequest;
+import io.meshpay.simulator.engine.SeededRandom;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.SplittableRandom;
@@ -44,7 +46,7 @@ public enum Fault {
 
     private void partition(SimulatedWorld world, SplittableRandom random) {
       world.network().healPartitions();
-      int nodes = world.nodes();
+      int nodes = world.topology().nodes();
       int[] side = random.ints(nodes, 0, 2 + random.nextInt(2)).toArray();
       boolean isOneWay = random.nextInt(3) == 0;
       for (int from = 0; from < nodes; from++) {
@@ -69,14 +71,14 @@ public enum Fault {
     @Override
     void inject(SimulatedWorld world, SplittableRandom random) {
       world.repeatDuringFaultPhase(
-          random, () -> world.anyAuthority(random, node -> node.stop(true)));
+          random, () -> world.anyHost(random, host -> host.stop(true)));
     }
   },
   KILL {
     @Override
     void inject(SimulatedWorld world, SplittableRandom random) {
       world.repeatDuringFaultPhase(
-          random, () -> world.anyAuthority(random, node -> node.stop(false)));
+          random, () -> world.anyHost(random, host -> host.stop(false)));
     }
   },
 
@@ -94,7 +96,7 @@ public enum Fault {
   SLOW_DISK {
     @Override
     void inject(SimulatedWorld world, SplittableRandom random) {
-      world.anyAuthority(random, node -> node.slowDisk(10 + random.nextInt(1000)));
+      world.anyHost(random, host -> host.slowDisk(10 + random.nextInt(1000)));
     }
   },
   FULL_DISK {
@@ -138,30 +140,41 @@ public enum Fault {
     }
   },
 
-  /** The maximum tolerated number of authorities are Byzantine or restored from an old backup. */
+  /** In each epoch, the maximum tolerated voting power is Byzantine or restored from an old backup. */
   FAULTY_AUTHORITIES {
     @Override
     void inject(SimulatedWorld world, SplittableRandom random) {
-      List<AuthorityNode> chosen = new ArrayList<>(world.authorities());
-      for (long left = world.genesis().committee().faultyMax(); left > 0; left--) {
-        AuthorityNode faulty = chosen.remove(random.nextInt(chosen.size()));
-        if (random.nextBoolean()) {
-          world.replace(faulty, new ByzantineAuthority(world, faulty.id(), random.split()));
+      world.changes().inEveryEpoch(epoch -> corrupt(world, epoch, random));
+    }
+
+    private void corrupt(SimulatedWorld world, SimulatedEpoch epoch, SplittableRandom random) {
+      List<AuthorityHost> candidates = new ArrayList<>(epoch.honestMembers());
+      Collections.shuffle(candidates, random);
+      for (AuthorityHost host : candidates) {
+        if (!epoch.tolerates(host)) {
+          continue;
+        }
+        if (random.nextBoolean() || (world.changes().count() > 0 && random.nextBoolean())) {
+          epoch.corrupt(new ByzantineAuthority(world, epoch, host, random.split()));
+          if (world.changes().count() == 0) {
+            host.destroy(); // Only its part in a change needs production code.
+          }
         } else {
+          epoch.checker().markFaulty(epoch.indexOf(host));
           long backupMicros = random.nextLong(world.pauseMicrosMax());
           long restoreMicros = random.nextLong(2 * world.pauseMicrosMax());
-          world.scheduler().after(backupMicros, () -> faulty.restoreLater(restoreMicros));
+          world.scheduler().after(backupMicros, () -> host.restoreLater(epoch, restoreMicros));
         }
       }
     }
   },
-
   /** A payer tries to double-spend. */
   THIEF {
     @Override
     void inject(SimulatedWorld world, SplittableRandom random) {
       DoubleSpender doubleSpender = new DoubleSpender(world, random.split());
       world.repeatDuringFaultPhase(random, doubleSpender::attack);
+ world.changes().aroundEveryChange(random, doubleSpender::attack);
     }
   },
 
@@ -196,7 +209,7 @@ public enum Fault {
       if (world.gateways().size() > 1 && random.nextBoolean()) {
         // The operator wrongly declares it shared, so both gateways end withdrawals.
         world.checker().withdrawals().distrustGateways();
-        world.gateways().getLast().ledger().books().claim();
+        world.gateways().get(1).ledger().books().claim();
       }
     }
   },
@@ -233,7 +246,7 @@ public enum Fault {
     @Override
     void inject(SimulatedWorld world, SplittableRandom random) {
       world.repeatDuringFaultPhase(
-          random, () -> world.authorities().forEach(AuthorityNode::pruneJournal));
+          random, () -> world.forEachAuthority(AuthorityNode::pruneJournal));
     }
   },
 
@@ -246,8 +259,7 @@ public enum Fault {
 
     private void isolate(SimulatedWorld world) {
       world.trace().log("network", "isolates the authorities from each other");
-      for (AuthorityNode from : world.authorities()) {
-        world.authorities().forEach(to -> world.network().cut(from.id(), to.id()));
+      for (AuthorityHost from : world.topology().hosts()) { world.topology().hosts().forEach(to -> world.network().cut(from.id(), to.id()));
       }
     }
   },
@@ -256,8 +268,8 @@ public enum Fault {
   MEMBER_FLOOD(Fault.COSTLY) {
     @Override
     void inject(SimulatedWorld world, SplittableRandom random) {
-      int member = random.nextInt(world.authorities().size());
-      floodOnce(world, random, victim -> victim.floodInbox(world.host(member), FLOOD_BEATS));
+      AuthorityHost member = world.epoch().members().get(random.nextInt(world.epoch().members().size()));
+      floodOnce(world, random, victim -> victim.floodInbox(member, FLOOD_BEATS));
     }
   },
 
@@ -275,7 +287,79 @@ public enum Fault {
     void inject(SimulatedWorld world, SplittableRandom random) {
       world.repeatDuringFaultPhase(random, new AccountSpammer(world, random.split())::requestVotes);
     }
+  },
+  /** An operator changes the committee one to three times. */
+  COMMITTEE_CHANGE(Fault.COSTLY) {
+    @Override
+    void inject(SimulatedWorld world, SplittableRandom random) {
+      world.changes().addOperator(random);
+    }
+  },
+  /** A second operator starts other changes at the same time. */
+  TWO_OPERATORS(Fault.OCCASIONAL) {
+    @Override
+    void inject(SimulatedWorld world, SplittableRandom random) {
+      world.changes().addOperator(random);
+    }
+  },
+  /** A coordinator is killed after any message, and may lose its key. */
+  COORDINATOR_KILL,
+  /** A coordinator proposes different openings to different members. */
+  TWO_OPENINGS(Fault.OCCASIONAL),
+  /** A member's disk fails while it records a step of a change, and the machine loses power. */
+  CHANGE_CRASH {
+    @Override
+    void inject(SimulatedWorld world, SplittableRandom random) {
+      world.changes().aroundEveryChange(random, () -> world.anyHost(random, host -> host.failChangeDisk(random.nextInt(30))));
+    }
+  },
+  /** A member is destroyed with its disk, and a later change replaces it. */
+  DISK_LOSS(Fault.OCCASIONAL) {
+    @Override
+    void inject(SimulatedWorld world, SplittableRandom random) {
+      Runnable loss = () -> world.anyHost(random, world.changes()::destroyIfTolerated);
+      world.changes().inEveryEpoch(_ -> world.scheduler().after(SeededRandom.logUniform(1000, world.pauseMicrosMax(), random), loss));
+    }
+  },
+  /** Payees accept certificates offline, and show them one or more epochs later. */
+  HIDDEN_CERTIFICATES {
+    @Override
+    void inject(SimulatedWorld world, SplittableRandom random) {
+      if (!world.has(THIEF) && world.changes().count() > 0) {
+        THIEF.inject(world, random);
+      }
+    }
+  },
+  /** A wallet is switched off, possibly during a payment, until all changes are complete. */
+  SLEEPING_WALLET {
+    @Override
+    void inject(SimulatedWorld world, SplittableRandom random) {
+      if (world.changes().count() > 0) {
+        world.anyWallet(random, wallet -> wallet.sleepThroughChanges(random.nextInt(20)));
+      }
+    }
+  },
+  /** The keys of every earlier epoch are used to forge certificates and links. */
+  LEAKED_KEYS(Fault.OCCASIONAL) {
+    @Override
+    void inject(SimulatedWorld world, SplittableRandom random) {
+      RetiredKeyForger forger = new RetiredKeyForger(world, random);
+      world.changes().inEveryEpoch(_ -> forger.scheduleAttacks());
+    }
+  },
+  /** Link requests are answered with forged, replayed or truncated links. */
+  FORGED_LINKS,
+  /** Two devices pay from one account at the same time, and unfreeze it if the votes split. */
+  TWO_DEVICES(Fault.OCCASIONAL) {
+    @Override
+    void inject(SimulatedWorld world, SplittableRandom random) {
+      // A thaw needs an entry of the account map, and is refused while the map is full.
+      if (!world.has(FULL_ACCOUNT_MAP)) { new SharedAccount(world, random).start(); }
+    }
   };
+
+  /** The rarity of faults that make a run somewhat longer, or hide the effect of other faults. */
+  private static final int OCCASIONAL = 3;
 
   /** The rarity of faults that make a run much longer. */
   private static final int COSTLY = 6;
@@ -304,7 +388,7 @@ public enum Fault {
     world
         .scheduler()
         .after(
-            random.nextLong(2 * world.pauseMicrosMax()), () -> world.authorities().forEach(flood));
+            random.nextLong(2 * world.pauseMicrosMax()), () -> world.forEachAuthority(flood));
   }
 
   /** Payers try to profit from a ledger that does not know every withdrawal. */
@@ -333,6 +417,9 @@ public enum Fault {
                             .collect(Collectors.joining(", "))));
   }
 
-  /** Starts injecting this fault, until the run's fault phase ends. */
-  abstract void inject(SimulatedWorld world, SplittableRandom random);
+  /**
+   * Starts injecting this fault, until the run's fault phase ends. The default is for faults that
+   * a node applies by itself if the run {@linkplain SimulatedWorld#has has} them.
+   */
+  void inject(SimulatedWorld world, SplittableRandom random) {}
 }

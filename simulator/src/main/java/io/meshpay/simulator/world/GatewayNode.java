@@ -9,12 +9,14 @@ import io.meshpay.gateway.withdrawal.SettlementNotifier;
 import io.meshpay.gateway.withdrawal.WithdrawalDecider;
 import io.meshpay.gateway.withdrawal.WithdrawalReconciler;
 import io.meshpay.gateway.withdrawal.WithdrawalService;
+import io.meshpay.gateway.withdrawal.WithdrawalSubsystem;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.Signer;
+import io.meshpay.protocol.message.LinkRequest;
+import io.meshpay.protocol.message.LinkResponse;
 import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.message.SettlementResponse;
 import io.meshpay.simulator.engine.EventScheduler;
-import io.meshpay.simulator.engine.SeededRandom;
 import io.meshpay.simulator.engine.SimulatorMessages;
 import io.meshpay.simulator.invariant.Invariant;
 import io.meshpay.simulator.world.SimulatedNetwork.Node;
@@ -32,7 +34,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class GatewayNode implements Node {
   private static final long PAUSE_MICROS = TimeUnit.MILLISECONDS.toMicros(10);
-  private static final int REQUESTS_MAX = 4;
+  private static final long QUERY_MICROS = TimeUnit.SECONDS.toMicros(5);
+ private static final int REQUESTS_MAX = 4;
 
   private record Pending(Node from, Message.Request request) {}
 
@@ -46,6 +49,9 @@ final class GatewayNode implements Node {
   private CompletableFuture<Void> wakeUp = new CompletableFuture<>();
   private @Nullable ClientProcess process;
 
+/** The contents of its committee file. */
+private Committee committee;
+
   /**
    * @param index the position among the committee's gateways
    */
@@ -53,6 +59,7 @@ final class GatewayNode implements Node {
     this.world = world;
     this.index = index;
     this.ledger = ledger;
+ committee = world.epoch().committee();
     random = world.seededRandom().streamFor(name());
     clock = world.scheduler().new Clock();
     signer = world.scenario().signatures().signer(world.genesis().gatewayKey(index));
@@ -65,7 +72,7 @@ final class GatewayNode implements Node {
 
   @Override
   public int id() {
-    return world.scenario().authorities() + world.scenario().wallets() + index;
+    return world.topology().gatewayId(index);
   }
 
   int index() {
@@ -113,12 +120,37 @@ final class GatewayNode implements Node {
   }
 
   private long pauseMicros() {
-    return SeededRandom.logUniform(PAUSE_MICROS, world.pauseMicrosMax(), random);
+    return world.pauseMicros(PAUSE_MICROS, random);
   }
 
   void start() {
-    process = new ClientProcess(world, this, random, this::serve, this::onExit);
-    process.start();
+    if (process != null || index >= committee.gateways().size() || committee.isRetired(index)) {
+      return;
+    }
+    process = new ClientProcess(world, this, committee, random, this::serve, this::onExit);
+    process.onCommitteeChange(next -> committee = next);
+process.start();
+  }
+
+  /** Starts a gateway that a change has added. */
+  void join(Committee first) {
+    committee = first;
+    start();
+  }
+
+  /** The real gateway notices a change when it next queries its account. */
+  void onNewEpoch() {
+    world.scheduler().after(random.nextLong(QUERY_MICROS), () -> wakeUp.complete(null));
+  }
+
+  private boolean isBehind() {
+    return committee.epoch() < world.epoch().committee().epoch();
+  }
+
+  /** Returns whether this gateway has no work left, or is not part of the newest committee. */
+  boolean isIdle() {
+    Committee newest = world.epoch().committee();
+    return index >= newest.gateways().size() || newest.isRetired(index) || ledger.isIdle();
   }
 
   @Override
@@ -126,35 +158,43 @@ final class GatewayNode implements Node {
     if (process == null) {
       return;
     }
-    if (from.id() < world.authorities().size()) {
+    if (from instanceof AuthorityHost || SimulatorMessages.isResponse(message)) {
       process.receive(from, message);
     } else if (requests.size() < REQUESTS_MAX
         && SimulatorMessages.decodeOrNull(message) instanceof Message.Request request) {
-      requests.add(new Pending(from, request));
-      wakeUp.complete(null);
+      if (request instanceof LinkRequest asked) {
+        answer(from, LinkResponse.of(committee.chain(), asked));
+      } else {
+        requests.add(new Pending(from, request));
+        wakeUp.complete(null);
+      }
     }
   }
 
   /** Serves requests and, when idle, redelivers the receipts that no quorum has acknowledged. */
   private void serve(SimulatedThread thread, ClientCalls calls)
       throws InterruptedException, LedgerException {
-    Committee committee = world.genesis().committee();
+    
     WithdrawalRepository books = ledger.books();
     MeshReceipts mesh = MeshReceipts.of(calls);
-    WithdrawalReconciler reconciler = new WithdrawalReconciler(committee, books, mesh);
+    WithdrawalReconciler reconciler = new WithdrawalReconciler(calls::committee, books, mesh);
     WithdrawalDecider desk =
         new WithdrawalDecider(
-            committee, signer, world.scenario().signatures().verifier(), books, clock::epochMicros);
-    WithdrawalService service = new WithdrawalService(desk, books, mesh, reconciler, index == 0);
+            calls::committee, signer, world.scenario().signatures().verifier(), books, clock::epochMicros, _ -> {});
+    WithdrawalService service = new WithdrawalService(desk, books, mesh, reconciler, () -> WithdrawalSubsystem.isFirst(calls.committee(), signer.publicKey()));
     SettlementNotifier notifier = new SettlementNotifier(books, reconciler, ledger::nowMillis);
-    service.start();
-    while (true) {
+    Committee started = null;
+    while (!committee.isRetired(index)) {
+      if (!committee.equals(started)) {
+        started = committee;
+        service.start();
+      }
       if (requests.isEmpty()) {
         awaitWork(thread);
       }
       Pending next = requests.poll();
       if (next == null) {
-        deliverReceipts(notifier);
+        deliverReceipts(calls, service, notifier);
       } else {
         answer(next.from(), service.answer(next.request()));
       }
@@ -168,9 +208,7 @@ final class GatewayNode implements Node {
   private void awaitWork(SimulatedThread thread) throws InterruptedException {
     CompletableFuture<Void> awaited = new CompletableFuture<>();
     wakeUp = awaited;
-    if (!ledger.isIdle()) {
-      world.scheduler().after(pauseMicros(), () -> awaited.complete(null));
-    }
+    if (!ledger.isIdle() || isBehind()) { world.scheduler().after(pauseMicros(), () -> awaited.complete(null)); }
     thread.await(awaited, Long.MAX_VALUE);
   }
 
@@ -184,8 +222,9 @@ final class GatewayNode implements Node {
     world.network().send(this, to, SimulatorMessages.encode(response));
   }
 
-  private void deliverReceipts(SettlementNotifier notifier) throws LedgerException {
-    try {
+  private void deliverReceipts(ClientCalls calls, WithdrawalService service, SettlementNotifier notifier) throws LedgerException { try {
+ if (isBehind()) { var _ = calls.query(signer.publicKey()); }
+ service.takeOverFromRevoked();
       notifier.runRound();
     } catch (IOException e) {
       world.trace().log(name(), "will retry: " + e.getMessage());
@@ -194,7 +233,9 @@ final class GatewayNode implements Node {
 
   private void onExit(@Nullable Throwable why) {
     switch (why) {
-      case null -> throw new IllegalStateException("a gateway never exits by itself");
+      case null -> {
+ world.trace().log(name(), "is revoked, and stops");
+ end(); }
       case KilledError _ -> stop();
       case Invariant.ViolationException broken -> throw broken;
       default -> throw Invariant.NO_EXCEPTION.violation(name() + ": " + why, why);

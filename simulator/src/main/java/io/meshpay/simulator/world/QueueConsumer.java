@@ -58,7 +58,7 @@ final class QueueConsumer {
   }
 
   private int turnsPerBeat() {
-    return SERVED_PER_BEAT * world.authorities().size();
+    return SERVED_PER_BEAT * world.epoch().members().size();
   }
 
   private void refill(int turnsLeft) {

@@ -22,9 +22,10 @@ import java.util.stream.Collectors;
  * @param payments the number of payments per wallet
  * @param troubles the possible faults. Each run injects about half of them; if there is only one,
  *     every run injects it
+ * @param alwaysChanges whether every run changes the committee
  */
 public record Scenario(
-    int authorities, int wallets, int payments, Set<Fault> troubles, SignatureMode signatures) {
+    int authorities, int wallets, int payments, Set<Fault> troubles, SignatureMode signatures, boolean alwaysChanges) {
   static final int AUTHORITIES_MAX = 40;
   static final int WALLETS_MAX = 1000;
   static final int PAYMENTS_MAX = 1000;
@@ -35,13 +36,15 @@ public record Scenario(
   /** The scenario that enables all faults. */
   public static final Scenario ALL = CALM.with(EnumSet.allOf(Fault.class));
 
-  private static final Map<String, Scenario> NAMED =
+  /** The scenario that enables all faults, and changes the committee in every run. */
+ public static final Scenario EPOCHS = new Scenario(ALL.authorities, ALL.wallets, ALL.payments, ALL.troubles, ALL.signatures, true);
+
+ private static final Map<String, Scenario> NAMED =
       new TreeMap<>(
           Map.of(
               "all",
               ALL,
-              "calm",
-              CALM,
+              "calm", CALM, "epochs", EPOCHS,
               "network",
               CALM.with(EnumSet.of(Fault.LOSS, Fault.REPETITION, Fault.DELAY, Fault.PARTITION)),
               "crashes",
@@ -79,6 +82,11 @@ public record Scenario(
     requireIn("authorities", authorities, 1, AUTHORITIES_MAX);
     requireIn("wallets", wallets, 1, WALLETS_MAX);
     requireIn("payments", payments, 0, PAYMENTS_MAX);
+  }
+
+  /** Creates a scenario in which a change of the committee is a fault like any other. */
+  public Scenario(int authorities, int wallets, int payments, Set<Fault> troubles, SignatureMode signatures) {
+    this(authorities, wallets, payments, troubles, signatures, false);
   }
 
   private static void requireIn(String name, int value, int min, int max) {
@@ -145,21 +153,23 @@ public record Scenario(
       SplittableRandom random = seededRandom.streamFor(fault.name());
       if (SeededRandom.oneIn(fault.rarity(), random) || troubles.size() == 1) {
         faults.put(fault, random);
-      }
+      } }
+    if (alwaysChanges) {
+      faults.put(Fault.COMMITTEE_CHANGE, seededRandom.streamFor("changes"));
     }
     return faults;
   }
 
   public Scenario with(Set<Fault> others) {
-    return new Scenario(authorities, wallets, payments, others, signatures);
+    return new Scenario(authorities, wallets, payments, others, signatures, alwaysChanges);
   }
 
   public Scenario with(int otherAuthorities, int otherWallets, int otherPayments) {
-    return new Scenario(otherAuthorities, otherWallets, otherPayments, troubles, signatures);
+    return new Scenario(otherAuthorities, otherWallets, otherPayments, troubles, signatures, alwaysChanges);
   }
 
   public Scenario with(SignatureMode other) {
-    return new Scenario(authorities, wallets, payments, troubles, other);
+    return new Scenario(authorities, wallets, payments, troubles, other, alwaysChanges);
   }
 
   /** Returns the command-line options that select this scenario. */
@@ -167,7 +177,7 @@ public record Scenario(
     String names = troubles.stream().map(Fault::option).collect(Collectors.joining(","));
     return String.format(
         Locale.ROOT,
-        "--authorities %d --wallets %d --payments %d%s%s",
+        "%s--authorities %d --wallets %d --payments %d%s%s", alwaysChanges ? "--scenario epochs " : "",
         authorities,
         wallets,
         payments,

@@ -125,7 +125,7 @@ final class SimulatedNetwork {
 
   private void arrive(Node from, Node to, byte[] message) {
     boolean isUnlucky = SeededRandom.oneIn(refusedOneIn, random);
-    if ((isUnlucky || (refusedType != null && from instanceof AuthorityNode))
+    if ((isUnlucky || (refusedType != null && from instanceof AuthorityHost))
         && SimulatorMessages.decodeOrNull(message) instanceof Message.Request request
         && (isUnlucky || request.getClass() == refusedType)) {
       ErrorCode code = random.nextBoolean() ? ErrorCode.OVERLOADED : ErrorCode.NOT_VOTING;

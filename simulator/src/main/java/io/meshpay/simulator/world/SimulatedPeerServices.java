@@ -1,5 +1,6 @@
 package io.meshpay.simulator.world;
 
+import io.meshpay.authority.change.message.MemberHealth;
 import io.meshpay.authority.maintenance.PruneGuard;
 import io.meshpay.authority.peer.LocalPipeline;
 import io.meshpay.authority.peer.PeerInbox;
@@ -27,6 +28,7 @@ import io.meshpay.simulator.invariant.Invariant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /**
  * Runs an authority's production peer protocols (anti-entropy, equivocation detection and vote
@@ -54,6 +56,7 @@ public final class SimulatedPeerServices
   private final PruneGuard pruneGuard;
   private long wakeAtMicros = Long.MAX_VALUE;
   private boolean isDecided;
+ private boolean hasLostData;
 
   SimulatedPeerServices(
       SimulatedWorld world,
@@ -66,29 +69,29 @@ public final class SimulatedPeerServices
     this.pipeline = pipeline;
     inbox =
         new CheckedInbox(
-            world, node.name(), this, () -> node.isCurrentIncarnation(this), this::afterEvent);
-    Committee committee = world.genesis().committee();
+            world, node, this, () -> node.isCurrentIncarnation(this), this::afterEvent);
+    Committee committee = node.epoch().committee();
     SignatureVerifier verifier = world.scenario().signatures().verifier();
     LocalPipeline own =
         new LocalPipeline(
             pipeline,
             node.storage().tokens(),
             messageBytesMax,
-            node.id(),
+            node.index(),
             Runnable::run,
             this::onLostVote);
     peers =
-        new AntiEntropy(committee, node.id(), signer, verifier, own, world.peerSettings(), this);
+        new AntiEntropy(committee, node.index(), signer, verifier, own, world.peerSettings(), this);
     equivocations =
         new EquivocationDetector(
             committee,
-            node.id(),
+            node.index(),
             verifier,
             own,
             world.peerSettings().heartbeatMicros(),
             peers::isAlive,
             this);
-    chains = new ChainRelay(committee, node.id(), new CheckedChainPipeline(own), peers, this);
+    chains = new ChainRelay(committee, node.index(), new CheckedChainPipeline(own), peers, this);
     pruneGuard =
         node.storage()
             .newPruneGuard(peers.replicas(), () -> TimeUnit.MICROSECONDS.toNanos(nowMicros()));
@@ -115,7 +118,7 @@ public final class SimulatedPeerServices
 
   SavedProgress progress() {
     return new SavedProgress(
-        world.authorities().stream().map(each -> peers.completePosition(each.id())).toList(),
+        IntStream.range(0, node.epoch().members().size()).mapToObj(peers::completePosition).toList(),
         peers.furthestHeartbeats());
   }
 
@@ -126,8 +129,8 @@ public final class SimulatedPeerServices
     saved.furthestHeartbeats().forEach(peers::resume);
     peers.start();
     equivocations.start();
-    for (AuthorityNode other : world.authorities()) {
-      if (other != node && world.network().connects(node, other)) {
+    for (AuthorityHost other : node.epoch().members()) {
+ if (other != node.host() && world.network().connects(node.host(), other)) {
         connectTo(other);
       }
     }
@@ -140,12 +143,13 @@ public final class SimulatedPeerServices
   }
 
   /** Notifies both authorities of a new connection, or marks the peer unreachable if it is down. */
-  private void connectTo(AuthorityNode other) {
-    if (other.isRunning()) {
-      peers.connected(other.id());
+  private void connectTo(AuthorityHost host) {
+    AuthorityNode other = host.authorityIn(node.epoch());
+    if (other != null && other.isRunning()) {
+      peers.connected(other.index());
       other.connected(node);
     } else {
-      peers.unreachable(other.id());
+      peers.unreachable(node.epoch().indexOf(host));
     }
   }
 
@@ -161,8 +165,12 @@ public final class SimulatedPeerServices
     return isDecided;
   }
 
-  @Override
-  public boolean onHeartbeat(Heartbeat beat) {
+  MemberHealth health() {
+    boolean canVote = isDecided && !hasLostData && !node.hasDiskFailed();
+    return new MemberHealth(canVote, hasLostData, peers.view().contact().allowsWithdrawals(), 0);
+  }
+
+  @Override public boolean onHeartbeat(Heartbeat beat) {
     return peers.onHeartbeat(beat);
   }
 
@@ -223,18 +231,17 @@ public final class SimulatedPeerServices
   }
 
   private void distrust(String missing) {
-    if (world.checker().isHonest(node.id())) {
+    if (node.epoch().isHonest(node.host())) {
       throw Invariant.NOTHING_FORGOTTEN.violation(node.name() + " has lost " + missing);
     }
-    world.trace().log(node.name(), STALE);
-    isDecided = true;
+    world.trace().log(node.name(), STALE); isDecided = true; hasLostData = true;
     pipeline.setVoting(false);
   }
 
   @Override
   public void send(int authority, Message message) {
     inbox.sent(authority, message);
-    world.network().send(node, world.host(authority), SimulatorMessages.encode(message));
+    world.network().send(node.host(), node.epoch().members().get(authority), SimulatorMessages.encode(message));
   }
 
   @Override
@@ -259,12 +266,12 @@ public final class SimulatedPeerServices
 
   @Override
   public long epochMicros() {
-    return node.clock().epochMicros();
+    return node.host().clock().epochMicros();
   }
 
   @Override
   public void certificatesFetched(int authority, long certificates) {
-    String from = world.host(authority).name();
+    String from = node.epoch().members().get(authority).name();
     world.trace().log(node.name(), "fetches " + certificates + " certificates from " + from);
   }
 
@@ -294,7 +301,7 @@ public final class SimulatedPeerServices
     private Consumer<Message.Response> witness(Message request, Consumer<Message.Response> answer) {
       world.checker().onRequest(SimulatorMessages.encode(request));
       return response -> {
-        world.checker().onResponse(node.id(), SimulatorMessages.encode(response));
+        node.epoch().checker().onResponse(node.index(), SimulatorMessages.encode(response));
         answer.accept(response);
         scheduleWakeup();
       };

@@ -1,29 +1,21 @@
 package io.meshpay.simulator.world;
 
 import io.meshpay.protocol.transport.Link;
-import io.meshpay.simulator.world.SimulatedNetwork.Node;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 
-/**
- * The link on which a simulated authority responds to one node. Reports every response to the
- * {@code InvariantChecker}.
- */
+/** The link on which a simulated authority responds to one node. */
 final class SimulatedResponseLink implements Link {
-  private final SimulatedWorld world;
-  private final Node authority;
-  private final Node to;
   private final int messageBytesMax;
+  private final Consumer<byte[]> sink;
   private final Runnable afterFlush;
   private final List<byte[]> unsent = new ArrayList<>();
 
-  SimulatedResponseLink(
-      SimulatedWorld world, Node authority, Node to, int messageBytesMax, Runnable afterFlush) {
-    this.world = world;
-    this.authority = authority;
-    this.to = to;
+  SimulatedResponseLink(int messageBytesMax, Consumer<byte[]> sink, Runnable afterFlush) {
     this.messageBytesMax = messageBytesMax;
+    this.sink = sink;
     this.afterFlush = afterFlush;
   }
 
@@ -41,11 +33,8 @@ final class SimulatedResponseLink implements Link {
 
   @Override
   public void flush() {
-    for (byte[] message : unsent) {
-      world.checker().onResponse(authority.id(), message);
-      world.network().send(authority, to, message);
-    }
-    unsent.clear();
+    unsent.forEach(sink);
+unsent.clear();
     afterFlush.run();
   }
 

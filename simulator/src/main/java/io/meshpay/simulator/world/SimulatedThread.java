@@ -40,6 +40,7 @@ final class SimulatedThread implements Waiting {
   private final Observer observer;
   private final Thread thread;
   private @Nullable Throwable failure;
+ private @Nullable Object wakeableSleep;
   private volatile @Nullable Thread pausedScheduler;
   private volatile boolean isTerminated;
   private volatile boolean hasEnded;
@@ -120,10 +121,32 @@ final class SimulatedThread implements Waiting {
     resume();
   }
 
-  /** Sleeps in simulated time. */
-  void sleep(long micros) throws TerminatedException {
-    timeline.after(micros, this::resume);
+  /** Sleeps until {@link #wake} is called. */
+  void sleepUntilWoken() throws TerminatedException {
+    wakeableSleep = this;
     pause();
+  }
+
+  /** Sleeps until {@link #wake} is called, or at most for the given time. */
+  void sleepUntilWoken(long micros) throws TerminatedException {
+    Object current = new Object();
+    wakeableSleep = current;
+    timeline.after(
+        micros,
+        () -> {
+          if (wakeableSleep == current) {
+            wake();
+          }
+        });
+    pause();
+  }
+
+  /** Runs the thread now if it is in {@link #sleepUntilWoken}. */
+  void wake() {
+    if (wakeableSleep != null) {
+      wakeableSleep = null;
+      resume();
+    }
   }
 
   /** Waits without a timeout, because every flow ends by its own deadline. */

@@ -4,16 +4,21 @@ import io.meshpay.authority.peer.sync.PeerSettings;
 import io.meshpay.client.wallet.WalletException;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.crypto.Signer;
 import io.meshpay.protocol.order.TransferOrder;
+import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.simulator.engine.EventScheduler;
 import io.meshpay.simulator.engine.SeededRandom;
+import io.meshpay.simulator.invariant.Invariant;
 import io.meshpay.simulator.invariant.InvariantChecker;
+import io.meshpay.simulator.replica.EpochStart;
 import io.meshpay.simulator.replica.SimulatedGenesis;
 import io.meshpay.simulator.world.SimulatedNetwork.Node;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -27,6 +32,11 @@ import org.jspecify.annotations.Nullable;
 public final class SimulatedWorld {
   private static final long FAULT_PHASE_MICROS_MIN = TimeUnit.SECONDS.toMicros(5);
   private static final long FAULT_PHASE_MICROS_MAX = TimeUnit.MINUTES.toMicros(2);
+
+  /** Runs with changes are shorter, because stopped members and waiting clients poll for links. */
+  private static final int CHANGE_PHASE_DIVISOR = 6;
+
+  private static final long CALM_PAUSE_MICROS_MAX = TimeUnit.SECONDS.toMicros(2);
 
   /** The fault phase spans at least this many intervals between recurring faults. */
   private static final int FAULT_INTERVALS_MIN = 4;
@@ -52,11 +62,15 @@ public final class SimulatedWorld {
   /** The duration of the phase in which faults are injected while wallets pay. */
   private final long faultPhaseMicros;
 
-  private final List<AuthorityNode> authorities = new ArrayList<>();
+  private final Topology topology = new Topology(this);
+  private final KeyRing keys;
 
-  /** The nodes that respond at the authorities' addresses; some may be Byzantine replacements. */
-  private final List<Node> hosts = new ArrayList<>();
+  /** The epochs that some machine has started, oldest first. */
+  private final List<SimulatedEpoch> epochs = new ArrayList<>();
 
+  private final ChangeSchedule changes;
+
+  /** The ordinary wallets, followed by the devices of the shared account, if any. */
   private final List<WalletNode> wallets = new ArrayList<>();
 
   private final List<GatewayNode> gateways = new ArrayList<>();
@@ -73,29 +87,37 @@ public final class SimulatedWorld {
     seededRandom = new SeededRandom(seed);
     trace.attach(scheduler);
     faults = scenario.faults(seededRandom);
-    this.genesis = has(Fault.FULL_ACCOUNT_MAP) ? genesis.crowded() : genesis;
+    changes = new ChangeSchedule(this);
+    SimulatedGenesis sized = has(Fault.FULL_ACCOUNT_MAP) ? genesis.crowded() : genesis;
+    this.genesis = changes.allowsThawsFromGenesis() ? sized.withEpochs() : sized;
+    keys = new KeyRing(genesis.members());
     connections = seededRandom.streamFor("connections");
-    faultPhaseMicros =
-        SeededRandom.logUniform(
-            FAULT_PHASE_MICROS_MIN, FAULT_PHASE_MICROS_MAX, seededRandom.streamFor("duration"));
+    long durationMicros =
+        SeededRandom.logUniform(FAULT_PHASE_MICROS_MIN, FAULT_PHASE_MICROS_MAX, seededRandom.streamFor("duration"));
+    faultPhaseMicros = changes.count() > 0 ? durationMicros / CHANGE_PHASE_DIVISOR : durationMicros;
     long slowestMicros = Math.min(faultPhaseMicros / BEATS_MIN, BEAT_MICROS_MAX);
     peerSettings =
         PeerSettings.of(
             SeededRandom.logUniform(
                 faultPhaseMicros / BEATS_MAX, slowestMicros, seededRandom.streamFor("heartbeats")),
             seededRandom.streamFor("radio").nextBoolean());
-    checker = new InvariantChecker(this.genesis.committee(), scenario.signatures().verifier());
-    network = new SimulatedNetwork(scheduler, seededRandom.streamFor("network"), trace, nodes());
+    checker = new InvariantChecker(scenario.signatures().verifier());
+    network =
+        new SimulatedNetwork(scheduler, seededRandom.streamFor("network"), trace, topology.nodes());
+    Committee committee = this.genesis.committee();
+    committee.members().forEach(member -> topology.addHost(member.endpoint()));
+    epochs.add(
+        new SimulatedEpoch(EpochStart.of(this.genesis), checker.begin(committee, List.of()), topology.hosts()));
     for (int i = 0; i < scenario.authorities(); i++) {
-      authorities.add(new AuthorityNode(this, i));
+      topology.hosts().get(i).join(epoch(), genesis.members().get(i));
     }
-    hosts.addAll(authorities);
     for (int i = 0; i < scenario.wallets(); i++) {
-      wallets.add(new WalletNode(this, i));
-    }
+      wallets.add(WalletNode.ordinary(this, i)); }
+ for (int i = 0; i < Topology.DEVICES && has(Fault.TWO_DEVICES); i++) { wallets.add(WalletNode.device(this, i)); }
     SimulatedGatewayLedger shared = new SimulatedGatewayLedger(this);
-    for (int i = 0; i < genesis.committee().gateways().size(); i++) {
-      boolean isSeparate = i > 0 && has(Fault.SEPARATE_LEDGERS);
+    // The gateways that a change may add exist from the start, but do not run.
+    int machines = changes.count() > 0 ? SimulatedGenesis.GATEWAYS_MAX : committee.gateways().size();
+    for (int i = 0; i < machines; i++) { boolean isSeparate = i == 1 && has(Fault.SEPARATE_LEDGERS);
       gateways.add(
           new GatewayNode(this, i, isSeparate ? new SimulatedGatewayLedger(this) : shared));
     }
@@ -120,9 +142,11 @@ public final class SimulatedWorld {
 
   /** Returns the wallet that a certificate pays, or null if the recipient is outside the mesh. */
   @Nullable WalletNode payee(Certificate certificate) {
-    return certificate.order() instanceof TransferOrder order
-        ? wallets.get(genesis.walletOf(order.recipient()))
-        : null;
+    int index =
+        certificate.order() instanceof TransferOrder order
+            ? genesis.walletOf(order.recipient())
+            : -1;
+    return index < 0 ? null : wallets.get(index);
   }
 
   /** Returns the gateways in committee order; possibly empty. */
@@ -146,40 +170,66 @@ public final class SimulatedWorld {
     return checker;
   }
 
-  List<AuthorityNode> authorities() {
-    return authorities;
+  Topology topology() {
+    return topology;
+  }
+
+  KeyRing keys() {
+    return keys;
+  }
+
+  /** Returns the signer of any authority or coordinator key of this run. */
+  Signer signerOf(PublicKey key) {
+    return scenario.signatures().signer(keys.of(key));
+  }
+
+  ChangeSchedule changes() {
+    return changes;
+  }
+
+  List<SimulatedEpoch> epochs() {
+    return epochs;
+  }
+
+  /** Returns the newest epoch that some machine has started. */
+  SimulatedEpoch epoch() {
+    return epochs.getLast();
+  }
+
+  /** Returns the epoch of a committee that some machine has started. */
+  SimulatedEpoch epoch(long number) {
+    return epochs.get((int) (number - genesis.committee().epoch()));
+  }
+
+  /** Returns the honest authorities that have started the newest epoch. */
+  List<AuthorityNode> honestAuthorities() {
+    return epoch().honestMembers().stream()
+        .map(host -> host.authorityIn(epoch()))
+        .filter(Objects::nonNull)
+        .toList();
+  }
+
+  /** Applies an action to the current authority of every machine. */
+  void forEachAuthority(Consumer<AuthorityNode> action) {
+    topology.hosts().forEach(host -> host.withAuthority(action));
   }
 
   List<WalletNode> wallets() {
     return wallets;
   }
 
-  /**
-   * Returns the number of nodes: authorities, wallets, gateways, and one shared by all attackers.
-   */
-  int nodes() {
-    return scenario.authorities() + scenario.wallets() + genesis.committee().gateways().size() + 1;
-  }
-
   PeerSettings peerSettings() {
     return peerSettings;
   }
 
-  /** Returns the node at an address index. Gateways are numbered after the authorities. */
-  Node host(int node) {
-    return node < hosts.size() ? hosts.get(node) : gateways.get(node - hosts.size());
-  }
-
-  /** Replaces an authority with another node at the same address. */
-  void replace(AuthorityNode authority, Node other) {
-    checker.markFaulty(authority.id());
-    authority.retire();
-    hosts.set(authority.id(), other);
+  /** Sends an attacker's message to a member of the newest epoch. */
+  void sendToMember(Node from, int member, byte[] message) {
+    network.send(from, epoch().members().get(member), message);
   }
 
   /** Starts all nodes and the fault phase. */
   public void start() {
-    authorities.forEach(AuthorityNode::start);
+    topology.hosts().forEach(AuthorityHost::start);
     wallets.forEach(WalletNode::start);
     gateways.forEach(GatewayNode::start);
     faults.forEach(
@@ -188,8 +238,7 @@ public final class SimulatedWorld {
           fault.inject(this, random);
         });
     SplittableRandom upkeep = seededRandom.streamFor("upkeep");
-    for (AuthorityNode authority : authorities) {
-      scheduler.after(upkeep.nextLong(2 * faultPhaseMicros), authority::writeSnapshot);
+    for (AuthorityHost host : topology.hosts()) { scheduler.after(upkeep.nextLong(2 * faultPhaseMicros), () -> host.withAuthority(AuthorityNode::writeSnapshot));
     }
     scheduler.after(faultPhaseMicros, this::endFaultPhase);
   }
@@ -197,7 +246,7 @@ public final class SimulatedWorld {
   private void endFaultPhase() {
     trace.log("troubles", "stop");
     network.clearFaults();
-    authorities.forEach(AuthorityNode::repairDisk);
+    topology.hosts().forEach(AuthorityHost::repairDisk);
     wallets.forEach(WalletNode::freeDiskSpace);
     reachableAgain();
   }
@@ -214,16 +263,14 @@ public final class SimulatedWorld {
   /** Returns whether all operations are complete, and all authorities are running and in sync. */
   public boolean isQuiescent() {
     return !isInFaultPhase()
-        && wallets.stream().allMatch(WalletNode::hasFinished)
-        && authorities.stream().allMatch(AuthorityNode::isReady)
-        && gateways.stream().allMatch(gateway -> gateway.ledger().isIdle())
+        && wallets.stream().allMatch(wallet -> wallet.owner().hasFinished())
+        && changes.areComplete() && epoch().isReady() && gateways.stream().allMatch(GatewayNode::isIdle)
         && areInSync();
   }
 
   /** Returns whether all honest authorities have the same state digest. */
   private boolean areInSync() {
-    return authorities.stream()
-            .filter(authority -> checker.isHonest(authority.id()))
+    return honestAuthorities().stream()
             .map(AuthorityNode::stateDigest)
             .distinct()
             .count()
@@ -234,23 +281,27 @@ public final class SimulatedWorld {
    * Returns whether no quorum could have voted for a withdrawal at any moment since the given time.
    */
   boolean refusesWithdrawalsSince(long micros) {
-    Committee committee = genesis.committee();
-    long power =
-        authorities.stream()
-            .filter(each -> !checker.isHonest(each.id()) || !each.isPartitionedSince(micros))
-            .mapToLong(each -> committee.members().get(each.id()).votingPower())
-            .sum();
-    return power < committee.quorum();
+    return epochs.stream().noneMatch(epoch -> epoch.admitsWithdrawalsSince(micros));
+  }
+
+  /** Returns the violation of a run that does not finish. */
+  public Invariant.ViolationException unfinished() {
+    boolean isChanging = !changes.areComplete() || !epoch().isReady();
+    if (changes.count() > 0 && isChanging) {
+      return Invariant.CHANGE_COMPLETES.violation(changes.describe() + "; " + describeUnfinished());
+    }
+    boolean isFrozen = wallets.stream().anyMatch(each -> each.owner().isShared() && !each.owner().hasFinished());
+    return (isFrozen ? Invariant.CHANGE_COMPLETES : Invariant.LIVENESS).violation(describeUnfinished());
   }
 
   /** Describes the nodes that are unfinished or down. */
-  public String describeUnfinished() {
+  private String describeUnfinished() {
     Stream<Node> waiting =
-        wallets.stream().filter(wallet -> !wallet.hasFinished()).map(Node.class::cast);
+        wallets.stream().filter(wallet -> !wallet.owner().hasFinished()).map(Node.class::cast);
     Stream<Node> away =
-        authorities.stream().filter(authority -> !authority.isReady()).map(Node.class::cast);
+        epoch().members().stream().filter(host -> !host.isReadyIn(epoch())).map(Node.class::cast);
     Stream<Node> busy =
-        gateways.stream().filter(gateway -> !gateway.ledger().isIdle()).map(Node.class::cast);
+        gateways.stream().filter(gateway -> !gateway.isIdle()).map(Node.class::cast);
     List<String> names =
         Stream.of(waiting, away, busy).flatMap(nodes -> nodes).map(Node::name).toList();
     return (names.isEmpty() ? "the authorities still differ " : names + " have not finished ")
@@ -262,6 +313,7 @@ public final class SimulatedWorld {
   public void stop() {
     wallets.forEach(WalletNode::end);
     gateways.forEach(GatewayNode::end);
+ changes.stop();
   }
 
   /**
@@ -270,6 +322,12 @@ public final class SimulatedWorld {
    */
   public long pauseMicrosMax() {
     return faultPhaseMicros / FAULT_INTERVALS_MIN;
+  }
+
+  /** Returns how long a person or process pauses. Pauses are short once the faults have stopped. */
+  long pauseMicros(long min, SplittableRandom random) {
+    long max = isInFaultPhase() ? pauseMicrosMax() : Math.min(pauseMicrosMax(), CALM_PAUSE_MICROS_MAX);
+    return SeededRandom.logUniform(min, max, random);
   }
 
   /** Repeats an action at random intervals until the fault phase ends. */
@@ -284,12 +342,16 @@ public final class SimulatedWorld {
         });
   }
 
-  /** Applies an action to a random authority, if that authority is up. */
-  void anyAuthority(SplittableRandom random, Consumer<AuthorityNode> what) {
-    AuthorityNode node = authorities.get(random.nextInt(authorities.size()));
-    if (node.isUp()) {
-      what.accept(node);
+  /** Applies an action to a random machine, if that machine is up. */
+  void anyHost(SplittableRandom random, Consumer<AuthorityHost> what) {
+    AuthorityHost host = topology.hosts().get(random.nextInt(topology.hosts().size()));
+    if (host.isUp()) {
+      what.accept(host);
     }
+  }
+
+  void anyAuthority(SplittableRandom random, Consumer<AuthorityNode> what) {
+    anyHost(random, host -> host.withAuthority(what));
   }
 
   void anyWallet(SplittableRandom random, Consumer<WalletNode> what) {
@@ -304,14 +366,14 @@ public final class SimulatedWorld {
 
   void anyClock(SplittableRandom random, Consumer<EventScheduler.Clock> what) {
     List<EventScheduler.Clock> clocks = new ArrayList<>();
-    authorities.forEach(authority -> clocks.add(authority.clock()));
+    topology.hosts().forEach(host -> clocks.add(host.clock()));
     wallets.forEach(wallet -> clocks.add(wallet.clock()));
     gateways.forEach(gateway -> clocks.add(gateway.clock()));
     what.accept(clocks.get(random.nextInt(clocks.size())));
   }
 
   /** Notifies each wallet, after a random reconnect delay, that an authority is reachable. */
-  void reachable(AuthorityNode authority) {
+  void reachable(AuthorityHost authority) {
     for (WalletNode wallet : wallets) {
       scheduler.after(
           SeededRandom.logUniform(1, CONNECTING_MICROS_MAX, connections),
@@ -324,6 +386,6 @@ public final class SimulatedWorld {
   }
 
   void reachableAgain() {
-    authorities.forEach(this::reachable);
+    epoch().members().forEach(this::reachable);
   }
 }

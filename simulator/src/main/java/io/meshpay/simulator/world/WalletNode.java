@@ -1,88 +1,98 @@
 package io.meshpay.simulator.world;
 
-import io.meshpay.client.flow.SettlementOutcome;
 import io.meshpay.client.session.ClientCalls;
-import io.meshpay.client.session.PaymentResult;
 import io.meshpay.client.session.WalletSession;
 import io.meshpay.client.wallet.SimulatedWalletStorage;
 import io.meshpay.client.wallet.SimulatedWalletStorage.KilledError;
 import io.meshpay.client.wallet.Wallet;
 import io.meshpay.client.wallet.WalletException;
-import io.meshpay.protocol.certificate.Certificate;
-import io.meshpay.protocol.committee.Token;
+import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.SignatureVerifier;
-import io.meshpay.protocol.crypto.Signer;
 import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.simulator.engine.EventScheduler;
-import io.meshpay.simulator.engine.SeededRandom;
-import io.meshpay.simulator.engine.SimulatorMessages;
 import io.meshpay.simulator.invariant.Invariant;
+import io.meshpay.simulator.replica.SimulatedGenesis;
 import io.meshpay.simulator.world.SimulatedNetwork.Node;
 import java.io.IOException;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A simulated wallet and its owner, using the production session, wallet file and payment flows.
- * The owner makes payments, accepts receipts and resumes interrupted operations.
+ * The device on which a {@link WalletOwner} runs a wallet: the production session, wallet file and
+ * payment flows on a simulated disk, in a process that faults can kill.
  */
 final class WalletNode implements Node {
-  private static final long THINK_TIME_MICROS = TimeUnit.MILLISECONDS.toMicros(1);
+  private static final long RESTART_MICROS = TimeUnit.MILLISECONDS.toMicros(1);
 
   private final SimulatedWorld world;
-  private final int index;
+  private final String name;
+  private final int id;
   private final SplittableRandom random;
   private final EventScheduler.Clock clock;
-  private final Signer signer;
   private final SimulatedWalletStorage storage;
+  private final WalletOwner owner;
 
-  /** Received receipts that a quorum is not yet known to have confirmed. */
-  private final Deque<Certificate> unconfirmedReceipts = new ArrayDeque<>();
+  /** The contents of its committee file. */
+  private Committee committee;
 
-  private final Deque<PlannedPayment> unpaid;
+  /** The device is switched off when it has received this many more messages; negative for never. */
+  private int messagesUntilSleep = -1;
 
-  private final Deque<PlannedWithdrawal> withdrawals;
-
-  private boolean isCancelling;
-  private boolean hasFinished;
+  private boolean isAsleep;
   private @Nullable ClientProcess process;
 
-  WalletNode(SimulatedWorld world, int index) throws IOException, WalletException {
+  private WalletNode(SimulatedWorld world, String name, int id, SigningKey key)
+      throws IOException, WalletException {
     this.world = world;
-    this.index = index;
-    random = world.seededRandom().streamFor(name());
+    this.name = name;
+    this.id = id;
+    random = world.seededRandom().streamFor(name);
     clock = world.scheduler().new Clock();
-    unpaid =
-        new ArrayDeque<>(
-            PlannedPayment.of(world.scenario(), world.genesis(), world.seededRandom(), index));
-    withdrawals = PlannedWithdrawal.of(world, index);
-    SigningKey key = world.genesis().wallets().get(index);
-    signer = world.scenario().signatures().signer(key);
+    committee = world.genesis().committee();
     storage = new SimulatedWalletStorage(random.split());
+    owner = new WalletOwner(world, name, key, random.split());
     Wallet.create(storage, key, null);
+  }
+
+  /** Creates a wallet that makes its planned payments and withdrawals. */
+  static WalletNode ordinary(SimulatedWorld world, int index) throws IOException, WalletException {
+    WalletNode node =
+        new WalletNode(
+            world, "wallet-" + (index + 1), world.topology().walletId(index), world.genesis().wallets().get(index));
+    node.owner.plan(
+        PlannedPayment.of(world.scenario(), world.genesis(), world.seededRandom(), index),
+        PlannedWithdrawal.of(world, index));
+    return node;
+  }
+
+  /** Creates one of the devices of the {@link SharedAccount}. */
+  static WalletNode device(SimulatedWorld world, int index) throws IOException, WalletException {
+    return new WalletNode(
+        world, "device-" + (index + 1), world.topology().deviceId(index), SimulatedGenesis.SHARED_ACCOUNT);
   }
 
   @Override
   public String name() {
-    return "wallet-" + (index + 1);
+    return name;
   }
 
   @Override
   public int id() {
-    return world.authorities().size() + index;
+    return id;
   }
 
   EventScheduler.Clock clock() {
     return clock;
   }
 
-  /** Returns whether all planned operations are complete. */
-  boolean hasFinished() {
-    return hasFinished && unconfirmedReceipts.isEmpty();
+  WalletOwner owner() {
+    return owner;
+  }
+
+  Committee committee() {
+    return committee;
   }
 
   /** Opens the wallet. Any previous process must have {@linkplain #end ended}. */
@@ -92,8 +102,24 @@ final class WalletNode implements Node {
   }
 
   void start() {
-    process = new ClientProcess(world, this, random, this::runOwner, this::onExit);
-    process.start();
+    if (process == null && !isAsleep) {
+      process = new ClientProcess(world, this, committee, random, this::run, this::onExit);
+      process.onCommitteeChange(next -> committee = next);
+      process.start();
+    }
+  }
+
+  private void run(SimulatedThread thread, ClientCalls calls)
+      throws IOException, WalletException, InterruptedException {
+    SignatureVerifier verifier = world.scenario().signatures().verifier();
+    try (Wallet wallet = open()) {
+      owner.use(
+          thread, wallet, new WalletSession(wallet, calls, verifier, clock::epochMicros, this::orderId, "resume"));
+    }
+  }
+
+  private UUID orderId() {
+    return new UUID(random.nextLong(), random.nextLong());
   }
 
   /** Terminates the wallet process. */
@@ -118,17 +144,28 @@ final class WalletNode implements Node {
     }
   }
 
+  /** Switches the device off after so many messages, until the last change is complete. */
+  void sleepThroughChanges(int messages) {
+    messagesUntilSleep = messages;
+    world
+        .changes()
+        .inEveryEpoch(
+            _ -> {
+              if (world.changes().areComplete()) {
+                messagesUntilSleep = -1;
+                isAsleep = false;
+                world.scheduler().after(world.pauseMicros(RESTART_MICROS, random), this::start);
+              }
+            });
+  }
+
   /** Makes the disk fail once, or fills it temporarily. */
   void injectDiskFault() {
     if (random.nextBoolean()) {
       storage.failAfter(random.nextInt(10));
     } else {
       storage.fill();
-      world
-          .scheduler()
-          .after(
-              SeededRandom.logUniform(THINK_TIME_MICROS, world.pauseMicrosMax(), random),
-              this::freeDiskSpace);
+      world.scheduler().after(world.pauseMicros(RESTART_MICROS, random), this::freeDiskSpace);
     }
   }
 
@@ -140,25 +177,25 @@ final class WalletNode implements Node {
   /** Terminates the process and reopens the wallet after a random delay. */
   private void crashAndRestart(String why) {
     if (process != null) {
-      trace(why);
+      world.trace().log(name, why);
       end();
-      world
-          .scheduler()
-          .after(
-              SeededRandom.logUniform(THINK_TIME_MICROS, world.pauseMicrosMax(), random),
-              this::start);
+      world.scheduler().after(world.pauseMicros(RESTART_MICROS, random), this::start);
     }
   }
 
   @Override
   public void receive(Node from, byte[] message) {
+    if (messagesUntilSleep >= 0 && messagesUntilSleep-- == 0) {
+      isAsleep = true;
+      crashAndRestart("is switched off");
+    }
     if (process != null) {
       process.receive(from, message);
     }
   }
 
   /** Signals that an authority is reachable again. */
-  void onReachable(AuthorityNode authority) {
+  void onReachable(AuthorityHost authority) {
     if (process != null) {
       process.reaches(authority);
     }
@@ -172,110 +209,7 @@ final class WalletNode implements Node {
       case WalletException failed -> crashAndRestart("refuses: " + failed.getMessage());
       case Invariant.ViolationException broken -> throw broken;
       case null -> throw new IllegalStateException("a simulated wallet never exits by itself");
-      default -> throw Invariant.NO_EXCEPTION.violation(name() + ": " + why, why);
+      default -> throw Invariant.NO_EXCEPTION.violation(name + ": " + why, why);
     }
-  }
-
-  private void runOwner(SimulatedThread owner, ClientCalls calls)
-      throws IOException, WalletException, InterruptedException {
-    SignatureVerifier verifier = world.scenario().signatures().verifier();
-    try (Wallet wallet = open()) {
-      WalletSession session =
-          new WalletSession(wallet, calls, verifier, clock::epochMicros, this::orderId, "resume");
-      while (true) {
-        boolean isWithdrawing = wallet.openWithdrawal() != null;
-        boolean hasStartedAll = unpaid.isEmpty() && withdrawals.isEmpty();
-        hasFinished =
-            hasStartedAll
-                && !isWithdrawing
-                && wallet.pendingOrder() == null
-                && wallet.unconfirmedFrom() == null;
-        owner.sleep(SeededRandom.logUniform(THINK_TIME_MICROS, world.pauseMicrosMax(), random));
-        if (wallet.pendingOrder() != null || (hasStartedAll && !hasFinished && !isWithdrawing)) {
-          onResult("resumes", session.resume());
-        } else if (isWithdrawing && (unpaid.isEmpty() || random.nextBoolean())) {
-          settle(session);
-        } else if (!isWithdrawing
-            && !withdrawals.isEmpty()
-            && (unpaid.isEmpty() || random.nextBoolean())) {
-          withdraw(session, wallet, withdrawals.remove());
-        } else if (!unconfirmedReceipts.isEmpty()) {
-          receive(session);
-        } else if (!unpaid.isEmpty()) {
-          pay(session, wallet, unpaid.remove());
-        }
-      }
-    }
-  }
-
-  private UUID orderId() {
-    return new UUID(random.nextLong(), random.nextLong());
-  }
-
-  private void pay(WalletSession session, Wallet wallet, PlannedPayment payment)
-      throws IOException, WalletException {
-    Token token = payment.token();
-    PaymentResult result = session.pay(signer, payment.payee(), token.id(), payment.amount());
-    onResult("pays " + payment.amount() + " " + token.symbol(), result);
-    if (result instanceof PaymentResult.NoQuorum && wallet.pending() == null) {
-      unpaid.addFirst(payment); // Nothing was signed.
-    }
-  }
-
-  private void withdraw(WalletSession session, Wallet wallet, PlannedWithdrawal wanted)
-      throws IOException, WalletException {
-    Token token = wanted.token();
-    long startedMicros = world.scheduler().nowMicros();
-    PaymentResult result =
-        session.withdraw(signer, "bank", token.id(), wanted.amount(), wanted.validMicros());
-    onResult("withdraws " + wanted.amount() + " " + token.symbol(), result);
-    if (wallet.pendingOrder() != null && world.refusesWithdrawalsSince(startedMicros)) {
-      throw Invariant.WALLET_USABLE.violation(
-          name() + " has signed a withdrawal although the authorities were partitioned");
-    }
-    isCancelling = wanted.isCancelled();
-    if (result instanceof PaymentResult.NoQuorum && wallet.pendingOrder() == null) {
-      withdrawals.addFirst(wanted); // Nothing was signed.
-    }
-  }
-
-  private void settle(WalletSession session) throws IOException, WalletException {
-    SettlementOutcome outcome = isCancelling ? session.cancel(signer) : session.settle();
-    if (outcome != null && world.trace().isEnabled()) {
-      trace("finishes its withdrawal: " + SimulatorMessages.describe(outcome));
-    }
-  }
-
-  private void receive(WalletSession session) throws IOException, WalletException {
-    Certificate receipt = unconfirmedReceipts.getFirst();
-    PaymentResult result = session.receive(receipt);
-    onResult("accepts a receipt", result);
-    if (result instanceof PaymentResult.Confirmed || result instanceof PaymentResult.Refused) {
-      unconfirmedReceipts.remove(receipt);
-    }
-  }
-
-  /** Traces the result and hands any receipt to the payee. */
-  private void onResult(String what, PaymentResult result) {
-    if (world.trace().isEnabled()) {
-      trace(what + ": " + SimulatorMessages.describe(result));
-    }
-    switch (result) {
-      case PaymentResult.Confirmed paid -> handToPayee(paid.certificate());
-      case PaymentResult.Certified paid -> handToPayee(paid.certificate());
-      case PaymentResult.NothingPending _, PaymentResult.Refused _, PaymentResult.NoQuorum _ -> {}
-    }
-  }
-
-  private void handToPayee(Certificate receipt) {
-    world.checker().certified(receipt);
-    WalletNode payee = world.payee(receipt);
-    if (payee != null && receipt.order().payer().equals(signer.publicKey())) {
-      payee.unconfirmedReceipts.add(receipt);
-    }
-  }
-
-  private void trace(String what) {
-    world.trace().log(name(), what);
   }
 }

@@ -54,7 +54,7 @@ final class EquivocatingPayer implements Node {
 
   @Override
   public int id() {
-    return world.nodes() - 1;
+    return world.topology().attackerId();
   }
 
   /** Requests an authority's vote for one of the orders. */
@@ -65,7 +65,7 @@ final class EquivocatingPayer implements Node {
   private void send(int authority, Message message) {
     byte[] bytes = SimulatorMessages.encode(message);
     world.checker().onRequest(bytes);
-    world.network().send(this, world.host(authority), bytes);
+    world.sendToMember(this, authority, bytes);
   }
 
   @Override
@@ -82,8 +82,7 @@ final class EquivocatingPayer implements Node {
     for (int order : certified()) {
       Certificate certificate =
           Certificate.of(committee, orders.get(order), votes.get(order).values(), 0);
-      for (AuthorityNode authority : world.authorities()) {
-        send(authority.id(), new ConfirmationRequest(0, certificate));
+      for (AuthorityNode authority : world.honestAuthorities()) { send(authority.index(), new ConfirmationRequest(0, certificate));
       }
     }
   }

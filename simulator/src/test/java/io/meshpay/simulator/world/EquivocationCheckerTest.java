@@ -51,7 +51,7 @@ final class EquivocationCheckerTest {
         new SimulatedWorld(calm, SimulatedGenesis.of(AUTHORITIES, 1), seed, EventTrace.DISABLED);
     try {
       world.start();
-      while (!world.authorities().stream().allMatch(AuthorityNode::isReady)) {
+      while (!world.epoch().isReady()) {
         assertTrue(world.scheduler().next());
       }
       EquivocatingPayer payer = new EquivocatingPayer(world, ORDERS);
@@ -72,7 +72,7 @@ final class EquivocationCheckerTest {
       pass(world, ANSWERS_MICROS);
       List<Integer> certified = payer.certified();
       assertTrue(certified.size() <= 1, "two certificates: " + certified);
-      for (AuthorityNode authority : world.authorities()) {
+      for (AuthorityNode authority : world.honestAuthorities()) {
         assertEquals(
             certified.isEmpty() ? 1 : 0, authority.pendingOrders().size(), "executed everywhere");
       }
@@ -95,7 +95,7 @@ final class EquivocationCheckerTest {
   }
 
   private static boolean isKnownToAll(SimulatedWorld world) {
-    return world.authorities().stream().allMatch(each -> !each.equivocators().isEmpty());
+    return world.honestAuthorities().stream().allMatch(each -> !each.equivocators().isEmpty());
   }
 
   private static List<Integer> everything() {

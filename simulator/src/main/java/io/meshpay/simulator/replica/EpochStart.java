@@ -1,0 +1,79 @@
+package io.meshpay.simulator.replica;
+
+import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.committee.OpeningBalance;
+import io.meshpay.protocol.order.Order;
+import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.state.epoch.EpochState;
+import io.meshpay.state.rules.AccountKeyCheck;
+import io.meshpay.state.rules.Issuers;
+import io.meshpay.state.rules.Ledger;
+import io.meshpay.state.rules.TokenSet;
+import io.meshpay.state.store.AccountStore;
+import io.meshpay.state.store.HeapAccountStore;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What every authority of an epoch starts from.
+ *
+ * @param entriesMax the capacity of the account map
+ * @param carried the orders that the opening takes over from the previous epoch
+ * @param state null for the genesis epoch
+ * @param funding writes the epoch's first state into an empty store
+ */
+public record EpochStart(
+    Committee committee, int entriesMax, List<Order> carried, @Nullable EpochState state, Consumer<AccountStore> funding) {
+  /**
+   * Skips key validation, which would dominate the run time; the simulator generates the keys
+   * itself.
+   */
+  private static final AccountKeyCheck ANY_KEY = (buffer, offset) -> true;
+
+  /** Returns the start of the genesis epoch. */
+  public static EpochStart of(SimulatedGenesis genesis) {
+    Committee committee = genesis.committee();
+    return new EpochStart(
+        committee,
+        genesis.entriesMax(),
+        List.of(), null, store -> {
+          Ledger ledger =
+              new Ledger(store, TokenSet.of(committee), Issuers.of(committee.issuers()), ANY_KEY);
+          for (OpeningBalance balance : genesis.genesis().balances()) {
+            ledger.credit(
+                SimulatedAuthorityStorage.bytes(balance.account()),
+                0,
+                balance.token(),
+                balance.amount());
+          }
+        });
+  }
+
+  /** Returns the start of the next epoch. */
+  public EpochStart next(Committee next, EpochState state, List<Order> nextCarried) {
+    return new EpochStart(
+        next, entriesMax, nextCarried, state, store -> state.importInto(store, next, nextCarried));
+  }
+
+  /** Returns an account's next sequence number at the start of the epoch. */
+  public long nextSequenceNumber(PublicKey account) {
+    return state == null ? 0 : state.nextSequenceNumber(account);
+  }
+
+  AccountStore emptyStore() {
+    return new HeapAccountStore(entriesMax);
+  }
+
+  Ledger ledger(AccountStore store, LongSupplier salt) {
+    return Ledger.open(store, committee, carried, ANY_KEY, salt);
+  }
+
+  /** Returns a ledger with the epoch's first state. */
+  public Ledger firstLedger() {
+    AccountStore store = emptyStore();
+    funding.accept(store);
+    return ledger(store, () -> 1);
+  }
+}

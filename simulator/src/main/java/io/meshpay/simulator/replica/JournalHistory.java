@@ -1,0 +1,127 @@
+package io.meshpay.simulator.replica;
+
+import io.meshpay.protocol.certificate.Certificate;
+import io.meshpay.protocol.error.ErrorCode;
+import io.meshpay.protocol.message.ErrorMessage;
+import io.meshpay.protocol.message.ExecutedPayment;
+import io.meshpay.protocol.message.HistoryRequest;
+import io.meshpay.protocol.message.HistoryResponse;
+import io.meshpay.protocol.message.Message;
+import io.meshpay.protocol.message.SyncRequest;
+import io.meshpay.protocol.message.SyncResponse;
+import io.meshpay.protocol.order.Order;
+import io.meshpay.protocol.sbe.HistoryRoles;
+import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.simulator.engine.SimulatorMessages;
+import io.meshpay.state.journal.format.ChangeKind;
+import io.meshpay.state.journal.read.JournalReader;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Answers requests for an account's sent certificates by scanning the journals of one machine. It
+ * follows the rules of the production history: a page never spans two epochs, and an epoch that the
+ * machine lacks is unavailable. Pages are short, so that clients need several.
+ */
+public final class JournalHistory {
+  /** A position on the wire has the epoch's index above these bits. */
+  private static final int POSITION_BITS = 44;
+
+  private static final int PAYMENTS_PER_PAGE = 2;
+
+  /**
+   * What a machine has of one epoch.
+   *
+   * @param storage null unless the machine has the epoch's complete history
+   * @param lastPosition the end of the journal, or -1 if the epoch has ended
+   */
+  public record Era(EpochStart start, @Nullable SimulatedAuthorityStorage storage, long lastPosition) {}
+
+  private final List<Era> eras;
+
+  /**
+   * @param eras all epochs from genesis to the one that the machine is in
+   */
+  public JournalHistory(List<Era> eras) {
+    this.eras = eras;
+  }
+
+  public Message.Response answer(SyncRequest asked) throws IOException {
+    int index = eras.size() - 1;
+    while (index > 0
+        && eras.get(index).start.nextSequenceNumber(asked.account()) > asked.firstSequenceNumber()) {
+      index--;
+    }
+    Era era = eras.get(index);
+    if (era.storage == null) {
+      return unavailable(asked, eras.getLast().start.nextSequenceNumber(asked.account()));
+    }
+    long next = era.storage.firstKeptSequenceNumber(asked.account());
+    if (asked.firstSequenceNumber() < next) {
+      return unavailable(asked, next);
+    }
+    List<Certificate> found = new ArrayList<>();
+    for (ExecutedPayment payment : sent(era.storage, era.lastPosition, asked.account())) {
+      long number = payment.certificate().order().sequenceNumber();
+      // The certificates that follow a thaw have a lower number, and are left out.
+      if (number >= Math.max(next, asked.firstSequenceNumber()) && found.isEmpty()) {
+        found.add(payment.certificate());
+      }
+      next = Math.max(next, number + 1);
+    }
+    next = Math.max(next, eras.getLast().start.nextSequenceNumber(asked.account()));
+    return new SyncResponse(asked.requestId(), asked.account(), next, found);
+  }
+
+  public Message.Response answer(HistoryRequest asked) throws IOException {
+    long before = asked.beforePosition() == 0 ? Long.MAX_VALUE : asked.beforePosition();
+    for (int index = (int) Math.min(eras.size() - 1, (before - 1) >> POSITION_BITS); ; index--) {
+      Era era = eras.get(index);
+      if (era.storage == null || asked.roles() != HistoryRoles.SENT) {
+        return unavailable(asked, 0);
+      }
+      long base = (long) index << POSITION_BITS;
+      List<ExecutedPayment> older =
+          sent(era.storage, era.lastPosition, asked.account()).reversed().stream()
+              .map(each -> new ExecutedPayment(base + each.position(), each.certificate()))
+              .filter(each -> each.position() < before)
+              .toList();
+      long firstKept = era.storage.firstKeptSequenceNumber(asked.account());
+      int size = Math.min(older.size(), Math.min(PAYMENTS_PER_PAGE, asked.certificatesMax()));
+      if (size > 0 || firstKept == 0) {
+        boolean isLast = size == older.size() && firstKept == 0;
+        return new HistoryResponse(
+            asked.requestId(), asked.account(), isLast || size == 0 ? 0 : older.get(size - 1).position(), older.subList(0, size));
+      }
+      if (firstKept > era.start.nextSequenceNumber(asked.account())) {
+        return unavailable(asked, 0); // The segments were pruned.
+      }
+    }
+  }
+
+  private static List<ExecutedPayment> sent(
+      SimulatedAuthorityStorage storage, long lastPosition, PublicKey account) throws IOException {
+    List<ExecutedPayment> sent = new ArrayList<>();
+    try (JournalReader reader = storage.openReader()) {
+      reader.forEach(
+          reader.firstPosition(),
+          lastPosition < 0 ? reader.findEnd(0).position() : lastPosition,
+          record -> {
+            if (record.kind() == ChangeKind.EXECUTION
+                && Order.read(record.orderKind(), record.order(), 0).payer().equals(account)) {
+              byte[] certificate = new byte[record.certificate().capacity()];
+              record.certificate().getBytes(0, certificate);
+              sent.add(new ExecutedPayment(record.position(), SimulatorMessages.certificate(certificate)));
+            }
+          });
+    }
+    return sent;
+  }
+
+  private static ErrorMessage unavailable(Message.Request asked, long firstAvailable) {
+    return new ErrorMessage(
+        asked.requestId(), ErrorCode.HISTORY_UNAVAILABLE, asked.templateId(), firstAvailable);
+  }
+}

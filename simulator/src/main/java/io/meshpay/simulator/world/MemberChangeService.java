@@ -1,0 +1,276 @@
+package io.meshpay.simulator.world;
+
+import io.meshpay.authority.change.InvalidChangeException;
+import io.meshpay.authority.change.codec.BlobId;
+import io.meshpay.authority.change.member.ApprovalFiles;
+import io.meshpay.authority.change.member.ChangeHost;
+import io.meshpay.authority.change.member.ChangeParticipant;
+import io.meshpay.authority.change.member.ChangePorts;
+import io.meshpay.authority.change.message.Answer;
+import io.meshpay.authority.change.message.MemberHealth;
+import io.meshpay.authority.change.message.Query;
+import io.meshpay.authority.change.opening.Opening;
+import io.meshpay.authority.change.plan.Approval;
+import io.meshpay.authority.change.plan.ChangePlan;
+import io.meshpay.protocol.committee.AuthorityMember;
+import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.committee.CommitteeChain;
+import io.meshpay.protocol.crypto.Signer;
+import io.meshpay.protocol.message.ChangeRequest;
+import io.meshpay.protocol.message.ChangeResponse;
+import io.meshpay.protocol.message.Message;
+import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.simulator.engine.SeededRandom;
+import io.meshpay.simulator.invariant.Invariant;
+import io.meshpay.simulator.world.SimulatedNetwork.Node;
+import io.meshpay.state.disk.SimulatedDisk;
+import io.meshpay.state.epoch.EpochState;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the production {@link ChangeParticipant} of one machine, and keeps what the authority process
+ * stores beside its epochs: the committee file, its keys, and the directory of change records.
+ */
+final class MemberChangeService implements ChangeHost {
+  private static final long SWITCH_MICROS_MIN = 100;
+  private static final long SWITCH_MICROS_MAX = TimeUnit.MILLISECONDS.toMicros(50);
+
+  private final SimulatedWorld world;
+  private final AuthorityHost host;
+  private final SplittableRandom random;
+  private final SimulatedDisk disk;
+  private final Set<PublicKey> keys = new HashSet<>();
+  private final MemberDialer dialer;
+
+  /** The contents of the committee file. */
+  private Committee committee;
+
+  /** The plan that a new member waits for; null once it has started an epoch. */
+  private @Nullable ChangePlan standbyPlan;
+
+  private PublicKey key;
+  private @Nullable ChangeParticipant participant;
+  private long wakeAtMicros = Long.MAX_VALUE;
+  private boolean isDiskFailing;
+
+  MemberChangeService(
+      SimulatedWorld world, AuthorityHost host, Committee committee, PublicKey key, @Nullable ChangePlan standbyPlan, SplittableRandom random) {
+    this.world = world;
+    this.host = host;
+    this.committee = committee;
+    this.key = key;
+    this.standbyPlan = standbyPlan;
+    this.random = random;
+    disk = new SimulatedDisk(random.split());
+    dialer = new MemberDialer(world, host);
+    keys.add(key);
+  }
+
+  /** Returns whether the pipeline must start stopped. */
+  boolean isStopped() throws IOException {
+    return ChangeParticipant.isStopped(disk, committee);
+  }
+
+  /**
+   * @param authority the running authority, or null if this machine is not a member
+   */
+  void start(@Nullable AuthorityNode authority) throws IOException {
+    ChangePorts ports =
+        new ChangePorts(
+            disk, this, dialer, world.scenario().signatures().verifier(), world.scheduler()::nowMicros);
+    if (authority != null) {
+      participant =
+          ChangeParticipant.member(committee, world.signerOf(key), authority.changeLedger(this::execute), ports);
+    } else if (standbyPlan != null) {
+      participant = ChangeParticipant.standby(committee, standbyPlan, key, ports);
+    } else {
+      participant = ChangeParticipant.retired(committee, ports);
+    }
+    wakeAtMicros = Long.MAX_VALUE;
+    tick();
+  }
+
+  /** Queues a task for the participant's thread. */
+  private void execute(Runnable task) {
+    afterUnlessHalted(
+        0,
+        () -> {
+          task.run();
+          tick();
+        });
+  }
+
+  private void afterUnlessHalted(long micros, Runnable task) {
+    ChangeParticipant current = participant;
+    world
+        .scheduler()
+        .after(
+            micros,
+            () -> {
+              if (participant == current && current != null) {
+                task.run();
+              }
+            });
+  }
+
+  void halt() {
+    participant = null;
+  }
+
+  void crash(boolean isPowerLoss) {
+    isDiskFailing = false;
+    if (isPowerLoss) {
+      disk.crash();
+    } else {
+      disk.kill();
+    }
+  }
+
+  /** Lets so many more disk operations succeed; the machine loses power during the next. */
+  void failDiskAfter(long operations) {
+    disk.failAfter(operations);
+    isDiskFailing = true;
+  }
+
+  void repairDisk() {
+    disk.failAfter(Long.MAX_VALUE);
+    crashIfDiskFailed();
+  }
+
+  private void crashIfDiskFailed() {
+    try {
+      var _ = isDiskFailing && disk.exists("any");
+    } catch (IOException failed) {
+      host.stop(true);
+    }
+  }
+
+  private void tick() {
+    ChangeParticipant current = participant;
+    if (current == null) {
+      return;
+    }
+    long dueMicros = current.tick();
+    host.withAuthority(AuthorityNode::planTurn);
+    if (dueMicros < wakeAtMicros) {
+      wakeAtMicros = dueMicros;
+      afterUnlessHalted(
+          dueMicros - world.scheduler().nowMicros(),
+          () -> {
+            if (wakeAtMicros == dueMicros) {
+              wakeAtMicros = Long.MAX_VALUE;
+              tick();
+            }
+          });
+    }
+    crashIfDiskFailed();
+  }
+
+  /** Returns the chain from which this machine serves links, or null if it is not running. */
+  @Nullable CommitteeChain chain() {
+    return participant == null ? null : participant.chain();
+  }
+
+  void onRequest(ChangeRequest request, Consumer<ChangeResponse> reply) {
+    if (participant != null) {
+      participant.onRequest(request, reply);
+      tick();
+    }
+  }
+
+  /** Returns a blob that this machine serves, or less if it does not have it. */
+  byte[] storedBlob(BlobId id) {
+    ByteArrayOutputStream blob = new ByteArrayOutputStream();
+    for (int offset = 0; participant != null && offset < id.bytes(); offset += Answer.BlobChunk.DATA_BYTES) {
+      participant.onRequest(
+          new ChangeRequest(0, new Query.Blob(id.hash(), offset).toBytes()),
+          response -> {
+            if (ChangeMessages.answer(response) instanceof Answer.BlobChunk chunk) {
+              blob.writeBytes(chunk.data());
+            }
+          });
+    }
+    return blob.toByteArray();
+  }
+
+  /** Returns false if the response is not for the participant. */
+  boolean onResponse(Node from, Message.Response response) {
+    AuthorityMember member = dialer.askedFor(from, response);
+    if (participant != null && member != null) {
+      participant.onResponse(member, response);
+      tick();
+    }
+    return member != null;
+  }
+
+  /** Does what {@code committee change approve} does, unless the machine is in another epoch. */
+  void approve(ChangePlan plan) {
+    if (plan.epoch() != committee.epoch() || committee.indexOf(key) < 0) {
+      return;
+    }
+    try {
+      if (ApprovalFiles.find(disk, plan) == null) {
+        Signer next = plan.continues(host.name()) ? world.signerOf(world.keys().fresh().publicKey()) : null;
+        if (next != null) {
+          keys.add(next.publicKey());
+        }
+        ApprovalFiles.save(disk, plan, Approval.sign(committee, plan, world.signerOf(key), next));
+      }
+    } catch (IOException e) {
+      host.trace("cannot approve: " + e.getMessage());
+      crashIfDiskFailed();
+    } catch (InvalidChangeException e) {
+      throw Invariant.NO_EXCEPTION.violation(host.name() + " refuses a valid plan: " + e, e);
+    }
+  }
+
+  @Override
+  public MemberHealth health() {
+    AuthorityNode authority = host.authority();
+    return authority == null ? new MemberHealth(false, false, false, 0) : authority.health();
+  }
+
+  @Override
+  public boolean hasKeyIn(Committee next) {
+    return next.members().stream().anyMatch(member -> keys.contains(member.key()));
+  }
+
+  @Override
+  public void start(Committee next, Opening opening, EpochState state, boolean isHistoryComplete) {
+    SimulatedEpoch epoch = world.changes().open(next, opening, state);
+    switchTo(
+        next,
+        isHistoryComplete,
+        () -> {
+          key = next.members().get(epoch.indexOf(host)).key();
+          keys.retainAll(Set.of(key));
+          host.join(epoch, world.keys().of(key));
+        });
+  }
+
+  @Override
+  public void retire(Committee next, boolean isHistoryComplete) {
+    world.changes().checkLink(next);
+    switchTo(next, isHistoryComplete, keys::clear);
+  }
+
+  /** The switch takes time, so the process can crash before it is durable. */
+  private void switchTo(Committee next, boolean isHistoryComplete, Runnable enter) {
+    afterUnlessHalted(
+        SeededRandom.logUniform(SWITCH_MICROS_MIN, SWITCH_MICROS_MAX, random),
+        () -> {
+          host.leaveEpoch(isHistoryComplete);
+          committee = next;
+          standbyPlan = null;
+          enter.run();
+          host.start();
+        });
+  }
+}
