@@ -97,8 +97,8 @@ public final class SimulateCommand implements Callable<Integer> {
               + " thief, wallet-disk, transient-errors, separate-ledgers, ledger-restore,"
               + " equivocating-gateway, pruned-segments, isolated-authorities, member-flood,"
               + " client-flood, full-account-map, committee-change, two-operators,"
- + " coordinator-kill, two-openings, change-crash, disk-loss, hidden-certificates,"
- + " sleeping-wallet, leaked-keys, forged-links and two-devices. See docs/simulator.md.")
+              + " coordinator-kill, two-openings, change-crash, disk-loss, hidden-certificates,"
+              + " sleeping-wallet, leaked-keys, forged-links and two-devices. See docs/simulator.md.")
   private @Nullable String faults;
 
   @Option(

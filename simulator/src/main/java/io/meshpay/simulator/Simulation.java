@@ -23,9 +23,10 @@ final class Simulation {
    * @param payments the number of certified transfers
    * @param micros the simulated duration
    * @param changes what the run has exercised of committee changes
- * @param state the final state digest of all honest authorities
+   * @param state the final state digest of all honest authorities
    */
-  record Outcome(long digest, long events, int payments, long micros, Digest state, ChangeCounts changes) {}
+  record Outcome(
+      long digest, long events, int payments, long micros, Digest state, ChangeCounts changes) {}
 
   /**
    * How long after the faults stop every wallet must have finished, with the default number of
@@ -96,7 +97,8 @@ final class Simulation {
             world.scheduler().eventCount(),
             payments(world),
             world.scheduler().nowMicros(),
-            state, ChangeCounts.of(world));
+            state,
+            ChangeCounts.of(world));
       } finally {
         world.stop();
       }

@@ -37,7 +37,8 @@ record SimulationReport(
             count(runs.runs(), "run"),
             firstSeed,
             count(runs.payments(), "payment"),
-            describe(runs.changes()), count(runs.events(), "event"),
+            describe(runs.changes()),
+            count(runs.events(), "event"),
             seconds,
             scenario.signatures() == SignatureMode.QUICK ? ", with simulated signatures" : ""));
     if (shrunk.isEmpty()) {
@@ -63,7 +64,13 @@ record SimulationReport(
   private static String describe(ChangeCounts counts) {
     return counts.equals(ChangeCounts.NONE)
         ? ""
-        : String.format(Locale.ROOT, "%s, %s (%,d conflicting), %s, ", count(counts.changes(), "committee change"), count(counts.carriedOrders(), "carried order"), counts.conflictingOrders(), count(counts.thaws(), "thaw"));
+        : String.format(
+            Locale.ROOT,
+            "%s, %s (%,d conflicting), %s, ",
+            count(counts.changes(), "committee change"),
+            count(counts.carriedOrders(), "carried order"),
+            counts.conflictingOrders(),
+            count(counts.thaws(), "thaw"));
   }
 
   private static String count(long number, String what) {

@@ -30,7 +30,7 @@ final class SimulationRunner {
   private long runs;
   private long events;
   private long payments;
- private ChangeCounts changes = ChangeCounts.NONE;
+  private ChangeCounts changes = ChangeCounts.NONE;
 
   SimulationRunner(Scenario scenario, Progress progress) {
     this.scenario = scenario;
@@ -92,7 +92,7 @@ final class SimulationRunner {
     runs++;
     events += outcome.events();
     payments += outcome.payments();
- changes = changes.plus(outcome.changes());
+    changes = changes.plus(outcome.changes());
   }
 
   private synchronized void add(FailedRun run) {
@@ -108,9 +108,11 @@ final class SimulationRunner {
     return events;
   }
 
-  synchronized ChangeCounts changes() { return changes; }
+  synchronized ChangeCounts changes() {
+    return changes;
+  }
 
- synchronized long payments() {
+  synchronized long payments() {
     return payments;
   }
 

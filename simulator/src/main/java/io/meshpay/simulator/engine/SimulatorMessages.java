@@ -99,10 +99,12 @@ public final class SimulatorMessages {
       return false;
     }
     int template = new MessageHeaderDecoder().wrap(new UnsafeBuffer(bytes), 0).templateId();
-    if (template == ErrorDecoder.TEMPLATE_ID && decodeOrNull(bytes) instanceof ErrorMessage refusal) {
+    if (template == ErrorDecoder.TEMPLATE_ID
+        && decodeOrNull(bytes) instanceof ErrorMessage refusal) {
       template = refusal.requestTemplateId();
     }
-    return template >= LinkRequestDecoder.TEMPLATE_ID && template <= ChangeResponseDecoder.TEMPLATE_ID;
+    return template >= LinkRequestDecoder.TEMPLATE_ID
+        && template <= ChangeResponseDecoder.TEMPLATE_ID;
   }
 
   /** Decodes a {@linkplain #isResponse response}. */
@@ -184,9 +186,11 @@ public final class SimulatorMessages {
       case Gossip gossip ->
           "gossips " + gossip.items().stream().map(SimulatorMessages::describe).toList();
       case ThawRequest asked -> "order " + describe(asked.order());
-      case RecertifyRequest asked -> "earlier certificate of " + describe(asked.certificate().order());
+      case RecertifyRequest asked ->
+          "earlier certificate of " + describe(asked.certificate().order());
       case LinkRequest asked -> "link query from epoch " + asked.epoch();
-      case LinkResponse given -> "is in epoch " + given.epoch() + ", link of " + given.totalBytes() + " bytes";
+      case LinkResponse given ->
+          "is in epoch " + given.epoch() + ", link of " + given.totalBytes() + " bytes";
       case ChangeRequest asked -> describeChange(asked);
       case ChangeResponse given -> describeChange(given);
       default -> message.getClass().getSimpleName();
@@ -197,7 +201,8 @@ public final class SimulatorMessages {
     try {
       Query query = Query.parse(request.payload());
       return query instanceof CommandChunk chunk
-          ? "change: command %d, chunk %d, of ballot %s".formatted(chunk.sequence(), chunk.index(), shortHex(chunk.ballot().digest()))
+          ? "change: command %d, chunk %d, of ballot %s"
+              .formatted(chunk.sequence(), chunk.index(), shortHex(chunk.ballot().digest()))
           : "change: " + query.getClass().getSimpleName();
     } catch (InvalidChangeException e) {
       return "change: malformed";
@@ -209,7 +214,8 @@ public final class SimulatorMessages {
       return "change: "
           + switch (Answer.parse(response.payload())) {
             case Answer.Refused refused -> refused.reason() + ", " + refused.detail();
-            case Answer.Reported(Report report) -> "reports state " + shortHex(report.state().hash());
+            case Answer.Reported(Report report) ->
+                "reports state " + shortHex(report.state().hash());
             case MemberStatus status -> status.phase() + " in epoch " + status.epoch();
             case Answer other -> other.getClass().getSimpleName();
           };
@@ -263,7 +269,12 @@ public final class SimulatorMessages {
 
   public static String describe(Order order) {
     if (order instanceof ThawOrder thaw) {
-      return "%s #%d: thaw of %s (%s)".formatted(shortHex(order.payer()), order.sequenceNumber(), thaw.orders().stream().map(each -> shortHex(each.digest())).toList(), shortHex(order.digest()));
+      return "%s #%d: thaw of %s (%s)"
+          .formatted(
+              shortHex(order.payer()),
+              order.sequenceNumber(),
+              thaw.orders().stream().map(each -> shortHex(each.digest())).toList(),
+              shortHex(order.digest()));
     }
     return "%s #%d: %d of token %d (%s)"
         .formatted(

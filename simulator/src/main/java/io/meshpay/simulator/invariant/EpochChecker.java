@@ -48,8 +48,8 @@ public final class EpochChecker {
   private final InvariantChecker all;
   private final Committee committee;
   private final List<Order> carried;
- private final SignatureVerifier verifier;
- private final CertificateCheck check;
+  private final SignatureVerifier verifier;
+  private final CertificateCheck check;
 
   /** Indexed by authority, then account; null for a faulty authority. */
   private final List<@Nullable Map<PublicKey, Acknowledged>> acknowledgedByAuthority =
@@ -57,9 +57,10 @@ public final class EpochChecker {
 
   private final Map<Digest, BitSet> voters = new LinkedHashMap<>();
   private final Map<Digest, BitSet> executors = new LinkedHashMap<>();
-  
-/** By ballot and successor. */
-private final Map<List<Digest>, BitSet> sealersByBallot = new HashMap<>();
+
+  /** By ballot and successor. */
+  private final Map<List<Digest>, BitSet> sealersByBallot = new HashMap<>();
+
   private final BitSet stopped = new BitSet();
 
   /** The id of the committee that a quorum of seals has made the successor. */
@@ -67,9 +68,11 @@ private final Map<List<Digest>, BitSet> sealersByBallot = new HashMap<>();
 
   private @Nullable OpeningChecker opening;
 
-  EpochChecker(InvariantChecker all, Committee committee, List<Order> carried, SignatureVerifier verifier) {
- this.carried = List.copyOf(carried);
-    this.all = all; this.verifier = verifier;
+  EpochChecker(
+      InvariantChecker all, Committee committee, List<Order> carried, SignatureVerifier verifier) {
+    this.carried = List.copyOf(carried);
+    this.all = all;
+    this.verifier = verifier;
     this.committee = committee;
     check = new CertificateCheck(committee, verifier);
     for (int i = 0; i < committee.members().size(); i++) {
@@ -77,9 +80,11 @@ private final Map<List<Digest>, BitSet> sealersByBallot = new HashMap<>();
     }
   }
 
-  public SignatureVerifier verifier() { return verifier; }
+  public SignatureVerifier verifier() {
+    return verifier;
+  }
 
- Committee committee() {
+  Committee committee() {
     return committee;
   }
 
@@ -127,7 +132,7 @@ private final Map<List<Digest>, BitSet> sealersByBallot = new HashMap<>();
   /** Records an authority's seal of a successor. */
   public void sealed(int authority, Digest ballot, Digest nextId) {
     BitSet sealers = sealersByBallot.computeIfAbsent(List.of(ballot, nextId), _ -> new BitSet());
-sealers.set(authority);
+    sealers.set(authority);
     if (isQuorumWithFaulty(sealers::get)) {
       succeededBy(nextId);
     }
@@ -248,11 +253,15 @@ sealers.set(authority);
               && thaw.payer().equals(other.payer())
               && thaw.thawedSequenceNumber() == other.sequenceNumber()
               && !thaw.orders().contains(other)
-              && !all.certificates(OrderNumber.of(other)).stream().anyMatch(each -> each.epoch() == committee.epoch());
+              && !all.certificates(OrderNumber.of(other)).stream()
+                  .anyMatch(each -> each.epoch() == committee.epoch());
       if (isOmitted || OrderNumber.of(other).equals(OrderNumber.of(order))) {
         throw Invariant.CERTIFICATE_PAID.violation(
             "%s votes for %s, although %s is carried"
-                .formatted(name(authority), SimulatorMessages.describe(order), SimulatorMessages.describe(other)));
+                .formatted(
+                    name(authority),
+                    SimulatorMessages.describe(order),
+                    SimulatorMessages.describe(other)));
       }
     }
   }

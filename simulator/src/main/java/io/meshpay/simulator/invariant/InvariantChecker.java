@@ -48,7 +48,7 @@ public final class InvariantChecker {
   private final Map<OrderNumber, List<Certificate>> certificates = new LinkedHashMap<>();
 
   private final List<Order> promised = new ArrayList<>();
- private final WithdrawalChecker withdrawals = new WithdrawalChecker(epochs);
+  private final WithdrawalChecker withdrawals = new WithdrawalChecker(epochs);
   private Consumer<WithdrawalCertificate> withdrawalListener = _ -> {};
 
   /** Cached because the next request is usually the same, sent to another authority. */
@@ -59,7 +59,8 @@ public final class InvariantChecker {
   }
 
   /** Returns the checker of a new epoch. */
-  public EpochChecker begin(Committee committee, List<Order> carried) { EpochChecker epoch = new EpochChecker(this, committee, carried, verifier);
+  public EpochChecker begin(Committee committee, List<Order> carried) {
+    EpochChecker epoch = new EpochChecker(this, committee, carried, verifier);
     epochs.add(epoch);
     return epoch;
   }
@@ -156,7 +157,8 @@ public final class InvariantChecker {
 
   /** Returns the orders that must be paid: those with a certificate, and those reported as paid. */
   public List<Order> owed() {
-    return Stream.concat(certificates().stream().map(Certificate::order), promised.stream()).toList();
+    return Stream.concat(certificates().stream().map(Certificate::order), promised.stream())
+        .toList();
   }
 
   /** Adds a listener that is called once for each certified withdrawal. */

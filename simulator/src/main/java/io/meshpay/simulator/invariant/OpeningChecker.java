@@ -50,7 +50,8 @@ public final class OpeningChecker {
                 observed
                     .withdrawals()
                     .carriedOver(
-                        order, ledger.withdrawals().receipt(order.payer(), order.sequenceNumber())));
+                        order,
+                        ledger.withdrawals().receipt(order.payer(), order.sequenceNumber())));
     model.requireEqual("the opening of epoch " + epoch, ledger, view, Invariant.CARRIED_OVER);
     for (Certificate certificate : observed.certificates()) {
       if (certificate.order() instanceof ThawOrder thaw && !model.isPaid(thaw)) {

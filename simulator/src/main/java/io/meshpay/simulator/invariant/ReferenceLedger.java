@@ -131,7 +131,9 @@ public final class ReferenceLedger {
         (entry, balance) -> {
           if (balance < 0 && !committee.issuers().contains(entry.account)) {
             throw Invariant.COVERED.violation(
-                SimulatorMessages.shortHex(entry.account) + " has a negative balance of " + balance);
+                SimulatorMessages.shortHex(entry.account)
+                    + " has a negative balance of "
+                    + balance);
           }
         });
   }

@@ -30,9 +30,9 @@ public final class WithdrawalChecker {
     @Nullable Settlement carried;
 
     /** Whether an opening has superseded a receipt that a quorum had acknowledged. */
- boolean isContested;
+    boolean isContested;
 
- boolean isPaidOut;
+    boolean isPaidOut;
   }
 
   private final List<EpochChecker> epochs;
@@ -66,7 +66,9 @@ public final class WithdrawalChecker {
     if (receipts.contains(receipt)) {
       return;
     }
-    if (areGatewaysReliable && !isRefused(receipt) && !receipts.stream().allMatch(this::isRefused)) {
+    if (areGatewaysReliable
+        && !isRefused(receipt)
+        && !receipts.stream().allMatch(this::isRefused)) {
       throw Invariant.ONE_END.violation(
           "the gateways have issued two receipts: " + both(receipts.getFirst(), receipt));
     }
@@ -96,7 +98,11 @@ public final class WithdrawalChecker {
    */
   void acknowledged(EpochChecker epoch, int authority, Digest digest) {
     Settlement receipt = requireNonNull(byDigest.get(digest));
-    Settlement first = observed(receipt).acknowledged.computeIfAbsent(epoch, _ -> new TreeMap<>()).putIfAbsent(authority, receipt);
+    Settlement first =
+        observed(receipt)
+            .acknowledged
+            .computeIfAbsent(epoch, _ -> new TreeMap<>())
+            .putIfAbsent(authority, receipt);
     if (first != null && rank(first) != rank(receipt)) {
       throw Invariant.ONE_ACKNOWLEDGEMENT.violation(
           epoch.name(authority) + " has acknowledged " + both(first, receipt));
@@ -108,7 +114,9 @@ public final class WithdrawalChecker {
     }
     if (epoch == epochs.getLast() && observed(receipt).isContested) {
       throw Invariant.ONE_ACKNOWLEDGEMENT.violation(
-          epoch.name(authority) + " acknowledges a receipt that superseded an acknowledged one: " + SimulatorMessages.describe(receipt));
+          epoch.name(authority)
+              + " acknowledges a receipt that superseded an acknowledged one: "
+              + SimulatorMessages.describe(receipt));
     }
   }
 
@@ -133,7 +141,8 @@ public final class WithdrawalChecker {
    */
   @Nullable Settlement carriedOver(Order order, @Nullable Settlement listed) {
     if (listed != null && !receipts(order).contains(listed.withRequestId(0))) {
-      throw Invariant.CARRIED_OVER.violation("no gateway has sent that " + SimulatorMessages.describe(listed));
+      throw Invariant.CARRIED_OVER.violation(
+          "no gateway has sent that " + SimulatorMessages.describe(listed));
     }
     for (Settlement receipt : receipts(order)) {
       Observed withdrawal = observed(receipt);
@@ -159,7 +168,7 @@ public final class WithdrawalChecker {
     }
     withdrawal.isPaidOut = true;
     if (!isFinal(receipt)) {
-throw Invariant.ONE_PAYOUT.violation(
+      throw Invariant.ONE_PAYOUT.violation(
           "paid out before a quorum has acknowledged it: " + SimulatorMessages.describe(receipt));
     }
   }
@@ -176,7 +185,9 @@ throw Invariant.ONE_PAYOUT.violation(
    */
   public Settlement decisive(Order order) {
     Settlement receipt =
-        receipts(order).stream().filter(each -> !isRefused(each)).min(Comparator.comparingInt(WithdrawalChecker::rank))
+        receipts(order).stream()
+            .filter(each -> !isRefused(each))
+            .min(Comparator.comparingInt(WithdrawalChecker::rank))
             .orElseThrow(
                 () ->
                     Invariant.ONE_END.violation(

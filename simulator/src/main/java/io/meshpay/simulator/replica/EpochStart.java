@@ -25,7 +25,11 @@ import org.jspecify.annotations.Nullable;
  * @param funding writes the epoch's first state into an empty store
  */
 public record EpochStart(
-    Committee committee, int entriesMax, List<Order> carried, @Nullable EpochState state, Consumer<AccountStore> funding) {
+    Committee committee,
+    int entriesMax,
+    List<Order> carried,
+    @Nullable EpochState state,
+    Consumer<AccountStore> funding) {
   /**
    * Skips key validation, which would dominate the run time; the simulator generates the keys
    * itself.
@@ -38,7 +42,9 @@ public record EpochStart(
     return new EpochStart(
         committee,
         genesis.entriesMax(),
-        List.of(), null, store -> {
+        List.of(),
+        null,
+        store -> {
           Ledger ledger =
               new Ledger(store, TokenSet.of(committee), Issuers.of(committee.issuers()), ANY_KEY);
           for (OpeningBalance balance : genesis.genesis().balances()) {

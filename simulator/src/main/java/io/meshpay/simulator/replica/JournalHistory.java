@@ -37,7 +37,8 @@ public final class JournalHistory {
    * @param storage null unless the machine has the epoch's complete history
    * @param lastPosition the end of the journal, or -1 if the epoch has ended
    */
-  public record Era(EpochStart start, @Nullable SimulatedAuthorityStorage storage, long lastPosition) {}
+  public record Era(
+      EpochStart start, @Nullable SimulatedAuthorityStorage storage, long lastPosition) {}
 
   private final List<Era> eras;
 
@@ -51,7 +52,8 @@ public final class JournalHistory {
   public Message.Response answer(SyncRequest asked) throws IOException {
     int index = eras.size() - 1;
     while (index > 0
-        && eras.get(index).start.nextSequenceNumber(asked.account()) > asked.firstSequenceNumber()) {
+        && eras.get(index).start.nextSequenceNumber(asked.account())
+            > asked.firstSequenceNumber()) {
       index--;
     }
     Era era = eras.get(index);
@@ -93,7 +95,10 @@ public final class JournalHistory {
       if (size > 0 || firstKept == 0) {
         boolean isLast = size == older.size() && firstKept == 0;
         return new HistoryResponse(
-            asked.requestId(), asked.account(), isLast || size == 0 ? 0 : older.get(size - 1).position(), older.subList(0, size));
+            asked.requestId(),
+            asked.account(),
+            isLast || size == 0 ? 0 : older.get(size - 1).position(),
+            older.subList(0, size));
       }
       if (firstKept > era.start.nextSequenceNumber(asked.account())) {
         return unavailable(asked, 0); // The segments were pruned.
@@ -113,7 +118,9 @@ public final class JournalHistory {
                 && Order.read(record.orderKind(), record.order(), 0).payer().equals(account)) {
               byte[] certificate = new byte[record.certificate().capacity()];
               record.certificate().getBytes(0, certificate);
-              sent.add(new ExecutedPayment(record.position(), SimulatorMessages.certificate(certificate)));
+              sent.add(
+                  new ExecutedPayment(
+                      record.position(), SimulatorMessages.certificate(certificate)));
             }
           });
     }

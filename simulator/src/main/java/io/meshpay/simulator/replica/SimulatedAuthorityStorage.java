@@ -44,8 +44,7 @@ public final class SimulatedAuthorityStorage {
   private final SimulatedDisk journal;
   private final SimulatedDisk snapshots;
 
-  public SimulatedAuthorityStorage(
-      EpochStart start, int authority, SplittableRandom random) {
+  public SimulatedAuthorityStorage(EpochStart start, int authority, SplittableRandom random) {
     this(
         start,
         authority,
@@ -70,8 +69,7 @@ public final class SimulatedAuthorityStorage {
             start.committee().epoch(),
             start.committee().id(),
             start.committee().members().get(authority).key());
-    tokens =
-        TokenSet.of(start.committee());
+    tokens = TokenSet.of(start.committee());
   }
 
   public PruneGuard newPruneGuard(ReplicationTracker replicas, LongSupplier nanoClock) {
@@ -84,9 +82,11 @@ public final class SimulatedAuthorityStorage {
     return firstKept.getOrDefault(account, start.nextSequenceNumber(account));
   }
 
-  EpochStart start() { return start; }
+  EpochStart start() {
+    return start;
+  }
 
- public TokenSet tokens() {
+  public TokenSet tokens() {
     return tokens;
   }
 

@@ -48,7 +48,6 @@ public record SimulatedGenesis(
 
   private static final Map<Size, SimulatedGenesis> CACHE = new ConcurrentHashMap<>();
   private static final int CROWDED_FREE_ENTRIES = 2;
-  
 
   public SimulatedGenesis {
     members = List.copyOf(members);
@@ -97,7 +96,8 @@ public record SimulatedGenesis(
     SigningKey doubleSpender = keys('t', 1).getFirst();
     List<OpeningBalance> balances = new ArrayList<>();
     for (SigningKey wallet :
-        Stream.concat(wallets.stream().skip(1), Stream.of(doubleSpender, SPAMMER, SHARED_ACCOUNT)).toList()) {
+        Stream.concat(wallets.stream().skip(1), Stream.of(doubleSpender, SPAMMER, SHARED_ACCOUNT))
+            .toList()) {
       for (Token token : tokens) {
         balances.add(new OpeningBalance(wallet.publicKey(), token.id(), FUNDS));
       }
@@ -114,10 +114,7 @@ public record SimulatedGenesis(
     for (SigningKey key : keys) {
       members.add(
           new AuthorityMember(
-              "authority-" + (members.size() + 1),
-              key.publicKey(),
-              endpoint(members.size()),
-              1));
+              "authority-" + (members.size() + 1), key.publicKey(), endpoint(members.size()), 1));
     }
     Genesis genesis = new Genesis(balances);
     List<GatewayMember> gateways =
@@ -146,9 +143,7 @@ public record SimulatedGenesis(
     return SigningKey.fromSeed(seed);
   }
 
-  /**
-   * Returns the key of a gateway. Only the first also has a wallet.
-   */
+  /** Returns the key of a gateway. Only the first also has a wallet. */
   public SigningKey gatewayKey(int index) {
     return index == 0 ? wallets.getFirst() : LATER_GATEWAYS.get(index - 1);
   }

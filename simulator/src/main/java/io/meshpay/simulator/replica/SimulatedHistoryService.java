@@ -34,13 +34,16 @@ public final class SimulatedHistoryService implements MessageHandler {
   private final SimulatedAuthorityStorage storage;
   private final ExecutionPager lists;
   private final Pipeline pipeline;
- private final List<JournalHistory.Era> earlierEpochs;
+  private final List<JournalHistory.Era> earlierEpochs;
 
   /**
    * @param earlierEpochs what the machine has of the epochs before this one
    */
-  public SimulatedHistoryService(SimulatedAuthorityStorage storage, Pipeline pipeline, List<JournalHistory.Era> earlierEpochs) {
- this.earlierEpochs = earlierEpochs;
+  public SimulatedHistoryService(
+      SimulatedAuthorityStorage storage,
+      Pipeline pipeline,
+      List<JournalHistory.Era> earlierEpochs) {
+    this.earlierEpochs = earlierEpochs;
     this.storage = storage;
     this.pipeline = pipeline;
     lists = new ExecutionPager(storage::openReader);
@@ -57,7 +60,7 @@ public final class SimulatedHistoryService implements MessageHandler {
         case ExecutionsRequest asked ->
             send(link, lists.find(asked, pipeline.durablePosition(), PAGE_BYTES));
         case SyncRequest asked -> send(link, history().answer(asked));
- case HistoryRequest asked -> send(link, history().answer(asked));
+        case HistoryRequest asked -> send(link, history().answer(asked));
         case SettlementRequest asked -> serveReceipt(link, asked);
         default -> link.completed(1); // Simulated nodes use no other request types.
       }

@@ -34,7 +34,7 @@ final class AccountSpammer implements Node {
     this.world = world;
     this.random = random;
     votes = new VoteCollector(world);
-order = sign(SimulatedGenesis.SPAMMER, 0);
+    order = sign(SimulatedGenesis.SPAMMER, 0);
   }
 
   @Override
@@ -48,7 +48,7 @@ order = sign(SimulatedGenesis.SPAMMER, 0);
   }
 
   private TransferOrder sign(SigningKey payer, long sequenceNumber) {
-    
+
     return TransferOrder.sign(
         world.scenario().signatures().signer(payer),
         world.genesis().committee().signingContext(),
@@ -87,8 +87,9 @@ order = sign(SimulatedGenesis.SPAMMER, 0);
       return;
     }
     switch (SimulatorMessages.response(message)) {
-      case TransferResponse vote when vote.orderDigest().equals(order.digest()) -> count(vote.vote());
-case ErrorMessage refusal
+      case TransferResponse vote when vote.orderDigest().equals(order.digest()) ->
+          count(vote.vote());
+      case ErrorMessage refusal
           when refusal.code() == ErrorCode.ACCOUNTS_FULL && refusal.requestId() == requestId() ->
           onFull(from);
       default -> {}
@@ -97,9 +98,9 @@ case ErrorMessage refusal
 
   private void count(SignedLeaf vote) {
     Certificate certificate = votes.add(order, vote);
- if (certificate != null) {
- votes.clear();
-send(new ConfirmationRequest(0, certificate));
+    if (certificate != null) {
+      votes.clear();
+      send(new ConfirmationRequest(0, certificate));
       hasFinished = isCrediting;
       order = sign(SimulatedGenesis.SPAMMER, order.sequenceNumber() + 1);
       requestVotes();

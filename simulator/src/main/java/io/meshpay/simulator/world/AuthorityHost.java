@@ -39,7 +39,7 @@ final class AuthorityHost implements Node {
 
   private final SimulatedWorld world;
   private final String name;
- private final int id;
+  private final int id;
   private final Endpoint endpoint;
   private final SplittableRandom random;
   private final EventScheduler.Clock clock;
@@ -59,8 +59,9 @@ final class AuthorityHost implements Node {
   /** The factor by which this disk is slower than normal. */
   private int diskSlowdown = 1;
 
-  AuthorityHost(SimulatedWorld world, String name, int id, Endpoint endpoint) { this.world = world;
- this.name = name;
+  AuthorityHost(SimulatedWorld world, String name, int id, Endpoint endpoint) {
+    this.world = world;
+    this.name = name;
     this.id = id;
     this.endpoint = endpoint;
     random = world.seededRandom().streamFor(name);
@@ -90,7 +91,9 @@ final class AuthorityHost implements Node {
     current = new AuthorityNode(world, this, epoch, key, random.split());
     authorities.add(current);
     if (changes == null && world.changes().count() > 0) {
-      changes = new MemberChangeService(world, this, epoch.committee(), key.publicKey(), null, random.split());
+      changes =
+          new MemberChangeService(
+              world, this, epoch.committee(), key.publicKey(), null, random.split());
     }
   }
 
@@ -163,13 +166,15 @@ final class AuthorityHost implements Node {
         || (authority != null && authority.isReady());
   }
 
-  boolean isByzantine() { return current != null && current.byzantine() != null; }
+  boolean isByzantine() {
+    return current != null && current.byzantine() != null;
+  }
 
- boolean isDestroyed() {
- return isDestroyed;
- }
+  boolean isDestroyed() {
+    return isDestroyed;
+  }
 
-/** Stops the process permanently. */
+  /** Stops the process permanently. */
   void destroy() {
     isDestroyed = true;
     halt();
@@ -212,7 +217,9 @@ final class AuthorityHost implements Node {
   void stop(boolean isPowerLoss) {
     trace(isPowerLoss ? "loses power" : "is killed");
     withAuthority(authority -> authority.crash(isPowerLoss));
- if (changes != null) { changes.crash(isPowerLoss); }
+    if (changes != null) {
+      changes.crash(isPowerLoss);
+    }
     halt();
     world.scheduler().after(restartMicros(), this::start);
   }
@@ -220,7 +227,9 @@ final class AuthorityHost implements Node {
   private void halt() {
     isRunning = false;
     withAuthority(AuthorityNode::halt);
- if (changes != null) { changes.halt(); }
+    if (changes != null) {
+      changes.halt();
+    }
   }
 
   /** Returns how long the operator takes to restart the process. */
@@ -255,7 +264,9 @@ final class AuthorityHost implements Node {
   /** Clears all disk faults: slowness, write errors and the space limit. */
   void repairDisk() {
     slowDisk(1);
- if (changes != null) { changes.repairDisk(); }
+    if (changes != null) {
+      changes.repairDisk();
+    }
     AuthorityNode authority = authority();
     if (authority != null && !authority.repairDisk() && isUp()) {
       // The disk failed outside the pipeline, which would notice only at its next write.
@@ -286,7 +297,10 @@ final class AuthorityHost implements Node {
 
   /** Returns false if the message is not about links or changes. */
   private boolean serveChange(
-      MemberChangeService service, Node from, byte[] message, @Nullable ByzantineAuthority byzantine) {
+      MemberChangeService service,
+      Node from,
+      byte[] message,
+      @Nullable ByzantineAuthority byzantine) {
     if (!SimulatorMessages.concernsChanges(message)) {
       return false;
     }
@@ -294,9 +308,14 @@ final class AuthorityHost implements Node {
       case ChangeRequest request ->
           service.onRequest(request, response -> replyToChange(from, request, response, byzantine));
       case LinkRequest request -> {
-        boolean isForged = byzantine != null || (world.has(Fault.FORGED_LINKS) && world.isInFaultPhase());
+        boolean isForged =
+            byzantine != null || (world.has(Fault.FORGED_LINKS) && world.isInFaultPhase());
         CommitteeChain chain = requireNonNull(service.chain());
-        send(from, isForged && random.nextBoolean() ? LinkForger.answer(world, chain, request, random) : LinkResponse.of(chain, request));
+        send(
+            from,
+            isForged && random.nextBoolean()
+                ? LinkForger.answer(world, chain, request, random)
+                : LinkResponse.of(chain, request));
       }
       case Message.Response response -> {
         return service.onResponse(from, response);
@@ -307,10 +326,16 @@ final class AuthorityHost implements Node {
   }
 
   private void replyToChange(
-      Node to, ChangeRequest request, ChangeResponse response, @Nullable ByzantineAuthority byzantine) {
+      Node to,
+      ChangeRequest request,
+      ChangeResponse response,
+      @Nullable ByzantineAuthority byzantine) {
     if (byzantine != null) {
       Answer answer =
-          byzantine.changes().alter(ChangeMessages.query(request), ChangeMessages.answer(response), this::storedBlob);
+          byzantine
+              .changes()
+              .alter(
+                  ChangeMessages.query(request), ChangeMessages.answer(response), this::storedBlob);
       if (answer != null) {
         send(to, new ChangeResponse(response.requestId(), answer.toBytes()));
       }
@@ -329,7 +354,9 @@ final class AuthorityHost implements Node {
   /** A standby or retired machine votes for nothing; no client asks it for history. */
   private void serveAsNonMember(Node from, byte[] message) {
     if (SimulatorMessages.decodeOrNull(message) instanceof Message.Request request) {
-      send(from, new ErrorMessage(request.requestId(), ErrorCode.NOT_VOTING, request.templateId(), 0));
+      send(
+          from,
+          new ErrorMessage(request.requestId(), ErrorCode.NOT_VOTING, request.templateId(), 0));
     }
   }
 
@@ -339,7 +366,9 @@ final class AuthorityHost implements Node {
     for (SimulatedEpoch ended : world.epochs().subList(0, world.epochs().indexOf(epoch))) {
       AuthorityNode archive = authorityOf(ended);
       boolean isKept = archive != null && archive.hasCompleteHistory();
-      eras.add(new JournalHistory.Era(ended.start(), archive != null && isKept ? archive.storage() : null, -1));
+      eras.add(
+          new JournalHistory.Era(
+              ended.start(), archive != null && isKept ? archive.storage() : null, -1));
     }
     return eras;
   }

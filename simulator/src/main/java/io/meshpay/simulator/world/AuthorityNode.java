@@ -53,7 +53,6 @@ final class AuthorityNode {
   private static final int RESPONSES_PER_DURABILITY_CHECK = 200;
   private static final long TURN_MICROS = 5;
   private static final long TURN_MICROS_MAX = 500;
-  
 
   /** The in-memory state of one run of the authority process, from start to crash. */
   private static final class Incarnation {
@@ -64,7 +63,9 @@ final class AuthorityNode {
     final SimulatedPeerServices peers;
     final CheckedHistoryQueue history;
 
-    Incarnation(long epoch, Pipeline pipeline,
+    Incarnation(
+        long epoch,
+        Pipeline pipeline,
         SteppingDriver driver,
         Ledger ledger,
         CheckedHistoryQueue history,
@@ -82,7 +83,8 @@ final class AuthorityNode {
                   AuxiliaryService.CHAINS,
                   peers.chainMessages(),
                   AuxiliaryService.PEERS,
-                  new PeerMessageHandler(epoch, peers.inbox()::offerHeartbeat, peers.inbox()::offerGossip)));
+                  new PeerMessageHandler(
+                      epoch, peers.inbox()::offerHeartbeat, peers.inbox()::offerGossip)));
     }
   }
 
@@ -92,7 +94,7 @@ final class AuthorityNode {
   private final int index;
   private final SplittableRandom random;
   private final Signer signer;
-  
+
   private final SimulatedAuthorityStorage storage;
   private final Map<Node, Link> links = new HashMap<>();
   private final List<Boolean> isTurnPlanned = new ArrayList<>();
@@ -102,9 +104,7 @@ final class AuthorityNode {
   /** Whether the disk has failed, after which the authority serves only reads. */
   private boolean hasDiskFailed;
 
- private boolean hasCompleteHistory;
-
-  
+  private boolean hasCompleteHistory;
 
   /** The contents of its {@code peers} file. */
   private SimulatedPeerServices.SavedProgress saved = SimulatedPeerServices.SavedProgress.NONE;
@@ -115,7 +115,12 @@ final class AuthorityNode {
    */
   private long partitionedSinceMicros;
 
-  AuthorityNode(SimulatedWorld world, AuthorityHost host, SimulatedEpoch epoch, SigningKey key, SplittableRandom random) {
+  AuthorityNode(
+      SimulatedWorld world,
+      AuthorityHost host,
+      SimulatedEpoch epoch,
+      SigningKey key,
+      SplittableRandom random) {
     this.world = world;
     this.host = host;
     this.epoch = epoch;
@@ -200,7 +205,11 @@ final class AuthorityNode {
     incarnation = launched;
     hasDiskFailed = false;
     links.clear();
-    trace("starts epoch " + epoch.committee().epoch() + " at position " + launched.ledger.journalPosition());
+    trace(
+        "starts epoch "
+            + epoch.committee().epoch()
+            + " at position "
+            + launched.ledger.journalPosition());
     epoch.checker().checkAfterRestart(index, launched.ledger, new AccountView(storage.tokens()));
     launched.peers.start(saved);
   }
@@ -233,7 +242,8 @@ final class AuthorityNode {
             peers.inbox()::memberOf,
             () -> isCurrentIncarnation(peers),
             this::planTurn);
-    return new Incarnation(epoch.committee().epoch(), pipeline, driver, opened.ledger(), history, peers);
+    return new Incarnation(
+        epoch.committee().epoch(), pipeline, driver, opened.ledger(), history, peers);
   }
 
   /** Returns whether {@code peers} belongs to the currently running process. */
@@ -415,7 +425,9 @@ final class AuthorityNode {
     if (current.driver.hasWork(group) && !isTurnPlanned.get(group)) {
       isTurnPlanned.set(group, true);
       long slowest =
-          group == current.driver.groups() - 1 ? TURN_MICROS_MAX * host.diskSlowdown() : TURN_MICROS_MAX;
+          group == current.driver.groups() - 1
+              ? TURN_MICROS_MAX * host.diskSlowdown()
+              : TURN_MICROS_MAX;
       world
           .scheduler()
           .after(SeededRandom.logUniform(TURN_MICROS, slowest, random), () -> turn(current, group));

@@ -97,16 +97,17 @@ final class ByzantineAuthority {
   private final Behaviour[] behaviours;
   private final List<byte[]> sentResponses = new ArrayList<>();
   private final List<TransferOrder> orders = new ArrayList<>();
- private final ByzantineChangeMember changes;
+  private final ByzantineChangeMember changes;
 
-  ByzantineAuthority(SimulatedWorld world, SimulatedEpoch epoch, AuthorityHost host, SplittableRandom random) {
- this.world = world;
- this.host = host;
- committee = epoch.committee();
- index = epoch.indexOf(host);
+  ByzantineAuthority(
+      SimulatedWorld world, SimulatedEpoch epoch, AuthorityHost host, SplittableRandom random) {
+    this.world = world;
+    this.host = host;
+    committee = epoch.committee();
+    index = epoch.indexOf(host);
     this.random = random;
     signer = world.signerOf(committee.members().get(index).key());
- changes = new ByzantineChangeMember(committee, signer, orders, random.split());
+    changes = new ByzantineChangeMember(committee, signer, orders, random.split());
     Behaviour[] all = Behaviour.values();
     behaviours =
         random
@@ -125,20 +126,25 @@ final class ByzantineAuthority {
   }
 
   /**
-   * Handles a message in a run with changes, in which the member also runs production code to have a
-   * plausible state. Returns whether that code gets the message, too.
+   * Handles a message in a run with changes, in which the member also runs production code to have
+   * a plausible state. Returns whether that code gets the message, too.
    */
   boolean receiveOrPass(Node from, byte[] message) {
     Message decoded = SimulatorMessages.decodeOrNull(message);
     boolean isFromAccomplice = from instanceof AuthorityHost other && other.isByzantine();
-    if (decoded == null || decoded instanceof Message.Response || isFromAccomplice || random.nextInt(4) == 0) {
+    if (decoded == null
+        || decoded instanceof Message.Response
+        || isFromAccomplice
+        || random.nextInt(4) == 0) {
       return true;
     }
     if (decoded instanceof TransferRequest asked) {
       orders.add(asked.order());
     }
     receive(from, message);
-    return !(decoded instanceof Message.Request) || decoded instanceof ConfirmationRequest || decoded instanceof Settlement;
+    return !(decoded instanceof Message.Request)
+        || decoded instanceof ConfirmationRequest
+        || decoded instanceof Settlement;
   }
 
   void receive(Node from, byte[] message) {
@@ -200,16 +206,22 @@ final class ByzantineAuthority {
   private Gossip accusePayer(Behaviour behaviour) {
     TransferOrder order = orders.get(random.nextInt(orders.size()));
     TransferOrder other =
-        random.nextBoolean()
-            ? orders.get(random.nextInt(orders.size()))
-            : withOtherAmount(order);
-long epoch = committee.epoch() + (behaviour == Behaviour.REFUSAL ? 1 : 0);
+        random.nextBoolean() ? orders.get(random.nextInt(orders.size())) : withOtherAmount(order);
+    long epoch = committee.epoch() + (behaviour == Behaviour.REFUSAL ? 1 : 0);
     return new Gossip(epoch, index, List.of(new EquivocationProof(order, other)));
   }
 
   /** Returns an order that its payer has not signed. */
   static TransferOrder withOtherAmount(TransferOrder order) {
-    return new TransferOrder(order.orderId(), order.sender(), order.recipient(), order.token(), order.amount() + 1, order.sequenceNumber(), order.timestampMicros(), order.signature());
+    return new TransferOrder(
+        order.orderId(),
+        order.sender(),
+        order.recipient(),
+        order.token(),
+        order.amount() + 1,
+        order.sequenceNumber(),
+        order.timestampMicros(),
+        order.signature());
   }
 
   /**
@@ -220,10 +232,7 @@ long epoch = committee.epoch() + (behaviour == Behaviour.REFUSAL ? 1 : 0);
     long position = SeededRandom.logUniform(1, Long.MAX_VALUE, random);
     Digest state = random.nextBoolean() ? heard.stateDigest() : Digest.of(new byte[Digest.BYTES]);
     Heartbeat unsigned = beat(heard, position, state, Signature.of(new byte[Signature.BYTES]));
-    byte[] message =
-        committee
-            .signingContext()
-            .message(Domain.HEARTBEAT, unsigned.signedBody());
+    byte[] message = committee.signingContext().message(Domain.HEARTBEAT, unsigned.signedBody());
     return behaviour == Behaviour.WRONG_SIGNATURE
         ? unsigned
         : beat(heard, position, state, signer.sign(message));
@@ -246,7 +255,8 @@ long epoch = committee.epoch() + (behaviour == Behaviour.REFUSAL ? 1 : 0);
       case WithdrawalRequest asked -> vote(asked, asked.order(), behaviour);
       case ThawRequest asked -> vote(asked, asked.order(), behaviour);
       case RecertifyRequest asked -> vote(asked, asked.certificate().order(), behaviour);
-      case ThawReceiptRequest asked -> vote(asked, asked.acknowledged().order().orders().get(asked.index()), behaviour);
+      case ThawReceiptRequest asked ->
+          vote(asked, asked.acknowledged().order().orders().get(asked.index()), behaviour);
       case ConflictRequest asked -> claimConflict(asked);
       case Settlement asked -> {
         Digest digest = asked.digest();
@@ -301,7 +311,8 @@ long epoch = committee.epoch() + (behaviour == Behaviour.REFUSAL ? 1 : 0);
     for (TransferOrder order : orders.reversed()) {
       if (order.payer().equals(asked.account())) {
         Order claimed = random.nextBoolean() ? order : withOtherAmount(order);
-        return new ConflictResponse(asked.requestId(), asked.account(), order.sequenceNumber(), List.of(claimed), null);
+        return new ConflictResponse(
+            asked.requestId(), asked.account(), order.sequenceNumber(), List.of(claimed), null);
       }
     }
     return refusal(asked);
@@ -334,8 +345,7 @@ long epoch = committee.epoch() + (behaviour == Behaviour.REFUSAL ? 1 : 0);
   }
 
   private List<SignedLeaf> sign(Domain domain, List<Digest> leaves) {
-    return SignedLeaf.sign(
-        signer, committee.signingContext(), domain, index, leaves);
+    return SignedLeaf.sign(signer, committee.signingContext(), domain, index, leaves);
   }
 
   /** Corrupts the leaf index, the leaf count or the Merkle path. */

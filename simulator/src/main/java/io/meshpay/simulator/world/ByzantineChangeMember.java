@@ -76,7 +76,8 @@ final class ByzantineChangeMember {
       case Answer.Promised _ ->
           new Answer.Promised(random.nextBoolean() ? null : hold(new byte[] {1, 2, 3}));
       case MemberStatus status -> claimLaterEpoch(status);
-      case Answer.Busy _ -> new Answer.Refused(Refusal.values()[random.nextInt(Refusal.values().length)], "no");
+      case Answer.Busy _ ->
+          new Answer.Refused(Refusal.values()[random.nextInt(Refusal.values().length)], "no");
       default -> honest;
     };
   }
@@ -95,12 +96,16 @@ final class ByzantineChangeMember {
   }
 
   private Report falsify(Report honest, Function<BlobId, byte[]> storedBlobs) {
-    BlobId state = random.nextInt(5) == 0 ? hold(damage(storedBlobs.apply(honest.state()))) : honest.state();
+    BlobId state =
+        random.nextInt(5) == 0 ? hold(damage(storedBlobs.apply(honest.state()))) : honest.state();
     Map<PublicKey, Order> claimed = new LinkedHashMap<>();
     for (int i = random.nextBoolean() ? 0 : random.nextInt(4); i > 0 && !orders.isEmpty(); i--) {
       // The newest orders are the likeliest to have the account's next number.
-      TransferOrder order = orders.get(orders.size() - 1 - random.nextInt(Math.min(orders.size(), 8)));
-      claimed.put(order.payer(), random.nextInt(4) == 0 ? ByzantineAuthority.withOtherAmount(order) : order);
+      TransferOrder order =
+          orders.get(orders.size() - 1 - random.nextInt(Math.min(orders.size(), 8)));
+      claimed.put(
+          order.payer(),
+          random.nextInt(4) == 0 ? ByzantineAuthority.withOtherAmount(order) : order);
     }
     BlobId pending = hold(new PendingList(List.copyOf(claimed.values())).toBytes());
     return Report.sign(signer, committee, state, pending, honest.head());

@@ -23,14 +23,19 @@ public record ChangeCounts(long changes, long carriedOrders, long conflictingOrd
     for (SimulatedEpoch epoch : world.epochs()) {
       List<PublicKey> payers = epoch.start().carried().stream().map(Order::payer).toList();
       carried += payers.size();
-      conflicting += payers.stream().filter(payer -> Collections.frequency(payers, payer) > 1).count();
+      conflicting +=
+          payers.stream().filter(payer -> Collections.frequency(payers, payer) > 1).count();
     }
-    long thaws = world.checker().certificates().stream().filter(ThawCertificate.class::isInstance).count();
+    long thaws =
+        world.checker().certificates().stream().filter(ThawCertificate.class::isInstance).count();
     return new ChangeCounts(world.changes().completed(), carried, conflicting, thaws);
   }
 
   public ChangeCounts plus(ChangeCounts other) {
     return new ChangeCounts(
-        changes + other.changes, carriedOrders + other.carriedOrders, conflictingOrders + other.conflictingOrders, thaws + other.thaws);
+        changes + other.changes,
+        carriedOrders + other.carriedOrders,
+        conflictingOrders + other.conflictingOrders,
+        thaws + other.thaws);
   }
 }

@@ -37,8 +37,8 @@ final class ChangeMessages {
   }
 
   /**
-   * Follows one coordinator's requests, which carry a command's chunks in order. Returns the command
-   * that this request completes, unless it is the same as the one before.
+   * Follows one coordinator's requests, which carry a command's chunks in order. Returns the
+   * command that this request completes, unless it is the same as the one before.
    */
   @Nullable Command assemble(ChangeRequest request) {
     if (!(query(request) instanceof CommandChunk chunk)
@@ -50,7 +50,8 @@ final class ChangeMessages {
     }
     assembled.writeBytes(chunk.data());
     nextIndex = chunk.index() + 1;
-    if (assembled.size() != chunk.totalBytes() || Arrays.equals(assembled.toByteArray(), lastCommand)) {
+    if (assembled.size() != chunk.totalBytes()
+        || Arrays.equals(assembled.toByteArray(), lastCommand)) {
       return null;
     }
     lastCommand = assembled.toByteArray();

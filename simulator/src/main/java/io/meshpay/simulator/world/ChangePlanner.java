@@ -76,7 +76,14 @@ final class ChangePlanner {
     Committee committee = base.committee();
     ChangePlan plan =
         new ChangePlan(
-            committee.id(), committee.epoch(), serial, coordinator, members, gateways, retired, tokens);
+            committee.id(),
+            committee.epoch(),
+            serial,
+            coordinator,
+            members,
+            gateways,
+            retired,
+            tokens);
     world.changes().planned(plan);
     newMachines.forEach((host, key) -> host.standBy(committee, plan, key));
     return plan;
@@ -93,7 +100,8 @@ final class ChangePlanner {
       }
       case ADD -> {
         if (members.size() < world.scenario().authorities() + MEMBERS_ADDED_MAX) {
-          members.add(random.nextInt(members.size() + 1), newMember(world.topology().freshEndpoint(), 1));
+          members.add(
+              random.nextInt(members.size() + 1), newMember(world.topology().freshEndpoint(), 1));
         }
       }
       case REMOVE -> {
@@ -105,7 +113,10 @@ final class ChangePlanner {
           members.replaceAll(
               each ->
                   new ChangePlan.Member(
-                      each.name(), each.endpoint(), 1 + random.nextInt(VOTING_POWER_MAX), each.key()));
+                      each.name(),
+                      each.endpoint(),
+                      1 + random.nextInt(VOTING_POWER_MAX),
+                      each.key()));
       case ADD_GATEWAY -> addGateway();
       case REVOKE_GATEWAY -> revokeGateway();
       case ADD_TOKEN -> {
@@ -118,7 +129,10 @@ final class ChangePlanner {
   /** A new machine may take over the endpoint of a destroyed one. */
   private void replace(int index, AuthorityHost old) {
     boolean isInPlace =
-        old.isDestroyed() && world.topology().at(old.endpoint()) == old && world.changes().highestSerial() == 0 && random.nextBoolean();
+        old.isDestroyed()
+            && world.topology().at(old.endpoint()) == old
+            && world.changes().highestSerial() == 0
+            && random.nextBoolean();
     Endpoint endpoint = isInPlace ? old.endpoint() : world.topology().freshEndpoint();
     members.set(index, newMember(endpoint, members.get(index).votingPower()));
   }
@@ -134,13 +148,15 @@ final class ChangePlanner {
     int index = gateways.size();
     if (index < SimulatedGenesis.GATEWAYS_MAX) {
       gateways.add(
-          new GatewayMember("gateway-" + (index + 1), world.genesis().gatewayKey(index).publicKey()));
+          new GatewayMember(
+              "gateway-" + (index + 1), world.genesis().gatewayKey(index).publicKey()));
     }
   }
 
   /** One gateway always stays, because open withdrawals could not end otherwise. */
   private void revokeGateway() {
-    if (retired.size() + 1 < gateways.size()) { retired.add(random.nextInt(base.committee().gateways().size()));
+    if (retired.size() + 1 < gateways.size()) {
+      retired.add(random.nextInt(base.committee().gateways().size()));
       if (world.has(Fault.SEPARATE_LEDGERS)) {
         // Each ledger may now have been claimed by a gateway that was the first at the time.
         world.checker().withdrawals().distrustGateways();

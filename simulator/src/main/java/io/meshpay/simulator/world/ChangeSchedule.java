@@ -149,14 +149,21 @@ final class ChangeSchedule {
         new SimulatedEpoch(start, world.checker().begin(next, opening.carried()), members);
     world.epochs().add(epoch);
     if (world.trace().isEnabled()) {
-      world.trace().log("committee", "opens epoch " + next.epoch() + ", carrying " + opening.carried().stream().map(SimulatorMessages::describe).toList());
+      world
+          .trace()
+          .log(
+              "committee",
+              "opens epoch "
+                  + next.epoch()
+                  + ", carrying "
+                  + opening.carried().stream().map(SimulatorMessages::describe).toList());
     }
     retireUnusedMachines(epoch);
     for (int i = previous.committee().gateways().size(); i < next.gateways().size(); i++) {
       world.gateways().get(i).join(next);
     }
     world.gateways().forEach(GatewayNode::onNewEpoch);
- epochListeners.forEach(listener -> listener.accept(epoch));
+    epochListeners.forEach(listener -> listener.accept(epoch));
     return epoch;
   }
 
@@ -179,7 +186,8 @@ final class ChangeSchedule {
         && world.isInFaultPhase()
         && epoch.indexOf(host) >= 0
         && epoch.tolerates(host)
-        && epoch.members().stream().allMatch(each -> each.isDestroyed() || each.authorityIn(epoch) != null)
+        && epoch.members().stream()
+            .allMatch(each -> each.isDestroyed() || each.authorityIn(epoch) != null)
         && !epoch.checker().hasSuccessor()
         && plans.stream().allMatch(plan -> tolerates(plan, host))) {
       host.trace("is destroyed with its disk");
@@ -217,7 +225,9 @@ final class ChangeSchedule {
     long power = 0;
     for (AuthorityHost member : world.epoch().honestMembers()) {
       AuthorityNode archive = member.authorityOf(ended);
-      if (archive != null && archive.hasCompleteHistory() && archive.storage().firstKeptSequenceNumber(order.payer()) <= order.sequenceNumber()) {
+      if (archive != null
+          && archive.hasCompleteHistory()
+          && archive.storage().firstKeptSequenceNumber(order.payer()) <= order.sequenceNumber()) {
         power += world.epoch().powerOf(member);
       }
     }

@@ -46,12 +46,15 @@ final class ClientProcess implements SimulatedThread.Observer {
    */
   ClientProcess(
       SimulatedWorld world,
-      Node node, Committee committee, SplittableRandom random, Program program,
+      Node node,
+      Committee committee,
+      SplittableRandom random,
+      Program program,
       Consumer<@Nullable Throwable> onExit) {
     this.world = world;
     this.node = node;
     this.onExit = onExit;
-    
+
     SignatureVerifier verifier = world.scenario().signatures().verifier();
     CertificateCheck check =
         new CertificateCheck(committee, verifier, new VerifiedSignatures(SIGNATURES_REMEMBERED));
@@ -63,7 +66,8 @@ final class ClientProcess implements SimulatedThread.Observer {
                 .withThrift(random.nextBoolean()),
             this::send);
     runner.onCommitteeChange(world.changes()::checkLink);
- thread = new SimulatedThread(world.scheduler(), person -> program.run(person, calls(person)), this);
+    thread =
+        new SimulatedThread(world.scheduler(), person -> program.run(person, calls(person)), this);
   }
 
   private ClientCalls calls(SimulatedThread person) {
@@ -81,11 +85,11 @@ final class ClientProcess implements SimulatedThread.Observer {
   }
 
   /** Returns the event loop; only this process may call it. */
- CommitteeFlows flows() {
- return runner;
- }
+  CommitteeFlows flows() {
+    return runner;
+  }
 
- void start() {
+  void start() {
     thread.start();
   }
 

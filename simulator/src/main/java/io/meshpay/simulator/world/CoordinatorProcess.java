@@ -43,15 +43,15 @@ final class CoordinatorProcess implements Node, ChangeNetwork {
   private final MemberDialer dialer;
   private final Queue<Reply> replies = new ArrayDeque<>();
   private final ChangeMessages sent = new ChangeMessages();
- private final SimulatedEpoch epoch;
- private final ClientProcess process;
+  private final SimulatedEpoch epoch;
+  private final ClientProcess process;
   private final Consumer<Result> onEnd;
 
   /** The process is killed when it has sent this many more requests. */
   private int requestsLeft = Integer.MAX_VALUE;
 
   private boolean turnsByzantine;
- private Command.@Nullable Stop stop;
+  private Command.@Nullable Stop stop;
   private @Nullable SimulatedThread thread;
   private boolean isEnded;
 
@@ -64,16 +64,21 @@ final class CoordinatorProcess implements Node, ChangeNetwork {
   }
 
   CoordinatorProcess(
-      SimulatedWorld world, Node operator, ChangePlan plan, SplittableRandom random, Consumer<Result> onEnd) {
+      SimulatedWorld world,
+      Node operator,
+      ChangePlan plan,
+      SplittableRandom random,
+      Consumer<Result> onEnd) {
     this.world = world;
     this.operator = operator;
     this.random = random;
     this.onEnd = onEnd;
     dialer = new MemberDialer(world, this);
     epoch = world.epoch(plan.epoch());
- Committee base = epoch.committee();
+    Committee base = epoch.committee();
     process =
-        new ClientProcess(world, this, base, random, (running, _) -> apply(running, base, plan), this::onExit);
+        new ClientProcess(
+            world, this, base, random, (running, _) -> apply(running, base, plan), this::onExit);
   }
 
   @Override
@@ -91,7 +96,9 @@ final class CoordinatorProcess implements Node, ChangeNetwork {
   }
 
   /** Lets a {@link ByzantineCoordinator} take over when the reports are complete. */
- void turnByzantine() { turnsByzantine = true; }
+  void turnByzantine() {
+    turnsByzantine = true;
+  }
 
   void start() {
     process.start();
@@ -108,7 +115,12 @@ final class CoordinatorProcess implements Node, ChangeNetwork {
     SignatureMode signatures = world.scenario().signatures();
     ChangeOutcome outcome =
         new ChangeCoordinator(
-                base, plan, this, signatures.verifier(), random, (step, detail) -> trace(step + ": " + detail))
+                base,
+                plan,
+                this,
+                signatures.verifier(),
+                random,
+                (step, detail) -> trace(step + ": " + detail))
             .apply(world.signerOf(plan.coordinator()), TIMEOUT);
     world.changes().checkLink(outcome.next());
     if (random.nextBoolean()) {
@@ -151,7 +163,9 @@ final class CoordinatorProcess implements Node, ChangeNetwork {
       case null -> ended(Result.APPLIED, "has applied the change");
       case ChangeFailedException failed ->
           ended(
-              failed.reason() == ChangeFailedException.Reason.SUPERSEDED ? Result.SUPERSEDED : Result.FAILED,
+              failed.reason() == ChangeFailedException.Reason.SUPERSEDED
+                  ? Result.SUPERSEDED
+                  : Result.FAILED,
               failed.getMessage());
       case Invariant.ViolationException broken -> throw broken;
       default -> throw Invariant.NO_EXCEPTION.violation(name() + ": " + why, why);
@@ -184,7 +198,8 @@ final class CoordinatorProcess implements Node, ChangeNetwork {
       case Command.Stop sending -> stop = sending;
       case Command.Seal seal -> epoch.seals().onSealCommand(seal.quorum());
       case Command.Propose propose when turnsByzantine -> {
-        new ByzantineCoordinator(world, requireNonNull(stop), random.split()).start(propose.reports());
+        new ByzantineCoordinator(world, requireNonNull(stop), random.split())
+            .start(propose.reports());
         killAfter(1);
       }
       case null, default -> {}
@@ -206,7 +221,8 @@ final class CoordinatorProcess implements Node, ChangeNetwork {
 
   @Override
   public void receive(Node from, byte[] message) {
-    if (isEnded || !(SimulatorMessages.decodeOrNull(message) instanceof Message.Response response)) {
+    if (isEnded
+        || !(SimulatorMessages.decodeOrNull(message) instanceof Message.Response response)) {
       return;
     }
     AuthorityMember member = dialer.askedFor(from, response);

@@ -69,7 +69,7 @@ final class DoubleSpender implements Node {
     key = world.genesis().doubleSpender();
     signer = world.scenario().signatures().signer(key);
     votes = new VoteCollector(world);
-}
+  }
 
   @Override
   public String name() {
@@ -97,7 +97,10 @@ final class DoubleSpender implements Node {
     if (!hidden.isEmpty() && random.nextInt(4) == 0) {
       Certificate old = hidden.get(random.nextInt(hidden.size()));
       if (old.epoch() < committee.epoch()) {
-        sendToMost(random.nextBoolean() ? new RecertifyRequest(-1, old) : new ConfirmationRequest(-1, old));
+        sendToMost(
+            random.nextBoolean()
+                ? new RecertifyRequest(-1, old)
+                : new ConfirmationRequest(-1, old));
       }
     }
     if (committee.requiresEpochs() && random.nextInt(4) == 0) {
@@ -141,9 +144,7 @@ final class DoubleSpender implements Node {
     }
     Certificate certificate =
         new TransferCertificate(world.epoch().committee().epoch(), order, forged);
-    send(
-        random.nextInt(authorities),
-        new ConfirmationRequest(-1, certificate));
+    send(random.nextInt(authorities), new ConfirmationRequest(-1, certificate));
   }
 
   /** Returns the transfers with the current sequence number. */

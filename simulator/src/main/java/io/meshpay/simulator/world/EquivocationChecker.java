@@ -27,8 +27,7 @@ public final class EquivocationChecker {
   }
 
   private static List<String> unaware(SimulatedWorld world) {
-    List<AuthorityNode> honest =
-        world.honestAuthorities();
+    List<AuthorityNode> honest = world.honestAuthorities();
     Map<InvariantChecker.OrderNumber, Order> first = new HashMap<>();
     List<String> unaware = new ArrayList<>();
     for (AuthorityNode authority : honest) {

@@ -70,15 +70,13 @@ public enum Fault {
   POWER_CUT {
     @Override
     void inject(SimulatedWorld world, SplittableRandom random) {
-      world.repeatDuringFaultPhase(
-          random, () -> world.anyHost(random, host -> host.stop(true)));
+      world.repeatDuringFaultPhase(random, () -> world.anyHost(random, host -> host.stop(true)));
     }
   },
   KILL {
     @Override
     void inject(SimulatedWorld world, SplittableRandom random) {
-      world.repeatDuringFaultPhase(
-          random, () -> world.anyHost(random, host -> host.stop(false)));
+      world.repeatDuringFaultPhase(random, () -> world.anyHost(random, host -> host.stop(false)));
     }
   },
 
@@ -140,7 +138,9 @@ public enum Fault {
     }
   },
 
-  /** In each epoch, the maximum tolerated voting power is Byzantine or restored from an old backup. */
+  /**
+   * In each epoch, the maximum tolerated voting power is Byzantine or restored from an old backup.
+   */
   FAULTY_AUTHORITIES {
     @Override
     void inject(SimulatedWorld world, SplittableRandom random) {
@@ -174,7 +174,7 @@ public enum Fault {
     void inject(SimulatedWorld world, SplittableRandom random) {
       DoubleSpender doubleSpender = new DoubleSpender(world, random.split());
       world.repeatDuringFaultPhase(random, doubleSpender::attack);
- world.changes().aroundEveryChange(random, doubleSpender::attack);
+      world.changes().aroundEveryChange(random, doubleSpender::attack);
     }
   },
 
@@ -259,7 +259,8 @@ public enum Fault {
 
     private void isolate(SimulatedWorld world) {
       world.trace().log("network", "isolates the authorities from each other");
-      for (AuthorityHost from : world.topology().hosts()) { world.topology().hosts().forEach(to -> world.network().cut(from.id(), to.id()));
+      for (AuthorityHost from : world.topology().hosts()) {
+        world.topology().hosts().forEach(to -> world.network().cut(from.id(), to.id()));
       }
     }
   },
@@ -268,7 +269,8 @@ public enum Fault {
   MEMBER_FLOOD(Fault.COSTLY) {
     @Override
     void inject(SimulatedWorld world, SplittableRandom random) {
-      AuthorityHost member = world.epoch().members().get(random.nextInt(world.epoch().members().size()));
+      AuthorityHost member =
+          world.epoch().members().get(random.nextInt(world.epoch().members().size()));
       floodOnce(world, random, victim -> victim.floodInbox(member, FLOOD_BEATS));
     }
   },
@@ -310,7 +312,10 @@ public enum Fault {
   CHANGE_CRASH {
     @Override
     void inject(SimulatedWorld world, SplittableRandom random) {
-      world.changes().aroundEveryChange(random, () -> world.anyHost(random, host -> host.failChangeDisk(random.nextInt(30))));
+      world
+          .changes()
+          .aroundEveryChange(
+              random, () -> world.anyHost(random, host -> host.failChangeDisk(random.nextInt(30))));
     }
   },
   /** A member is destroyed with its disk, and a later change replaces it. */
@@ -318,7 +323,13 @@ public enum Fault {
     @Override
     void inject(SimulatedWorld world, SplittableRandom random) {
       Runnable loss = () -> world.anyHost(random, world.changes()::destroyIfTolerated);
-      world.changes().inEveryEpoch(_ -> world.scheduler().after(SeededRandom.logUniform(1000, world.pauseMicrosMax(), random), loss));
+      world
+          .changes()
+          .inEveryEpoch(
+              _ ->
+                  world
+                      .scheduler()
+                      .after(SeededRandom.logUniform(1000, world.pauseMicrosMax(), random), loss));
     }
   },
   /** Payees accept certificates offline, and show them one or more epochs later. */
@@ -354,7 +365,9 @@ public enum Fault {
     @Override
     void inject(SimulatedWorld world, SplittableRandom random) {
       // A thaw needs an entry of the account map, and is refused while the map is full.
-      if (!world.has(FULL_ACCOUNT_MAP)) { new SharedAccount(world, random).start(); }
+      if (!world.has(FULL_ACCOUNT_MAP)) {
+        new SharedAccount(world, random).start();
+      }
     }
   };
 
@@ -387,8 +400,7 @@ public enum Fault {
       SimulatedWorld world, SplittableRandom random, Consumer<AuthorityNode> flood) {
     world
         .scheduler()
-        .after(
-            random.nextLong(2 * world.pauseMicrosMax()), () -> world.forEachAuthority(flood));
+        .after(random.nextLong(2 * world.pauseMicrosMax()), () -> world.forEachAuthority(flood));
   }
 
   /** Payers try to profit from a ledger that does not know every withdrawal. */
@@ -418,8 +430,8 @@ public enum Fault {
   }
 
   /**
-   * Starts injecting this fault, until the run's fault phase ends. The default is for faults that
-   * a node applies by itself if the run {@linkplain SimulatedWorld#has has} them.
+   * Starts injecting this fault, until the run's fault phase ends. The default is for faults that a
+   * node applies by itself if the run {@linkplain SimulatedWorld#has has} them.
    */
   void inject(SimulatedWorld world, SplittableRandom random) {}
 }

@@ -57,9 +57,11 @@ public final class FinalStateChecker {
             world.genesis().genesis(),
             _ -> true,
             world.checker().withdrawals()::decisive);
-    for (Order order : world.checker().owed()) { if (!model.isPaid(order)) {
+    for (Order order : world.checker().owed()) {
+      if (!model.isPaid(order)) {
         throw Invariant.CERTIFICATE_PAID.violation(
-            SimulatorMessages.describe(order) + " is final, but has no certified predecessor, or a thaw omits or drops it");
+            SimulatorMessages.describe(order)
+                + " is final, but has no certified predecessor, or a thaw omits or drops it");
       }
     }
     model.requireCovered();
@@ -78,12 +80,16 @@ public final class FinalStateChecker {
     }
     world.stop();
     for (WalletNode wallet : world.wallets()) {
-      if (!wallet.owner().isShared()) { checkWallet(wallet, model); }
+      if (!wallet.owner().isShared()) {
+        checkWallet(wallet, model);
+      }
     }
     return digests.getFirst();
   }
 
-  /** Shows an unpaid certificate of an earlier epoch, which the honest members alone must honour. */
+  /**
+   * Shows an unpaid certificate of an earlier epoch, which the honest members alone must honour.
+   */
   private void certifyAgainIfCarried(Certificate old) {
     Order order = old.order();
     if (old.epoch() == committee.epoch()
@@ -158,7 +164,8 @@ public final class FinalStateChecker {
       throws IOException, WalletException {
     try (Wallet wallet = node.open()) {
       // Only a revoked gateway ends with a pending order.
- long number = model.nextSequenceNumber(wallet.account()) + (wallet.pendingOrder() == null ? 0 : 1);
+      long number =
+          model.nextSequenceNumber(wallet.account()) + (wallet.pendingOrder() == null ? 0 : 1);
       if (wallet.nextSequenceNumber() != number) {
         throw Invariant.ACCOUNTED.violation(
             "%s has next sequence number %d, but has made %d payments"

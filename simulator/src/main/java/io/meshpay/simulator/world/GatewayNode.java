@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 final class GatewayNode implements Node {
   private static final long PAUSE_MICROS = TimeUnit.MILLISECONDS.toMicros(10);
   private static final long QUERY_MICROS = TimeUnit.SECONDS.toMicros(5);
- private static final int REQUESTS_MAX = 4;
+  private static final int REQUESTS_MAX = 4;
 
   private record Pending(Node from, Message.Request request) {}
 
@@ -49,8 +49,8 @@ final class GatewayNode implements Node {
   private CompletableFuture<Void> wakeUp = new CompletableFuture<>();
   private @Nullable ClientProcess process;
 
-/** The contents of its committee file. */
-private Committee committee;
+  /** The contents of its committee file. */
+  private Committee committee;
 
   /**
    * @param index the position among the committee's gateways
@@ -59,7 +59,7 @@ private Committee committee;
     this.world = world;
     this.index = index;
     this.ledger = ledger;
- committee = world.epoch().committee();
+    committee = world.epoch().committee();
     random = world.seededRandom().streamFor(name());
     clock = world.scheduler().new Clock();
     signer = world.scenario().signatures().signer(world.genesis().gatewayKey(index));
@@ -129,7 +129,7 @@ private Committee committee;
     }
     process = new ClientProcess(world, this, committee, random, this::serve, this::onExit);
     process.onCommitteeChange(next -> committee = next);
-process.start();
+    process.start();
   }
 
   /** Starts a gateway that a change has added. */
@@ -174,14 +174,25 @@ process.start();
   /** Serves requests and, when idle, redelivers the receipts that no quorum has acknowledged. */
   private void serve(SimulatedThread thread, ClientCalls calls)
       throws InterruptedException, LedgerException {
-    
+
     WithdrawalRepository books = ledger.books();
     MeshReceipts mesh = MeshReceipts.of(calls);
     WithdrawalReconciler reconciler = new WithdrawalReconciler(calls::committee, books, mesh);
     WithdrawalDecider desk =
         new WithdrawalDecider(
-            calls::committee, signer, world.scenario().signatures().verifier(), books, clock::epochMicros, _ -> {});
-    WithdrawalService service = new WithdrawalService(desk, books, mesh, reconciler, () -> WithdrawalSubsystem.isFirst(calls.committee(), signer.publicKey()));
+            calls::committee,
+            signer,
+            world.scenario().signatures().verifier(),
+            books,
+            clock::epochMicros,
+            _ -> {});
+    WithdrawalService service =
+        new WithdrawalService(
+            desk,
+            books,
+            mesh,
+            reconciler,
+            () -> WithdrawalSubsystem.isFirst(calls.committee(), signer.publicKey()));
     SettlementNotifier notifier = new SettlementNotifier(books, reconciler, ledger::nowMillis);
     Committee started = null;
     while (!committee.isRetired(index)) {
@@ -208,7 +219,9 @@ process.start();
   private void awaitWork(SimulatedThread thread) throws InterruptedException {
     CompletableFuture<Void> awaited = new CompletableFuture<>();
     wakeUp = awaited;
-    if (!ledger.isIdle() || isBehind()) { world.scheduler().after(pauseMicros(), () -> awaited.complete(null)); }
+    if (!ledger.isIdle() || isBehind()) {
+      world.scheduler().after(pauseMicros(), () -> awaited.complete(null));
+    }
     thread.await(awaited, Long.MAX_VALUE);
   }
 
@@ -222,9 +235,14 @@ process.start();
     world.network().send(this, to, SimulatorMessages.encode(response));
   }
 
-  private void deliverReceipts(ClientCalls calls, WithdrawalService service, SettlementNotifier notifier) throws LedgerException { try {
- if (isBehind()) { var _ = calls.query(signer.publicKey()); }
- service.takeOverFromRevoked();
+  private void deliverReceipts(
+      ClientCalls calls, WithdrawalService service, SettlementNotifier notifier)
+      throws LedgerException {
+    try {
+      if (isBehind()) {
+        var _ = calls.query(signer.publicKey());
+      }
+      service.takeOverFromRevoked();
       notifier.runRound();
     } catch (IOException e) {
       world.trace().log(name(), "will retry: " + e.getMessage());
@@ -234,8 +252,9 @@ process.start();
   private void onExit(@Nullable Throwable why) {
     switch (why) {
       case null -> {
- world.trace().log(name(), "is revoked, and stops");
- end(); }
+        world.trace().log(name(), "is revoked, and stops");
+        end();
+      }
       case KilledError _ -> stop();
       case Invariant.ViolationException broken -> throw broken;
       default -> throw Invariant.NO_EXCEPTION.violation(name() + ": " + why, why);

@@ -19,7 +19,8 @@ import java.util.function.IntPredicate;
 /** Answers link requests with links that no node may accept. */
 final class LinkForger {
   private static final AuthorityMember USURPER =
-      new AuthorityMember("usurper", SimulatedGenesis.key('u', 0).publicKey(), SimulatedGenesis.endpoint(0), 1);
+      new AuthorityMember(
+          "usurper", SimulatedGenesis.key('u', 0).publicKey(), SimulatedGenesis.endpoint(0), 1);
 
   private LinkForger() {}
 
@@ -49,16 +50,21 @@ final class LinkForger {
               ? seal(world, retired, _ -> true).toBytes()
               : requireNonNull(chain.linkFrom(retired.epoch())).toBytes();
     } else {
-      link = seal(world, asker, member -> !world.epoch(asker.epoch()).checker().isHonest(member)).toBytes();
+      link =
+          seal(world, asker, member -> !world.epoch(asker.epoch()).checker().isHonest(member))
+              .toBytes();
     }
     int from = Math.min(request.offset(), link.length);
-    byte[] chunk = Arrays.copyOfRange(link, from, Math.min(link.length, from + LinkResponse.CHUNK_BYTES_MAX));
+    byte[] chunk =
+        Arrays.copyOfRange(link, from, Math.min(link.length, from + LinkResponse.CHUNK_BYTES_MAX));
     return new LinkResponse(request.requestId(), request.epoch() + 1, link.length, from, chunk);
   }
 
   /** Returns a link in which the members whose keys are not available have a wrong signature. */
   private static CommitteeLink seal(SimulatedWorld world, Committee base, IntPredicate hasKey) {
-    Committee draft = base.successor(base.id(), List.of(USURPER), base.gateways(), base.retiredGateways(), base.tokens());
+    Committee draft =
+        base.successor(
+            base.id(), List.of(USURPER), base.gateways(), base.retiredGateways(), base.tokens());
     byte[] message = CommitteeLink.sealMessage(draft, base.id());
     List<CommitteeLink.Seal> seals = new ArrayList<>();
     for (int member = 0; member < base.members().size(); member++) {

@@ -35,8 +35,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the production {@link ChangeParticipant} of one machine, and keeps what the authority process
- * stores beside its epochs: the committee file, its keys, and the directory of change records.
+ * Runs the production {@link ChangeParticipant} of one machine, and keeps what the authority
+ * process stores beside its epochs: the committee file, its keys, and the directory of change
+ * records.
  */
 final class MemberChangeService implements ChangeHost {
   private static final long SWITCH_MICROS_MIN = 100;
@@ -61,7 +62,12 @@ final class MemberChangeService implements ChangeHost {
   private boolean isDiskFailing;
 
   MemberChangeService(
-      SimulatedWorld world, AuthorityHost host, Committee committee, PublicKey key, @Nullable ChangePlan standbyPlan, SplittableRandom random) {
+      SimulatedWorld world,
+      AuthorityHost host,
+      Committee committee,
+      PublicKey key,
+      @Nullable ChangePlan standbyPlan,
+      SplittableRandom random) {
     this.world = world;
     this.host = host;
     this.committee = committee;
@@ -84,10 +90,15 @@ final class MemberChangeService implements ChangeHost {
   void start(@Nullable AuthorityNode authority) throws IOException {
     ChangePorts ports =
         new ChangePorts(
-            disk, this, dialer, world.scenario().signatures().verifier(), world.scheduler()::nowMicros);
+            disk,
+            this,
+            dialer,
+            world.scenario().signatures().verifier(),
+            world.scheduler()::nowMicros);
     if (authority != null) {
       participant =
-          ChangeParticipant.member(committee, world.signerOf(key), authority.changeLedger(this::execute), ports);
+          ChangeParticipant.member(
+              committee, world.signerOf(key), authority.changeLedger(this::execute), ports);
     } else if (standbyPlan != null) {
       participant = ChangeParticipant.standby(committee, standbyPlan, key, ports);
     } else {
@@ -188,7 +199,9 @@ final class MemberChangeService implements ChangeHost {
   /** Returns a blob that this machine serves, or less if it does not have it. */
   byte[] storedBlob(BlobId id) {
     ByteArrayOutputStream blob = new ByteArrayOutputStream();
-    for (int offset = 0; participant != null && offset < id.bytes(); offset += Answer.BlobChunk.DATA_BYTES) {
+    for (int offset = 0;
+        participant != null && offset < id.bytes();
+        offset += Answer.BlobChunk.DATA_BYTES) {
       participant.onRequest(
           new ChangeRequest(0, new Query.Blob(id.hash(), offset).toBytes()),
           response -> {
@@ -217,7 +230,8 @@ final class MemberChangeService implements ChangeHost {
     }
     try {
       if (ApprovalFiles.find(disk, plan) == null) {
-        Signer next = plan.continues(host.name()) ? world.signerOf(world.keys().fresh().publicKey()) : null;
+        Signer next =
+            plan.continues(host.name()) ? world.signerOf(world.keys().fresh().publicKey()) : null;
         if (next != null) {
           keys.add(next.publicKey());
         }

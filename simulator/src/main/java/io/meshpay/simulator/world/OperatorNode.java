@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class OperatorNode implements Node {
   private static final long PAUSE_MICROS = TimeUnit.MILLISECONDS.toMicros(20);
-  
 
   /** About the number of requests that a change of four members takes. */
   private static final int REQUESTS_PER_CHANGE = 50;
@@ -68,7 +67,9 @@ final class OperatorNode implements Node {
     }
     SimulatedEpoch base = world.epoch();
     ChangePlan current = plan;
-    if (current == null || current.epoch() != base.committee().epoch() || failures >= FAILURES_PER_PLAN) {
+    if (current == null
+        || current.epoch() != base.committee().epoch()
+        || failures >= FAILURES_PER_PLAN) {
       current = newPlan(base);
     }
     for (AuthorityHost host : base.members()) {
@@ -89,7 +90,10 @@ final class OperatorNode implements Node {
     long serial = index > 0 && random.nextBoolean() ? Math.max(1, highest) : highest + 1;
     ChangePlan written =
         new ChangePlanner(world, random)
-            .plan(serial, world.keys().fresh().publicKey(), failures >= FAILURES_PER_PLAN || random.nextInt(4) == 0);
+            .plan(
+                serial,
+                world.keys().fresh().publicKey(),
+                failures >= FAILURES_PER_PLAN || random.nextInt(4) == 0);
     plan = written;
     failures = 0;
     if (world.trace().isEnabled()) {
@@ -99,15 +103,16 @@ final class OperatorNode implements Node {
   }
 
   private void apply(ChangePlan applied) {
-    CoordinatorProcess process = new CoordinatorProcess(world, this, applied, random.split(), this::onEnd);
+    CoordinatorProcess process =
+        new CoordinatorProcess(world, this, applied, random.split(), this::onEnd);
     processes.add(process);
     if (world.isInFaultPhase() && world.has(Fault.COORDINATOR_KILL) && random.nextBoolean()) {
       process.killAfter(1 + random.nextInt(REQUESTS_PER_CHANGE));
     }
     if (world.isInFaultPhase() && world.has(Fault.TWO_OPENINGS) && random.nextBoolean()) {
       process.turnByzantine();
- }
-process.start();
+    }
+    process.start();
   }
 
   private void onEnd(CoordinatorProcess.Result result) {

@@ -71,7 +71,9 @@ final class RetiredKeyForger implements Node {
     }
     byte[] request =
         SimulatorMessages.encode(
-            random.nextBoolean() ? new ConfirmationRequest(0, forged) : new RecertifyRequest(0, forged));
+            random.nextBoolean()
+                ? new ConfirmationRequest(0, forged)
+                : new RecertifyRequest(0, forged));
     for (AuthorityHost member : newest.members()) {
       if (member.authorityIn(newest) != null) {
         world.network().send(this, member, request);
@@ -98,7 +100,8 @@ final class RetiredKeyForger implements Node {
     for (int member = 0; member < retired.members().size(); member++) {
       Signer signer = world.signerOf(retired.members().get(member).key());
       votes.addAll(
-          SignedLeaf.sign(signer, retired.signingContext(), Domain.VOTE_ROOT, member, List.of(order.digest())));
+          SignedLeaf.sign(
+              signer, retired.signingContext(), Domain.VOTE_ROOT, member, List.of(order.digest())));
     }
     return Certificate.of(retired, order, votes, 0);
   }

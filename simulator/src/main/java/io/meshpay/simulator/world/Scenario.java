@@ -25,7 +25,12 @@ import java.util.stream.Collectors;
  * @param alwaysChanges whether every run changes the committee
  */
 public record Scenario(
-    int authorities, int wallets, int payments, Set<Fault> troubles, SignatureMode signatures, boolean alwaysChanges) {
+    int authorities,
+    int wallets,
+    int payments,
+    Set<Fault> troubles,
+    SignatureMode signatures,
+    boolean alwaysChanges) {
   static final int AUTHORITIES_MAX = 40;
   static final int WALLETS_MAX = 1000;
   static final int PAYMENTS_MAX = 1000;
@@ -37,14 +42,18 @@ public record Scenario(
   public static final Scenario ALL = CALM.with(EnumSet.allOf(Fault.class));
 
   /** The scenario that enables all faults, and changes the committee in every run. */
- public static final Scenario EPOCHS = new Scenario(ALL.authorities, ALL.wallets, ALL.payments, ALL.troubles, ALL.signatures, true);
+  public static final Scenario EPOCHS =
+      new Scenario(ALL.authorities, ALL.wallets, ALL.payments, ALL.troubles, ALL.signatures, true);
 
- private static final Map<String, Scenario> NAMED =
+  private static final Map<String, Scenario> NAMED =
       new TreeMap<>(
           Map.of(
               "all",
               ALL,
-              "calm", CALM, "epochs", EPOCHS,
+              "calm",
+              CALM,
+              "epochs",
+              EPOCHS,
               "network",
               CALM.with(EnumSet.of(Fault.LOSS, Fault.REPETITION, Fault.DELAY, Fault.PARTITION)),
               "crashes",
@@ -85,7 +94,8 @@ public record Scenario(
   }
 
   /** Creates a scenario in which a change of the committee is a fault like any other. */
-  public Scenario(int authorities, int wallets, int payments, Set<Fault> troubles, SignatureMode signatures) {
+  public Scenario(
+      int authorities, int wallets, int payments, Set<Fault> troubles, SignatureMode signatures) {
     this(authorities, wallets, payments, troubles, signatures, false);
   }
 
@@ -153,7 +163,8 @@ public record Scenario(
       SplittableRandom random = seededRandom.streamFor(fault.name());
       if (SeededRandom.oneIn(fault.rarity(), random) || troubles.size() == 1) {
         faults.put(fault, random);
-      } }
+      }
+    }
     if (alwaysChanges) {
       faults.put(Fault.COMMITTEE_CHANGE, seededRandom.streamFor("changes"));
     }
@@ -165,7 +176,8 @@ public record Scenario(
   }
 
   public Scenario with(int otherAuthorities, int otherWallets, int otherPayments) {
-    return new Scenario(otherAuthorities, otherWallets, otherPayments, troubles, signatures, alwaysChanges);
+    return new Scenario(
+        otherAuthorities, otherWallets, otherPayments, troubles, signatures, alwaysChanges);
   }
 
   public Scenario with(SignatureMode other) {
@@ -177,7 +189,8 @@ public record Scenario(
     String names = troubles.stream().map(Fault::option).collect(Collectors.joining(","));
     return String.format(
         Locale.ROOT,
-        "%s--authorities %d --wallets %d --payments %d%s%s", alwaysChanges ? "--scenario epochs " : "",
+        "%s--authorities %d --wallets %d --payments %d%s%s",
+        alwaysChanges ? "--scenario epochs " : "",
         authorities,
         wallets,
         payments,

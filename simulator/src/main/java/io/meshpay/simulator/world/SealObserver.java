@@ -20,13 +20,12 @@ final class SealObserver {
 
   private final Committee committee;
   private final EpochChecker checker;
-  
+
   private final List<Proposal> proposals = new ArrayList<>();
 
   SealObserver(Committee committee, EpochChecker checker) {
     this.committee = committee;
     this.checker = checker;
-    
   }
 
   /** Records that a coordinator asks for seals. */

@@ -8,8 +8,8 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 
 /**
- * An account that its owner uses on two devices. Both pay at the same moment, so the votes can split
- * and freeze the account, which each device then tries to unfreeze.
+ * An account that its owner uses on two devices. Both pay at the same moment, so the votes can
+ * split and freeze the account, which each device then tries to unfreeze.
  */
 final class SharedAccount {
   /** Small enough that the balance covers every thaw. */
@@ -24,7 +24,8 @@ final class SharedAccount {
   SharedAccount(SimulatedWorld world, SplittableRandom random) {
     this.world = world;
     this.random = random;
-    devices = world.wallets().stream().map(WalletNode::owner).filter(WalletOwner::isShared).toList();
+    devices =
+        world.wallets().stream().map(WalletNode::owner).filter(WalletOwner::isShared).toList();
   }
 
   void start() {

@@ -14,7 +14,7 @@ final class SimulatedEpoch {
   private final EpochStart start;
   private final EpochChecker checker;
   private final SealObserver seals;
- private final List<AuthorityHost> members;
+  private final List<AuthorityHost> members;
   private final Map<Integer, ByzantineAuthority> byzantine = new HashMap<>();
 
   /**
@@ -23,7 +23,7 @@ final class SimulatedEpoch {
   SimulatedEpoch(EpochStart start, EpochChecker checker, List<AuthorityHost> members) {
     this.start = start;
     this.checker = checker;
- seals = new SealObserver(start.committee(), checker);
+    seals = new SealObserver(start.committee(), checker);
     this.members = List.copyOf(members);
   }
 
@@ -39,9 +39,11 @@ final class SimulatedEpoch {
     return checker;
   }
 
-  SealObserver seals() { return seals; }
+  SealObserver seals() {
+    return seals;
+  }
 
- List<AuthorityHost> members() {
+  List<AuthorityHost> members() {
     return members;
   }
 

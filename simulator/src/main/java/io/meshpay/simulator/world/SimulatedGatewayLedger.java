@@ -44,7 +44,8 @@ final class SimulatedGatewayLedger {
     WithdrawalChecker checker = world.checker().withdrawals();
     return ledger.payable(1).isEmpty()
         && ledger.unacknowledged(Long.MAX_VALUE, Integer.MAX_VALUE).stream()
-            .map(pending -> receipt(pending.withdrawal())).allMatch(receipt -> checker.hasRival(receipt));
+            .map(pending -> receipt(pending.withdrawal()))
+            .allMatch(receipt -> checker.hasRival(receipt));
   }
 
   /**

@@ -56,7 +56,7 @@ public final class SimulatedPeerServices
   private final PruneGuard pruneGuard;
   private long wakeAtMicros = Long.MAX_VALUE;
   private boolean isDecided;
- private boolean hasLostData;
+  private boolean hasLostData;
 
   SimulatedPeerServices(
       SimulatedWorld world,
@@ -118,7 +118,9 @@ public final class SimulatedPeerServices
 
   SavedProgress progress() {
     return new SavedProgress(
-        IntStream.range(0, node.epoch().members().size()).mapToObj(peers::completePosition).toList(),
+        IntStream.range(0, node.epoch().members().size())
+            .mapToObj(peers::completePosition)
+            .toList(),
         peers.furthestHeartbeats());
   }
 
@@ -130,7 +132,7 @@ public final class SimulatedPeerServices
     peers.start();
     equivocations.start();
     for (AuthorityHost other : node.epoch().members()) {
- if (other != node.host() && world.network().connects(node.host(), other)) {
+      if (other != node.host() && world.network().connects(node.host(), other)) {
         connectTo(other);
       }
     }
@@ -170,7 +172,8 @@ public final class SimulatedPeerServices
     return new MemberHealth(canVote, hasLostData, peers.view().contact().allowsWithdrawals(), 0);
   }
 
-  @Override public boolean onHeartbeat(Heartbeat beat) {
+  @Override
+  public boolean onHeartbeat(Heartbeat beat) {
     return peers.onHeartbeat(beat);
   }
 
@@ -234,14 +237,19 @@ public final class SimulatedPeerServices
     if (node.epoch().isHonest(node.host())) {
       throw Invariant.NOTHING_FORGOTTEN.violation(node.name() + " has lost " + missing);
     }
-    world.trace().log(node.name(), STALE); isDecided = true; hasLostData = true;
+    world.trace().log(node.name(), STALE);
+    isDecided = true;
+    hasLostData = true;
     pipeline.setVoting(false);
   }
 
   @Override
   public void send(int authority, Message message) {
     inbox.sent(authority, message);
-    world.network().send(node.host(), node.epoch().members().get(authority), SimulatorMessages.encode(message));
+    world
+        .network()
+        .send(
+            node.host(), node.epoch().members().get(authority), SimulatorMessages.encode(message));
   }
 
   @Override

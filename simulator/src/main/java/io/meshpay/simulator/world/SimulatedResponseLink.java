@@ -34,7 +34,7 @@ final class SimulatedResponseLink implements Link {
   @Override
   public void flush() {
     unsent.forEach(sink);
-unsent.clear();
+    unsent.clear();
     afterFlush.run();
   }
 

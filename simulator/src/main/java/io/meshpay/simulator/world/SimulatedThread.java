@@ -40,7 +40,7 @@ final class SimulatedThread implements Waiting {
   private final Observer observer;
   private final Thread thread;
   private @Nullable Throwable failure;
- private @Nullable Object wakeableSleep;
+  private @Nullable Object wakeableSleep;
   private volatile @Nullable Thread pausedScheduler;
   private volatile boolean isTerminated;
   private volatile boolean hasEnded;

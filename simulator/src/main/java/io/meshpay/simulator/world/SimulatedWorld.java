@@ -93,7 +93,8 @@ public final class SimulatedWorld {
     keys = new KeyRing(genesis.members());
     connections = seededRandom.streamFor("connections");
     long durationMicros =
-        SeededRandom.logUniform(FAULT_PHASE_MICROS_MIN, FAULT_PHASE_MICROS_MAX, seededRandom.streamFor("duration"));
+        SeededRandom.logUniform(
+            FAULT_PHASE_MICROS_MIN, FAULT_PHASE_MICROS_MAX, seededRandom.streamFor("duration"));
     faultPhaseMicros = changes.count() > 0 ? durationMicros / CHANGE_PHASE_DIVISOR : durationMicros;
     long slowestMicros = Math.min(faultPhaseMicros / BEATS_MIN, BEAT_MICROS_MAX);
     peerSettings =
@@ -107,17 +108,23 @@ public final class SimulatedWorld {
     Committee committee = this.genesis.committee();
     committee.members().forEach(member -> topology.addHost(member.endpoint()));
     epochs.add(
-        new SimulatedEpoch(EpochStart.of(this.genesis), checker.begin(committee, List.of()), topology.hosts()));
+        new SimulatedEpoch(
+            EpochStart.of(this.genesis), checker.begin(committee, List.of()), topology.hosts()));
     for (int i = 0; i < scenario.authorities(); i++) {
       topology.hosts().get(i).join(epoch(), genesis.members().get(i));
     }
     for (int i = 0; i < scenario.wallets(); i++) {
-      wallets.add(WalletNode.ordinary(this, i)); }
- for (int i = 0; i < Topology.DEVICES && has(Fault.TWO_DEVICES); i++) { wallets.add(WalletNode.device(this, i)); }
+      wallets.add(WalletNode.ordinary(this, i));
+    }
+    for (int i = 0; i < Topology.DEVICES && has(Fault.TWO_DEVICES); i++) {
+      wallets.add(WalletNode.device(this, i));
+    }
     SimulatedGatewayLedger shared = new SimulatedGatewayLedger(this);
     // The gateways that a change may add exist from the start, but do not run.
-    int machines = changes.count() > 0 ? SimulatedGenesis.GATEWAYS_MAX : committee.gateways().size();
-    for (int i = 0; i < machines; i++) { boolean isSeparate = i == 1 && has(Fault.SEPARATE_LEDGERS);
+    int machines =
+        changes.count() > 0 ? SimulatedGenesis.GATEWAYS_MAX : committee.gateways().size();
+    for (int i = 0; i < machines; i++) {
+      boolean isSeparate = i == 1 && has(Fault.SEPARATE_LEDGERS);
       gateways.add(
           new GatewayNode(this, i, isSeparate ? new SimulatedGatewayLedger(this) : shared));
     }
@@ -238,7 +245,10 @@ public final class SimulatedWorld {
           fault.inject(this, random);
         });
     SplittableRandom upkeep = seededRandom.streamFor("upkeep");
-    for (AuthorityHost host : topology.hosts()) { scheduler.after(upkeep.nextLong(2 * faultPhaseMicros), () -> host.withAuthority(AuthorityNode::writeSnapshot));
+    for (AuthorityHost host : topology.hosts()) {
+      scheduler.after(
+          upkeep.nextLong(2 * faultPhaseMicros),
+          () -> host.withAuthority(AuthorityNode::writeSnapshot));
     }
     scheduler.after(faultPhaseMicros, this::endFaultPhase);
   }
@@ -264,17 +274,15 @@ public final class SimulatedWorld {
   public boolean isQuiescent() {
     return !isInFaultPhase()
         && wallets.stream().allMatch(wallet -> wallet.owner().hasFinished())
-        && changes.areComplete() && epoch().isReady() && gateways.stream().allMatch(GatewayNode::isIdle)
+        && changes.areComplete()
+        && epoch().isReady()
+        && gateways.stream().allMatch(GatewayNode::isIdle)
         && areInSync();
   }
 
   /** Returns whether all honest authorities have the same state digest. */
   private boolean areInSync() {
-    return honestAuthorities().stream()
-            .map(AuthorityNode::stateDigest)
-            .distinct()
-            .count()
-        <= 1;
+    return honestAuthorities().stream().map(AuthorityNode::stateDigest).distinct().count() <= 1;
   }
 
   /**
@@ -290,8 +298,10 @@ public final class SimulatedWorld {
     if (changes.count() > 0 && isChanging) {
       return Invariant.CHANGE_COMPLETES.violation(changes.describe() + "; " + describeUnfinished());
     }
-    boolean isFrozen = wallets.stream().anyMatch(each -> each.owner().isShared() && !each.owner().hasFinished());
-    return (isFrozen ? Invariant.CHANGE_COMPLETES : Invariant.LIVENESS).violation(describeUnfinished());
+    boolean isFrozen =
+        wallets.stream().anyMatch(each -> each.owner().isShared() && !each.owner().hasFinished());
+    return (isFrozen ? Invariant.CHANGE_COMPLETES : Invariant.LIVENESS)
+        .violation(describeUnfinished());
   }
 
   /** Describes the nodes that are unfinished or down. */
@@ -313,7 +323,7 @@ public final class SimulatedWorld {
   public void stop() {
     wallets.forEach(WalletNode::end);
     gateways.forEach(GatewayNode::end);
- changes.stop();
+    changes.stop();
   }
 
   /**
@@ -326,7 +336,8 @@ public final class SimulatedWorld {
 
   /** Returns how long a person or process pauses. Pauses are short once the faults have stopped. */
   long pauseMicros(long min, SplittableRandom random) {
-    long max = isInFaultPhase() ? pauseMicrosMax() : Math.min(pauseMicrosMax(), CALM_PAUSE_MICROS_MAX);
+    long max =
+        isInFaultPhase() ? pauseMicrosMax() : Math.min(pauseMicrosMax(), CALM_PAUSE_MICROS_MAX);
     return SeededRandom.logUniform(min, max, random);
   }
 

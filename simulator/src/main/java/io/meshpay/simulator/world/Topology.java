@@ -21,7 +21,8 @@ final class Topology {
   private static final int SPARE_MACHINES = 3;
 
   /** The number of devices that share an account. */
-static final int DEVICES = 2;
+  static final int DEVICES = 2;
+
   private static final int OPERATORS = 2;
 
   private final SimulatedWorld world;

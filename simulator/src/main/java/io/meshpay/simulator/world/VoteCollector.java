@@ -26,7 +26,8 @@ final class VoteCollector {
   }
 
   private static CertificateCheck newCheck(SimulatedWorld world) {
-    return new CertificateCheck(world.epoch().committee(), world.scenario().signatures().verifier());
+    return new CertificateCheck(
+        world.epoch().committee(), world.scenario().signatures().verifier());
   }
 
   /** Returns the votes for an order in the newest epoch, by authority. */

@@ -37,7 +37,9 @@ final class WalletNode implements Node {
   /** The contents of its committee file. */
   private Committee committee;
 
-  /** The device is switched off when it has received this many more messages; negative for never. */
+  /**
+   * The device is switched off when it has received this many more messages; negative for never.
+   */
   private int messagesUntilSleep = -1;
 
   private boolean isAsleep;
@@ -60,7 +62,10 @@ final class WalletNode implements Node {
   static WalletNode ordinary(SimulatedWorld world, int index) throws IOException, WalletException {
     WalletNode node =
         new WalletNode(
-            world, "wallet-" + (index + 1), world.topology().walletId(index), world.genesis().wallets().get(index));
+            world,
+            "wallet-" + (index + 1),
+            world.topology().walletId(index),
+            world.genesis().wallets().get(index));
     node.owner.plan(
         PlannedPayment.of(world.scenario(), world.genesis(), world.seededRandom(), index),
         PlannedWithdrawal.of(world, index));
@@ -70,7 +75,10 @@ final class WalletNode implements Node {
   /** Creates one of the devices of the {@link SharedAccount}. */
   static WalletNode device(SimulatedWorld world, int index) throws IOException, WalletException {
     return new WalletNode(
-        world, "device-" + (index + 1), world.topology().deviceId(index), SimulatedGenesis.SHARED_ACCOUNT);
+        world,
+        "device-" + (index + 1),
+        world.topology().deviceId(index),
+        SimulatedGenesis.SHARED_ACCOUNT);
   }
 
   @Override
@@ -114,7 +122,9 @@ final class WalletNode implements Node {
     SignatureVerifier verifier = world.scenario().signatures().verifier();
     try (Wallet wallet = open()) {
       owner.use(
-          thread, wallet, new WalletSession(wallet, calls, verifier, clock::epochMicros, this::orderId, "resume"));
+          thread,
+          wallet,
+          new WalletSession(wallet, calls, verifier, clock::epochMicros, this::orderId, "resume"));
     }
   }
 

@@ -51,9 +51,9 @@ final class WalletOwner {
   private int awaitedChange;
 
   /** The wallet of a revoked gateway is given up with its pending payment. */
- private boolean isRevoked;
+  private boolean isRevoked;
 
- private boolean isCancelling;
+  private boolean isCancelling;
   private boolean hasFinished;
   private @Nullable SimulatedThread running;
 
@@ -82,7 +82,8 @@ final class WalletOwner {
 
   /** Returns whether all planned operations are complete. */
   boolean hasFinished() {
-    return isRevoked || (hasFinished && unpaid.isEmpty() && unconfirmedReceipts.isEmpty() && pocket.isEmpty());
+    return isRevoked
+        || (hasFinished && unpaid.isEmpty() && unconfirmedReceipts.isEmpty() && pocket.isEmpty());
   }
 
   void payNow(PlannedPayment payment) {
@@ -90,7 +91,9 @@ final class WalletOwner {
     wakeAfter(0);
   }
 
-  /** Takes a receipt without asking the committee, and shows it in a later epoch, if there is one. */
+  /**
+   * Takes a receipt without asking the committee, and shows it in a later epoch, if there is one.
+   */
   void acceptOffline(Certificate receipt) {
     if (world.changes().areComplete()) {
       accept(receipt);
@@ -120,7 +123,8 @@ final class WalletOwner {
     List<Token> tokens = epoch.committee().tokens();
     boolean isGateway = epoch.committee().issuers().contains(signer.publicKey());
     if (isGateway && tokens.size() > world.genesis().committee().tokens().size()) {
-      payNow(new PlannedPayment(world.genesis().wallets().getLast().publicKey(), tokens.getLast(), 1));
+      payNow(
+          new PlannedPayment(world.genesis().wallets().getLast().publicKey(), tokens.getLast(), 1));
     }
   }
 
@@ -147,10 +151,16 @@ final class WalletOwner {
   void use(SimulatedThread thread, Wallet wallet, WalletSession session)
       throws IOException, WalletException, InterruptedException {
     running = thread;
-    while (!isRevoked) { boolean isWithdrawing = wallet.openWithdrawal() != null;
-      boolean isPending = wallet.pendingOrder() != null || (isShared && wallet.view().thaw() != null);
+    while (!isRevoked) {
+      boolean isWithdrawing = wallet.openWithdrawal() != null;
+      boolean isPending =
+          wallet.pendingOrder() != null || (isShared && wallet.view().thaw() != null);
       hasFinished =
-          unpaid.isEmpty() && withdrawals.isEmpty() && !isWithdrawing && !isPending && wallet.unconfirmedFrom() == null;
+          unpaid.isEmpty()
+              && withdrawals.isEmpty()
+              && !isWithdrawing
+              && !isPending
+              && wallet.unconfirmedFrom() == null;
       if (hasFinished && unconfirmedReceipts.isEmpty() && forgeries.isEmpty()) {
         thread.sleepUntilWoken();
       } else {
@@ -161,7 +171,10 @@ final class WalletOwner {
       if (isPending || (hasStartedAll && !hasFinished && !isWithdrawing)) {
         PaymentResult result = session.resume();
         onResult("resumes", result);
-        isRevoked |= result instanceof PaymentResult.Refused refused && refused.code().equals(ErrorCode.UNKNOWN_GATEWAY.name()) && isRevokedGateway(session.committee());
+        isRevoked |=
+            result instanceof PaymentResult.Refused refused
+                && refused.code().equals(ErrorCode.UNKNOWN_GATEWAY.name())
+                && isRevokedGateway(session.committee());
         if (isShared && (wallet.pendingOrder() != null || wallet.view().thaw() != null)) {
           unfreeze(session);
         }
@@ -170,7 +183,9 @@ final class WalletOwner {
       } else if (awaitedChange > world.changes().begun() && !hasFinished) {
         thread.sleepUntilWoken();
       } else {
-        takeNextStep(session, wallet, isWithdrawing); } }
+        takeNextStep(session, wallet, isWithdrawing);
+      }
+    }
     while (true) {
       thread.sleepUntilWoken();
     }
@@ -185,7 +200,9 @@ final class WalletOwner {
       throws IOException, WalletException {
     if (isWithdrawing && (unpaid.isEmpty() || random.nextBoolean())) {
       settle(session);
-    } else if (!isWithdrawing && !withdrawals.isEmpty() && (unpaid.isEmpty() || random.nextBoolean())) {
+    } else if (!isWithdrawing
+        && !withdrawals.isEmpty()
+        && (unpaid.isEmpty() || random.nextBoolean())) {
       withdraw(session, wallet, withdrawals.remove());
       maybeAwaitChange();
     } else if (!unconfirmedReceipts.isEmpty() && !isShared) {
@@ -237,11 +254,16 @@ final class WalletOwner {
 
   private void unfreeze(WalletSession session) throws IOException, WalletException {
     UnfreezeResult result = session.planUnfreeze();
-    if (result instanceof UnfreezeResult.Planned plan && (plan.isFrozen() || random.nextInt(4) == 0)) {
+    if (result instanceof UnfreezeResult.Planned plan
+        && (plan.isFrozen() || random.nextInt(4) == 0)) {
       result = session.unfreeze(signer, plan);
     }
     if (world.trace().isEnabled()) {
-      trace("unfreezes: " + (result instanceof UnfreezeResult.Failed(PaymentResult reason) ? SimulatorMessages.describe(reason) : result.getClass().getSimpleName()));
+      trace(
+          "unfreezes: "
+              + (result instanceof UnfreezeResult.Failed(PaymentResult reason)
+                  ? SimulatorMessages.describe(reason)
+                  : result.getClass().getSimpleName()));
     }
     if (result instanceof UnfreezeResult.Unfrozen done) {
       done.orders().forEach(world.checker()::promised);
@@ -253,7 +275,8 @@ final class WalletOwner {
     Certificate receipt = unconfirmedReceipts.getFirst();
     PaymentResult result = session.receive(receipt);
     trace("accepts a receipt", result);
-    if (result instanceof PaymentResult.Refused refused && !refused.code().equals("ALREADY_RECEIVED")) {
+    if (result instanceof PaymentResult.Refused refused
+        && !refused.code().equals("ALREADY_RECEIVED")) {
       throw Invariant.CERTIFICATE_PAID.violation(
           "%s rejects the genuine receipt of %s: %s"
               .formatted(name, SimulatorMessages.describe(receipt.order()), refused.message()));
@@ -297,9 +320,13 @@ final class WalletOwner {
     }
   }
 
-  private void trace(String what, PaymentResult result) { if (world.trace().isEnabled()) { trace(what + ": " + SimulatorMessages.describe(result)); } }
+  private void trace(String what, PaymentResult result) {
+    if (world.trace().isEnabled()) {
+      trace(what + ": " + SimulatorMessages.describe(result));
+    }
+  }
 
- private void trace(String what) {
+  private void trace(String what) {
     world.trace().log(name, what);
   }
 }

@@ -82,7 +82,8 @@ final class EquivocatingPayer implements Node {
     for (int order : certified()) {
       Certificate certificate =
           Certificate.of(committee, orders.get(order), votes.get(order).values(), 0);
-      for (AuthorityNode authority : world.honestAuthorities()) { send(authority.index(), new ConfirmationRequest(0, certificate));
+      for (AuthorityNode authority : world.honestAuthorities()) {
+        send(authority.index(), new ConfirmationRequest(0, certificate));
       }
     }
   }
