@@ -156,6 +156,14 @@ final class OrderTest {
     buffer.setMemory(0, WithdrawalOrder.BYTES, (byte) 0xEE);
     Example.WITHDRAWAL.encode(buffer, 0);
     assertArrayEquals(Example.WITHDRAWAL.toBytes(), buffer.byteArray());
-    assertTrue(Arrays.stream(OrderKind.values()).mapToInt(Order::bytes).max().getAsInt() <= 277);
+  }
+
+  /** Buffers for pending orders are sized for a withdrawal, and thaws are never stored there. */
+  @Test
+  void onlyAThawIsLongerThanAWithdrawal() {
+    assertEquals(
+        List.of(OrderKind.THAW),
+        Arrays.stream(OrderKind.values()).filter(kind -> Order.bytes(kind) > 277).toList());
+    assertEquals(793, ThawOrder.BYTES);
   }
 }
