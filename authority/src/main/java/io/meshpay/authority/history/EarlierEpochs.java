@@ -8,25 +8,6 @@ import org.jspecify.annotations.Nullable;
  * What an authority has kept of the epochs before its current one. Used by the history thread only.
  */
 public interface EarlierEpochs {
-  /** For an authority in the genesis epoch. */
-  EarlierEpochs NONE =
-      new EarlierEpochs() {
-        @Override
-        public long count() {
-          return 0;
-        }
-
-        @Override
-        public long openingSequenceNumber(long index, PublicKey account) {
-          throw new IllegalArgumentException("the genesis epoch has no opening");
-        }
-
-        @Override
-        public @Nullable HistoryReader open(long index) {
-          return null;
-        }
-      };
-
   /** The result of {@link #openingSequenceNumber} for an account that did not exist yet. */
   long ABSENT = -1;
 

@@ -23,12 +23,6 @@ public final class PeerMessageHandler implements MessageHandler {
   private final BiConsumer<Link, Heartbeat> onHeartbeat;
   private final BiConsumer<Link, Gossip> onGossip;
 
-  /** Creates a handler that never responds. */
-  public PeerMessageHandler(
-      BiConsumer<Link, Heartbeat> onHeartbeat, BiConsumer<Link, Gossip> onGossip) {
-    this(Long.MIN_VALUE, onHeartbeat, onGossip);
-  }
-
   /** Creates a handler. Both callbacks run on the transport's threads. */
   public PeerMessageHandler(
       long epoch, BiConsumer<Link, Heartbeat> onHeartbeat, BiConsumer<Link, Gossip> onGossip) {

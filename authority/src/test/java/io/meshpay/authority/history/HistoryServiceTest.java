@@ -9,6 +9,7 @@ import io.meshpay.authority.AuditFixture;
 import io.meshpay.authority.AuthorityFixture;
 import io.meshpay.authority.FailingDisk;
 import io.meshpay.authority.data.DataDirectory;
+import io.meshpay.authority.data.EpochDirectories;
 import io.meshpay.authority.data.OpenedStorage;
 import io.meshpay.node.run.RetrySchedule;
 import io.meshpay.protocol.error.ErrorCode;
@@ -73,7 +74,8 @@ final class HistoryServiceTest {
         new HistoryService(
             "authority-1",
             this::openHistory,
-            EarlierEpochs.NONE,
+            new StoredEpochs(
+                folder.committee, new EpochDirectories(folder.config.data(), 1), null, false),
             this::read,
             () -> isStopped,
             state.tokens(),
