@@ -24,6 +24,15 @@ groups:
           summary: "{{ $labels.committee }} is one failure away from losing its quorum"
           description: "If one more authority fails, voting power {{ $value }} may remain, which is less than a quorum."
           runbook: docs/operations.md#meshpayquorumatrisk
+      - alert: MeshPayChangeStuck
+        expr: >-
+          count by (committee) (sum by (committee, authority) (meshpay_change_phase{phase=~"stopped|locked|following"}) > 0)
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "A committee change of {{ $labels.committee }} is stuck"
+          description: "Authorities that have stopped voting and have not started the next epoch: {{ $value }}."
+          runbook: docs/operations.md#meshpaychangestuck
       - alert: MeshPayStateDigestsDiffer
         expr: >-
           committee:meshpay_state_digest:agreeing < count by (committee) (meshpay_state_digest_prefix)

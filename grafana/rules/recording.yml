@@ -72,8 +72,13 @@ groups:
         expr: max by (committee) (authority:meshpay_executions:rate1m)
       - record: committee:meshpay_executions:increase5m
         expr: sum by (committee) (increase(meshpay_executions_total[5m]))
+      - record: committee:meshpay_epoch:newest
+        expr: max by (committee) (last_over_time(meshpay_epoch[1h]))
+      # This and the following rules ignore targets in an earlier epoch, whose votes and quorum no longer count.
       - record: authority:meshpay_voting_power:voting
-        expr: sum by (committee, authority) (meshpay_voting_power * ignoring (state) meshpay_state{state="voting"})
+        expr: >-
+          sum by (committee, authority) (meshpay_voting_power * ignoring (state) meshpay_state{state="voting"}
+          unless (last_over_time(meshpay_epoch[1h]) < on (committee) group_left () committee:meshpay_epoch:newest))
       # Falls back to 0 if no authority can be scraped.
       - record: committee:meshpay_voting_power:voting
         expr: >-
@@ -81,9 +86,13 @@ groups:
           or 0 * count by (committee) (up{job="meshpay-authority"})
       # Remains available for an hour after the last successful scrape.
       - record: committee:meshpay_voting_power:all
-        expr: max by (committee) (last_over_time(meshpay_voting_power_committee[1h]))
+        expr: >-
+          max by (committee) (last_over_time(meshpay_voting_power_committee[1h])
+          unless (last_over_time(meshpay_epoch[1h]) < on (committee) group_left () committee:meshpay_epoch:newest))
       - record: committee:meshpay_voting_power:quorum
-        expr: max by (committee) (last_over_time(meshpay_voting_power_quorum[1h]))
+        expr: >-
+          max by (committee) (last_over_time(meshpay_voting_power_quorum[1h])
+          unless (last_over_time(meshpay_epoch[1h]) < on (committee) group_left () committee:meshpay_epoch:newest))
       # The size of the largest group of authorities with the same state digest.
       - record: committee:meshpay_state_digest:agreeing
         expr: max by (committee) (count_values by (committee) ("digest", meshpay_state_digest_prefix))

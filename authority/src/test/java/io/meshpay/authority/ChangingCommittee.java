@@ -258,25 +258,28 @@ final class ChangingCommittee implements AutoCloseable {
     return ChangePlan.unchanged(current, ++serial, COORDINATOR.publicKey());
   }
 
+  ChangePlan plan(List<ChangePlan.Member> members) {
+    ChangePlan same = rotation();
+    return new ChangePlan(
+        same.committeeId(),
+        same.epoch(),
+        same.serial(),
+        same.coordinator(),
+        members,
+        same.gateways(),
+        same.retired(),
+        same.tokens());
+  }
+
   /** Returns a plan that replaces a member by a new machine of the same name, which it adds. */
   ChangePlan replacement(int member) throws IOException {
-    ChangePlan same = rotation();
-    List<ChangePlan.Member> members = new ArrayList<>(same.members());
+    List<ChangePlan.Member> members = new ArrayList<>(rotation().members());
     SigningKey key = SigningKey.generate();
     int port = FreePorts.onLoopback(1).getFirst();
     String name = members.get(member).name();
     members.set(
         member, new ChangePlan.Member(name, new Endpoint("127.0.0.1", port), 1, key.publicKey()));
-    ChangePlan plan =
-        new ChangePlan(
-            same.committeeId(),
-            same.epoch(),
-            same.serial(),
-            same.coordinator(),
-            members,
-            same.gateways(),
-            same.retired(),
-            same.tokens());
+    ChangePlan plan = plan(members);
     Machine machine = newMachine(name, port);
     machine.writeKey(KeyDocument.write(key));
     Files.writeString(machine.folder.resolve(Membership.PLAN_FILE), ChangePlanJson.write(plan));
@@ -290,6 +293,13 @@ final class ChangingCommittee implements AutoCloseable {
 
   Committee apply(ChangePlan plan, ChangeListener listener) throws Exception {
     try (Transport transport = new Transport()) {
+      // A running authority notices an approval with a short delay.
+      Await.until(
+          () ->
+              ChangeCoordinator.status(current, plan, transport, SignatureVerifiers.best())
+                  .members()
+                  .stream()
+                  .allMatch(each -> each.hasApproved() || !plan.continues(each.member().name())));
       current =
           new ChangeCoordinator(
                   current, plan, transport, SignatureVerifiers.best(), new SecureRandom(), listener)

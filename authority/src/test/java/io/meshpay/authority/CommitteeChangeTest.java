@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -16,6 +17,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.meshpay.authority.ChangingCommittee.Machine;
 import io.meshpay.authority.change.coordinator.ChangeStep;
 import io.meshpay.authority.change.plan.ChangePlan;
+import io.meshpay.authority.config.SegmentPolicy;
+import io.meshpay.authority.data.DataBackup;
 import io.meshpay.authority.data.EpochDirectories;
 import io.meshpay.authority.state.AuthorityState;
 import io.meshpay.node.run.OperatorException;
@@ -164,6 +167,37 @@ final class CommitteeChangeTest {
         assertTrue(
             new EpochDirectories(absent.config.data(), next.genesisEpoch()).isComplete(before));
       }
+    }
+  }
+
+  @Test
+  void removesARunningMemberThatTheOtherExcludesFromDeletion() throws Exception {
+    try (ChangingCommittee committee = new ChangingCommittee(temporary, 2)) {
+      Machine staying = committee.machine(0);
+      Machine leaving = committee.machine(1);
+      SegmentPolicy policy = new SegmentPolicy("delete", null, 0, List.of(leaving.config.name()));
+      staying.configure(AuthorityFixture.JOURNAL.with(policy), 1000);
+      staying.start();
+      leaving.start();
+      committee.pay(10, staying, leaving);
+      ChangePlan plan = committee.plan(committee.rotation().members().subList(0, 1));
+      assertNotNull(staying.approve(plan).nextKey());
+      assertNull(leaving.approve(plan).nextKey());
+
+      long epoch = committee.apply(plan).epoch();
+      staying.await(VOTING, epoch);
+      leaving.await(RETIRED, epoch);
+      committee.pay(10, staying);
+      assertEquals(List.of(), leaving.keyFiles());
+      assertTrue(
+          staying.check().all().stream()
+              .anyMatch(finding -> finding.text().contains("which has left the committee")));
+
+      Path backup = temporary.resolve("backup");
+      var _ = DataBackup.update(leaving.config.data(), backup, committee.current());
+      leaving.stop();
+      ChangingCommittee.restore(backup, leaving.config.data());
+      assertEquals(RETIRED, leaving.start().state());
     }
   }
 

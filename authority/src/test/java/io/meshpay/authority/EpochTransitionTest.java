@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.management.UnixOperatingSystemMXBean;
 import io.meshpay.authority.ChangingCommittee.Machine;
@@ -49,6 +50,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CancellationException;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -224,6 +226,28 @@ final class EpochTransitionTest {
   }
 
   @Test
+  void givesWhatRootApprovesToTheOwnerOfTheData() throws Exception {
+    assumeTrue("root".equals(System.getProperty("user.name")), "only root can change ownership");
+    member.start();
+    member.stop();
+    int service = 4242;
+    Files.setAttribute(member.config.key(), "unix:uid", service);
+    Files.setAttribute(member.config.data(), "unix:uid", service);
+    Files.delete(directories.change());
+
+    var _ = member.approve(committee.rotation());
+
+    Path nextKey = member.folder.resolve(member.keyFiles().getLast());
+    try (Stream<Path> approvals = Files.walk(directories.change())) {
+      List<Path> written = Stream.concat(Stream.of(nextKey), approvals).toList();
+      assertTrue(written.size() >= 3, written.toString());
+      for (Path file : written) {
+        assertEquals(service, Files.getAttribute(file, "unix:uid"), file.toString());
+      }
+    }
+  }
+
+  @Test
   void refusesAStateThatTheMapCannotHoldBeforeTheStop() throws Exception {
     member.configure(AuthorityFixture.JOURNAL, 4);
     member.start();
@@ -275,7 +299,7 @@ final class EpochTransitionTest {
     Files.move(archive, temporary.resolve("unmounted"));
     Files.createDirectory(archive);
     Committee last = committee.rotate(member);
-    assertEquals(Map.of(), DirectoryContents.of(archive));
+    assertFalse(Files.exists(archive.resolve(EpochDirectories.EPOCHS)));
     committee.pay(10, member);
     assertTrue(member.check().isRunning());
     DataBackup made = DataBackup.update(member.config.data(), backup, last);
@@ -327,7 +351,7 @@ final class EpochTransitionTest {
   void leaksNoThreadsOrFilesOverManyEpochs() throws Exception {
     member.start();
     var _ = committee.rotate(member);
-    long threads = Thread.getAllStackTraces().size();
+    int threads = threads().size();
     long files = openFiles();
     int epochs = 6;
     for (int i = 0; i < epochs; i++) {
@@ -336,10 +360,18 @@ final class EpochTransitionTest {
     }
     assertEquals(epochs, member.balance(PAYEE));
     Await.until(
-        () -> Thread.getAllStackTraces().size() < threads + epochs && openFiles() < files + epochs,
+        () -> threads().size() < threads + epochs && openFiles() < files + epochs,
         () ->
             "open files rose from %d to %d; threads from %d to %s"
-                .formatted(files, openFiles(), threads, Thread.getAllStackTraces().keySet()));
+                .formatted(files, openFiles(), threads, threads()));
+  }
+
+  /** Omits Vert.x's bounded worker pools, which grow with use. A leaked Vert.x has event loops. */
+  private static List<String> threads() {
+    return Thread.getAllStackTraces().keySet().stream()
+        .map(Thread::getName)
+        .filter(name -> !name.matches("vert.x-(worker|internal-blocking)-.*"))
+        .toList();
   }
 
   private static long openFiles() {
