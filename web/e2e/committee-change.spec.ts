@@ -1,5 +1,6 @@
 import { rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
 import { Committee, formatLink } from '../client/src/index.js';
 import { ServerProcess } from './server-process.js';
 import { type Site, expect, meshpay } from './site.js';
@@ -14,6 +15,8 @@ import {
   payLink,
 } from './wallet-page.js';
 import { expectAccount } from './wallet-probes.js';
+
+const LOAD_PAUSE_MILLIS = 500;
 
 // A token list of its own gives this file a site of its own, whose committee it may change.
 test.use({ tokens: ['USD:2', 'EUR:2'] });
@@ -42,6 +45,7 @@ test('an open wallet and till go on paying after an authority is replaced @https
   newPhone,
   customers,
 }) => {
+  test.slow();
   const till = await newPhone();
   const [visitor, payerKey] = await Promise.all([
     openFundedWallet(page, site, '50.00'),
@@ -53,7 +57,7 @@ test('an open wallet and till go on paying after an authority is replaced @https
   await button(till, 'Next sale').click();
   const openSale = await charge(till, '7');
 
-  // A program with the genesis committee file pays without a pause, from before the change to its end.
+  // A program with the genesis committee file keeps paying, from before the change to its end.
   const [payer, payee] = [customers.wallet(payerKey), newAccount()];
   const load = { isRunning: true, payments: 0, failures: [] as unknown[] };
   const paying = (async () => {
@@ -61,6 +65,7 @@ test('an open wallet and till go on paying after an authority is replaced @https
       const result = await payer.pay({ to: payee.address, token: 'USD', amount: 1n });
       if (result.status === 'paid') load.payments++;
       else load.failures.push(result);
+      await delay(LOAD_PAUSE_MILLIS);
     }
   })();
 

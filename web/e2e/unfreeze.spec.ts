@@ -11,7 +11,6 @@ import {
   type TestWallet,
   button,
   expectBalance,
-  expectScreen,
   goHome,
   newAccount,
   openFundedWallet,

@@ -13,7 +13,7 @@ import type { KnownState, TokenBalance } from './types.js';
 
 /** How long a quorum that disagrees waits for the other authorities. */
 const DISAGREEMENT_GRACE_MILLIS = 100;
-/** The same if the answers do not rule out a certificate with the next sequence number. */
+/** The same if the answers do not rule out a certificate with the next sequence number, or a freeze. */
 const UNSETTLED_GRACE_MILLIS = 1_000;
 
 /** Sealed answers by authority. Their pending orders have the account's valid signature. */
@@ -64,9 +64,11 @@ async function readOnce(context: Context, graceMillis: number): Promise<QuorumVi
       isAgreed ||= context.isQuorum(
         authoritiesWith(answers, (other) => fingerprint(other) === fingerprint(info)),
       );
-      const { isSettled } = merge(context, answers);
-      const patienceMillis = isSettled ? DISAGREEMENT_GRACE_MILLIS : UNSETTLED_GRACE_MILLIS;
-      const waitMillis = Math.max(graceMillis, isAgreed ? 0 : patienceMillis);
+      const { isSettled, pending } = merge(context, answers);
+      const isContested = new Set(pending.map(({ digest }) => toHex(digest))).size > 1;
+      const patienceMillis =
+        isSettled && !isContested ? DISAGREEMENT_GRACE_MILLIS : UNSETTLED_GRACE_MILLIS;
+      const waitMillis = Math.max(graceMillis, isAgreed && !isContested ? 0 : patienceMillis);
       if (waitMillis === 0) deadline.end();
       else deadline.endAfter(waitMillis);
     }

@@ -129,7 +129,12 @@ export async function completeOrders(context: Context): Promise<QuorumView | Obs
   await ledger.load();
   // An order with a thaw's sequence number would split the votes again.
   const thaw = await ledger.unfinishedThaw();
-  const obstacle = thaw && (await completeThaw(context, thaw));
+  const continueThaw = async (): Promise<Obstacle | undefined> => {
+    const obstacle = thaw && (await completeThaw(context, thaw));
+    // Once the thaw is final, missing receipts do not hold up payments.
+    return thaw && ledger.has(thaw) ? undefined : obstacle;
+  };
+  const obstacle = await continueThaw();
   // A committee change may have carried only one of the orders, which can then be completed.
   if (obstacle?.reason === 'noQuorum') return obstacle;
   let stalledRounds = 0;
@@ -137,9 +142,8 @@ export async function completeOrders(context: Context): Promise<QuorumView | Obs
     const before = ledger.nextSequenceNumber;
     const outcome = await completeNext(context);
     if (outcome !== 'again') {
-      if (!thaw || !obstacle || 'reason' in outcome) return outcome;
-      const rest = await completeThaw(context, thaw);
-      return rest ? { reason: 'frozen' } : completeOrders(context);
+      if (obstacle === undefined || 'reason' in outcome) return outcome;
+      return (await continueThaw()) ? { reason: 'frozen' } : completeOrders(context);
     }
     stalledRounds = ledger.nextSequenceNumber > before ? 0 : stalledRounds + 1;
   }

@@ -1,6 +1,6 @@
 // Which certificates in an authority's history the client believes.
 import { broadcast } from '../net/retry.js';
-import { type AnyCertificate, toHex, verifyCertificate } from '../protocol/index.js';
+import { type AnyCertificate, equalBytes, toHex, verifyCertificate } from '../protocol/index.js';
 import type { Deadline } from '../net/deadline.js';
 import type { Context } from './context.js';
 import { isAcknowledgement } from './delivery.js';
@@ -35,6 +35,13 @@ export async function acceptFrom(
     if (await isAcknowledged(context, certificate, deadline)) await ledger.record(certificate);
     return true;
   }
+  // Otherwise a pending payment would block its wallet for good once few members have that history.
+  const own = await ledger.lastOrder();
+  if (own !== undefined && equalBytes(own.digest, order.digest)) {
+    await ledger.record(certificate);
+    return true;
+  }
+  if (committee !== context.committee) return true;
   if (witnesses.size >= WITNESSED_MAX) witnesses.clear();
   const key = `${committee.epoch}-${toHex(order.digest)}`;
   const listing = (witnesses.get(key) ?? new Set<number>()).add(node);

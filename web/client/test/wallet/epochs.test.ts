@@ -57,6 +57,22 @@ test('a wallet that slept through several epochs completes its pending payment',
   expect([wallet.committee.epoch, balanceOf(world, key)]).toEqual([4n, 90n]);
 });
 
+test('one old member is enough to show that a pending payment was made', async () => {
+  const world = new World();
+  const key = world.fundedKey();
+  const { wallet } = world.device(key);
+  world.intercept = ({ request, forward }) => {
+    if (request.type !== 'transferRequest') forward();
+  };
+  expect((await world.run(wallet.pay(transfer(10n)))).status).toBe('pending');
+  const certificate = world.certify(world.released(key.publicKey)[0]!);
+  for (const authority of world.authorities) authority.execute(certificate);
+  world.intercept = ({ forward }) => forward();
+  world.change({ replaced: [0, 1, 2] });
+  expect(await world.run(wallet.resume())).toMatchObject([{ status: 'paid' }]);
+  expect(balanceOf(world, key)).toBe(90n);
+});
+
 test('the stored chain keeps a wallet from going back, and a fork stops it', async () => {
   const world = new World();
   const [key, store] = [world.fundedKey(), new p.MemoryStore()];
@@ -77,6 +93,21 @@ test('the stored chain keeps a wallet from going back, and a fork stops it', asy
     code: 'forkedCommittee',
   });
   expect(world.requests).toHaveLength(sent);
+});
+
+test('a store from before the first change keeps its keys and its payments', async () => {
+  const world = new World();
+  const [key, store] = [world.fundedKey(), new p.MemoryStore()];
+  const order = world.order(key, payee.publicKey, 10n, 0n);
+  const scope = `${p.toHex(world.genesis.id)}-${p.toHex(key.publicKey)}`;
+  await store.addOrder(scope, 0n, order.bytes);
+  const record = p.concatBytes(new Uint8Array(8), p.encodeCertificate(world.certify(order)));
+  await store.put(scope, 'certificates', 'sent-0', record);
+  world.change();
+  const wallet = new p.Wallet(world.committee, world.device(key).relay, store, key);
+  expect(amounts(await wallet.history())).toEqual([10n]);
+  await world.run(wallet.pay(transfer(1n)));
+  expect(amounts(world.executed(key.publicKey))).toEqual([10n, 1n]);
 });
 
 test('a forged link changes nothing', async () => {

@@ -41,6 +41,7 @@ test('unfreezing pays every order once, and every history adds up', async () => 
   const world = new World(1, { unfreeze: true });
   const key = frozenKey(world);
   const { wallet } = world.device(key);
+  expect(await world.run(wallet.state())).toMatchObject({ frozen: true });
   const plan = await planOf(world, wallet);
   expect(plan.totals).toEqual([{ token: USD, total: 30n, shortfall: 0n }]);
   expect(thawRequests(world)).toEqual([]);
