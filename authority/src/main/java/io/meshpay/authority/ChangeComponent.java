@@ -7,6 +7,7 @@ import io.meshpay.authority.change.member.ChangeParticipant;
 import io.meshpay.authority.change.member.ChangePorts;
 import io.meshpay.authority.change.member.PipelineLedger;
 import io.meshpay.authority.change.message.MemberHealth;
+import io.meshpay.authority.change.message.MemberHealth.Sync;
 import io.meshpay.authority.change.message.MemberPhase;
 import io.meshpay.authority.change.opening.Opening;
 import io.meshpay.authority.config.AuthorityConfig;
@@ -212,10 +213,9 @@ final class ChangeComponent implements ChangeHost, ChangeService.Listener {
   }
 
   @Override
-  public void beforeRequest() {
+  public void beforeStatusQuery() {
     Member own = member;
     if (own != null && phase == MemberPhase.VOTING) {
-      context.keys().preload();
       own.refresh();
     }
   }
@@ -254,7 +254,12 @@ final class ChangeComponent implements ChangeHost, ChangeService.Listener {
     Member own = member;
     return own != null
         ? own.health()
-        : new MemberHealth(false, false, false, 0, 0, config.limits().accountsMax(), "");
+        : new MemberHealth(false, false, false, Sync.IN_SYNC, 0, config.limits().accountsMax(), "");
+  }
+
+  @Override
+  public boolean canLoadNextKey(PublicKey key) {
+    return context.keys().preload(key);
   }
 
   @Override

@@ -1,8 +1,10 @@
 package io.meshpay.authority;
 
 import io.meshpay.authority.change.message.MemberHealth;
+import io.meshpay.authority.change.message.MemberHealth.Sync;
 import io.meshpay.authority.data.LedgerStats;
 import io.meshpay.authority.maintenance.LedgerStatsCache;
+import io.meshpay.authority.peer.sync.CommitteeView;
 import io.meshpay.authority.peer.sync.ContactState;
 import io.meshpay.authority.state.AuthorityState;
 import io.meshpay.node.run.OperatorException;
@@ -36,7 +38,8 @@ final class ChangingMember implements ChangeComponent.Member {
 
   @Override
   public MemberHealth health() {
-    ContactState contact = peers.view().contact();
+    CommitteeView view = peers.view();
+    ContactState contact = view.contact();
     long nowNanos = System.nanoTime();
     if (contact != ContactState.PARTITIONED) {
       heardNanos = nowNanos;
@@ -50,10 +53,17 @@ final class ChangingMember implements ChangeComponent.Member {
         state == AuthorityState.VOTING || state == AuthorityState.CHANGING,
         state == AuthorityState.RECOVERING,
         hearsQuorum,
-        contact == ContactState.RECOVERING ? 1 : 0,
+        syncOf(view),
         stats.entries() + stats.entriesReserved(),
         context.config().limits().accountsMax(),
         "");
+  }
+
+  private static Sync syncOf(CommitteeView view) {
+    if (!view.historyGap().isEmpty()) {
+      return Sync.HISTORY_GAP;
+    }
+    return view.contact() == ContactState.RECOVERING ? Sync.CATCHING_UP : Sync.IN_SYNC;
   }
 
   @Override

@@ -19,6 +19,7 @@ import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.state.disk.FileDisk;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +28,9 @@ import org.jspecify.annotations.Nullable;
  * coordinator.
  */
 public final class ChangeApproval {
+  /** Serials are times in milliseconds. The margin is wide, because clocks may be far off. */
+  private static final long SERIAL_LEAD_MILLIS_MAX = Duration.ofDays(365_000).toMillis();
+
   private ChangeApproval() {}
 
   /**
@@ -46,6 +50,7 @@ public final class ChangeApproval {
       Committee committee = membership.committee();
       AuthorityFiles files = AuthorityFiles.of(config, committee, keys.load(membership.key()));
       plan.validate(committee);
+      requireSupersedable(plan);
       requireVotingData(config, membership);
       Path folder = membership.directories(config).change();
       FileDisk disk = FileDisk.open(folder);
@@ -72,6 +77,18 @@ public final class ChangeApproval {
           ("cannot store the approval: %s. The key's directory and the data directory must be"
                   + " writable; run the command as their owner")
               .formatted(FailureText.describe(e)));
+    }
+  }
+
+  /**
+   * Only a higher serial can take over from a coordinator that has stopped the committee. The limit
+   * grows with the clock, so no approved plan can have the last serial.
+   */
+  private static void requireSupersedable(ChangePlan plan) throws InvalidChangeException {
+    if (plan.serial() > System.currentTimeMillis() + SERIAL_LEAD_MILLIS_MAX) {
+      throw new InvalidChangeException(
+          "its serial %d is so high that no later plan could take over from it; create a new plan"
+              .formatted(plan.serial()));
     }
   }
 

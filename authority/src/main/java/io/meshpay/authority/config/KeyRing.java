@@ -108,17 +108,26 @@ public final class KeyRing implements AutoCloseable {
     return key;
   }
 
-  /** Decrypts new next keys now, because key derivation is too slow for the pause of a change. */
-  public synchronized void preload() {
-    for (Path file : files()) {
-      if (!file.equals(configured) && preloaded.add(file)) {
-        try {
-          var _ = read(file);
-        } catch (OperatorException e) {
-          LOG.error("{}. The authority cannot start the next epoch with it", e.getMessage());
-        }
+  /**
+   * Decrypts a next key now, because key derivation is too slow for the pause of a change. For the
+   * same reason, a file that cannot be decrypted is tried only once.
+   *
+   * @return whether the key is usable, and a file still holds it for a restart
+   */
+  public synchronized boolean preload(PublicKey key) {
+    Path file = fileOf(key);
+    if (!key.equals(declared(file))) {
+      return false;
+    }
+    if (!loaded.containsKey(key) && preloaded.add(file)) {
+      try {
+        var _ = read(file);
+      } catch (OperatorException e) {
+        LOG.error(
+            "{}. Repair the file and restart the authority before the change", e.getMessage());
       }
     }
+    return loaded.containsKey(key);
   }
 
   /**

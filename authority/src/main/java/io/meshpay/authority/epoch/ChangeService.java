@@ -2,6 +2,7 @@ package io.meshpay.authority.epoch;
 
 import io.meshpay.authority.change.member.ChangeParticipant;
 import io.meshpay.authority.change.message.MemberPhase;
+import io.meshpay.authority.change.message.Query;
 import io.meshpay.mesh.fair.FairQueue;
 import io.meshpay.mesh.fair.Sender;
 import io.meshpay.node.run.OperatorException;
@@ -48,8 +49,8 @@ public final class ChangeService implements MessageHandler {
 
   /** Callbacks on the service's thread. */
   public interface Listener {
-    /** Called before the participant handles a request. */
-    void beforeRequest();
+    /** Called before the participant answers a status query. It may wait for the pipeline. */
+    void beforeStatusQuery();
 
     /** Called after each step of the participant, before the step's response is sent. */
     void afterStep(MemberPhase phase) throws OperatorException;
@@ -166,7 +167,9 @@ public final class ChangeService implements MessageHandler {
       throws OperatorException {
     AtomicReference<Message.Response> response =
         new AtomicReference<>(Responses.refusal(waiting.request(), ErrorCode.MALFORMED));
-    listener.beforeRequest();
+    if (Query.isStatus(waiting.request().payload())) {
+      listener.beforeStatusQuery();
+    }
     try {
       participant.onRequest(waiting.request(), response::set);
     } catch (RuntimeException bug) {

@@ -22,6 +22,7 @@ import io.meshpay.authority.change.coordinator.ChangeOutcome;
 import io.meshpay.authority.change.coordinator.CommitteeStatus;
 import io.meshpay.authority.change.coordinator.Preflight;
 import io.meshpay.authority.change.message.Answer;
+import io.meshpay.authority.change.message.MemberHealth.Sync;
 import io.meshpay.authority.change.message.MemberPhase;
 import io.meshpay.authority.change.message.MemberStatus;
 import io.meshpay.authority.change.message.Refusal;
@@ -217,7 +218,7 @@ class ChangeCoordinatorTest {
   void explainsWhyItWillNotBeginAndStopsNobody() throws Exception {
     ChangePlan plan = network.replacing(3, 1);
     network.approve(plan, 0, 1);
-    network.node(1).certificatesBehind = 1_000_000;
+    network.node(1).sync = Sync.HISTORY_GAP;
     network.node(2).isUp = false;
     network.node(4).isUp = false;
 
@@ -226,10 +227,26 @@ class ChangeCoordinatorTest {
     assertEquals(3, preflight.problems().size());
     assertContains(
         preflight.problems().get(0), "no approval was obtained from authority-3 (no answer)");
-    assertContains(preflight.problems().get(1), "1000000 certificates behind");
+    assertContains(preflight.problems().get(1), "authority-2: it lacks history");
     assertContains(preflight.problems().get(2), "authority-4: no answer");
     assertFails(plan, ChangeFailedException.Reason.NOT_READY);
     assertTrue(network.nodes.stream().noneMatch(node -> node.isLedgerStopped));
+  }
+
+  @Test
+  void doesNotStopIfTheQuorumNeedsAMemberWithAHistoryGap() throws Exception {
+    ChangePlan plan = network.replacing(3, 1);
+    network.approve(plan, 0, 1, 2);
+    network.node(3).isUp = false;
+    network.node(1).sync = Sync.HISTORY_GAP;
+
+    assertFails(plan, ChangeFailedException.Reason.NOT_READY);
+    assertTrue(network.nodes.stream().noneMatch(node -> node.isLedgerStopped));
+
+    network.node(1).sync = Sync.CATCHING_UP;
+    Preflight preflight = network.coordinator(genesis.committee(), plan).dryRun();
+    assertTrue(preflight.isReady());
+    assertContains(preflight.warnings().getFirst(), "authority-2 is still catching up");
   }
 
   @Test

@@ -6,6 +6,7 @@ import io.meshpay.authority.change.member.ChangeParticipant;
 import io.meshpay.authority.change.member.ChangePorts;
 import io.meshpay.authority.change.message.Answer;
 import io.meshpay.authority.change.message.MemberHealth;
+import io.meshpay.authority.change.message.MemberHealth.Sync;
 import io.meshpay.authority.change.message.Query;
 import io.meshpay.authority.change.opening.Opening;
 import io.meshpay.protocol.buffer.Buffers;
@@ -58,7 +59,7 @@ final class TestNode implements ChangeHost, ChangeLedger {
   boolean isUp = true;
   boolean isLedgerStopped;
   boolean hasLostData;
-  long certificatesBehind;
+  Sync sync = Sync.IN_SYNC;
   int exports;
   @Nullable Opening opening;
   @Nullable EpochState openingState;
@@ -237,7 +238,7 @@ final class TestNode implements ChangeHost, ChangeLedger {
   @Override
   public MemberHealth health() {
     return new MemberHealth(
-        !hasLostData, hasLostData, network.hearsQuorum(this), certificatesBehind);
+        !hasLostData, hasLostData, network.hearsQuorum(this), sync, 0, Long.MAX_VALUE, "");
   }
 
   @Override

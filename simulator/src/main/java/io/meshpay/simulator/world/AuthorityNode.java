@@ -286,7 +286,7 @@ final class AuthorityNode {
 
   MemberHealth health() {
     Incarnation current = incarnation;
-    return current == null ? new MemberHealth(false, false, false, 0) : current.peers.health();
+    return current == null ? new MemberHealth(false, false, false) : current.peers.health();
   }
 
   /** Keeps the data of an ended epoch for history requests, if it is complete. */

@@ -248,7 +248,7 @@ final class MemberChangeService implements ChangeHost {
   @Override
   public MemberHealth health() {
     AuthorityNode authority = host.authority();
-    return authority == null ? new MemberHealth(false, false, false, 0) : authority.health();
+    return authority == null ? new MemberHealth(false, false, false) : authority.health();
   }
 
   @Override

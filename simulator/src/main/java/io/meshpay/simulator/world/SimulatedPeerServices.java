@@ -169,7 +169,7 @@ public final class SimulatedPeerServices
 
   MemberHealth health() {
     boolean canVote = isDecided && !hasLostData && !node.hasDiskFailed();
-    return new MemberHealth(canVote, hasLostData, peers.view().contact().allowsWithdrawals(), 0);
+    return new MemberHealth(canVote, hasLostData, peers.view().contact().allowsWithdrawals());
   }
 
   @Override

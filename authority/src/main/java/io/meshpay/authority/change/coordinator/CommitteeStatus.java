@@ -24,6 +24,9 @@ public record CommitteeStatus(Committee newest, List<Entry> members) {
   /** A Byzantine member can raise the next serial by no more than this. */
   private static final long SERIAL_LEAD_MAX = 1000;
 
+  static final String HISTORY_GAP_TEXT =
+      "it lacks history that the others have deleted; see docs/recovery.md#a-gap-in-the-history";
+
   /**
    * One authority.
    *
@@ -74,9 +77,11 @@ public record CommitteeStatus(Committee newest, List<Entry> members) {
       }
       return (health.canVote() ? "voting" : "not voting")
           + (health.hearsQuorum() ? "" : ", not in contact with a quorum")
-          + (health.certificatesBehind() == 0
-              ? ""
-              : ", about " + health.certificatesBehind() + " certificates behind");
+          + switch (health.sync()) {
+            case IN_SYNC -> "";
+            case CATCHING_UP -> ", still catching up";
+            case HISTORY_GAP -> ", but " + HISTORY_GAP_TEXT;
+          };
     }
   }
 

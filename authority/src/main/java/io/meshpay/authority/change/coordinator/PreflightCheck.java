@@ -4,6 +4,7 @@ import io.meshpay.authority.change.InvalidChangeException;
 import io.meshpay.authority.change.ballot.SignedBallot;
 import io.meshpay.authority.change.codec.VotingPower;
 import io.meshpay.authority.change.message.MemberHealth;
+import io.meshpay.authority.change.message.MemberHealth.Sync;
 import io.meshpay.authority.change.message.MemberPhase;
 import io.meshpay.authority.change.message.MemberStatus;
 import io.meshpay.authority.change.plan.ChangePlan;
@@ -15,8 +16,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Decides whether a change may begin. A stop is final, so it begins only if it can complete. */
 final class PreflightCheck {
-  /** A member that lacks more certificates than this would lengthen the pause noticeably. */
-  private static final long FAR_BEHIND_CERTIFICATES = 20_000;
 
   private final Committee base;
   private final ChangePlan plan;
@@ -112,6 +111,7 @@ final class PreflightCheck {
       String reason = whyUnableToClose(entry);
       if (reason == null) {
         power += entry.member().votingPower();
+        warnIfCatchingUp(entry);
       } else {
         reasons.add(entry.member().name() + ": " + reason);
         // That a leaving member has failed is the usual reason for a change.
@@ -129,16 +129,26 @@ final class PreflightCheck {
     }
   }
 
+  private void warnIfCatchingUp(CommitteeStatus.Entry entry) {
+    MemberStatus own = entry.ownStatus();
+    if (own != null && !own.isChanging() && own.health().sync() == Sync.CATCHING_UP) {
+      warnings.add(
+          entry.member().name()
+              + " is still catching up, which can lengthen the pause. Let it finish first");
+    }
+  }
+
   private static @Nullable String whyUnableToClose(CommitteeStatus.Entry entry) {
     MemberStatus own = entry.ownStatus();
     if (own == null || own.phase() == MemberPhase.STANDBY) {
       return entry.stateText();
     }
     MemberHealth health = own.health();
-    boolean isReady =
-        !health.hasLostData()
-            && (own.isChanging()
-                || (health.canVote() && health.certificatesBehind() <= FAR_BEHIND_CERTIFICATES));
+    if (health.sync() == Sync.HISTORY_GAP) {
+      // It votes, but its state can never equal that of the others.
+      return CommitteeStatus.HISTORY_GAP_TEXT;
+    }
+    boolean isReady = !health.hasLostData() && (own.isChanging() || health.canVote());
     return isReady ? null : entry.stateText();
   }
 

@@ -3,12 +3,21 @@ package io.meshpay.authority.change.member;
 import io.meshpay.authority.change.message.MemberHealth;
 import io.meshpay.authority.change.opening.Opening;
 import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.state.epoch.EpochState;
 import java.io.IOException;
 
 /** The authority that runs a {@link ChangeParticipant}. Called on the participant's thread. */
 public interface ChangeHost {
   MemberHealth health();
+
+  /**
+   * Returns whether this authority can read the next key that one of its approvals names. Another
+   * process stores that key, so it may be missing.
+   */
+  default boolean canLoadNextKey(PublicKey key) {
+    return true;
+  }
 
   /** Returns whether this authority holds the private key of a member of {@code next}. */
   boolean hasKeyIn(Committee next);

@@ -5,6 +5,7 @@ import io.meshpay.authority.change.ballot.SealingState;
 import io.meshpay.authority.change.codec.ChangeSignatures;
 import io.meshpay.authority.change.message.Answer;
 import io.meshpay.authority.change.message.CommandChunk;
+import io.meshpay.authority.change.message.MemberHealth;
 import io.meshpay.authority.change.message.MemberPhase;
 import io.meshpay.authority.change.message.MemberStatus;
 import io.meshpay.authority.change.message.Query;
@@ -221,16 +222,28 @@ public final class ChangeParticipant {
     List<Approval> approved =
         approvals.list().stream().map(ApprovalFiles.Approved::approval).toList();
     SealingState state = duties == null ? null : duties.record.state();
+    Approval approval =
+        approved.stream().filter(each -> each.plan().digest().equals(plan)).findAny().orElse(null);
     return new MemberStatus(
         phase,
         committee.epoch(),
         chain().current().epoch(),
         key,
-        ports.host().health(),
+        health(approval),
         approved.isEmpty() ? 0 : approved.getFirst().plan().serial(),
-        approved.stream().filter(each -> each.plan().digest().equals(plan)).findAny().orElse(null),
+        approval,
         state == null ? null : state.promise(),
         duties == null ? null : duties.record.mandateId());
+  }
+
+  /** After the seal, a member without its next key could only leave the committee. */
+  private MemberHealth health(@Nullable Approval approval) {
+    PublicKey next = approval == null ? null : approval.nextKey();
+    MemberHealth health = ports.host().health();
+    return next == null || ports.host().canLoadNextKey(next)
+        ? health
+        : health.withObstacle(
+            "it cannot read the next key that it approved; restore that file beside its key, or make a new plan");
   }
 
   private void updatePhase() {

@@ -20,8 +20,12 @@ import java.util.List;
  * An instruction from the coordinator, sent in {@link CommandChunk}s. The first byte is the type.
  */
 public sealed interface Command {
-  /** The maximum length of a command from the coordinator of the promised ballot. */
-  int BYTES_MAX = 128 * 1024 * 1024;
+  /**
+   * The maximum length of a command from the coordinator of the promised ballot. A proposal holds
+   * each reporter's pending orders, of which any account can leave one. Exceeding this limit would
+   * halt the stopped committee for good, whereas operators can enlarge a heap that is too small.
+   */
+  int BYTES_MAX = 1 << 30;
 
   /** The maximum length of {@link Stop} and {@link Start}, which need no earlier promise. */
   int UNPROMISED_BYTES_MAX = Mandate.BYTES_MAX + 1024;

@@ -17,7 +17,9 @@ public sealed interface Query
    *
    * @param plan the digest of the plan whose approval is wanted, if any
    */
-  record Status(@Nullable Digest plan) implements Query {}
+  record Status(@Nullable Digest plan) implements Query {
+    static final int TYPE = 1;
+  }
 
   /** Asks for the {@link Answer.BlobChunk} at an offset. */
   record Blob(Digest hash, int offset) implements Query {}
@@ -31,13 +33,18 @@ public sealed interface Query
     public static final int APPROVALS_MAX = 5;
   }
 
+  /** Returns whether a payload has the type of a {@link Status} query, without parsing it. */
+  static boolean isStatus(byte[] payload) {
+    return payload.length > 0 && payload[0] == Status.TYPE;
+  }
+
   static Query parse(byte[] payload) throws InvalidChangeException {
     return FieldReader.parse(payload, "change request", Query::read);
   }
 
   private static Query read(FieldReader in) {
     return switch (in.u8()) {
-      case 1 -> new Status(in.optional(FieldReader::digest));
+      case Status.TYPE -> new Status(in.optional(FieldReader::digest));
       case 2 -> new Blob(in.digest(), in.i32());
       case 3 -> new Wake(in.i64());
       case 4 -> new Authorize(in.list(Authorize.APPROVALS_MAX, Approval::read));
@@ -49,7 +56,8 @@ public sealed interface Query
   default byte[] toBytes() {
     FieldWriter out = new FieldWriter();
     switch (this) {
-      case Status status -> out.u8(1).optional(status.plan, (digest, to) -> to.fixed(digest));
+      case Status status ->
+          out.u8(Status.TYPE).optional(status.plan, (digest, to) -> to.fixed(digest));
       case Blob blob -> out.u8(2).fixed(blob.hash).i32(blob.offset);
       case Wake wake -> out.u8(3).i64(wake.epoch);
       case Authorize authorize -> out.u8(4).list(authorize.approvals, Approval::write);
