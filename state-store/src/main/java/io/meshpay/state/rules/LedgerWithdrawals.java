@@ -3,6 +3,7 @@ package io.meshpay.state.rules;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.message.Settlement;
 import io.meshpay.protocol.order.Order;
+import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.protocol.sbe.OrderKind;
 import io.meshpay.protocol.sbe.Outcome;
 import io.meshpay.protocol.sbe.SettlementDecoder;
@@ -109,6 +110,10 @@ public final class LedgerWithdrawals {
       return;
     }
     payer.load(store, buffer, sender, (int) order.token());
+    if (isOpen(order)) {
+      verdict.accept(false);
+      return;
+    }
     if (!PaymentRules.isNext(payer, order.sequenceNumber(), verdict)) {
       return;
     }
@@ -149,6 +154,25 @@ public final class LedgerWithdrawals {
     } else {
       verdict.accept(true);
     }
+  }
+
+  /**
+   * Returns whether the order is the loaded payer's executed, open withdrawal, and the committee
+   * requires epochs. Ending a withdrawal takes its certificate, and after a change no member may
+   * have the history that holds it. Voting again is safe, because the order is already final.
+   */
+  private boolean isOpen(WithdrawalOrderDecoder order) {
+    if (!rules.fingerprints().isEnabled()
+        || order.sequenceNumber() >= payer.head().nextSequenceNumber()) {
+      return false;
+    }
+    entry.load(store, order.buffer(), senderOffset(order));
+    return entry.isCertified()
+        && entry.sequenceNumber() == order.sequenceNumber()
+        && entry.isOf(
+            new UnsafeBuffer(
+                WithdrawalOrder.read(order.buffer(), order.offset()).digest().toBytes()),
+            0);
   }
 
   private void applyVote(WithdrawalOrderDecoder order, long journalPosition) {

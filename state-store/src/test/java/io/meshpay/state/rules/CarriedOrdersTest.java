@@ -41,6 +41,20 @@ final class CarriedOrdersTest {
   private final EpochLedger old = EpochLedger.funded();
 
   @Test
+  void onlyTheOpenWithdrawalGetsVotesAgainAfterItsExecution() {
+    EpochLedger next = old.executed(W).change(NEXT).executed(pay(ALICE, BOB, 1, 1));
+    LedgerState before = next.state();
+
+    assertNull(next.vote(W));
+    assertNull(next.execute(W));
+    assertEquals(ErrorCode.SEQUENCE_ALREADY_USED, next.vote(withdrawal(ALICE, 41, 0)));
+    assertEquals(before, next.state());
+
+    assertNull(next.settle(receipt(W, 1, Outcome.VOIDED, 1)));
+    assertEquals(ErrorCode.SEQUENCE_ALREADY_USED, next.vote(W));
+  }
+
+  @Test
   void loneCarriedOrderIsThePendingOrder() {
     for (Order lone : List.of(A, W)) {
       EpochLedger next = old.change(NEXT, lone).reopen();
