@@ -12,6 +12,9 @@ import io.meshpay.mesh.fair.FairQueue;
 import io.meshpay.protocol.certificate.WithdrawalCertificate;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.message.Settlement;
+import io.meshpay.protocol.order.Order;
+import io.meshpay.protocol.order.ThawOrder;
+import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.sbe.TransferOrderDecoder;
 import io.meshpay.state.rules.Ledger;
 import io.meshpay.state.rules.LedgerVerdict;
@@ -21,6 +24,7 @@ import java.io.IOException;
 import java.lang.reflect.Method;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -110,6 +114,48 @@ public final class BuggyReplacements {
   public static boolean no(
       Object callee, Object store, Object kind, Object order, int offset, Object head) {
     return false;
+  }
+
+  public static boolean yes(Object callee, Object first, int second) {
+    return true;
+  }
+
+  public static boolean yes(Object callee, Object first, Object second, Object third) {
+    return true;
+  }
+
+  public static boolean yes(
+      Object callee,
+      Object kind,
+      Object order,
+      int offset,
+      boolean hasCertificate,
+      Object verdict) {
+    return true;
+  }
+
+  public static boolean no(Object callee, Object account, int offset, Object verdict) {
+    return false;
+  }
+
+  public static boolean no(Object callee, Object first, Object second) {
+    return false;
+  }
+
+  public static long zero(Object callee) {
+    return 0;
+  }
+
+  public static long zero(Object callee, Object argument) {
+    return 0;
+  }
+
+  public static List<Order> none(Object callee) {
+    return List.of();
+  }
+
+  public static List<TransferOrder> allOrders(Object callee, ThawOrder thaw, Object head) {
+    return thaw.orders();
   }
 
   public static long half(Committee committee) {

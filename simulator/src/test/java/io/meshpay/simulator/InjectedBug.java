@@ -1,5 +1,9 @@
 package io.meshpay.simulator;
 
+import io.meshpay.authority.change.ballot.SealingState;
+import io.meshpay.authority.change.member.ChangeLedger;
+import io.meshpay.authority.change.opening.CarryRule;
+import io.meshpay.authority.change.opening.ReportQuorum;
 import io.meshpay.authority.history.HistoryQueue;
 import io.meshpay.authority.maintenance.PruneGuard;
 import io.meshpay.authority.peer.PeerInbox;
@@ -9,12 +13,17 @@ import io.meshpay.gateway.ledger.WithdrawalRepository;
 import io.meshpay.gateway.withdrawal.MeshReceipts;
 import io.meshpay.mesh.fair.FairQueue;
 import io.meshpay.pipeline.request.SlotQueue;
+import io.meshpay.pipeline.signature.CertificatePrechecker;
 import io.meshpay.pipeline.signature.SignatureBatcher;
 import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.crypto.SignatureVerifier;
 import io.meshpay.protocol.message.Settlement;
+import io.meshpay.state.disk.Disk;
 import io.meshpay.state.journal.write.Journal;
 import io.meshpay.state.rules.Ledger;
+import io.meshpay.state.rules.LedgerImport;
 import io.meshpay.state.rules.LedgerVerdict;
+import io.meshpay.state.rules.LedgerWithdrawals;
 import io.meshpay.state.store.EntryReservations;
 import io.meshpay.state.store.Int128;
 import java.util.List;
@@ -127,7 +136,64 @@ enum InjectedBug {
       new Patch("", "io.meshpay.client.session.WalletOperation", "probe", "noObjection")),
   SEGMENTS_ARE_PRUNED_BEFORE_ALL_HAVE_THEM(
       "pruned-segments,partition,kill",
-      new Patch("", PruneGuard.class, "deletablePosition", "asWanted"));
+      new Patch("", PruneGuard.class, "deletablePosition", "asWanted")),
+  A_MEMBER_VOTES_AFTER_THE_STOP(
+      "committee-change", new Patch("", ChangeLedger.class, "stop", "nothing")),
+  A_RESTART_FORGETS_THE_STOP(
+      "committee-change,kill,power-cut,coordinator-kill",
+      new Patch(
+          "io.meshpay.authority.change.member.ChangeParticipant", Disk.class, "exists", "no")),
+  THE_CARRY_RULE_IGNORES_ABSENT_MEMBERS(
+      "committee-change,hidden-certificates,faulty-authorities,loss",
+      new Patch("", CarryRule.class, "absentPower", "zero")),
+  THE_CARRY_RULE_TRUSTS_ALL_REPORTS(
+      "committee-change,hidden-certificates,faulty-authorities",
+      new Patch("", CarryRule.class, "concealedPower", "zero")),
+  ORDERS_ARE_CARRIED_ONLY_ONCE(
+      "committee-change,hidden-certificates,faulty-authorities",
+      new Patch("", CarryRule.class, "carriedBefore", "none")),
+  A_PROPOSAL_IS_ACCEPTED_WITHOUT_CHECKING_ITS_REPORTS(
+      "committee-change,hidden-certificates,two-openings",
+      new Patch("", ReportQuorum.class, "verify", "nothing")),
+  A_MEMBER_IGNORES_ITS_LOCK(
+      "committee-change,two-openings", new Patch("", SealingState.class, "lockPermits", "yes")),
+  SEALS_OF_LINKS_ARE_NOT_VERIFIED(
+      "committee-change,forged-links",
+      new Patch(
+          "io.meshpay.protocol.committee.CommitteeLink",
+          SignatureVerifier.class,
+          "isValid",
+          "yes")),
+  OLD_CERTIFICATES_ARE_EXECUTED(
+      "committee-change,leaked-keys",
+      new Patch("", CertificatePrechecker.class, "checkEpoch", "yes"),
+      new Patch("", SignatureBatcher.class, "addVote", "yes")),
+  OTHER_THAN_CARRIED_ORDERS_GET_VOTES(
+      "committee-change,hidden-certificates,faulty-authorities",
+      new Patch("", "io.meshpay.state.rules.PaymentRules", "allowsCarried", "yes")),
+  LOCKED_AMOUNTS_ARE_NOT_IMPORTED(
+      "committee-change", new Patch("", LedgerImport.class, "lock", "nothing")),
+  A_CONTESTED_RECEIPT_IS_ACKNOWLEDGED(
+      "committee-change,equivocating-gateway",
+      new Patch("", "io.meshpay.state.rules.ReceiptEntry", "markContested", "nothing")),
+  A_REVOKED_GATEWAY_GETS_VOTES(
+      "committee-change,leaked-keys",
+      new Patch("", "io.meshpay.state.rules.PaymentRules", "refusesRetired", "no")),
+  A_REVOKED_GATEWAY_ENDS_WITHDRAWALS(
+      "committee-change,leaked-keys",
+      new Patch("", LedgerWithdrawals.class, "refusesRetired", "no")),
+  A_THAW_PAYS_TWICE(
+      "committee-change,thief,faulty-authorities",
+      new Patch("", "io.meshpay.state.rules.ThawRules", "unpaid", "allOrders")),
+  A_THAW_OMITS_A_VOTE(
+      "committee-change,hidden-certificates,faulty-authorities",
+      new Patch("", "io.meshpay.state.rules.ThawRules", "listsPending", "yes")),
+  A_THAW_OMITS_A_CARRIED_ORDER(
+      "committee-change,hidden-certificates,faulty-authorities",
+      new Patch("", "io.meshpay.state.rules.ThawRules", "listsCarried", "yes")),
+  A_THAW_OVERDRAWS_THE_ACCOUNT(
+      "committee-change,thief,faulty-authorities",
+      new Patch("", "io.meshpay.state.rules.ThawRules", "allowsFunds", "yes"));
 
   /**
    * Replaces the calls to one method.
@@ -159,5 +225,10 @@ enum InjectedBug {
   InjectedBug(String faults, Patch... patches) {
     this.faults = faults;
     this.patches = List.of(patches);
+  }
+
+  /** Returns whether only runs with a committee change are searched for this bug. */
+  boolean needsChanges() {
+    return faults.startsWith("committee-change");
   }
 }

@@ -3,7 +3,9 @@ package io.meshpay.simulator;
 import io.meshpay.simulator.engine.SeededRandom;
 import io.meshpay.simulator.invariant.Invariant;
 import io.meshpay.simulator.world.EventTrace;
+import io.meshpay.simulator.world.Fault;
 import io.meshpay.simulator.world.Scenario;
+import java.util.EnumSet;
 
 /**
  * Runs simulations until an invariant is violated. Must be public because {@link
@@ -18,7 +20,7 @@ public final class InjectedBugSearch {
    */
   public static String hunt(String faultNames, long firstSeed, int runsMax) {
     Scenario scenario =
-        faultNames.isEmpty() ? Scenario.ALL : Scenario.ALL.with(Scenario.troubles(faultNames));
+        faultNames.isEmpty() ? withoutChanges() : Scenario.ALL.with(Scenario.troubles(faultNames));
     long seed = firstSeed;
     for (int run = 0; run < runsMax; run++, seed++) {
       // Skip seeds that do not inject all the named faults together.
@@ -33,5 +35,10 @@ public final class InjectedBugSearch {
       }
     }
     return "";
+  }
+
+  /** Changes make runs longer, and only the bugs that name them need them. */
+  private static Scenario withoutChanges() {
+    return Scenario.ALL.with(EnumSet.complementOf(EnumSet.of(Fault.COMMITTEE_CHANGE)));
   }
 }

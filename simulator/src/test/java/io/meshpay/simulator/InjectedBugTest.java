@@ -5,12 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.meshpay.testing.Seed;
 import java.lang.reflect.Method;
+import java.util.Arrays;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Verifies that the simulator finds each injected bug within 10,000 runs. */
 @Execution(ExecutionMode.CONCURRENT) // Each bug has its own class loader.
@@ -21,9 +24,29 @@ final class InjectedBugTest {
   /** All classes that the runs need are loaded after this many runs. */
   private static final int FIRST_RUNS = 50;
 
+  static Stream<InjectedBug> bugsWithoutChanges() {
+    return Arrays.stream(InjectedBug.values()).filter(bug -> !bug.needsChanges());
+  }
+
+  static Stream<InjectedBug> bugsInChanges() {
+    return Arrays.stream(InjectedBug.values()).filter(InjectedBug::needsChanges);
+  }
+
   @ParameterizedTest
-  @EnumSource
+  @MethodSource("bugsWithoutChanges")
   void simulatorDetectsInjectedBug(InjectedBug bug) throws Exception {
+    assertDetected(bug);
+  }
+
+  /** Takes minutes, so it runs only with {@code -Dmeshpay.rounds}. */
+  @ParameterizedTest
+  @MethodSource("bugsInChanges")
+  @EnabledIfSystemProperty(named = "meshpay.rounds", matches = "[2-9]|[1-9][0-9]+")
+  void simulatorDetectsInjectedBugInChanges(InjectedBug bug) throws Exception {
+    assertDetected(bug);
+  }
+
+  private static void assertDetected(InjectedBug bug) throws Exception {
     BugInjectingClassLoader product = new BugInjectingClassLoader(bug);
     long seed = Seed.printed();
     Method hunt =

@@ -49,6 +49,17 @@ final class SimulateCommandTest {
   }
 
   @Test
+  void countsChangesOfEpochsScenario() {
+    assertEquals(
+        ExitCode.DONE,
+        call("--scenario", "epochs", "--faults", "none", "--seed", "7", "--runs", "2", "--json"));
+
+    JsonNode said = JsonMapper.shared().readTree(out.toString());
+    assertTrue(said.path("changes").asInt() >= 2, said.toString());
+    assertTrue(said.has("carriedOrders") && said.has("thaws"), said.toString());
+  }
+
+  @Test
   void tracePrintsOnlyMatchingLines() {
     assertEquals(ExitCode.DONE, call("--seed", "7", "--trace=wallet-1"));
     List<String> lines = out.toString().lines().toList();

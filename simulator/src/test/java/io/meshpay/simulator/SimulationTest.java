@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.protocol.console.Progress;
 import io.meshpay.simulator.engine.SignatureMode;
+import io.meshpay.simulator.world.ChangeCounts;
 import io.meshpay.simulator.world.EventTrace;
 import io.meshpay.simulator.world.Fault;
 import io.meshpay.simulator.world.Scenario;
@@ -36,7 +37,7 @@ final class SimulationTest {
     return new Simulation(scenario, seed, EventTrace.DISABLED).run();
   }
 
-  private static void holds(Scenario scenario, int count) throws InterruptedException {
+  private static SimulationRunner holds(Scenario scenario, int count) throws InterruptedException {
     SplittableRandom seeds = Seed.splittable();
     Progress silent = new Progress(new PrintWriter(Writer.nullWriter()), false, () -> 0);
     SimulationRunner runs = new SimulationRunner(scenario, silent);
@@ -48,11 +49,21 @@ final class SimulationTest {
     assertEquals(List.of(), broken);
     assertEquals(count, runs.runs());
     assertTrue(runs.payments() > count, "they pay");
+    return runs;
   }
 
   @Test
   void invariantsHoldUnderAllFaults() throws Exception {
     holds(Scenario.ALL, RUNS);
+  }
+
+  @Test
+  void invariantsHoldAcrossCommitteeChanges() throws Exception {
+    ChangeCounts counts = holds(Scenario.EPOCHS, RUNS / 15).changes();
+
+    assertTrue(counts.changes() >= RUNS / 15, counts.toString());
+    assertTrue(counts.conflictingOrders() > 0, counts.toString());
+    assertTrue(counts.thaws() > 0, counts.toString());
   }
 
   @Test
@@ -90,6 +101,7 @@ final class SimulationTest {
     Simulation.Outcome first = run(Scenario.ALL, seed);
     assertEquals(first, run(Scenario.ALL, seed));
     assertNotEquals(first.digest(), run(Scenario.ALL, seed + 1).digest());
+    assertEquals(run(Scenario.EPOCHS, seed), run(Scenario.EPOCHS, seed));
   }
 
   @Test
@@ -108,14 +120,14 @@ final class SimulationTest {
         new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
     List<String> said = interpreted.inputReader().readAllLines();
     assertEquals(0, interpreted.waitFor(), said.toString());
-    assertEquals(run(Scenario.ALL, seed).toString(), said.getLast());
+    assertEquals(run(Scenario.EPOCHS, seed).toString(), said.getLast());
   }
 
   /** A process that prints the outcome of a seed. */
   static final class OneRun {
     public static void main(String[] arguments) throws InterruptedException {
       long seed = Long.parseLong(arguments[0]);
-      Thread.ofVirtual().start(() -> System.out.println(run(Scenario.ALL, seed))).join();
+      Thread.ofVirtual().start(() -> System.out.println(run(Scenario.EPOCHS, seed))).join();
     }
   }
 

@@ -28,7 +28,7 @@ public enum Invariant {
   STOP_IS_FINAL("an authority signs no vote or acknowledgement after it has reported its state"),
   CERTIFICATE_PAID("every certificate is paid exactly once, in whichever epoch it is shown"),
   CARRIED_OVER("balances, sequence numbers and withdrawals carry over to the next epoch"),
-  REVOKED("a revoked gateway gets no vote for a new order"),
+  REVOKED("a revoked gateway can neither issue money nor end a withdrawal"),
   CHANGE_COMPLETES("after the faults stop, every change and every covered thaw completes"),
   NO_EXCEPTION("no external input causes an unexpected exception");
 

@@ -85,7 +85,8 @@ public final class WithdrawalChecker {
 
   /** Returns whether a conflicting receipt has been issued for the same withdrawal. */
   public boolean hasRival(Settlement receipt) {
-    return observed(receipt).receipts.stream().anyMatch(other -> !other.equals(receipt));
+    return observed(receipt).receipts.stream()
+        .anyMatch(other -> !other.equals(receipt) && !isRefused(other));
   }
 
   boolean isReceipt(Digest digest) {
@@ -106,6 +107,10 @@ public final class WithdrawalChecker {
     if (first != null && rank(first) != rank(receipt)) {
       throw Invariant.ONE_ACKNOWLEDGEMENT.violation(
           epoch.name(authority) + " has acknowledged " + both(first, receipt));
+    }
+    if (epoch == epochs.getLast() && receipt.outcome() == Outcome.SETTLED && isRefused(receipt)) {
+      throw Invariant.REVOKED.violation(
+          epoch.name(authority) + " acknowledges that " + SimulatorMessages.describe(receipt));
     }
     Settlement carried = observed(receipt).carried;
     if (epoch == epochs.getLast() && carried != null && rank(carried) != rank(receipt)) {

@@ -90,6 +90,9 @@ final class ChangePlanner {
   }
 
   private void apply(Edit edit) {
+    if (world.has(Fault.FULL_ACCOUNT_MAP) && (edit == Edit.ADD_GATEWAY || edit == Edit.ADD_TOKEN)) {
+      return; // Their entries would use up the small map's reserve for credits.
+    }
     int index = random.nextInt(members.size());
     ChangePlan.Member member = members.get(index);
     switch (edit) {

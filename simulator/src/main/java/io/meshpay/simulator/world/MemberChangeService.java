@@ -168,6 +168,10 @@ final class MemberChangeService implements ChangeHost {
     if (current == null) {
       return;
     }
+    Committee next = current.chain().of(committee.epoch() + 1);
+    if (next != null) {
+      world.changes().checkLink(next);
+    }
     long dueMicros = current.tick();
     host.withAuthority(AuthorityNode::planTurn);
     if (dueMicros < wakeAtMicros) {

@@ -2,13 +2,20 @@ package io.meshpay.simulator.world;
 
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.certificate.SignedLeaf;
+import io.meshpay.protocol.certificate.WithdrawalCertificate;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.Domain;
 import io.meshpay.protocol.crypto.Signer;
+import io.meshpay.protocol.crypto.SigningContext;
 import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.protocol.message.ConfirmationRequest;
+import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.message.RecertifyRequest;
+import io.meshpay.protocol.message.Settlement;
+import io.meshpay.protocol.message.TransferRequest;
 import io.meshpay.protocol.order.TransferOrder;
+import io.meshpay.protocol.sbe.Outcome;
+import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.simulator.engine.SeededRandom;
 import io.meshpay.simulator.engine.SimulatorMessages;
 import io.meshpay.simulator.replica.SimulatedGenesis;
@@ -22,7 +29,7 @@ import java.util.concurrent.TimeUnit;
 /**
  * A double spender who has all keys of the earlier epochs, and forges their certificates. It stays
  * within the known limits: it shows them only to nodes that have left that epoch, and forges none
- * for an order that can be carried.
+ * for an order that can be carried. It also has the keys of revoked gateways.
  */
 final class RetiredKeyForger implements Node {
   private static final int ATTACKS_PER_EPOCH = 3;
@@ -61,6 +68,7 @@ final class RetiredKeyForger implements Node {
       return;
     }
     SimulatedEpoch newest = world.epoch();
+    newest.committee().retiredGateways().forEach(gateway -> misuseGateway(newest, gateway));
     Committee retired = world.epochs().get(random.nextInt(world.changes().completed())).committee();
     Certificate forged = forge(retired, newest);
     world.checker().signed(forged.order());
@@ -69,11 +77,40 @@ final class RetiredKeyForger implements Node {
       payee.owner().offerForgery(forged);
       return;
     }
-    byte[] request =
-        SimulatorMessages.encode(
-            random.nextBoolean()
-                ? new ConfirmationRequest(0, forged)
-                : new RecertifyRequest(0, forged));
+    send(
+        newest,
+        random.nextBoolean()
+            ? new ConfirmationRequest(0, forged)
+            : new RecertifyRequest(0, forged));
+  }
+
+  /** Tries to issue money, and to settle the withdrawals that have no receipt yet. */
+  private void misuseGateway(SimulatedEpoch newest, int gateway) {
+    Signer signer = world.scenario().signatures().signer(world.genesis().gatewayKey(gateway));
+    SigningContext context = newest.committee().signingContext();
+    // An order beside a carried one would be an equivocation of the gateway's honest wallet.
+    if (newest.start().carried().stream()
+        .noneMatch(each -> each.payer().equals(signer.publicKey()))) {
+      long number = newest.start().nextSequenceNumber(signer.publicKey());
+      PublicKey thief = world.genesis().doubleSpender().publicKey();
+      TransferOrder order =
+          TransferOrder.sign(signer, context, new UUID(0, 0), thief, 1, 1, number, 0);
+      world.checker().signed(order);
+      send(newest, new TransferRequest(0, newest.committee().epoch(), order));
+    }
+    for (Certificate certificate : world.checker().certificates()) {
+      if (certificate instanceof WithdrawalCertificate withdrawal
+          && world.checker().withdrawals().receipts(withdrawal.order()).isEmpty()) {
+        Settlement receipt =
+            Settlement.sign(signer, context, gateway, Outcome.SETTLED, withdrawal, 0);
+        world.checker().withdrawals().issued(receipt);
+        send(newest, receipt);
+      }
+    }
+  }
+
+  private void send(SimulatedEpoch newest, Message message) {
+    byte[] request = SimulatorMessages.encode(message);
     for (AuthorityHost member : newest.members()) {
       if (member.authorityIn(newest) != null) {
         world.network().send(this, member, request);
