@@ -118,6 +118,7 @@ final class ArchitectureTest {
       resideInAnyPackage(
               "io.meshpay.protocol..",
               "io.meshpay.authority.peer..",
+              "io.meshpay.authority.change..",
               "io.meshpay.client.flow..",
               "io.meshpay.state.rules..",
               "io.meshpay.pipeline.request..",
@@ -263,6 +264,27 @@ final class ArchitectureTest {
           .resideInAnyPackage("net.openhft..");
 
   /**
+   * The operator's side of a committee change, on which {@code meshpay committee change} builds.
+   */
+  private static final DescribedPredicate<JavaClass> COORDINATOR_API =
+      resideInAPackage("io.meshpay.authority..")
+          .and(
+              nameMatching(
+                  "io\\.meshpay\\.authority\\.(change\\.(InvalidChangeException|plan\\.ChangePlan(Json)?"
+                      + "|coordinator\\.(Change(Coordinator|FailedException|Listener|Outcome|Step)|CommitteeStatus|Preflight)"
+                      + "|message\\.Member(Phase|Status)|net\\.ChangeNetwork|opening\\.Opening)"
+                      + "|command\\.(ChangeApproval|ConfigOption|PassphraseOption)|epoch\\.ChangeLinks)(\\$.*)?"));
+
+  @ArchTest
+  static final ArchRule onlyTheCommitteeCommandsUseTheCoordinator =
+      noClasses()
+          .that()
+          .resideOutsideOfPackages(
+              "io.meshpay.authority..", "io.meshpay.simulator..", "io.meshpay.cli.committee")
+          .should()
+          .dependOnClassesThat(COORDINATOR_API);
+
+  /**
    * Some classes are public only for neighbouring packages; other modules may use only those
    * listed. The simulator may also use the peer-to-peer logic.
    */
@@ -274,6 +296,7 @@ final class ArchitectureTest {
           .should()
           .dependOnClassesThat(
               resideInAPackage("io.meshpay.authority..")
+                  .and(not(COORDINATOR_API))
                   .and(
                       not(
                           nameMatching(

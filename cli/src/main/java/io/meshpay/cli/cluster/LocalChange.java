@@ -1,6 +1,5 @@
 package io.meshpay.cli.cluster;
 
-import io.meshpay.authority.state.AuthorityState;
 import io.meshpay.cli.committee.ChangeCommand;
 import io.meshpay.cli.committee.ChangeDirectory;
 import io.meshpay.cli.committee.StagedDirectory;
@@ -65,12 +64,7 @@ public final class LocalChange {
 
   private static boolean isInStandby(AuthorityProcess authority) throws InterruptedException {
     try {
-      return authority
-          .http()
-          .status()
-          .path("state")
-          .asString("")
-          .equals(AuthorityState.STANDBY.name());
+      return authority.http().status().path("state").asString("").equals("STANDBY");
     } catch (IOException notListening) {
       return false;
     }

@@ -73,7 +73,7 @@ public record ChangeDirectory(Path root) {
   }
 
   /** Reads a plan file. */
-  public static ChangePlan readPlan(Path file) throws CommandFailure {
+  static ChangePlan readPlan(Path file) throws CommandFailure {
     try {
       byte[] bytes = InputFile.read(file, PLAN_BYTES_MAX + 1);
       if (bytes.length > PLAN_BYTES_MAX) {

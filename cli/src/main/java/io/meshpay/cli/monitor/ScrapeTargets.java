@@ -1,7 +1,6 @@
 package io.meshpay.cli.monitor;
 
 import io.meshpay.authority.config.AuthorityConfig;
-import io.meshpay.authority.data.EpochDirectories;
 import io.meshpay.cli.cluster.LocalAuthority;
 import io.meshpay.cli.committee.CommitteeLayout;
 import io.meshpay.gateway.config.GatewayConfig;
@@ -43,8 +42,7 @@ final class ScrapeTargets {
     Map<String, LocalAuthority> byName = new HashMap<>();
     for (Path file : find(folder, "authority.toml")) {
       AuthorityConfig config = AuthorityConfig.read(file);
-      boolean isCurrent =
-          new EpochDirectories(config.data(), committee.genesisEpoch()).hasData(committee.epoch());
+      boolean isCurrent = Files.isDirectory(config.data().resolve("epochs/" + committee.epoch()));
       // A replaced authority and its replacement have the same name.
       if (isCurrent || !byName.containsKey(config.name())) {
         byName.put(
