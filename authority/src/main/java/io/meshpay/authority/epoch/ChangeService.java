@@ -16,6 +16,7 @@ import io.vertx.core.Context;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -177,7 +178,7 @@ public final class ChangeService implements MessageHandler {
       LOG.error("cannot handle a committee change request; this is a bug", bug);
     }
     listener.afterStep(participant.phase());
-    waiting.respond(response.get());
+    waiting.respond(Objects.requireNonNull(response.get()));
   }
 
   /** Waits for work or the due time, and returns false once the service is closed. */
