@@ -135,6 +135,7 @@ final class AuthorityAssembly implements Assembly {
     this.network = network;
     ChangeComponent change = new ChangeComponent(context, membership, network);
     MeshSecurity security = NetworkComponent.security(config, files.committee());
+    boolean isStopped = ChangeComponent.isStopped(context.config(), membership);
     int messageBytesMax = MessageLimits.of(files.committee()).messageBytesMax();
     Map<AuxiliaryService, MessageHandler> services =
         new EnumMap<>(change.services(storage.isReadOnly()));
@@ -170,7 +171,7 @@ final class AuthorityAssembly implements Assembly {
         network,
         ledger,
         new TreeHeadSigner(pipeline::treeHead, files.key(), files.committee(), System::nanoTime));
-    if (change.isStopped()) {
+    if (isStopped) {
       var _ = pipeline.stopEpoch(() -> {});
     } else if (!storage.isReadOnly() && startKind == StartKind.PROCESS) {
       stages.expectSigners(pipeline, state); // In a later start, the verifier still has its tables.
@@ -278,7 +279,7 @@ final class AuthorityAssembly implements Assembly {
       ChangingMember member = new ChangingMember(context, storage, pipeline, peers, ledger);
       change.start(member, files.key(), pipeline, security, peers.discovery());
       MaintenanceComponent.watchCommitteeFile(
-          mesh.vertx(), config, files.committee(), peers::moveTo, change::adopt);
+          mesh.vertx(), context, files.committee(), peers::moveTo, change::adopt);
     }
   }
 

@@ -186,15 +186,20 @@ public final class AuthorityCheck {
     } else if (files != null) {
       files.outdatedExclusions(config).forEach(text -> findings.warning("settings", text));
       if (user == null) {
-        findings.require(
-            "data",
-            () ->
-                StorageComponent.preflight(
-                    membership.inEpoch(config), files, doubt -> findings.warning("data", doubt)),
-            text -> text);
+        findings.require("data", () -> checkMemberData(membership, files), text -> text);
       }
     }
     return user;
+  }
+
+  private String checkMemberData(Membership membership, AuthorityFiles files)
+      throws OperatorException {
+    String text =
+        StorageComponent.preflight(
+            membership.inEpoch(config), files, doubt -> findings.warning("data", doubt));
+    return ChangeComponent.isStopped(config, membership)
+        ? text + "; a committee change has stopped its epoch"
+        : text;
   }
 
   private String checkRoom() throws OperatorException {

@@ -114,10 +114,9 @@ final class ChangeComponent implements ChangeHost, ChangeService.Listener {
   }
 
   /** Returns whether a member has stopped voting in its epoch, before this start. */
-  boolean isStopped() throws OperatorException {
+  static boolean isStopped(AuthorityConfig config, Membership membership) throws OperatorException {
     try {
-      return membership.isSuperseded()
-          || ChangeParticipant.isStopped(FileDisk.forInspection(folder()), membership.committee());
+      return membership.isSuperseded() || EpochStore.isStopped(config, membership);
     } catch (IOException e) {
       throw StorageComponent.unusable(e);
     }
@@ -233,6 +232,7 @@ final class ChangeComponent implements ChangeHost, ChangeService.Listener {
     if (own != null && now != MemberPhase.VOTING) {
       own.stop();
       if (!hasEnded && now != MemberPhase.FOLLOWING) {
+        EpochStore.markStopped(config, membership);
         // A copy from before this step would forget the stop or the seal.
         own.renewDataId();
       }

@@ -93,20 +93,23 @@ final class MaintenanceComponent {
         signingTimes);
   }
 
-  /** Watches the committee file for new endpoints and later epochs until Vert.x is closed. */
+  /** Watches the committee file for new endpoints and later epochs until the epoch is closed. */
   static void watchCommitteeFile(
       Vertx vertx,
-      AuthorityConfig config,
+      EpochContext context,
       Committee committee,
       Consumer<Committee> onMoved,
       Consumer<Committee> onLaterEpoch) {
     CommitteeFileWatcher watcher =
-        new CommitteeFileWatcher(config.committee(), committee, onMoved, onLaterEpoch);
-    vertx.setPeriodic(
-        CommitteeFileWatcher.PERIOD_MILLIS,
-        _ -> {
-          var _ = vertx.executeBlocking(Executors.callable(watcher::reload));
-        });
+        new CommitteeFileWatcher(context.config().committee(), committee, onMoved, onLaterEpoch);
+    long timer =
+        vertx.setPeriodic(
+            CommitteeFileWatcher.PERIOD_MILLIS,
+            _ -> {
+              var _ = vertx.executeBlocking(Executors.callable(watcher::reload));
+            });
+    // A closing Vert.x still runs timers, but rejects blocking tasks.
+    context.shutdownSteps().add("committee file", _ -> vertx.cancelTimer(timer));
   }
 
   /**

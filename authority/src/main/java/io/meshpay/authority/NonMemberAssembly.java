@@ -105,7 +105,7 @@ final class NonMemberAssembly implements Assembly {
       discovery.start(null, _ -> {});
       change.start(security, discovery);
       MaintenanceComponent.watchCommitteeFile(
-          mesh.vertx(), config, membership.newest(), _ -> {}, change::adopt);
+          mesh.vertx(), context, membership.newest(), _ -> {}, change::adopt);
     }
   }
 

@@ -410,11 +410,12 @@ final class PeerComponent {
 
     @Override
     public void onDataLoss(long told, long left) {
-      isInformed.countDown(); // No further evidence is needed.
       onOutdated.accept(
           ("its data is an older copy: its journal has %d changes, but it previously"
                   + " reported %d to its peers")
               .formatted(left, told));
+      // Only now, or the waiting start could enable voting before it is revoked.
+      isInformed.countDown();
     }
   }
 

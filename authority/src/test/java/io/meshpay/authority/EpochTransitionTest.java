@@ -119,6 +119,11 @@ final class EpochTransitionTest {
     assertRefusal("is an older copy");
 
     ChangingCommittee.restore(crashed, member.config.data());
+    DirectoryContents.delete(directories.change());
+    assertRefusal("could seal two successors");
+    assertFalse(member.check().isStartPossible());
+
+    ChangingCommittee.restore(crashed, member.config.data());
     assertEquals(CHANGING, member.start().state());
     Message answer = member.ask(committee.nextOrder(1));
     assertEquals(ErrorCode.NOT_VOTING, assertInstanceOf(ErrorMessage.class, answer).code());

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
  * <ul>
  *   <li>{@code committee.json}: the committee of a later epoch, with its chain of links;
  *   <li>{@code opening} and {@code state}: what a later epoch starts from, in place of genesis;
+ *   <li>{@code stopped}: present once a change has stopped the epoch at this member;
  *   <li>{@code complete}: present if this member ended the epoch with exactly the accounts of the
  *       next opening, so that its journal has the epoch's whole history.
  * </ul>
@@ -64,6 +65,11 @@ public record EpochDirectories(Path data, long genesisEpoch) {
   /** Returns the directory for approvals and the progress of changes, which all epochs share. */
   public Path change() {
     return data.resolve(CHANGE);
+  }
+
+  /** Returns the marker of an epoch that a change has stopped. */
+  public Path stopped(long epoch) {
+    return folder(epoch).resolve("stopped");
   }
 
   /** Returns whether this authority has started the epoch as a member. */

@@ -1,5 +1,6 @@
 package io.meshpay.authority.epoch;
 
+import io.meshpay.authority.change.member.ChangeParticipant;
 import io.meshpay.authority.change.opening.Opening;
 import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.authority.config.KeyRing;
@@ -14,6 +15,7 @@ import io.meshpay.protocol.committee.InvalidLinkException;
 import io.meshpay.protocol.file.CommitteeUpdater;
 import io.meshpay.protocol.file.DurableFiles;
 import io.meshpay.protocol.file.FailureText;
+import io.meshpay.state.disk.FileDisk;
 import io.meshpay.state.epoch.EpochState;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -111,6 +113,41 @@ public final class EpochStore {
     return storedEpoch != newest.genesisEpoch()
         && !Files.exists(directories.opening(storedEpoch))
         && !directories.hasData(storedEpoch);
+  }
+
+  /** Records a member's stop beside its journal, so that a loss of {@code change/} is noticed. */
+  public static void markStopped(AuthorityConfig config, Membership membership)
+      throws OperatorException {
+    Path marker = membership.directories(config).stopped(membership.committee().epoch());
+    try {
+      if (!Files.exists(marker)) {
+        DurableFiles.replace(marker, "A committee change has stopped this epoch for good.\n");
+      }
+    } catch (IOException e) {
+      throw OperatorException.refused("cannot write " + marker + ": " + FailureText.describe(e));
+    }
+  }
+
+  /**
+   * Returns whether a change has stopped the member's epoch.
+   *
+   * @throws OperatorException if it has, but the member's promises and seals are missing
+   */
+  public static boolean isStopped(AuthorityConfig config, Membership membership)
+      throws OperatorException, IOException {
+    EpochDirectories directories = membership.directories(config);
+    Committee committee = membership.committee();
+    if (ChangeParticipant.isStopped(FileDisk.forInspection(directories.change()), committee)) {
+      return true;
+    }
+    if (Files.exists(directories.stopped(committee.epoch()))) {
+      throw OperatorException.configuration(
+          ("a committee change has stopped epoch %d, but its record in %s is missing, so this"
+                  + " member could seal two successors. Put that directory back. Otherwise complete"
+                  + " the change without this member, then give it the new committee file")
+              .formatted(committee.epoch(), directories.change()));
+    }
+    return false;
   }
 
   /** Durably stores an epoch of which this authority is a member. */
