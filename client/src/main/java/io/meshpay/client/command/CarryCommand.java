@@ -2,6 +2,7 @@ package io.meshpay.client.command;
 
 import io.meshpay.client.committee.CommitteeStore;
 import io.meshpay.client.net.NoTransportException;
+import io.meshpay.client.session.Wording;
 import io.meshpay.client.wallet.PendingOrder;
 import io.meshpay.client.wallet.Wallet;
 import io.meshpay.client.wallet.WalletException;
@@ -247,6 +248,10 @@ public final class CarryCommand extends WalletSubcommand {
               + ResultFormatter.recipient(pendingTransfer)
               + " is still pending; complete it first by running this command without --to"
               + " and --amount");
+    }
+    String revoked = Wording.revokedPayee(committee, payee);
+    if (revoked != null) {
+      throw CommandFailure.refused("PAYEE_REVOKED", revoked);
     }
     return wallet.sign(
         WalletUnlocker.unlock(wallet, passphrase),

@@ -2,6 +2,7 @@ package io.meshpay.client.session;
 
 import io.meshpay.client.flow.AuthorityAnswer;
 import io.meshpay.client.flow.PaymentOutcome;
+import io.meshpay.client.flow.QueryOutcome;
 import io.meshpay.client.wallet.Reception;
 import io.meshpay.client.wallet.Wallet;
 import io.meshpay.client.wallet.WalletException;
@@ -15,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A receipt of the current epoch proves itself, so it is recorded first. One of an earlier epoch
  * may have been forged with retired keys, so it is recorded only after the current committee has
- * confirmed it, unless the wallet accepted it earlier.
+ * confirmed it, unless the wallet recorded it earlier. In either case, it is not reported as paid
+ * without that confirmation.
  */
 final class ReceiptAcceptance {
   private final Wallet wallet;
@@ -41,9 +43,9 @@ final class ReceiptAcceptance {
       reception = before;
       if (!before.isRepeated()) {
         checked = deliver(receipt);
-        PaymentResult doubt = doubt(receipt, checked);
-        if (doubt != null) {
-          return doubt;
+        PaymentResult unproven = doubt(receipt, checked);
+        if (unproven != null) {
+          return unproven;
         }
       }
     }
@@ -57,7 +59,13 @@ final class ReceiptAcceptance {
       return new PaymentResult.Confirmed(receipt, true);
     }
     boolean isRepeated = current.isRepeated();
-    return switch (checked == null ? deliver(receipt) : checked) {
+    PaymentOutcome outcome = checked == null ? deliver(receipt) : checked;
+    // A wallet that has missed a change learns of it only during the delivery.
+    PaymentResult doubt = isOfEarlierEpoch(receipt) ? doubt(receipt, outcome) : null;
+    if (doubt != null) {
+      return doubt;
+    }
+    return switch (outcome) {
       case PaymentOutcome.Confirmed _ -> {
         wallet.acknowledged(receipt.order().digest());
         yield new PaymentResult.Confirmed(receipt, isRepeated);
@@ -79,6 +87,21 @@ final class ReceiptAcceptance {
     return !isOfEarlierEpoch(receipt) || wallet.reception(receipt, "").isAcknowledged()
         ? null
         : doubt(receipt, deliver(receipt));
+  }
+
+  /** Like {@link #check}, but first makes sure that the wallet has not missed a change. */
+  @Nullable PaymentResult checkInNewestEpoch(Certificate receipt)
+      throws IOException, WalletException {
+    if (wallet.reception(receipt, "").isAcknowledged()) {
+      return null;
+    }
+    return calls.query(wallet.account()) instanceof QueryOutcome.NoQuorum none
+        ? new PaymentResult.NoQuorum(
+            none.answeredPower(),
+            none.quorum(),
+            none.answers(),
+            "nothing was signed; try again later")
+        : check(receipt);
   }
 
   private boolean isOfEarlierEpoch(Certificate certificate) {

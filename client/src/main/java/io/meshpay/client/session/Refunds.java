@@ -125,6 +125,11 @@ public final class Refunds {
         return new Result(doubt, false);
       }
       var _ = session.receive(receipt, SALE);
+      // Unless a quorum has acknowledged the receipt, its epoch may have ended unnoticed.
+      doubt = session.checkInNewestEpoch(receipt);
+      if (doubt != null) {
+        return new Result(doubt, false);
+      }
       long next = wallet.nextSequenceNumber();
       PaymentResult result =
           session.pay(

@@ -171,6 +171,13 @@ final class WalletOperation {
       return refused(
           "NUMBER_SPENT", "the account's next sequence number is " + next + "; nothing was paid");
     }
+    String revoked =
+        draft instanceof Draft.Transfer transfer
+            ? Wording.revokedPayee(calls.committee(), transfer.recipient())
+            : null;
+    if (revoked != null) {
+      return refused("PAYEE_REVOKED", revoked);
+    }
     PaymentResult unavailable = draft instanceof Draft.Withdrawal ? probe(draft.token()) : null;
     return unavailable != null ? unavailable : vote(sign(signer, draft, amount, next), false);
   }

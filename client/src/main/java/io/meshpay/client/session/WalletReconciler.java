@@ -2,6 +2,7 @@ package io.meshpay.client.session;
 
 import io.meshpay.client.flow.PaymentOutcome;
 import io.meshpay.client.flow.QueryOutcome;
+import io.meshpay.client.wallet.ThawedPayments;
 import io.meshpay.client.wallet.Wallet;
 import io.meshpay.client.wallet.WalletException;
 import io.meshpay.protocol.certificate.Certificate;
@@ -283,7 +284,8 @@ final class WalletReconciler {
   private PaymentResult finish(Order other, Order instead) throws IOException, WalletException {
     return switch (calls.pay(other, wallet.evidence(), new ReplacementRecorder(wallet))) {
       case PaymentOutcome.Confirmed(ThawCertificate thaw, _) -> onThawed(instead, thaw);
-      case PaymentOutcome.Confirmed _, PaymentOutcome.Certified _ -> numberSpent(instead, other);
+      case PaymentOutcome.Confirmed _ -> replacedUnlessThawed(instead, other);
+      case PaymentOutcome.Certified _ -> numberSpent(instead, other);
       case PaymentOutcome.NoQuorum none ->
           new PaymentResult.NoQuorum(
               none.votedPower(), none.quorum(), none.answers(), staysPending());
@@ -300,6 +302,32 @@ final class WalletReconciler {
                   + ". "
                   + staysPending());
     };
+  }
+
+  /** The other order's certificate may be a receipt from a thaw that has paid both orders. */
+  private PaymentResult replacedUnlessThawed(Order order, Order other)
+      throws IOException, WalletException {
+    if (!calls.committee().requiresEpochs()) {
+      return numberSpent(order, other);
+    }
+    if (!(calls.query(wallet.account()) instanceof QueryOutcome.Answered account)) {
+      return outcomeUnknown(order);
+    }
+    long following = order.sequenceNumber() + 1;
+    long next = account.nextSequenceNumber();
+    if (next <= following) {
+      return numberSpent(order, other);
+    }
+    importSent(following, next, next);
+    Certificate paid = ThawedPayments.sent(wallet.view().history(), order::equals).get(order);
+    if (paid != null) {
+      return paid instanceof ThawCertificate
+          ? ThawRunner.paidWithoutReceipt(calls.committee(), order)
+          : new PaymentResult.Confirmed(paid, true);
+    }
+    return wallet.evidence().sent(wallet.account(), following) == null
+        ? outcomeUnknown(order)
+        : numberSpent(order, other);
   }
 
   /** Returns the rejection for an order that authorities refuse until the account is unfrozen. */

@@ -210,6 +210,12 @@ public final class WalletSession {
     return new ReceiptAcceptance(wallet, calls.begin()).check(receipt);
   }
 
+  /** Like {@link #checkEarlierEpoch}, but first looks for a change that the wallet has missed. */
+  @Nullable PaymentResult checkInNewestEpoch(Certificate receipt)
+      throws IOException, WalletException {
+    return new ReceiptAcceptance(wallet, calls.begin()).checkInNewestEpoch(receipt);
+  }
+
   /** Returns the newest committee that the session knows. It may change during any call. */
   public Committee committee() {
     return calls.committee();

@@ -14,12 +14,14 @@ import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.protocol.text.SavedText;
+import io.meshpay.protocol.value.PublicKey;
 import java.math.BigInteger;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Formats amounts, payments and rejections for messages to users. */
 public final class Wording {
@@ -220,5 +222,15 @@ public final class Wording {
   /** Returns a time truncated to whole seconds, for display. */
   public static Instant time(long epochMicros) {
     return Instant.EPOCH.plus(epochMicros, ChronoUnit.MICROS).truncatedTo(ChronoUnit.SECONDS);
+  }
+
+  /** Returns why a payee must not be paid if it is a revoked gateway, and otherwise null. */
+  public static @Nullable String revokedPayee(Committee committee, PublicKey payee) {
+    int gateway = committee.issuers().indexOf(payee);
+    return gateway >= 0 && committee.isRetired(gateway)
+        ? ("cannot pay %s: the committee has revoked this gateway, so the money could never leave"
+                + " its account. Nothing was signed; ask the operator for another address")
+            .formatted(committee.gateways().get(gateway).name())
+        : null;
   }
 }

@@ -103,6 +103,47 @@ final class EpochSessionTest extends ScriptedSessionFixture {
   }
 
   @Test
+  void oldReceiptIsNotAcceptedIfItsDeliveryRevealsTheChange() throws Exception {
+    flows.onCertificate =
+        _ -> {
+          sleepThroughTwoChanges();
+          return ScriptedFlows.NO_QUORUM;
+        };
+    assertInstanceOf(PaymentResult.NoQuorum.class, session().receive(oldReceipt, "sale"));
+    assertInstanceOf(PaymentResult.NoQuorum.class, session().receive(oldReceipt, "sale"));
+    flows.onCertificate = each -> flows.confirmed(each.order());
+    assertInstanceOf(PaymentResult.Confirmed.class, session().receive(oldReceipt, "sale"));
+  }
+
+  @Test
+  void forgedOldReceiptIsNotRefundedByAWalletThatMissedTheChange() throws Exception {
+    flows.onCertificate =
+        _ -> {
+          sleepThroughTwoChanges();
+          return ScriptedFlows.refused(ErrorCode.SEQUENCE_ALREADY_USED);
+        };
+    assertRefused(
+        "NOT_VALID",
+        new Refunds(wallet, this::session).give(ALICE, oldReceipt, Refunds.REST, 1).payment());
+    assertEquals(0, wallet.nextSequenceNumber());
+    assertEquals(List.of(), flows.submitted);
+  }
+
+  @Test
+  void forgedReceiptThatWasAcceptedOfflineIsNotRefunded() throws Exception {
+    flows.onCertificate =
+        each -> new PaymentOutcome.Certified(each, ScriptedFlows.TIMES, 0, 3, List.of());
+    assertInstanceOf(PaymentResult.Certified.class, session().receive(oldReceipt, "sale"));
+    flows.beforeQuery = this::sleepThroughTwoChanges;
+    flows.onCertificate = _ -> ScriptedFlows.refused(ErrorCode.SEQUENCE_ALREADY_USED);
+    assertRefused(
+        "NOT_VALID",
+        new Refunds(wallet, this::session).give(ALICE, oldReceipt, Refunds.REST, 1).payment());
+    assertEquals(0, wallet.nextSequenceNumber());
+    assertEquals(List.of(), flows.submitted);
+  }
+
+  @Test
   void receiptsOfTwoEpochsAreRefundedOnce() throws Exception {
     Refunds refunds = new Refunds(wallet, this::session);
     assertFalse(refunds.give(ALICE, oldReceipt, Refunds.REST, 1).wasMadeBefore());
@@ -112,6 +153,19 @@ final class EpochSessionTest extends ScriptedSessionFixture {
     assertRefused(
         "MORE_THAN_PAID", refunds.give(ALICE, flows.certificate(fromBob), 1, 2).payment());
     assertEquals(1, sent().size());
+  }
+
+  @Test
+  void revokedGatewayIsNotPaid() throws Exception {
+    flows.committee =
+        genesis.next(genesis.committee().gateways(), Set.of(0), genesis.committee().tokens());
+    assertRefused(
+        "PAYEE_REVOKED", session().pay(ALICE, FIRST_GATEWAY.publicKey(), TestCommittee.USD, 1));
+    assertEquals(0, wallet.nextSequenceNumber());
+    assertEquals(List.of(), flows.submitted);
+    assertInstanceOf(
+        PaymentResult.Confirmed.class,
+        session().pay(ALICE, SECOND_GATEWAY.publicKey(), TestCommittee.USD, 1));
   }
 
   @Test

@@ -62,6 +62,7 @@ final class ScriptedFlows implements CommitteeFlows {
   final List<@Nullable Signature> voidings = new ArrayList<>();
   Function<Order, PaymentOutcome> onOrder = this::confirmed;
   Function<Certificate, PaymentOutcome> onCertificate = each -> confirmed(each.order());
+  Runnable beforeQuery = () -> {};
   @Nullable Settlement receipt;
 
   ScriptedFlows(TestCommittee committee) {
@@ -158,6 +159,7 @@ final class ScriptedFlows implements CommitteeFlows {
 
   @Override
   public void query(PublicKey account, FlowSettings settings, QueryListener listener) {
+    beforeQuery.run();
     Balance usd =
         new Balance(TestCommittee.USD, BigInteger.valueOf(balance), BigInteger.valueOf(locked));
     listener.onOutcome(

@@ -186,6 +186,20 @@ final class UnfreezeSessionTest extends ScriptedSessionFixture {
   }
 
   @Test
+  void paymentThatIsThawedWhileItsRivalIsCompletedCountsAsPaid() throws Exception {
+    TransferOrder own = leavePending(600);
+    flows.conflicting.add(other);
+    flows.onOrder =
+        order -> {
+          var _ = thawElsewhere(List.of(own, other));
+          return flows.confirmed(order);
+        };
+    assertRefused("PAID_WITHOUT_RECEIPT", session().resume());
+    assertEquals(Set.of(own, other), Set.copyOf(sent()));
+    assertEquals(2, wallet.nextSequenceNumber());
+  }
+
+  @Test
   void secondDeviceLearnsThatItsPaymentWasLeftOut() throws Exception {
     TransferOrder own = freeze();
     var _ = thawElsewhere(List.of(other, genesis.order(ALICE, BOB.publicKey(), 5, 0)));

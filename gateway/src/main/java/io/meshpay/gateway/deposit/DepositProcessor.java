@@ -136,7 +136,9 @@ public final class DepositProcessor {
       } catch (NotPaidException e) {
         // After any other failure a signed order may hold the number. Signing a second one would
         // be an equivocation, so the credit keeps its number and the wallet resumes it.
-        boolean isUnsigned = e.code().equals(ErrorCode.INSUFFICIENT_BALANCE.name());
+        boolean isUnsigned =
+            e.code().equals(ErrorCode.INSUFFICIENT_BALANCE.name())
+                || e.code().equals("PAYEE_REVOKED");
         if (!isUnsigned && !e.code().equals(NotPaidException.NUMBER_SPENT)) {
           throw e;
         }
