@@ -286,6 +286,7 @@ class ChangeCoordinatorTest {
 
     // The approval of the member that stays silent now comes from the others' mandate.
     network.node(2).tamper = (_, response) -> response;
+    network.node(3).tamper = (_, _) -> null;
     ChangeOutcome outcome = network.apply(plan);
 
     assertEquals(List.of("authority-4"), outcome.notStarted());

@@ -74,6 +74,7 @@ final class EpochStarter {
     try {
       if (loop.awaitUntil(
           () -> opening != null && VotingPower.isQuorum(next, this::hasStarted), deadlineMicros)) {
+        var _ = loop.await(() -> statuses.size() == next.members().size(), POLL_MICROS_MAX);
         var _ =
             loop.await(() -> statuses.keySet().stream().allMatch(this::hasStarted), GRACE_MICROS);
         return new ChangeOutcome(
