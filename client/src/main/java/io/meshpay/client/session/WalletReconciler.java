@@ -1,5 +1,6 @@
 package io.meshpay.client.session;
 
+import io.meshpay.client.flow.ConflictOutcome;
 import io.meshpay.client.flow.PaymentOutcome;
 import io.meshpay.client.flow.QueryOutcome;
 import io.meshpay.client.wallet.ThawedPayments;
@@ -9,6 +10,7 @@ import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.certificate.ThawCertificate;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.order.Order;
+import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.order.WithdrawalOrder;
 import java.io.IOException;
 import java.util.List;
@@ -207,7 +209,23 @@ final class WalletReconciler {
     return runner.resultFor(order, result);
   }
 
-  private PaymentResult numberSpent(Order order, Order by) {
+  private boolean isInUnfinishedThaw(Order order) throws IOException {
+    return calls.committee().requiresEpochs()
+        && order instanceof TransferOrder transfer
+        && calls.conflicts(wallet.account(), order.sequenceNumber() + 1)
+            instanceof ConflictOutcome.Found found
+        && found.thaws().stream().anyMatch(thaw -> thaw.orders().contains(transfer));
+  }
+
+  private PaymentResult numberSpent(Order order, Order by) throws IOException {
+    if (isInUnfinishedThaw(order)) {
+      return new PaymentResult.Refused(
+          "OUTCOME_UNKNOWN",
+          "a copy of this wallet has started to unfreeze the account, which would also pay "
+              + Wording.payment(calls.committee(), order)
+              + ". Do not repeat that payment; run: "
+              + Wording.unfreezeCommand(resumeCommand));
+    }
     return new PaymentResult.Refused(
         "NUMBER_SPENT",
         "sequence number "

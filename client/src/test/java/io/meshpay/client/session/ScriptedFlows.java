@@ -52,6 +52,7 @@ final class ScriptedFlows implements CommitteeFlows {
   long locked;
   boolean isFrozen;
   final List<Order> conflicting = new ArrayList<>();
+  final List<ThawOrder> unfinishedThaws = new ArrayList<>();
 
   /** The account's sent certificates, oldest first. */
   final List<Certificate> history = new ArrayList<>();
@@ -169,7 +170,7 @@ final class ScriptedFlows implements CommitteeFlows {
   @Override
   public void conflicts(
       PublicKey account, long sequenceNumber, FlowSettings settings, ConflictListener listener) {
-    listener.onOutcome(new ConflictOutcome.Found(sequenceNumber, conflicting, List.of()));
+    listener.onOutcome(new ConflictOutcome.Found(sequenceNumber, conflicting, unfinishedThaws));
   }
 
   @Override

@@ -209,6 +209,16 @@ final class UnfreezeSessionTest extends ScriptedSessionFixture {
   }
 
   @Test
+  void secondDeviceIsNotToldToRepeatAPaymentThatAnUnfinishedThawLists() throws Exception {
+    TransferOrder own = leavePending(600);
+    flows.history.add(flows.certificate(other));
+    flows.next = 1;
+    flows.unfinishedThaws.add(ThawOrder.sign(ALICE, genesis.context(), List.of(own, other)));
+    assertTrue(
+        assertRefused("OUTCOME_UNKNOWN", session().resume()).message().contains("Do not repeat"));
+  }
+
+  @Test
   void anotherCertificateAloneDoesNotProveThatAPaymentFailed() throws Exception {
     var _ = leavePending(600);
     flows.history.add(flows.certificate(other));
