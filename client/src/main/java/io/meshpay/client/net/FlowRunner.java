@@ -390,8 +390,10 @@ public final class FlowRunner implements CommitteeFlows {
     if (health != null && active.measuresLatency()) {
       health.answered(authority, active.startedMicros, now);
     }
-    // A payment needs no check: its requests name their epoch, so it is told of a later one.
-    boolean isChecked = !(active.flow instanceof PaymentFlow);
+    // A payment's requests name their epoch, so it is told of a later one. RECERTIFY_REQUEST does
+    // not, but it is never sent in the genesis epoch.
+    boolean isChecked =
+        !(active.flow instanceof PaymentFlow) || committee.epoch() > committee.genesisEpoch();
     int invalidBefore = isChecked ? active.flow.invalidAnswers() : 0;
     step(active, active.flow.onMessage(authority, response, now));
     monitor.observe(

@@ -259,6 +259,20 @@ final class CommitteeChangeTest {
   }
 
   @Test
+  void aRecertificationFollowsTheChainWhenTheVotesAreOfALaterEpoch() {
+    TestCommittee third = SECOND.next();
+    network.runner.adopt(SECOND.committee());
+    var _ = start(SECOND);
+    network.runMillis(5_000);
+    var _ = start(third);
+
+    network.runner.deliver(FIRST.certificate(ORDER, 0, 1, 2), Evidence.NONE, PATIENT, payment);
+    network.runMillis(400);
+
+    assertConfirmedBy(third);
+  }
+
+  @Test
   void refusalsFromTheOldEpochDoNotCountInTheNewOne() {
     network.setMembers(FIRST, _ -> _ -> null);
     pay();
