@@ -147,7 +147,7 @@ public final class SimulatedAuthorityStorage {
             identity,
             new SnapshotStore(snapshots, identity),
             store -> start.ledger(store, salts::nextLong),
-            () -> start.funding()::accept)
+            () -> start.funding())
         .rebuildAt(position, start::emptyStore, new SilentProgress());
   }
 

@@ -114,16 +114,16 @@ final class AuthorityHost implements Node {
     current = null;
   }
 
-  /** Approves a plan, as this member's operator would. */
-  void approve(SimulatedEpoch base, ChangePlan plan) {
-    if (changes != null && !isDestroyed && authorityIn(base) != null) {
-      changes.approve(plan);
-    }
+  /**
+   * Approves a plan, as this member's operator would; returns false if that is not possible now.
+   */
+  boolean approve(SimulatedEpoch base, ChangePlan plan) {
+    return changes != null && !isDestroyed && authorityIn(base) != null && changes.approve(plan);
   }
 
   /** Cuts the power after so many more writes of change records. */
   void failChangeDisk(int operations) {
-    if (changes != null && world.isInFaultPhase()) {
+    if (changes != null) {
       changes.failDiskAfter(operations);
     }
   }

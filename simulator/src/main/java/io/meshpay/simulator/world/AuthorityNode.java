@@ -5,20 +5,16 @@ import static java.util.Objects.requireNonNull;
 import io.meshpay.authority.change.member.ChangeLedger;
 import io.meshpay.authority.change.member.PipelineLedger;
 import io.meshpay.authority.change.message.MemberHealth;
-import io.meshpay.authority.peer.PeerMessageHandler;
 import io.meshpay.pipeline.AuthorityIdentity;
 import io.meshpay.pipeline.FailureListeners;
 import io.meshpay.pipeline.Pipeline;
 import io.meshpay.pipeline.PipelineLimits;
-import io.meshpay.pipeline.driver.SteppingDriver;
-import io.meshpay.pipeline.request.AuxiliaryService;
 import io.meshpay.pipeline.request.SlotQueue;
 import io.meshpay.protocol.crypto.Signer;
 import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.message.MessageLimits;
 import io.meshpay.protocol.order.Order;
-import io.meshpay.protocol.transport.FrameReceiver;
 import io.meshpay.protocol.transport.Link;
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.protocol.value.PublicKey;
@@ -44,49 +40,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The authority of one epoch on one machine: the production pipeline, journal and recovery code on
- * a simulated disk. Stages run as separate events, so a crash can occur between any two of them.
+ * a simulated disk.
  */
 final class AuthorityNode {
   private static final int SLOTS = 8;
   private static final int BATCH_SLOTS_MAX = 4;
   private static final int LEAVES_MAX = 2;
   private static final int RESPONSES_PER_DURABILITY_CHECK = 200;
-  private static final long TURN_MICROS = 5;
-  private static final long TURN_MICROS_MAX = 500;
-
-  /** The in-memory state of one run of the authority process, from start to crash. */
-  private static final class Incarnation {
-    final Pipeline pipeline;
-    final SteppingDriver driver;
-    final Ledger ledger;
-    final FrameReceiver receiver;
-    final SimulatedPeerServices peers;
-    final CheckedHistoryQueue history;
-
-    Incarnation(
-        long epoch,
-        Pipeline pipeline,
-        SteppingDriver driver,
-        Ledger ledger,
-        CheckedHistoryQueue history,
-        SimulatedPeerServices peers) {
-      this.pipeline = pipeline;
-      this.driver = driver;
-      this.ledger = ledger;
-      this.peers = peers;
-      this.history = history;
-      receiver =
-          pipeline.receiver(
-              Map.of(
-                  AuxiliaryService.HISTORY,
-                  history,
-                  AuxiliaryService.CHAINS,
-                  peers.chainMessages(),
-                  AuxiliaryService.PEERS,
-                  new PeerMessageHandler(
-                      epoch, peers.inbox()::offerHeartbeat, peers.inbox()::offerGossip)));
-    }
-  }
 
   private final SimulatedWorld world;
   private final AuthorityHost host;
@@ -97,7 +57,7 @@ final class AuthorityNode {
 
   private final SimulatedAuthorityStorage storage;
   private final Map<Node, Link> links = new HashMap<>();
-  private final List<Boolean> isTurnPlanned = new ArrayList<>();
+
   private final int messageBytesMax;
   private @Nullable Incarnation incarnation;
 
@@ -227,11 +187,6 @@ final class AuthorityNode {
             host.clock()::epochMicros,
             new FailureListeners(broken -> onDiskFailure(), failure -> {}));
     Pipeline pipeline = opened.pipeline();
-    SteppingDriver driver = opened.driver();
-    isTurnPlanned.clear();
-    for (int group = 0; group < driver.groups(); group++) {
-      isTurnPlanned.add(false);
-    }
     SimulatedPeerServices peers =
         new SimulatedPeerServices(world, this, signer, pipeline, messageBytesMax);
     CheckedHistoryQueue history =
@@ -242,8 +197,7 @@ final class AuthorityNode {
             peers.inbox()::memberOf,
             () -> isCurrentIncarnation(peers),
             this::planTurn);
-    return new Incarnation(
-        epoch.committee().epoch(), pipeline, driver, opened.ledger(), history, peers);
+    return new Incarnation(world, this, opened, history, peers, random);
   }
 
   /** Returns whether {@code peers} belongs to the currently running process. */
@@ -377,7 +331,7 @@ final class AuthorityNode {
         Link link = links.computeIfAbsent(from, this::newLink);
         current.receiver.onFrame(link, new UnsafeBuffer(message), 0, message.length);
       }
-      planTurn(current, 0);
+      current.planTurn();
       current.peers.scheduleWakeup();
     }
   }
@@ -417,20 +371,7 @@ final class AuthorityNode {
   /** Schedules a pipeline step because work is waiting. */
   void planTurn() {
     if (incarnation != null) {
-      planTurn(incarnation, 0);
-    }
-  }
-
-  private void planTurn(Incarnation current, int group) {
-    if (current.driver.hasWork(group) && !isTurnPlanned.get(group)) {
-      isTurnPlanned.set(group, true);
-      long slowest =
-          group == current.driver.groups() - 1
-              ? TURN_MICROS_MAX * host.diskSlowdown()
-              : TURN_MICROS_MAX;
-      world
-          .scheduler()
-          .after(SeededRandom.logUniform(TURN_MICROS, slowest, random), () -> turn(current, group));
+      incarnation.planTurn();
     }
   }
 
@@ -452,19 +393,7 @@ final class AuthorityNode {
     Incarnation current = incarnation;
     if (current != null) {
       var _ = current.pipeline.retryJournalShortage();
-      planTurn(current, 0);
-    }
-  }
-
-  private void turn(Incarnation current, int group) {
-    if (incarnation != current) {
-      return;
-    }
-    isTurnPlanned.set(group, false);
-    boolean _ = current.driver.step(group);
-    planTurn(current, group);
-    if (group + 1 < current.driver.groups()) {
-      planTurn(current, group + 1);
+      current.planTurn();
     }
   }
 

@@ -89,11 +89,11 @@ final class ChangeSchedule {
     changeListeners.add(action);
   }
 
-  /** Runs an action a few times while each change of the fault phase is under way. */
+  /** Runs an action a few times while each change is under way, even after the fault phase. */
   void aroundEveryChange(SplittableRandom random, Runnable action) {
     beforeEveryChange(
         () -> {
-          for (int i = 0; i < ACTIONS_PER_RACE && world.isInFaultPhase(); i++) {
+          for (int i = 0; i < ACTIONS_PER_RACE; i++) {
             world.scheduler().after(raceMicros(random), action);
           }
         });

@@ -70,13 +70,23 @@ public enum Fault {
   POWER_CUT {
     @Override
     void inject(SimulatedWorld world, SplittableRandom random) {
-      world.repeatDuringFaultPhase(random, () -> world.anyHost(random, host -> host.stop(true)));
+      Runnable crash = () -> world.anyHost(random, host -> host.stop(true));
+      world.repeatDuringFaultPhase(random, crash);
+      world
+          .changes()
+          .beforeEveryChange(
+              () -> world.scheduler().after(ChangeSchedule.raceMicros(random), crash));
     }
   },
   KILL {
     @Override
     void inject(SimulatedWorld world, SplittableRandom random) {
-      world.repeatDuringFaultPhase(random, () -> world.anyHost(random, host -> host.stop(false)));
+      Runnable crash = () -> world.anyHost(random, host -> host.stop(false));
+      world.repeatDuringFaultPhase(random, crash);
+      world
+          .changes()
+          .beforeEveryChange(
+              () -> world.scheduler().after(ChangeSchedule.raceMicros(random), crash));
     }
   },
 

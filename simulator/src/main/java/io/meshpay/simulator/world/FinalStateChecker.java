@@ -137,7 +137,10 @@ public final class FinalStateChecker {
 
   private void checkEquivocators(AuthorityNode authority) {
     for (PublicKey account : authority.equivocators()) {
-      if (!world.genesis().mayEquivocate(account)) {
+      // A thief may sign with the key of a revoked gateway.
+      int gateway = committee.issuers().indexOf(account);
+      if (!world.genesis().mayEquivocate(account)
+          && !(gateway >= 0 && committee.isRetired(gateway))) {
         throw Invariant.FOUND_OUT.violation(
             authority.name()
                 + " wrongly accuses "

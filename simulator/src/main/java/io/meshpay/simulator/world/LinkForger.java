@@ -50,8 +50,13 @@ final class LinkForger {
               ? seal(world, retired, _ -> true).toBytes()
               : requireNonNull(chain.linkFrom(retired.epoch())).toBytes();
     } else {
+      // Nobody may have started the asker's epoch yet.
+      boolean hasStarted = asker.epoch() <= world.epoch().committee().epoch();
       link =
-          seal(world, asker, member -> !world.epoch(asker.epoch()).checker().isHonest(member))
+          seal(
+                  world,
+                  asker,
+                  member -> hasStarted && !world.epoch(asker.epoch()).checker().isHonest(member))
               .toBytes();
     }
     int from = Math.min(request.offset(), link.length);

@@ -227,11 +227,8 @@ final class MemberChangeService implements ChangeHost {
     return member != null;
   }
 
-  /** Does what {@code committee change approve} does, unless the machine is in another epoch. */
-  void approve(ChangePlan plan) {
-    if (plan.epoch() != committee.epoch() || committee.indexOf(key) < 0) {
-      return;
-    }
+  /** Does what {@code committee change approve} does; returns false if the disk fails. */
+  boolean approve(ChangePlan plan) {
     try {
       if (ApprovalFiles.find(disk, plan) == null) {
         Signer next =
@@ -241,9 +238,11 @@ final class MemberChangeService implements ChangeHost {
         }
         ApprovalFiles.save(disk, plan, Approval.sign(committee, plan, world.signerOf(key), next));
       }
+      return true;
     } catch (IOException e) {
       host.trace("cannot approve: " + e.getMessage());
       crashIfDiskFailed();
+      return false;
     } catch (InvalidChangeException e) {
       throw Invariant.NO_EXCEPTION.violation(host.name() + " refuses a valid plan: " + e, e);
     }

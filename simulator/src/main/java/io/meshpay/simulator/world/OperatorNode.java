@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An operator who plans changes, collects the approvals, and repeats {@code apply} until the run
- * has had all its changes. A second operator competes with the first during the fault phase only.
+ * has had all its changes. After the fault phase, only the first attempt at each change meets a
+ * second operator or a faulty coordinator.
  */
 final class OperatorNode implements Node {
   private static final long PAUSE_MICROS = TimeUnit.MILLISECONDS.toMicros(20);
@@ -26,6 +27,7 @@ final class OperatorNode implements Node {
   private final SplittableRandom random;
   private final List<CoordinatorProcess> processes = new ArrayList<>();
   private @Nullable ChangePlan plan;
+  private long attemptedEpoch;
   private int failures;
   private boolean isBusy;
 
@@ -62,7 +64,7 @@ final class OperatorNode implements Node {
   }
 
   private void attempt() {
-    if (isBusy || world.changes().areComplete() || (index > 0 && !world.isInFaultPhase())) {
+    if (isBusy || world.changes().areComplete() || (index > 0 && !mayMisbehave())) {
       return;
     }
     SimulatedEpoch base = world.epoch();
@@ -72,16 +74,30 @@ final class OperatorNode implements Node {
         || failures >= FAILURES_PER_PLAN) {
       current = newPlan(base);
     }
-    for (AuthorityHost host : base.members()) {
-      // A leaving member need not approve.
-      if (!world.isInFaultPhase() || current.continues(host.name()) || random.nextInt(4) != 0) {
-        host.approve(base, current);
-      }
+    if (!collectApprovals(base, current)) {
+      attemptAfter(world.pauseMicros(PAUSE_MICROS, random) / 2);
+      return;
     }
     isBusy = true;
     world.changes().begin();
     ChangePlan applied = current;
     world.scheduler().after(ChangeSchedule.raceMicros(random) / 4, () -> apply(applied));
+  }
+
+  /** Returns whether to apply the plan now. That is sometimes too early. */
+  private boolean collectApprovals(SimulatedEpoch base, ChangePlan current) {
+    boolean isComplete = true;
+    for (AuthorityHost host : base.members()) {
+      boolean continues = current.continues(host.name());
+      if (continues && host.isDestroyed()) {
+        failures = FAILURES_PER_PLAN;
+      }
+      // A leaving member need not approve.
+      if (continues || !world.isInFaultPhase() || random.nextInt(8) != 0) {
+        isComplete &= host.approve(base, current) || (!continues && host.isDestroyed());
+      }
+    }
+    return isComplete || random.nextInt(16) == 0;
   }
 
   private ChangePlan newPlan(SimulatedEpoch base) {
@@ -106,13 +122,18 @@ final class OperatorNode implements Node {
     CoordinatorProcess process =
         new CoordinatorProcess(world, this, applied, random.split(), this::onEnd);
     processes.add(process);
-    if (world.isInFaultPhase() && world.has(Fault.COORDINATOR_KILL) && random.nextBoolean()) {
+    if (mayMisbehave() && world.has(Fault.COORDINATOR_KILL) && random.nextBoolean()) {
       process.killAfter(1 + random.nextInt(REQUESTS_PER_CHANGE));
     }
-    if (world.isInFaultPhase() && world.has(Fault.TWO_OPENINGS) && random.nextBoolean()) {
+    if (mayMisbehave() && world.has(Fault.TWO_OPENINGS) && random.nextBoolean()) {
       process.turnByzantine();
     }
+    attemptedEpoch = applied.epoch();
     process.start();
+  }
+
+  private boolean mayMisbehave() {
+    return world.isInFaultPhase() || attemptedEpoch < world.epoch().committee().epoch();
   }
 
   private void onEnd(CoordinatorProcess.Result result) {

@@ -16,6 +16,7 @@ import java.util.List;
 
 /** Tells the checker of one epoch which reports and seals its honest members sign. */
 final class SealObserver {
+  @SuppressWarnings("ArrayRecordComponent") // Proposals are never compared.
   private record Proposal(Digest ballot, Digest nextId, byte[] sealMessage) {}
 
   private final Committee committee;

@@ -38,7 +38,7 @@ final class SharedAccount {
 
   /** A transfer that races with a thaw can stall both until the next epoch, a known limit. */
   private void payOnBoth() {
-    if (!world.isInFaultPhase() || !devices.stream().allMatch(WalletOwner::hasFinished)) {
+    if (!devices.stream().allMatch(WalletOwner::hasFinished)) {
       return;
     }
     List<SigningKey> payees = world.genesis().wallets();

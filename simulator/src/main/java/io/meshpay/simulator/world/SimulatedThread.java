@@ -40,7 +40,11 @@ final class SimulatedThread implements Waiting {
   private final Observer observer;
   private final Thread thread;
   private @Nullable Throwable failure;
-  private @Nullable Object wakeableSleep;
+
+  /** Numbers the sleeps, so that the timer of an interrupted one does not end the next. */
+  private long sleeps;
+
+  private boolean isWakeable;
   private volatile @Nullable Thread pausedScheduler;
   private volatile boolean isTerminated;
   private volatile boolean hasEnded;
@@ -123,18 +127,19 @@ final class SimulatedThread implements Waiting {
 
   /** Sleeps until {@link #wake} is called. */
   void sleepUntilWoken() throws TerminatedException {
-    wakeableSleep = this;
+    sleeps++;
+    isWakeable = true;
     pause();
   }
 
   /** Sleeps until {@link #wake} is called, or at most for the given time. */
   void sleepUntilWoken(long micros) throws TerminatedException {
-    Object current = new Object();
-    wakeableSleep = current;
+    long current = ++sleeps;
+    isWakeable = true;
     timeline.after(
         micros,
         () -> {
-          if (wakeableSleep == current) {
+          if (sleeps == current) {
             wake();
           }
         });
@@ -143,8 +148,8 @@ final class SimulatedThread implements Waiting {
 
   /** Runs the thread now if it is in {@link #sleepUntilWoken}. */
   void wake() {
-    if (wakeableSleep != null) {
-      wakeableSleep = null;
+    if (isWakeable) {
+      isWakeable = false;
       resume();
     }
   }

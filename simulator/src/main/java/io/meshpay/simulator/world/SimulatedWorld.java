@@ -96,11 +96,13 @@ public final class SimulatedWorld {
         SeededRandom.logUniform(
             FAULT_PHASE_MICROS_MIN, FAULT_PHASE_MICROS_MAX, seededRandom.streamFor("duration"));
     faultPhaseMicros = changes.count() > 0 ? durationMicros / CHANGE_PHASE_DIVISOR : durationMicros;
+    // A run with changes outlasts its short fault phase, so it gets slower heartbeats.
+    long beatsMicros = changes.count() > 0 ? 3 * faultPhaseMicros : faultPhaseMicros;
     long slowestMicros = Math.min(faultPhaseMicros / BEATS_MIN, BEAT_MICROS_MAX);
     peerSettings =
         PeerSettings.of(
             SeededRandom.logUniform(
-                faultPhaseMicros / BEATS_MAX, slowestMicros, seededRandom.streamFor("heartbeats")),
+                beatsMicros / BEATS_MAX, slowestMicros, seededRandom.streamFor("heartbeats")),
             seededRandom.streamFor("radio").nextBoolean());
     checker = new InvariantChecker(scenario.signatures().verifier());
     network =
@@ -347,7 +349,10 @@ public final class SimulatedWorld {
         SeededRandom.logUniform(PAUSE_MICROS, pauseMicrosMax(), random),
         () -> {
           if (isInFaultPhase()) {
-            what.run();
+            // With changes, faults are half as frequent, or few changes would complete among them.
+            if (changes.count() == 0 || random.nextBoolean()) {
+              what.run();
+            }
             repeatDuringFaultPhase(random, what);
           }
         });
