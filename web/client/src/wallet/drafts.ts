@@ -33,6 +33,7 @@ export function draftTransfer(
   if (recipient === undefined || !isAcceptableKey(recipient)) return refuse('invalidRecipient');
   return {
     ...terms,
+    recipient,
     names: (order: Order) =>
       order.kind === 'transfer' && order.id === terms.id && equalBytes(order.recipient, recipient),
     sign: (sequenceNumber) =>

@@ -3,6 +3,8 @@ import type { RefusalCode, Refused } from './types.js';
 const MESSAGES: Readonly<Record<RefusalCode, string>> = {
   invalidAmount: 'invalid amount: expected 1 to 2^63-1 of the smallest unit of the token',
   invalidRecipient: 'invalid recipient: check the address or the external account',
+  payeeRevoked:
+    'the recipient is a revoked gateway, whose account can never pay again: check the address',
   invalidId: 'invalid id: expected a UUID, or a refund number from 1 to 255',
   unknownToken: 'the committee has no such token: check the symbol',
   insufficientFunds: 'the balance does not cover the amount: top up, or pay less',

@@ -18,6 +18,8 @@ export interface Draft {
   readonly id: string;
   readonly token: number;
   readonly amount: bigint;
+  /** Absent for a withdrawal. */
+  readonly recipient?: Uint8Array;
   /** Whether another store may have used the id, so that the whole history must be checked. */
   readonly isRepeatable: boolean;
   /** Whether the order has the draft's id and recipient. */
@@ -77,6 +79,11 @@ export async function submitDraft(context: Context, draft: Draft): Promise<PayRe
     const earlier = await earlierResult();
     if (earlier !== undefined) return earlier;
 
+    const { recipient } = draft;
+    const { gateways } = context.committee;
+    if (recipient && gateways.some(({ key, retired }) => retired && equalBytes(key, recipient))) {
+      return giveUp(refuse('payeeRevoked'));
+    }
     const verdict = await draft.check?.(view.state);
     if (verdict === 'reread') continue;
     if (verdict !== undefined) return giveUp(verdict);

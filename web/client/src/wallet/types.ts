@@ -134,6 +134,8 @@ export interface Withdrawal {
 export type RefusalCode =
   | 'invalidAmount'
   | 'invalidRecipient'
+  /** The recipient is a revoked gateway. */
+  | 'payeeRevoked'
   | 'invalidId'
   | 'unknownToken'
   | 'insufficientFunds'

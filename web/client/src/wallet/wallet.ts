@@ -10,6 +10,7 @@ import {
   toHex,
 } from '../protocol/index.js';
 import { Account } from './account.js';
+import { confirm } from './delivery.js';
 import { draftTransfer, draftWithdrawal, unlessInvalid } from './drafts.js';
 import { fetchSent } from './fetch.js';
 import { refuse } from './refusal.js';
@@ -84,7 +85,19 @@ export class Wallet extends Account {
     const { token } = ledger.summary(order);
     const draft = draftTransfer(this.committee, this.key, { to: order.sender, token, amount, id });
     if ('status' in draft) return draft;
-    const check = (): Refused | undefined => {
+    let confirmedEpoch = 0n;
+    const check: Draft['check'] = async () => {
+      // A wallet that was behind may have stored a certificate forged with retired keys.
+      if (
+        payment.certificate.epoch < this.committee.epoch &&
+        confirmedEpoch < this.committee.epoch
+      ) {
+        if (!(await confirm(this.context, payment.certificate))) {
+          return refuse(ledger.has(order) ? 'historyUnavailable' : 'notRefundable');
+        }
+        confirmedEpoch = this.committee.epoch;
+        return 'reread';
+      }
       const remainder = ledger
         .sentPayments()
         .filter((sent) => refundNumber(sent.order, order) !== undefined)

@@ -191,6 +191,20 @@ test('one authority cannot pass off a certificate made with retired keys', async
   expect(amounts(await wallet.history())).toEqual([5n]);
 });
 
+test('a payment of an earlier epoch is refunded only if it was executed', async () => {
+  const world = new World();
+  const { wallet } = world.device(payee);
+  world.fund(payee.publicKey, 50n);
+  await world.run(wallet.syncHistory());
+  const [genuine] = await wallet.history();
+  const certificate = world.certify(world.order(keyOf(50), payee.publicKey, 20n, 0n));
+  const forged = { ...genuine!, certificate, order: certificate.order, amount: 20n };
+  world.change();
+  expect(await world.run(wallet.refund(forged))).toMatchObject({ code: 'historyUnavailable' });
+  expect(world.released(payee.publicKey)).toEqual([]);
+  expect((await world.run(wallet.refund(genuine!))).status).toBe('paid');
+});
+
 test('an idle watcher follows a change, and sees a payment in a new token', async () => {
   const world = new World();
   const { wallet } = world.device(payee);
@@ -220,12 +234,13 @@ test('an open withdrawal ends at the gateway, whose index has moved', async () =
   expect(await world.run(wallet.resume())).toMatchObject([{ status: 'settled' }]);
 });
 
-test('no withdrawal is signed once every gateway is revoked', async () => {
+test('no withdrawal or payment to a gateway is signed once every gateway is revoked', async () => {
   const world = new World();
   const key = world.fundedKey();
   world.change({ gateways: world.committee.gateways.map((each) => ({ ...each, retired: true })) });
   const { wallet } = world.device(key);
-  await world.run(wallet.state());
+  const toGateway = { ...transfer(1n), to: world.genesis.gateways[0]!.key };
+  expect(await world.run(wallet.pay(toGateway))).toMatchObject({ code: 'payeeRevoked' });
   expect(await world.run(wallet.withdraw({ to: 'cash', token: USD, amount: 10n }))).toMatchObject({
     code: 'noGateway',
   });
