@@ -90,6 +90,12 @@ final class ChangeApplyCommand extends ChangeSubcommand {
     ChangeDirectory directory = new ChangeDirectory(folder);
     ChangePlan plan = ChangeDirectory.readPlan(directory.plan());
     Committee known = directory.readCommittee();
+    if (interfaceName == null
+        && known.members().stream().anyMatch(member -> member.endpoint().isAnywhere())) {
+      output.note(
+          "meshpay: this committee's members are found by discovery; if they do not answer, name"
+              + " the mesh interface with --interface");
+    }
     SigningKey key = directory.readCoordinatorKey();
     ChangeOutcome outcome;
     Committee base;
@@ -209,7 +215,10 @@ final class ChangeApplyCommand extends ChangeSubcommand {
           "Not voting yet: %s. Check with: %s"
               .formatted(
                   String.join(", ", outcome.notStarted()),
-                  Launcher.command("committee", "status", "--committee", directory.committee())));
+                  Launcher.command("committee", "change", "status", "--dir", folder)
+                      + (interfaceName == null
+                          ? ""
+                          : " " + Launcher.line("--interface", interfaceName))));
     }
     if (unpaid > 0) {
       lines.add(

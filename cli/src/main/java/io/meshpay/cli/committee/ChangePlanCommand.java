@@ -112,7 +112,7 @@ final class ChangePlanCommand extends ChangeSubcommand {
           "meshpay: another change is in progress; once approved and applied, this plan takes over from it");
     }
     List<String> lines = describe(plan, base);
-    lines.addAll(nextSteps(plan, base));
+    lines.addAll(nextSteps(plan, base, mesh));
     print(output, json("planned", plan, base).put("dir", folder.toString()), lines);
     return ExitCode.DONE;
   }
@@ -163,7 +163,7 @@ final class ChangePlanCommand extends ChangeSubcommand {
     }
   }
 
-  private List<String> nextSteps(ChangePlan plan, Committee base) {
+  private List<String> nextSteps(ChangePlan plan, Committee base, @Nullable String mesh) {
     ChangeDirectory directory = new ChangeDirectory(folder);
     List<String> lines = new ArrayList<>();
     for (ChangePlan.Member member : plan.members()) {
@@ -209,7 +209,8 @@ final class ChangePlanCommand extends ChangeSubcommand {
     step(
         lines,
         "Then apply it from here; --dry-run only checks:",
-        Launcher.command("committee", "change", "apply", "--dir", folder));
+        Launcher.command("committee", "change", "apply", "--dir", folder)
+            + (mesh == null ? "" : " " + Launcher.line("--interface", mesh)));
     for (GatewayMember gateway :
         plan.gateways().subList(base.gateways().size(), plan.gateways().size())) {
       step(
