@@ -330,6 +330,7 @@ final class EpochTransitionTest {
     assertThrows(OperatorException.class, () -> member.approve(committee.rotation()));
 
     ChangingCommittee.restore(outdated, member.config.data());
+    assertRefusal("is a backup from an earlier epoch");
     Files.delete(member.folder.resolve("authority.key.used"));
     assertRefusal("is a backup from an earlier epoch");
   }

@@ -123,7 +123,6 @@ public record Membership(
   /** Refuses to start an epoch from its opening with a key that may have voted in it. */
   private static void requireUnused(AuthorityConfig config, PublicKey key, boolean isNewMember)
       throws OperatorException {
-    new DataLossGuard(config.key(), key).requireDataIfVoted(true, config.data());
     if (!isNewMember && DataDirectory.isBackup(config.data())) {
       throw OperatorException.configuration(
           ("data directory %s is a backup from an earlier epoch than key %s, which may have voted"
@@ -131,6 +130,7 @@ public record Membership(
                   + " docs/committee-change.md#a-dead-machine")
               .formatted(config.data(), config.key()));
     }
+    new DataLossGuard(config.key(), key).requireDataIfVoted(true, config.data());
   }
 
   /** Returns the layout of the authority's data directory. */

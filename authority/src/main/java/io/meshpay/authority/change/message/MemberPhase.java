@@ -12,6 +12,6 @@ public enum MemberPhase {
   FOLLOWING,
   /** It is a planned member that waits for the link. */
   STANDBY,
-  /** It has left the committee, and only serves links, openings and history. */
+  /** It has left the committee, and only serves links, openings and states. */
   RETIRED
 }
