@@ -60,21 +60,16 @@ public final class Committee {
       List<AuthorityMember> members,
       List<GatewayMember> gateways,
       List<Token> tokens) {
-    this(epoch, genesisDigest, members, gateways, tokens, Lineage.GENESIS, null);
+    this(epoch, genesisDigest, members, gateways, tokens, Lineage.GENESIS);
   }
 
-  /**
-   * @param origin a committee whose keys need not be validated again, which is expensive; may be
-   *     null
-   */
   private Committee(
       long epoch,
       Digest genesisDigest,
       List<AuthorityMember> members,
       List<GatewayMember> gateways,
       List<Token> tokens,
-      Lineage lineage,
-      @Nullable Committee origin) {
+      Lineage lineage) {
     this.lineage = lineage;
     Committee previous = lineage.previous();
     genesis = previous == null ? this : previous.genesis;
@@ -89,7 +84,7 @@ public final class Committee {
     checkCount(this.tokens, 1, TOKENS_MAX, "tokens");
     checkNames(this.members, AuthorityMember::name, "authority");
     checkNames(this.gateways, GatewayMember::name, "gateway");
-    checkKeys(origin);
+    checkKeys();
     totalPower = addPowers();
     indexTokens();
     id = CommitteeId.compute(this);
@@ -110,7 +105,7 @@ public final class Committee {
    * @throws InvalidCommitteeException if anything but endpoints differs
    */
   public Committee withEndpointsOf(List<AuthorityMember> members, List<GatewayMember> gateways) {
-    Committee moved = new Committee(epoch, genesisDigest, members, gateways, tokens, lineage, this);
+    Committee moved = new Committee(epoch, genesisDigest, members, gateways, tokens, lineage);
     check(moved.id.equals(id), "only the endpoints of a committee can change within an epoch");
     return moved;
   }
@@ -130,8 +125,7 @@ public final class Committee {
       Set<Integer> retired,
       List<Token> tokens) {
     Lineage next = new Lineage(this, null, Set.copyOf(retired), true);
-    Committee draft =
-        new Committee(epoch + 1, openingDigest, members, gateways, tokens, next, this);
+    Committee draft = new Committee(epoch + 1, openingDigest, members, gateways, tokens, next);
     SuccessionRules.check(this, draft);
     return draft;
   }
@@ -142,7 +136,7 @@ public final class Committee {
   }
 
   private Committee with(Lineage other) {
-    return new Committee(epoch, genesisDigest, members, gateways, tokens, other, this);
+    return new Committee(epoch, genesisDigest, members, gateways, tokens, other);
   }
 
   Lineage lineage() {
@@ -303,23 +297,18 @@ public final class Committee {
     return "committee " + id + " of epoch " + epoch;
   }
 
-  private void checkKeys(@Nullable Committee origin) {
+  private void checkKeys() {
     Set<PublicKey> keys = new HashSet<>();
     for (AuthorityMember member : members) {
-      checkKey(keys, origin, member.key(), "authority " + member.name());
+      checkKey(keys, member.key(), "authority " + member.name());
     }
     for (GatewayMember gateway : gateways) {
-      checkKey(keys, origin, gateway.key(), "gateway " + gateway.name());
+      checkKey(keys, gateway.key(), "gateway " + gateway.name());
     }
   }
 
-  private static void checkKey(
-      Set<PublicKey> keys, @Nullable Committee origin, PublicKey key, String owner) {
-    boolean isKnown =
-        origin != null && (origin.indexOf(key) >= 0 || origin.issuers().contains(key));
-    check(
-        isKnown || AccountKeys.isAcceptable(key),
-        owner + ": " + key + " is not an acceptable Ed25519 key");
+  private static void checkKey(Set<PublicKey> keys, PublicKey key, String owner) {
+    check(AccountKeys.isAcceptable(key), owner + ": " + key + " is not an acceptable Ed25519 key");
     check(keys.add(key), owner + ": key " + key + " is already used by another member");
   }
 

@@ -1,8 +1,10 @@
 package io.meshpay.protocol.crypto;
 
 import io.meshpay.protocol.value.PublicKey;
+import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.agrona.DirectBuffer;
 import org.bouncycastle.math.ec.rfc8032.Ed25519;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Validates the public keys of accounts, authorities and gateways. A key must be the canonical
@@ -10,11 +12,26 @@ import org.bouncycastle.math.ec.rfc8032.Ed25519;
  * small-order key, and a second encoding of the same point would give one key two accounts.
  */
 public final class AccountKeys {
+  /**
+   * The check decodes a curve point, and every draft, link and file of a committee repeats its
+   * keys.
+   */
+  private static final AtomicReferenceArray<@Nullable PublicKey> RECENTLY_ACCEPTED =
+      new AtomicReferenceArray<>(1024);
+
   private AccountKeys() {}
 
   /** Returns whether the key is acceptable. */
   public static boolean isAcceptable(PublicKey key) {
-    return isAcceptable(key.toBytes());
+    int slot = Math.floorMod(key.hashCode(), RECENTLY_ACCEPTED.length());
+    if (key.equals(RECENTLY_ACCEPTED.get(slot))) {
+      return true;
+    }
+    boolean isAcceptable = isAcceptable(key.toBytes());
+    if (isAcceptable) {
+      RECENTLY_ACCEPTED.set(slot, key);
+    }
+    return isAcceptable;
   }
 
   /** Returns whether the 32 bytes at {@code offset} are an acceptable key. */
