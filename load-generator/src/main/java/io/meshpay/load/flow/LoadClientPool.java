@@ -184,7 +184,8 @@ final class LoadClientPool implements AutoCloseable {
       group.clients.add(
           phones == null
               ? CommitteeClient.open(committee, options, check, group.loop)
-              : CommitteeClient.open(committee, options, check, group.loop, phones.newPhone()));
+              : CommitteeClient.open(
+                  committee, options, check, group.loop, phones.newPhone(committee)));
     }
     return opened;
   }

@@ -4,6 +4,7 @@ import io.meshpay.mesh.CloseableLink;
 import io.meshpay.mesh.MeshLimits;
 import io.meshpay.mesh.link.LinkConnector;
 import io.meshpay.protocol.buffer.Buffers;
+import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.transport.FrameReceiver;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -37,8 +38,14 @@ final class WebNodeConnectors {
   }
 
   /** Returns the connector of one more phone. */
-  LinkConnector newPhone() {
-    return new Phone();
+  LinkConnector newPhone(Committee committee) {
+    return new Phone(committee);
+  }
+
+  /** Returns the first two bytes of a frame, little-endian: the node index and the epoch tag. */
+  static int address(Committee committee, int node) {
+    return node
+        | Byte.toUnsignedInt((byte) (committee.epoch() - committee.genesisEpoch())) << Byte.SIZE;
   }
 
   /** Called on the phone's event loop, on which the WebSocket then runs. */
@@ -54,7 +61,17 @@ final class WebNodeConnectors {
 
   private final class Phone implements LinkConnector {
     private final Map<Integer, NodeLink> links = new HashMap<>();
+    private final Committee committee;
     private @Nullable Future<WebSocket> socket;
+
+    Phone(Committee committee) {
+      this.committee = committee;
+    }
+
+    @Override
+    public LinkConnector forCommittee(Committee next) {
+      return new Phone(next);
+    }
 
     @Override
     public Future<CloseableLink> connectTcp(
@@ -64,8 +81,8 @@ final class WebNodeConnectors {
       }
       return socket.map(
           opened -> {
-            NodeLink link = new NodeLink(node, opened, receiver);
-            links.put(node, link);
+            NodeLink link = new NodeLink(address(committee, node), opened, receiver);
+            links.put(link.address, link);
             return link;
           });
     }
@@ -98,7 +115,7 @@ final class WebNodeConnectors {
     }
   }
 
-  private record NodeLink(int node, WebSocket socket, FrameReceiver receiver)
+  private record NodeLink(int address, WebSocket socket, FrameReceiver receiver)
       implements CloseableLink {
     @Override
     public int messageBytesMax() {
@@ -109,7 +126,7 @@ final class WebNodeConnectors {
     public void send(DirectBuffer buffer, int offset, int length) {
       byte[] frame = new byte[NODE_BYTES + length];
       buffer.getBytes(offset, frame, NODE_BYTES, length);
-      var _ = socket.writeBinaryMessage(Buffer.buffer(frame).setUnsignedShortLE(0, node));
+      var _ = socket.writeBinaryMessage(Buffer.buffer(frame).setUnsignedShortLE(0, address));
     }
 
     /** Does nothing, because Vert.x flushes each message. */
