@@ -116,11 +116,13 @@ public final class CommitteeCreateCommand implements Callable<Integer> {
 
   @Option(
       names = "--unfreeze",
-      negatable = true,
       description =
           "Let payers unfreeze their accounts from the first day. Clients of versions without"
               + " \"committee change\" cannot use such a committee (default: only with --web).")
-  private @Nullable Boolean allowsUnfreezing;
+  private boolean isUnfreezingWanted;
+
+  @Option(names = "--no-unfreeze", description = "Do not enable unfreezing, even with --web.")
+  private boolean isUnfreezingDeclined;
 
   @Option(
       names = "--passphrase-file",
@@ -194,7 +196,7 @@ public final class CommitteeCreateCommand implements Callable<Integer> {
     char @Nullable [] walletPassphrase = passphrase(walletPassphraseFile());
     try {
       return new CommitteeCreator(plan, Progress.onStderr())
-          .withUnfreezing(allowsUnfreezing == null ? webNodes > 0 : allowsUnfreezing)
+          .withUnfreezing(isUnfreezingWanted || (webNodes > 0 && !isUnfreezingDeclined))
           .create(folder, keyPassphrase, walletPassphrase);
     } finally {
       wipe(keyPassphrase);
@@ -225,6 +227,9 @@ public final class CommitteeCreateCommand implements Callable<Integer> {
     }
     if (webNodes < 0 || webNodes > WEB_NODES_MAX) {
       throw usageError("--web must be 0 to " + WEB_NODES_MAX);
+    }
+    if (isUnfreezingWanted && isUnfreezingDeclined) {
+      throw usageError("--unfreeze cannot be combined with --no-unfreeze");
     }
     if ((accounts > 0) != (balance != null)) {
       throw usageError("--accounts and --balance must be given together");
