@@ -357,7 +357,7 @@ final class WalletOperation {
     if (outcome instanceof PaymentOutcome.Refused refused
         && refused.code() == ErrorCode.SEQUENCE_TOO_HIGH
         && (reconciler.importSent(refused.detail(), order.sequenceNumber(), refused.detail()) > 0
-            || redeliverThawBefore(order))) {
+            || redeliverPredecessor(order))) {
       // The imported certificates can now be sent to the lagging authorities.
       outcome = calls.pay(order, wallet.evidence(), new WalletRecorder(wallet));
     }
@@ -380,13 +380,14 @@ final class WalletOperation {
   }
 
   /**
-   * A thaw that the wallet imported before it was final may have been dropped by a committee
-   * change.
+   * Completes the previous order if a committee change has interrupted it. A change drops a thaw
+   * that is not final, and a certificate of an earlier epoch needs new votes to be executed.
    */
-  private boolean redeliverThawBefore(Order order) throws IOException {
-    return wallet.evidence().sent(wallet.account(), order.sequenceNumber() - 1)
-            instanceof ThawCertificate thaw
-        && calls.deliverFirst(thaw, wallet.evidence()) instanceof PaymentOutcome.Confirmed;
+  private boolean redeliverPredecessor(Order order) throws IOException {
+    Certificate previous = wallet.evidence().sent(wallet.account(), order.sequenceNumber() - 1);
+    return previous != null
+        && (previous instanceof ThawCertificate || previous.epoch() < calls.committee().epoch())
+        && calls.deliverFirst(previous, wallet.evidence()) instanceof PaymentOutcome.Confirmed;
   }
 
   private void importExecuted(QueryOutcome.Answered account) throws IOException, WalletException {

@@ -54,6 +54,21 @@ final class EpochSessionTest extends ScriptedSessionFixture {
   }
 
   @Test
+  void unexecutedCertificateOfAnEarlierEpochIsCompletedBeforeTheNextOrder() throws Exception {
+    wallet.certified(flows.certificate(leavePending(700)));
+    wallet.finish(false);
+    TransferOrder next = leavePending(100);
+    sleepThroughTwoChanges();
+    flows.onOrder = _ -> ScriptedFlows.refused(ErrorCode.SEQUENCE_TOO_HIGH);
+    flows.onCertificate =
+        previous -> {
+          flows.onOrder = flows::confirmed;
+          return flows.confirmed(previous.order());
+        };
+    assertEquals(new PaymentResult.Confirmed(flows.certificate(next), true), session().resume());
+  }
+
+  @Test
   void ownExecutedCertificateNeedsNoHistory() throws Exception {
     Certificate certificate = flows.certificate(leavePending(700));
     wallet.certified(certificate);

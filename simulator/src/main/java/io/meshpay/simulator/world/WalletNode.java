@@ -188,6 +188,7 @@ final class WalletNode implements Node {
   private void crashAndRestart(String why) {
     if (process != null) {
       world.trace().log(name, why);
+      owner.onWalletStopped();
       end();
       world.scheduler().after(world.pauseMicros(RESTART_MICROS, random), this::start);
     }

@@ -86,6 +86,11 @@ final class WalletOwner {
         || (hasFinished && unpaid.isEmpty() && unconfirmedReceipts.isEmpty() && pocket.isEmpty());
   }
 
+  /** A power cut may undo the wallet's last write, so only the next start can tell what is left. */
+  void onWalletStopped() {
+    hasFinished = false;
+  }
+
   void payNow(PlannedPayment payment) {
     unpaid.add(payment);
     wakeAfter(0);
