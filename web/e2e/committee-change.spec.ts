@@ -74,6 +74,9 @@ test('an open wallet and till go on paying after an authority is replaced @https
     await last!.kill();
     rmSync(dirname(last!.config), { recursive: true });
     await replaceLastAuthority(site, last!);
+    // Before the second failure: an idle wallet watches one authority, and needs 33 s to give it up.
+    await site.fund(visitor.address, '1.00');
+    await expectBalance(page, '46.00');
     await first.kill();
     const before = load.payments;
     await expect.poll(() => load.payments).toBeGreaterThan(before + 1);
@@ -86,7 +89,6 @@ test('an open wallet and till go on paying after an authority is replaced @https
   // Neither page has been reloaded, and every quorum now includes the new member.
   await payLink(page, openSale);
   await expect(heading(till, 'Paid')).toBeVisible();
-  await site.fund(visitor.address, '1.00');
   await expectBalance(page, '39.00');
   await expectAccount(site, visitor, { balance: '39.00', orders: 2 });
   await expectAccount(site, payee, { balance: (load.payments / 100).toFixed(2), orders: 0 });
@@ -105,5 +107,5 @@ test('an open wallet and till go on paying after an authority is replaced @https
   await openWallet(restored, formatLink(site.url, { kind: 'restore', seed: visitor.key.seed }));
   await button(restored, 'History').click();
   await expectScreen(restored, 'History');
-  await expect(restored.getByRole('listitem')).toHaveText([/1\.00/, /7\.00/, /5\.00/, /50\.00/]);
+  await expect(restored.getByRole('listitem')).toHaveText([/7\.00/, /1\.00/, /5\.00/, /50\.00/]);
 });
