@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The committees of a ledger from genesis to the current epoch, each sealed by a quorum of its
- * predecessor. A chain grows only by verified links, so whoever trusts one of its committees can
- * trust all later ones. Instances are immutable; get one from {@link Committee#chain}.
+ * predecessor. A chain grows only by verified links, so a client that trusts one of its committees
+ * can trust all later ones. Instances are immutable; get one from {@link Committee#chain}.
  */
 public final class CommitteeChain {
   /** The maximum total length of the links: about 3,000 epochs of a committee of four. */

@@ -16,7 +16,7 @@ import java.util.Set;
 
 /**
  * The binary form of a committee that follows another, as a {@link CommitteeLink} contains it.
- * Unlike the committee id it includes endpoints, so that whoever serves a link cannot redirect
+ * Unlike the committee id it includes endpoints, so that a node that serves a link cannot redirect
  * clients.
  *
  * <p>Integers are little-endian, and each text is its length (u8) followed by ASCII characters:
