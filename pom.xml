@@ -27,6 +27,7 @@
     <module>client</module>
     <module>gateway</module>
     <module>web</module>
+    <module>cluster</module>
     <module>simulator</module>
     <module>load-generator</module>
     <module>cli</module>
@@ -169,6 +170,11 @@
       <dependency>
         <groupId>io.meshpay</groupId>
         <artifactId>web</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.meshpay</groupId>
+        <artifactId>cluster</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -40,6 +40,10 @@
     </dependency>
     <dependency>
       <groupId>io.meshpay</groupId>
+      <artifactId>cluster</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.meshpay</groupId>
       <artifactId>simulator</artifactId>
     </dependency>
     <dependency>

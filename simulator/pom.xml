@@ -48,6 +48,10 @@
     </dependency>
     <dependency>
       <groupId>io.meshpay</groupId>
+      <artifactId>cluster</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.meshpay</groupId>
       <artifactId>gateway</artifactId>
     </dependency>
     <dependency>
