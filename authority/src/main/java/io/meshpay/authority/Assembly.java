@@ -5,7 +5,7 @@ import io.meshpay.node.run.OperatorException;
 import org.jspecify.annotations.Nullable;
 
 /** The components that an authority runs during one epoch. */
-interface Assembly {
+public interface Assembly {
   /**
    * Opens all components. The authority is serving requests when this method returns.
    *

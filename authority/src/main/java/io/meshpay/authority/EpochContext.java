@@ -19,7 +19,7 @@ import java.util.function.LongSupplier;
  * @param onFailure called from any thread after a bug or a hardware failure
  * @param onEpochStored called once the next epoch is stored, so that the process moves to it
  */
-record EpochContext(
+public record EpochContext(
     AuthorityConfig config,
     KeyRing keys,
     LongSupplier clockMicros,
@@ -31,7 +31,7 @@ record EpochContext(
     Consumer<Throwable> onFailure,
     Consumer<StartKind> onEpochStored) {
   /** How an authority comes to open an epoch. */
-  enum StartKind {
+  public enum StartKind {
     /** The process has just started. */
     PROCESS,
     /** It has followed a change that may have happened long ago. */

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Starts an authority's HTTP server for health, status and metrics. It starts before the ledger
  * state is loaded, which can take a long time.
  */
-final class HttpComponent {
+public final class HttpComponent {
   private HttpComponent() {}
 
   /**
@@ -30,7 +30,7 @@ final class HttpComponent {
    * @param index the authority's index in the committee, or -1 if it is standby or retired
    * @param key null if it is retired
    */
-  static Telemetry telemetry(
+  public static Telemetry telemetry(
       EpochContext context,
       Committee committee,
       int index,
@@ -76,14 +76,14 @@ final class HttpComponent {
   }
 
   /** Serves the telemetry until Vert.x is closed, and returns the bound port. */
-  static int open(AuthorityConfig.Http config, MeshVertx mesh, Telemetry telemetry)
+  public static int open(AuthorityConfig.Http config, MeshVertx mesh, Telemetry telemetry)
       throws OperatorException, InterruptedException {
     return open(
         config, mesh, new StatusPages(telemetry::health, telemetry::status, telemetry::metrics));
   }
 
   /** Deploys the given HTTP server and returns the bound port. */
-  static int open(AuthorityConfig.Http config, MeshVertx mesh, StatusPages pages)
+  public static int open(AuthorityConfig.Http config, MeshVertx mesh, StatusPages pages)
       throws OperatorException, InterruptedException {
     return NodeHttpServer.forStatus(mesh.vertx(), pages).listen(config.host(), config.port());
   }

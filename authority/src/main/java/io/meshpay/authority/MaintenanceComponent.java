@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * Sets up an authority's background maintenance: clock, disk and lock monitoring, journal
  * scrubbing, snapshots and segment retention.
  */
-final class MaintenanceComponent {
+public final class MaintenanceComponent {
   private static final long LOCK_PERIOD_MILLIS = 1_000;
 
   private final AuthorityConfig config;
@@ -45,7 +45,7 @@ final class MaintenanceComponent {
   /**
    * @param telemetry exposes the results
    */
-  MaintenanceComponent(
+  public MaintenanceComponent(
       AuthorityConfig config,
       StorageComponent storage,
       OpenedStorage state,
@@ -63,7 +63,7 @@ final class MaintenanceComponent {
    *
    * @param onFailure called if this process loses its exclusive lock on the data directory
    */
-  void startMonitors(
+  public void startMonitors(
       Vertx vertx,
       LongSupplier clockMicros,
       ServiceState serviceState,
@@ -80,7 +80,7 @@ final class MaintenanceComponent {
    * @param writtenMicros the time of the last journal write before this start
    * @param signingTimes supplies the payers' signing timestamps, one at a time
    */
-  static ClockSkewMonitor clockWatch(
+  public static ClockSkewMonitor clockWatch(
       AuthorityConfig config,
       LongSupplier clockMicros,
       long writtenMicros,
@@ -94,7 +94,7 @@ final class MaintenanceComponent {
   }
 
   /** Watches the committee file for new endpoints and later epochs until the epoch is closed. */
-  static void watchCommitteeFile(
+  public static void watchCommitteeFile(
       Vertx vertx,
       EpochContext context,
       Committee committee,
@@ -125,7 +125,7 @@ final class MaintenanceComponent {
   }
 
   /** Creates the service that keeps, archives or deletes journal segments covered by snapshots. */
-  SegmentRetention segments(
+  public SegmentRetention segments(
       HistoryService history, AuthorityFiles files, ReplicationTracker replicas) {
     SegmentRetention segments =
         new SegmentRetention(
@@ -149,7 +149,7 @@ final class MaintenanceComponent {
   }
 
   /** Creates the background journal scrubber. The caller starts it. */
-  JournalScrubber journalCheck() {
+  public JournalScrubber journalCheck() {
     JournalScrubber check =
         new JournalScrubber(
             config.name(),
@@ -162,7 +162,7 @@ final class MaintenanceComponent {
   }
 
   /** Creates the snapshot scheduler. The caller starts it. */
-  SnapshotScheduler snapshots(SegmentRetention segments) throws OperatorException {
+  public SnapshotScheduler snapshots(SegmentRetention segments) throws OperatorException {
     SnapshotScheduler snapshots =
         new SnapshotScheduler(
             config,

@@ -31,14 +31,14 @@ import java.util.concurrent.TimeUnit;
  * Opens an authority's network transport and binds its TCP and UDP ports, which share one port
  * number.
  */
-final class NetworkComponent {
+public final class NetworkComponent {
   /** Half of the default ring, so that datagrams with forged addresses cannot fill it. */
   private static final int DATAGRAMS_IN_FLIGHT_MAX = 2_048;
 
   private NetworkComponent() {}
 
   /** Creates the event loops for the mesh and for HTTP on the configured transport. */
-  static MeshVertx openVertx(
+  public static MeshVertx openVertx(
       AuthorityConfig.Mesh config, PrometheusMeterRegistry registry, int cores)
       throws OperatorException {
     try {
@@ -52,7 +52,7 @@ final class NetworkComponent {
   }
 
   /** Returns the traffic encryption for this committee, using the mesh keys if there are any. */
-  static MeshSecurity security(AuthorityConfig config, Committee committee)
+  public static MeshSecurity security(AuthorityConfig config, Committee committee)
       throws OperatorException {
     MeshKeys keys;
     try {
@@ -63,7 +63,7 @@ final class NetworkComponent {
     return MeshSecurity.of(committee, keys);
   }
 
-  static MeshLimits limits(AuthorityConfig.Mesh config, int messageBytesMax) {
+  public static MeshLimits limits(AuthorityConfig.Mesh config, int messageBytesMax) {
     return MeshSecurity.withEncryptionOverhead(
             MeshLimits.DEFAULT.withFrameBytesMax(messageBytesMax))
         .withDatagramBytesMax(config.datagramBytesMax())
@@ -78,7 +78,7 @@ final class NetworkComponent {
    * @param receiver receives incoming frames
    * @return the TCP server, which must be closed before the network
    */
-  static MeshServer listen(
+  public static MeshServer listen(
       MeshNetwork network, AuthorityConfig.Mesh config, FrameReceiver receiver, int messageBytesMax)
       throws OperatorException, InterruptedException {
     MeshLimits limits = limits(config, messageBytesMax);
@@ -100,7 +100,7 @@ final class NetworkComponent {
   /**
    * Starts checking periodically that the endpoint in the committee file reaches this authority.
    */
-  static EndpointMonitor watchEndpoint(
+  public static EndpointMonitor watchEndpoint(
       MeshVertx mesh,
       NodeConnector connector,
       AuthorityConfig config,
@@ -126,7 +126,7 @@ final class NetworkComponent {
     return watch;
   }
 
-  static String text(AuthorityConfig.Mesh config, int port) {
+  public static String text(AuthorityConfig.Mesh config, int port) {
     return config.host().contains(":")
         ? "[" + config.host() + "]:" + port
         : config.host() + ":" + port;

@@ -26,7 +26,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /** Creates and shuts down an authority's request pipeline and the threads that run its stages. */
-final class PipelineComponent {
+public final class PipelineComponent {
   private static final int BATCH_SLOTS_MAX = 512;
 
   private final AuthorityConfig config;
@@ -39,7 +39,7 @@ final class PipelineComponent {
   /**
    * @param onFailure called from any thread after a bug or a hardware failure
    */
-  PipelineComponent(
+  public PipelineComponent(
       AuthorityConfig config,
       LongSupplier clockMicros,
       ServiceState serviceState,
@@ -54,7 +54,7 @@ final class PipelineComponent {
   }
 
   /** Creates a pipeline over the state. The caller starts it. */
-  Pipeline open(AuthorityFiles files, SignatureVerifier verifier, OpenedStorage state) {
+  public Pipeline open(AuthorityFiles files, SignatureVerifier verifier, OpenedStorage state) {
     AuthorityConfig.Limits limits = config.limits();
     return new Pipeline(
         new AuthorityIdentity(files.committee(), files.index(), files.key()),
@@ -85,7 +85,7 @@ final class PipelineComponent {
    * Has the verifier precompute tables for the keys of existing accounts. Call before the pipeline
    * starts.
    */
-  void expectSigners(Pipeline pipeline, OpenedStorage state) {
+  public void expectSigners(Pipeline pipeline, OpenedStorage state) {
     AuthorityConfig.Verifier wanted = config.verifier();
     int keysMax = VerifierChoice.keysMax(wanted.name(), wanted.tableBytesMax());
     pipeline.expectSigners(state.accountKeys(keysMax));
@@ -95,7 +95,7 @@ final class PipelineComponent {
    * With {@code journal.sync = "interval"}, periodically commits changes that would otherwise wait
    * for the next message. Returns a task that cancels the timer.
    */
-  Runnable commitWhenIdle(Pipeline pipeline, Vertx vertx) {
+  public Runnable commitWhenIdle(Pipeline pipeline, Vertx vertx) {
     if (config.journal().toSettings().sync() != JournalSync.INTERVAL) {
       return () -> {};
     }
@@ -105,7 +105,7 @@ final class PipelineComponent {
   }
 
   /** Responds to all accepted requests, then stops the threads. */
-  void drain(Pipeline pipeline, long millis) throws InterruptedException, TimeoutException {
+  public void drain(Pipeline pipeline, long millis) throws InterruptedException, TimeoutException {
     long deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
     // After a failure the stages are halted, so there is nothing to drain.
     boolean isDrained =
@@ -120,7 +120,7 @@ final class PipelineComponent {
    * Throws unless the threads have stopped. Closing storage that a thread still writes to would
    * crash the process.
    */
-  void requireStopped() throws InterruptedException, TimeoutException {
+  public void requireStopped() throws InterruptedException, TimeoutException {
     if (!threads.join(1)) {
       throw new TimeoutException("not closed, because the pipeline is still using it");
     }

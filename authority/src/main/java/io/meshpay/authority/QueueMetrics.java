@@ -9,10 +9,10 @@ import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 
 /** Counts the messages that the fair-share queues have dropped or refused. */
-final class QueueMetrics {
+public final class QueueMetrics {
   private QueueMetrics() {}
 
-  static void register(
+  public static void register(
       MeterRegistry registry, PeerInbox inbox, HistoryService history, ChangeService change) {
     for (PeerInbox.Lane lane : PeerInbox.Lane.values()) {
       register(registry, lane.name().toLowerCase(Locale.ROOT), inbox, each -> each.dropped(lane));

@@ -27,7 +27,7 @@ import java.util.function.Consumer;
  * Opens and closes an authority's persistent storage: the data directory with its state and
  * history, and the data-loss marker next to the key file.
  */
-final class StorageComponent {
+public final class StorageComponent {
   private final AuthorityConfig config;
   private final AuthorityFiles files;
   private final DataIdentity identity;
@@ -50,7 +50,7 @@ final class StorageComponent {
   }
 
   /** Opens and locks the data directory. */
-  static StorageComponent openDirectory(
+  public static StorageComponent openDirectory(
       AuthorityConfig config, AuthorityFiles files, boolean isReadOnly) throws OperatorException {
     DataIdentity identity = identity(config, files);
     DataLossGuard dataLossGuard = new DataLossGuard(config.key(), files.key().publicKey());
@@ -67,7 +67,8 @@ final class StorageComponent {
    * @param warnings receives problems that would not prevent a start
    * @return a human-readable description of the data
    */
-  static String preflight(AuthorityConfig config, AuthorityFiles files, Consumer<String> warnings)
+  public static String preflight(
+      AuthorityConfig config, AuthorityFiles files, Consumer<String> warnings)
       throws OperatorException {
     DataLossGuard dataLossGuard = new DataLossGuard(config.key(), files.key().publicKey());
     StoragePreflight storagePreflight = new StoragePreflight(config, files, warnings);
@@ -104,47 +105,47 @@ final class StorageComponent {
     return isVacant;
   }
 
-  void closeDirectory() throws IOException {
+  public void closeDirectory() throws IOException {
     directory.close();
   }
 
   /** Prevents other processes from voting with the key. Does nothing in read-only mode. */
-  void lockKey() throws OperatorException {
+  public void lockKey() throws OperatorException {
     if (!isReadOnly()) {
       dataLossGuard.lock();
     }
   }
 
-  void unlockKey() throws IOException {
+  public void unlockKey() throws IOException {
     dataLossGuard.close();
   }
 
-  DataDirectory directory() {
+  public DataDirectory directory() {
     return directory;
   }
 
-  DataIdentity identity() {
+  public DataIdentity identity() {
     return identity;
   }
 
   /** Returns whether the data was opened read-only or is a backup. */
-  boolean isReadOnly() {
+  public boolean isReadOnly() {
     return directory.isReadOnly();
   }
 
   /** Returns the time of the last journal write before this start; see {@link ClockSkewMonitor}. */
-  long writtenMicros() {
+  public long writtenMicros() {
     return writtenMicros;
   }
 
   /** See {@link SegmentRetention#check}. */
-  void checkArchive(SegmentStats stats) throws OperatorException {
+  public void checkArchive(SegmentStats stats) throws OperatorException {
     if (!isReadOnly()) {
       SegmentRetention.check(config.journal().segments(), directory, identity, stats);
     }
   }
 
-  OpenedStorage openState() throws OperatorException {
+  public OpenedStorage openState() throws OperatorException {
     Authority.LOG.info("opening the state in {}", config.data());
     return StateLoader.open(directory, files, config, dataLossGuard);
   }
@@ -156,7 +157,7 @@ final class StorageComponent {
    *     trusts only the journal
    * @param hasEnded whether the epoch is over, so that the account map is not needed again
    */
-  void closeState(OpenedStorage state, boolean hasFailed, boolean hasEnded)
+  public void closeState(OpenedStorage state, boolean hasFailed, boolean hasEnded)
       throws IOException, OperatorException {
     boolean isConsistent = !isReadOnly() && !hasFailed && state.isConsistent();
     CleanStop stop =
@@ -179,7 +180,7 @@ final class StorageComponent {
   /**
    * Creates the history service, which responds on the pipeline's threads. The caller starts it.
    */
-  HistoryService openHistory(
+  public HistoryService openHistory(
       OpenedStorage state, Pipeline pipeline, EarlierEpochs earlier, int messageBytesMax)
       throws OperatorException {
     try {
@@ -209,7 +210,7 @@ final class StorageComponent {
   }
 
   /** Durably records that this data may contain votes from now on. */
-  void beginVoting() throws OperatorException {
+  public void beginVoting() throws OperatorException {
     try {
       directory.beginVoting();
       // Done second, so that a crash between the two steps does not look like data loss.
@@ -222,13 +223,13 @@ final class StorageComponent {
   /**
    * Gives the data a new id, so that no earlier copy of it can start; see {@link DataLossGuard}.
    */
-  void renewDataId() throws OperatorException {
+  public void renewDataId() throws OperatorException {
     if (!directory.isNew()) {
       dataLossGuard.recordNextId(directory);
     }
   }
 
-  static OperatorException unusable(IOException failure) {
+  public static OperatorException unusable(IOException failure) {
     return OperatorException.refused("data directory: " + FailureText.describe(failure));
   }
 }

@@ -1,0 +1,55 @@
+package io.meshpay.cluster.admin;
+
+import io.meshpay.authority.change.InvalidChangeException;
+import io.meshpay.authority.change.codec.FieldReader;
+import io.meshpay.authority.change.codec.FieldWriter;
+
+/**
+ * A request to the ADMIN service. The response is one sentence in UTF-8 that says what was done. A
+ * refusal fails the call with the reason.
+ */
+public sealed interface AdminRequest {
+  /** How long a caller should wait for the response. */
+  long TIMEOUT_MILLIS = 30_000;
+
+  /**
+   * Makes the called machine hand over the leadership of a shard.
+   *
+   * @param shard a shard that the machine leads, or {@link #ALL_SHARDS}
+   * @param target the index of the machine that should lead, or {@link #ANY_MACHINE}
+   */
+  record Handover(int shard, int target) implements AdminRequest {
+    public static final int ALL_SHARDS = -1;
+    public static final int ANY_MACHINE = -1;
+  }
+
+  /**
+   * Makes the leader of a shard put a replaced machine's new replica in place of its lost one. The
+   * new machine sends it once it has copied the shard.
+   *
+   * @param machine the index of the replaced machine
+   * @param peerId its new Raft peer id
+   */
+  record Join(int shard, int machine, String peerId) implements AdminRequest {}
+
+  default byte[] toBytes() {
+    FieldWriter out = new FieldWriter();
+    return switch (this) {
+      case Handover(int shard, int target) -> out.u8(0).i32(shard + 1).i32(target + 1).toBytes();
+      case Join(int shard, int machine, String peerId) ->
+          out.u8(1).i32(shard).i32(machine).text(peerId).toBytes();
+    };
+  }
+
+  static AdminRequest parse(byte[] bytes) throws InvalidChangeException {
+    return FieldReader.parse(
+        bytes,
+        "administrative request",
+        in ->
+            switch (in.u8()) {
+              case 0 -> new Handover(in.i32() - 1, in.i32() - 1);
+              case 1 -> new Join(in.i32(), in.i32(), in.text());
+              default -> throw new IllegalArgumentException("its kind is unknown");
+            });
+  }
+}
