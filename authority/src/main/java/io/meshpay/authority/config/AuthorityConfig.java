@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param genesis the file of opening balances
  * @param key the authority's key file, readable by its owner only
  * @param data the directory for the journal and everything derived from it; created if missing
+ * @param cluster the {@code [cluster]} section; null for an authority on a single machine
  */
 public record AuthorityConfig(
     String name,
@@ -31,7 +32,23 @@ public record AuthorityConfig(
     Http http,
     JournalConfig journal,
     Limits limits,
-    Verifier verifier) {
+    Verifier verifier,
+    @Nullable ClusterSection cluster) {
+  /** Creates the configuration of an authority on a single machine. */
+  public AuthorityConfig(
+      String name,
+      Path committee,
+      Path genesis,
+      Path key,
+      Path data,
+      Mesh mesh,
+      Http http,
+      JournalConfig journal,
+      Limits limits,
+      Verifier verifier) {
+    this(name, committee, genesis, key, data, mesh, http, journal, limits, verifier, null);
+  }
+
   /** Creates a configuration that uses the fastest verifier. */
   public AuthorityConfig(
       String name,
@@ -203,7 +220,17 @@ public record AuthorityConfig(
     SegmentPolicy moved =
         new SegmentPolicy(old.segments(), archive, old.segmentsKept(), old.deleteWithout());
     return new AuthorityConfig(
-        name, committee, genesis, key, folder, mesh, http, journal.with(moved), limits, verifier);
+        name,
+        committee,
+        genesis,
+        key,
+        folder,
+        mesh,
+        http,
+        journal.with(moved),
+        limits,
+        verifier,
+        cluster);
   }
 
   /** Returns this configuration with other ports. */
@@ -226,7 +253,8 @@ public record AuthorityConfig(
         new Http(http.host(), httpPort, http.timings()),
         journal,
         limits,
-        verifier);
+        verifier,
+        cluster);
   }
 
   /**

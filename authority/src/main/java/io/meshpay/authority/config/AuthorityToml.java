@@ -30,14 +30,20 @@ final class AuthorityToml {
     JournalConfig journal = JournalConfig.parse(table.section("journal"), folder, data);
     Limits limits = limits(table.section("limits"));
     Verifier verifier = verifier(table.section("verifier"));
+    ClusterSection cluster = ClusterSection.parse(table.section("cluster"), folder);
     table.rejectUnknownKeys();
     // Vert.x would accept this: servers on one address share a socket and receive each other's
     // traffic.
     if (http.port() != 0 && http.port() == mesh.port() && http.host().equals(mesh.host())) {
       throw httpTable.wrong("port", http.port(), "different from mesh.port on the same host");
     }
-    return new AuthorityConfig(
-        name, committee, genesis, key, data, mesh, http, journal, limits, verifier);
+    AuthorityConfig config =
+        new AuthorityConfig(
+            name, committee, genesis, key, data, mesh, http, journal, limits, verifier, cluster);
+    if (cluster != null) {
+      ClusterSection.requireCompatible(config, source);
+    }
+    return config;
   }
 
   private static Mesh mesh(TomlTable table) throws OperatorException {
@@ -122,6 +128,7 @@ final class AuthorityToml {
 
   static String write(AuthorityConfig config, Path folder) {
     Mesh mesh = config.mesh();
+    ClusterSection cluster = config.cluster();
     String networkInterface =
         mesh.networkInterface() == null
             ? "# interface = \"mesh0\"     # also bind to this interface\n"
@@ -192,6 +199,7 @@ final class AuthorityToml {
                 config.limits().shutdownMillis(),
                 TomlText.quoted(config.verifier().name()),
                 config.verifier().tableBytesMax())
-        + config.journal().toToml(folder);
+        + config.journal().toToml(folder)
+        + (cluster == null ? "" : cluster.toToml(folder));
   }
 }

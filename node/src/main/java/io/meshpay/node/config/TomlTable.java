@@ -87,6 +87,28 @@ public final class TomlTable {
     return section;
   }
 
+  /** Returns the tables of an array of tables, which is empty if the key is absent. */
+  public List<TomlTable> sections(String key) throws OperatorException {
+    JsonNode value = take(key);
+    if (value == null) {
+      return List.of();
+    }
+    if (!value.isArray() || !value.valueStream().allMatch(JsonNode::isObject)) {
+      throw wrong(key, value, "an array of tables, [[" + prefix + key + "]]");
+    }
+    List<TomlTable> tables = new ArrayList<>();
+    for (JsonNode each : value) {
+      tables.add(new TomlTable(source, prefix + key + "[" + (tables.size() + 1) + "].", each));
+    }
+    sections.addAll(tables);
+    return tables;
+  }
+
+  /** Returns whether the table is in the file, even if it is empty. */
+  public boolean isPresent() {
+    return node != null;
+  }
+
   public String text(String key, String form, String pattern) throws OperatorException {
     String value = optionalText(key, form, pattern);
     if (value == null) {
