@@ -78,6 +78,8 @@
     <!-- Each ACCP jar holds one platform's native code under the same file names, so only one may be on the class path. -->
     <accp.classifier>linux-x86_64</accp.classifier>
     <bouncycastle.version>1.86</bouncycastle.version>
+    <!-- The comments in cluster's package ratis name the parts of Ratis's source to check again after an upgrade. -->
+    <ratis.version>3.3.0</ratis.version>
     <jackson.version>3.2.0</jackson.version>
     <jfr-converter.version>4.5</jfr-converter.version>
     <picocli.version>4.7.7</picocli.version>
@@ -250,6 +252,16 @@
         <groupId>org.bouncycastle</groupId>
         <artifactId>bcprov-jdk18on</artifactId>
         <version>${bouncycastle.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.ratis</groupId>
+        <artifactId>ratis-server</artifactId>
+        <version>${ratis.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.ratis</groupId>
+        <artifactId>ratis-grpc</artifactId>
+        <version>${ratis.version}</version>
       </dependency>
       <dependency>
         <groupId>tools.jackson.core</groupId>

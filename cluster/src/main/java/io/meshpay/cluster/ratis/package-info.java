@@ -1,0 +1,10 @@
+/**
+ * The replicated log on Apache Ratis. No Ratis type appears in this package's public classes.
+ *
+ * <p>Comments that name a class of Ratis refer to the source of version 3.3.0. Check them again
+ * when you upgrade.
+ */
+@NullMarked
+package io.meshpay.cluster.ratis;
+
+import org.jspecify.annotations.NullMarked;
