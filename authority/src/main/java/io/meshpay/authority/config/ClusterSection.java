@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param file the cluster file, which lists all machines
  * @param machine this machine's name in the cluster file
- * @param tls the directory with this machine's TLS key and certificates
+ * @param tls the file with the cluster's TLS key and certificate
  * @param host the address to bind for traffic between machines, or null for the hosts of this
  *     machine's addresses in the cluster file
  */

@@ -6,7 +6,6 @@ import io.meshpay.node.config.TomlTable;
 import io.meshpay.node.config.TomlText;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Endpoint;
-import io.meshpay.protocol.committee.ShardMap;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,24 +15,18 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * The contents of {@code cluster.toml}, of which every machine has a copy.
+ * The contents of {@code cluster.toml}, of which every machine has a copy. The shard count is
+ * stored with each epoch's data; see {@link ClusterLayout#readShards}.
  *
  * @param id distinguishes this cluster from any other, even of the same member
  * @param member the authority's name in the committee file
  * @param replicas the number of replicas of each shard: 3, or 1 for no redundancy
- * @param nextShards the shard count for the next epoch. The current count is stored with the data;
- *     see {@link ClusterLayout#readShards}
  * @param electionTimeoutMillis the shortest time for which a follower waits for its leader; the
  *     longest is twice that
  * @param machines in the order that determines the {@link Placement}
  */
 public record ClusterFile(
-    UUID id,
-    String member,
-    int replicas,
-    int nextShards,
-    int electionTimeoutMillis,
-    List<Machine> machines) {
+    UUID id, String member, int replicas, int electionTimeoutMillis, List<Machine> machines) {
   public static final String NAME = "cluster.toml";
   public static final int MACHINES_MAX = 64;
   public static final int REPLICAS_DEFAULT = 3;
@@ -106,8 +99,8 @@ public record ClusterFile(
   }
 
   /**
-   * Returns a hash of what all machines must agree on. It omits addresses, the timeout and the next
-   * shard count, which you can change one machine at a time.
+   * Returns a hash of what all machines must agree on. It omits addresses and the timeout, which
+   * you can change one machine at a time.
    */
   public UUID fingerprint() {
     List<String> names = machines.stream().map(Machine::name).toList();
@@ -127,7 +120,6 @@ public record ClusterFile(
     UUID id = id(table, "id");
     String member = table.text("member", "the authority's name", ".+");
     int replicas = (int) table.number("replicas", 1, REPLICAS_DEFAULT, null);
-    int nextShards = (int) table.number("nextShards", 1, ShardMap.SHARDS_MAX, null);
     int timeoutMillis =
         (int)
             table.number(
@@ -146,7 +138,7 @@ public record ClusterFile(
     }
     table.rejectUnknownKeys();
     try {
-      return new ClusterFile(id, member, replicas, nextShards, timeoutMillis, machines);
+      return new ClusterFile(id, member, replicas, timeoutMillis, machines);
     } catch (IllegalArgumentException e) {
       throw OperatorException.configuration(source + ": " + e.getMessage());
     }
@@ -177,11 +169,9 @@ public record ClusterFile(
             id = "%s"
             member = %s
             replicas = %d
-            nextShards = %d                 # the shard count from the next committee change on
             electionTimeoutMillis = %d   # a follower waits one to two times this for its leader
             """
-                .formatted(
-                    id, TomlText.quoted(member), replicas, nextShards, electionTimeoutMillis));
+                .formatted(id, TomlText.quoted(member), replicas, electionTimeoutMillis));
     for (Machine machine : machines) {
       toml.append(
           """

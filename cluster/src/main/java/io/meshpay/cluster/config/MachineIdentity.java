@@ -18,23 +18,21 @@ import java.util.regex.Pattern;
  * @param incarnation 16 random hexadecimal digits for a replacement; empty for a machine that
  *     {@code cluster create} wrote
  * @param joinEpoch the epoch whose existing groups a replacement joins; otherwise -1
- * @param runs increases while this directory is used; 0 until its first start
  */
-public record MachineIdentity(
-    UUID clusterId, String machine, String incarnation, long joinEpoch, long runs) {
+public record MachineIdentity(UUID clusterId, String machine, String incarnation, long joinEpoch) {
   private static final String INCARNATION = "[0-9a-f]{16}";
   private static final Pattern SUFFIX = Pattern.compile("-" + INCARNATION + "$");
   private static final SecureRandom RANDOM = new SecureRandom();
 
   /** Returns the identity of one of a new cluster's machines. */
   public static MachineIdentity founder(UUID clusterId, String machine) {
-    return new MachineIdentity(clusterId, machine, "", -1, 0);
+    return new MachineIdentity(clusterId, machine, "", -1);
   }
 
   /** Returns a new identity for an empty machine that joins the groups of a running epoch. */
   public static MachineIdentity replacement(UUID clusterId, String machine, long epoch) {
     String incarnation = HexFormat.of().toHexDigits(RANDOM.nextLong());
-    return new MachineIdentity(clusterId, machine, incarnation, epoch, 0);
+    return new MachineIdentity(clusterId, machine, incarnation, epoch);
   }
 
   /** Returns whether the machine is among the initial peers of an epoch's groups. */
@@ -52,12 +50,8 @@ public record MachineIdentity(
     return SUFFIX.matcher(peerId).replaceFirst("");
   }
 
-  public MachineIdentity withRuns(long count) {
-    return new MachineIdentity(clusterId, machine, incarnation, joinEpoch, count);
-  }
-
   public MachineIdentity withJoinEpoch(long epoch) {
-    return new MachineIdentity(clusterId, machine, incarnation, epoch, runs);
+    return new MachineIdentity(clusterId, machine, incarnation, epoch);
   }
 
   public static MachineIdentity read(Path file) throws OperatorException, IOException {
@@ -67,8 +61,7 @@ public record MachineIdentity(
             ClusterFile.id(table, "cluster"),
             table.text("machine", "a name", ".+"),
             table.text("incarnation", "empty or 16 hexadecimal digits", "(" + INCARNATION + ")?"),
-            table.number("joinEpoch", -1, Long.MAX_VALUE, null),
-            table.number("runs", 0, Long.MAX_VALUE, null));
+            table.number("joinEpoch", -1, Long.MAX_VALUE, null));
     if (identity.incarnation.isEmpty() != (identity.joinEpoch < 0)) {
       throw table.wrong("joinEpoch", identity.joinEpoch, "-1 if and only if incarnation is empty");
     }
@@ -86,8 +79,7 @@ public record MachineIdentity(
         machine = "%s"
         incarnation = "%s"
         joinEpoch = %d
-        runs = %d
         """
-            .formatted(clusterId, machine, incarnation, joinEpoch, runs));
+            .formatted(clusterId, machine, incarnation, joinEpoch));
   }
 }
