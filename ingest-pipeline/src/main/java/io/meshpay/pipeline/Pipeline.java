@@ -7,6 +7,9 @@ import io.meshpay.pipeline.admission.RequestOrigin;
 import io.meshpay.pipeline.apply.ApplyStage;
 import io.meshpay.pipeline.apply.JournalStage;
 import io.meshpay.pipeline.apply.SigningTime;
+import io.meshpay.pipeline.commit.CommitPort;
+import io.meshpay.pipeline.commit.NotLeaderException;
+import io.meshpay.pipeline.commit.Role;
 import io.meshpay.pipeline.driver.PipelineDriver;
 import io.meshpay.pipeline.metrics.PipelineCounters;
 import io.meshpay.pipeline.metrics.PipelineTimings;
@@ -20,10 +23,12 @@ import io.meshpay.protocol.transport.FrameReceiver;
 import io.meshpay.protocol.treehead.TreeHead;
 import io.meshpay.state.journal.format.JournalMerkleTree;
 import io.meshpay.state.journal.write.Journal;
+import io.meshpay.state.replication.ChangeBatch;
 import io.meshpay.state.rules.Ledger;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -49,6 +54,7 @@ public final class Pipeline implements AutoCloseable {
   private final Ingress ingress;
   private final int messageBytesMax;
   private final Journal journal;
+  private final CommitPort port;
   private final LongSupplier clockMicros;
   private final PipelineStages stages;
   private final PipelineCounters counters = new PipelineCounters();
@@ -67,6 +73,7 @@ public final class Pipeline implements AutoCloseable {
       PipelineRuntime machine,
       FailureListeners listeners) {
     journal = state.journal();
+    port = state.port();
     clockMicros = machine.clockMicros();
     timings = machine.timings();
     messageBytesMax = limits.messageBytesMax();
@@ -195,7 +202,77 @@ public final class Pipeline implements AutoCloseable {
     return result;
   }
 
-  private static <T> T used(CompletableFuture<T> taken, Consumer<T> use) {
+  /**
+   * Reads the ledger linearizably: the result includes every change that any leader of the shard
+   * had committed before this call.
+   *
+   * @return completes on the commit thread; fails like {@link #read}, or with {@link
+   *     NotLeaderException}
+   */
+  public <T> CompletableFuture<T> readAsLeader(Function<Ledger, T> read) {
+    CompletableFuture<T> taken = new CompletableFuture<>();
+    return runAsLeader(ledger -> complete(taken, () -> read.apply(ledger)), taken, null);
+  }
+
+  /**
+   * Changes the ledger outside a request, even if voting is disabled or the epoch is stopped. The
+   * function must add each change that it makes to the batch. An exception in it stops the
+   * pipeline.
+   *
+   * @return the function's result, once the changes are committed; fails like {@link
+   *     #readAsLeader}, and the changes may then still be committed
+   */
+  public <T> CompletableFuture<T> change(BiFunction<Ledger, ChangeBatch, T> change) {
+    CompletableFuture<T> taken = new CompletableFuture<>();
+    ChangeBatch changes = new ChangeBatch(0);
+    Consumer<Ledger> apply =
+        ledger -> {
+          if (stages.apply().mayChange() && journal.hasSpaceAfter(ledger.journalPosition())) {
+            changes.reset(ledger.journalPosition());
+            taken.complete(change.apply(ledger, changes));
+          } else {
+            taken.completeExceptionally(new NotLeaderException());
+          }
+        };
+    return runAsLeader(apply, taken, changes);
+  }
+
+  private <T> CompletableFuture<T> runAsLeader(
+      Consumer<Ledger> ofLedger, CompletableFuture<T> taken, @Nullable ChangeBatch changes) {
+    CompletableFuture<T> result = new CompletableFuture<>();
+    publish(
+        new PipelineTask(
+            ofLedger,
+            _ -> {},
+            () -> complete(result, taken::join),
+            () -> result.completeExceptionally(new NotLeaderException()),
+            changes),
+        result);
+    return result;
+  }
+
+  /** Enqueues a task; returns false if the queue is full. Thread-safe. */
+  public boolean offer(PipelineTask task) {
+    return ingress.publish(task);
+  }
+
+  /**
+   * Sets the one listener that runs on the commit thread after a commit has advanced {@link
+   * #durablePosition}. It must be brief.
+   */
+  public void onDurable(Runnable listener) {
+    stages.commit().onDurable(listener);
+  }
+
+  /** Returns the role of this replica. Thread-safe. */
+  public Role role() {
+    return port.role();
+  }
+
+  private <T> T used(CompletableFuture<T> taken, Consumer<T> use) {
+    if (port.role() == Role.DIVERGED) {
+      throw new NotLeaderException(); // The value may rest on changes that were never committed.
+    }
     T value = taken.join(); // Already completed by an earlier stage.
     use.accept(value);
     return value;
@@ -302,11 +379,11 @@ public final class Pipeline implements AutoCloseable {
   }
 
   /**
-   * Returns whether a journal write has failed. If so, the ledger may hold changes that a restart
-   * will not recover.
+   * Returns whether a journal write has failed or the replica has diverged. If so, the ledger may
+   * hold changes that a restart will not recover.
    */
   public boolean isJournalBroken() {
-    return journal.isBroken();
+    return journal.isBroken() || port.role() == Role.DIVERGED;
   }
 
   /** Returns the number of requests in flight. */

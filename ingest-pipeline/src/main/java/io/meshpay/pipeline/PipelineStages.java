@@ -24,7 +24,6 @@ import io.meshpay.pipeline.signature.VerifyStage;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.Domain;
 import io.meshpay.protocol.crypto.SignatureVerifier;
-import io.meshpay.state.journal.write.Journal;
 import io.meshpay.state.rules.Ledger;
 import java.util.List;
 import java.util.function.Function;
@@ -69,8 +68,8 @@ final class PipelineStages implements AutoCloseable {
         new WorkSharingPool(limits.ledgerHelpers(), 1, HELPER_IDLE_SPINS_MAX, machine.threads());
     verify = verify(member.committee(), verifier);
     apply = apply(state);
-    append = new JournalStage(state.journal(), timings);
-    commit = commit(member, state.journal());
+    append = new JournalStage(state.port(), timings);
+    commit = commit(member, state);
   }
 
   private VerifyStage verify(Committee committee, SignatureVerifier verifier) {
@@ -87,12 +86,13 @@ final class PipelineStages implements AutoCloseable {
     return new ApplyStage(
         ledger,
         state.journal(),
+        state.port(),
         new RequestApplier(ledger, state.journal(), state.view(), counters),
         new ParallelApplier(ledger, limits.batchSlotsMax(), ledgerHelpers),
         timings);
   }
 
-  private CommitStage commit(AuthorityIdentity member, Journal journal) {
+  private CommitStage commit(AuthorityIdentity member, PipelineState state) {
     ErrorResponseWriter refusals = new ErrorResponseWriter();
     ResponseWriter responses =
         new ResponseWriter(member.authority(), limits.messageBytesMax(), refusals);
@@ -106,7 +106,8 @@ final class PipelineStages implements AutoCloseable {
                 responses,
                 counters);
     return new CommitStage(
-        journal,
+        state.journal(),
+        state.port(),
         new ResponseBatch(refusals, signers, limits.batchSlotsMax(), counters),
         listeners.onJournalBroken(),
         paid,
@@ -127,6 +128,10 @@ final class PipelineStages implements AutoCloseable {
         limits.batchSlotsMax(),
         expectedSigners::prepareSome,
         listeners.onFailure());
+  }
+
+  CommitStage commit() {
+    return commit;
   }
 
   ApplyStage apply() {

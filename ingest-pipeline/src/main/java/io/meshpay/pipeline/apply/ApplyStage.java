@@ -1,11 +1,14 @@
 package io.meshpay.pipeline.apply;
 
+import io.meshpay.pipeline.commit.CommitPort;
+import io.meshpay.pipeline.commit.Role;
 import io.meshpay.pipeline.metrics.PipelineTimings;
 import io.meshpay.pipeline.request.BatchHandler;
 import io.meshpay.pipeline.request.PipelineTask;
 import io.meshpay.pipeline.request.Slot;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.state.journal.write.Journal;
+import io.meshpay.state.replication.ChangeBatch;
 import io.meshpay.state.rules.Ledger;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class ApplyStage implements BatchHandler {
   private final Ledger ledger;
   private final Journal journal;
+  private final CommitPort port;
   private final RequestApplier applier;
   private final ParallelApplier parallelApplier;
   private final PipelineTimings timings;
@@ -27,11 +31,13 @@ public final class ApplyStage implements BatchHandler {
   public ApplyStage(
       Ledger ledger,
       Journal journal,
+      CommitPort port,
       RequestApplier applier,
       ParallelApplier parallelApplier,
       PipelineTimings timings) {
     this.ledger = ledger;
     this.journal = journal;
+    this.port = port;
     this.applier = applier;
     this.parallelApplier = parallelApplier;
     this.timings = timings;
@@ -60,7 +66,12 @@ public final class ApplyStage implements BatchHandler {
   }
 
   public boolean isVoting() {
-    return voting && !stopped && !journal.isBroken();
+    return voting && !stopped && mayChange();
+  }
+
+  /** Returns whether a change to the ledger could be committed. */
+  public boolean mayChange() {
+    return port.role() == Role.LEADER && !journal.isBroken();
   }
 
   /** See {@link SigningTimeSampler#take}. */
@@ -91,16 +102,23 @@ public final class ApplyStage implements BatchHandler {
     for (int i = 0; i < size; i++) {
       PipelineTask task = batch[i].task;
       if (task != null) {
-        task.ofLedger().accept(ledger);
+        run(task, batch[i]);
       } else if (!batch[i].isRefused()) {
         apply(batch[i]);
       }
     }
   }
 
+  private void run(PipelineTask task, Slot slot) {
+    task.ofLedger().accept(ledger);
+    ChangeBatch changes = task.changes();
+    slot.hasChange = changes != null && changes.size() > 0;
+    slot.journalPosition = ledger.journalPosition();
+  }
+
   private void apply(Slot slot) {
     if (isLevelling(slot)) {
-      applier.apply(slot, !journal.isBroken(), false);
+      applier.apply(slot, mayChange(), false);
     } else if (stopped) {
       slot.refuse(ErrorCode.NOT_VOTING, 0);
     } else {

@@ -68,6 +68,9 @@ public final class Slot {
    */
   public long journalPosition;
 
+  /** The number of the replicated entry that commits this slot, or 0; set by the commit port. */
+  public long entryNumber;
+
   /** The offset of the order or receipt in {@link #message}; set by the verify stage. */
   public int orderOffset;
 
@@ -132,5 +135,6 @@ public final class Slot {
     detail = 0;
     hasChange = false;
     journalPosition = 0;
+    entryNumber = 0;
   }
 }

@@ -1,5 +1,6 @@
 package io.meshpay.pipeline.response;
 
+import io.meshpay.pipeline.commit.CommitPort;
 import io.meshpay.pipeline.metrics.PipelineCounters;
 import io.meshpay.pipeline.metrics.PipelineTimings;
 import io.meshpay.pipeline.metrics.PipelineTimings.Step;
@@ -12,8 +13,9 @@ import io.meshpay.state.journal.write.JournalFailedException;
 import java.util.function.Consumer;
 
 /**
- * The group commit stage. It makes all changes of a batch durable with one fsync of the journal.
- * Only then does it batch-sign the responses and send them, with one flush per link.
+ * The group commit stage. It waits until the {@link CommitPort} has committed a batch, which takes
+ * one fsync of the journal. Only then does it batch-sign the responses and send them, with one
+ * flush per link.
  *
  * <p>During the fsync, the previous stage applies further requests, which form the next batch. A
  * slower disk therefore gives larger batches. Running both stages on one thread would save a
@@ -21,21 +23,25 @@ import java.util.function.Consumer;
  */
 public final class CommitStage implements BatchHandler {
   private final Journal journal;
+  private final CommitPort port;
   private final ResponseBatch replies;
   private final Consumer<JournalFailedException> onJournalBroken;
   private final RecentRecipients paid;
   private final PipelineCounters counters;
   private final PipelineTimings timings;
+  private volatile Runnable onDurable = () -> {};
   private boolean isBroken;
 
   public CommitStage(
       Journal journal,
+      CommitPort port,
       ResponseBatch replies,
       Consumer<JournalFailedException> onJournalBroken,
       RecentRecipients paid,
       PipelineCounters counters,
       PipelineTimings timings) {
     this.journal = journal;
+    this.port = port;
     this.replies = replies;
     this.onJournalBroken = onJournalBroken;
     this.paid = paid;
@@ -43,12 +49,17 @@ public final class CommitStage implements BatchHandler {
     this.timings = timings;
   }
 
+  /**
+   * Sets the listener that runs on the commit thread whenever the durable position has advanced.
+   */
+  public void onDurable(Runnable listener) {
+    onDurable = listener;
+  }
+
   @Override
   public void handle(Slot[] batch, int size) {
     long startedNanos = timings.now();
-    if (!isBroken) {
-      force(startedNanos);
-    }
+    commit(batch, size, startedNanos);
     if (isBroken) {
       refuseNonDurable(batch, size);
     }
@@ -65,16 +76,19 @@ public final class CommitStage implements BatchHandler {
     }
   }
 
-  private void force(long startedNanos) {
+  private void commit(Slot[] batch, int size, long startedNanos) {
     long durablePosition = journal.durablePosition();
     try {
-      journal.force();
+      port.awaitCommitted(batch, size);
       if (journal.durablePosition() != durablePosition) {
         timings.step(Step.JOURNAL, startedNanos, timings.now());
+        onDurable.run();
       }
     } catch (JournalFailedException failure) {
-      isBroken = true;
-      onJournalBroken.accept(failure);
+      if (!isBroken) {
+        isBroken = true;
+        onJournalBroken.accept(failure);
+      }
     }
   }
 
@@ -109,7 +123,7 @@ public final class CommitStage implements BatchHandler {
   private void end(Slot slot, long startedNanos, long endedNanos) {
     PipelineTask task = slot.task;
     if (task != null) {
-      task.afterCommit().run();
+      (slot.isRefused() ? task.ifUncommitted() : task.afterCommit()).run();
     } else {
       timings.answered(slot, startedNanos, endedNanos);
     }

@@ -1,6 +1,7 @@
 package io.meshpay.pipeline.apply;
 
 import io.meshpay.pipeline.TempJournalDirectory;
+import io.meshpay.pipeline.commit.LocalCommit;
 import io.meshpay.pipeline.lanes.WorkSharingPool;
 import io.meshpay.pipeline.metrics.PipelineCounters;
 import io.meshpay.pipeline.metrics.PipelineTimings;
@@ -97,6 +98,7 @@ public class ParallelApplierBenchmark {
         new ApplyStage(
             ledger,
             journal,
+            new LocalCommit(journal),
             new RequestApplier(ledger, journal, new AccountView(tokens), new PipelineCounters()),
             new ParallelApplier(ledger, BATCH, called),
             new PipelineTimings(System::nanoTime, true));

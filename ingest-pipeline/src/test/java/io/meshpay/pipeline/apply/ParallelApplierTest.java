@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.pipeline.PipelineFixture;
 import io.meshpay.pipeline.TempJournalDirectory;
+import io.meshpay.pipeline.commit.LocalCommit;
 import io.meshpay.pipeline.lanes.WorkSharingPool;
 import io.meshpay.pipeline.metrics.PipelineCounters;
 import io.meshpay.pipeline.metrics.PipelineTimings;
@@ -72,6 +73,7 @@ final class ParallelApplierTest {
           new ApplyStage(
               ledger,
               journal,
+              new LocalCommit(journal),
               new RequestApplier(ledger, journal, new AccountView(TOKENS), counters),
               new ParallelApplier(ledger, BATCH_MAX, pool),
               new PipelineTimings(System::nanoTime, true));

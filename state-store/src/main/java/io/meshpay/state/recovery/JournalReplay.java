@@ -1,12 +1,8 @@
 package io.meshpay.state.recovery;
 
-import io.meshpay.protocol.order.OrderDigest;
 import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.sbe.OrderKind;
-import io.meshpay.protocol.sbe.SettlementDecoder;
 import io.meshpay.protocol.sbe.TransferOrderDecoder;
-import io.meshpay.protocol.sbe.WithdrawalOrderDecoder;
-import io.meshpay.protocol.value.Digest;
 import io.meshpay.state.journal.format.ChangeKind;
 import io.meshpay.state.journal.read.JournalReader;
 import io.meshpay.state.journal.read.JournalRecord;
@@ -34,6 +30,7 @@ final class JournalReplay {
   private static final int RECORDS_PER_PROGRESS = 1 << 14;
 
   private final Ledger ledger;
+  private final ChangeRestorer restorer;
   private final LongConsumer progress;
   private final List<Change> changes = new ArrayList<>();
   private int size;
@@ -44,6 +41,7 @@ final class JournalReplay {
   JournalReplay(Ledger ledger, LongConsumer progress) {
     this.ledger = ledger;
     this.progress = progress;
+    restorer = new ChangeRestorer(ledger);
   }
 
   /**
@@ -91,7 +89,7 @@ final class JournalReplay {
 
   private void apply(Change change) throws ReplayException {
     try {
-      change.apply(ledger);
+      change.apply(restorer);
     } catch (IllegalStateException e) {
       throw new ReplayException(
           ("record %d, in segment %d at byte %d, is inconsistent with the preceding" + " state: %s")
@@ -134,44 +132,8 @@ final class JournalReplay {
       }
     }
 
-    void apply(Ledger ledger) {
-      boolean isTransfer = orderKind == OrderKind.TRANSFER;
-      switch (kind) {
-        case VOTE -> {
-          if (isTransfer) {
-            ledger.restoreVote(transfer);
-          } else if (orderKind == OrderKind.THAW) {
-            ledger.thaws().restoreVote(ThawOrder.read(bytes, 0));
-          } else {
-            ledger.withdrawals().restoreVote(withdrawal());
-          }
-        }
-        case EXECUTION -> {
-          if (isTransfer) {
-            ledger.restoreExecution(transfer);
-          } else if (orderKind == OrderKind.THAW) {
-            ledger.thaws().restoreExecution(ThawOrder.read(bytes, 0));
-          } else {
-            UnsafeBuffer digest = new UnsafeBuffer(new byte[Digest.BYTES]);
-            new OrderDigest().compute(orderKind, bytes, 0, digest, 0);
-            ledger.withdrawals().restoreExecution(withdrawal(), digest);
-          }
-        }
-        case SETTLEMENT ->
-            ledger
-                .withdrawals()
-                .restoreSettlement(
-                    new SettlementDecoder()
-                        .wrap(
-                            bytes,
-                            0,
-                            SettlementDecoder.BLOCK_LENGTH,
-                            SettlementDecoder.SCHEMA_VERSION));
-      }
-    }
-
-    private WithdrawalOrderDecoder withdrawal() {
-      return new WithdrawalOrderDecoder().wrap(bytes, 0);
+    void apply(ChangeRestorer restorer) {
+      restorer.restore(kind, orderKind, bytes, 0);
     }
   }
 }

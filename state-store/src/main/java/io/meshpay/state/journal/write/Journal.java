@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * journal permanently; see {@link JournalFailedException}. An interrupt counts as a disk error,
  * because it closes the file.
  */
-public final class Journal implements Closeable {
+public final class Journal implements ChangeSink, Closeable {
   /** The fsync interval of {@link JournalSync#INTERVAL}, in nanoseconds. */
   public static final long INTERVAL_NANOS = 100_000_000L;
 
@@ -152,6 +152,7 @@ public final class Journal implements Closeable {
    *
    * @param knownDigest holds the order's {@link OrderDigest} at offset 0; not verified
    */
+  @Override
   public long appendVote(
       OrderKind kind, DirectBuffer order, int orderOffset, DirectBuffer knownDigest) {
     if (!VoteLayout.isOrder(kind, order, orderOffset)) {
@@ -192,6 +193,7 @@ public final class Journal implements Closeable {
    * @param knownDigest holds the {@link OrderDigest} of the certificate's order at offset 0; not
    *     verified
    */
+  @Override
   public long appendExecution(
       DirectBuffer certificate, int certificateOffset, int length, DirectBuffer knownDigest) {
     OrderKind kind = requireCertificate(certificate, certificateOffset, length);
@@ -241,6 +243,7 @@ public final class Journal implements Closeable {
    * @return the settlement's position
    * @throws JournalFailedException on a current or earlier disk error
    */
+  @Override
   public long appendSettlement(DirectBuffer receipt, int receiptOffset, DirectBuffer knownDigest) {
     requireNotFailed();
     try {
@@ -335,6 +338,7 @@ public final class Journal implements Closeable {
   }
 
   /** Returns the position of the last appended change, or 0 if there is none. */
+  @Override
   public long position() {
     return position;
   }

@@ -1,0 +1,30 @@
+package io.meshpay.pipeline.commit;
+
+import io.meshpay.pipeline.request.Slot;
+import io.meshpay.state.journal.write.JournalFailedException;
+
+/**
+ * The port between a pipeline and its journal. On a single machine, a change is committed when the
+ * journal is fsynced ({@link LocalCommit}). In a cluster, a majority of the replicas must have it
+ * first. The port owns the journal, and runs the journal callbacks of tasks in their place among
+ * the changes.
+ */
+public interface CommitPort {
+  /** Returns the current role. Thread-safe. */
+  Role role();
+
+  /**
+   * Starts committing the changes of an applied batch, without waiting. Called by the journal
+   * stage.
+   */
+  void submit(Slot[] batch, int size);
+
+  /**
+   * Waits until submitted slots are committed and durable in the local journal, and refuses those
+   * that cannot be. Called by the commit stage, whose batches need not match those of the journal
+   * stage.
+   *
+   * @throws JournalFailedException if the local disk has failed, now or earlier
+   */
+  void awaitCommitted(Slot[] batch, int size);
+}

@@ -1,0 +1,21 @@
+package io.meshpay.state.journal.write;
+
+import io.meshpay.protocol.sbe.OrderKind;
+import org.agrona.DirectBuffer;
+
+/**
+ * A sequence of ledger changes: the {@link Journal}, or a batch that will be replicated first. Each
+ * method returns the position of the change, and takes the change's digest at offset 0 without
+ * verifying it.
+ */
+public interface ChangeSink {
+  long appendVote(OrderKind kind, DirectBuffer order, int orderOffset, DirectBuffer knownDigest);
+
+  long appendExecution(
+      DirectBuffer certificate, int certificateOffset, int length, DirectBuffer knownDigest);
+
+  long appendSettlement(DirectBuffer receipt, int receiptOffset, DirectBuffer knownDigest);
+
+  /** Returns the position of the last change. */
+  long position();
+}

@@ -1,0 +1,224 @@
+package io.meshpay.state.replication;
+
+import io.meshpay.protocol.order.Order;
+import io.meshpay.protocol.sbe.OrderKind;
+import io.meshpay.protocol.value.Digest;
+import io.meshpay.state.journal.format.CertificateLayout;
+import io.meshpay.state.journal.format.ChangeKind;
+import io.meshpay.state.journal.format.JournalFormat;
+import io.meshpay.state.journal.write.ChangeSink;
+import io.meshpay.state.recovery.ChangeRestorer;
+import io.meshpay.state.rules.Ledger;
+import java.nio.ByteOrder;
+import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
+import org.agrona.MutableDirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Consecutive ledger changes, encoded for replication. Replicas receive decisions rather than
+ * requests, because replicas that differ in version or capacity could decide differently. Not
+ * thread-safe.
+ *
+ * <pre>
+ * batch:   i64 position before the first change, i32 number of changes, the changes
+ * change:  u8 kind, u8 order kind, i32 payload length, digest (32), payload
+ * </pre>
+ *
+ * <p>The payload is an order, a certificate or the block of a settlement. Integers are
+ * little-endian. The bytes come from an authenticated replica, so only their structure is checked.
+ */
+public final class ChangeBatch implements ChangeSink {
+  private static final ByteOrder ORDER = ByteOrder.LITTLE_ENDIAN;
+  private static final int COUNT = Long.BYTES;
+  private static final int HEADER_BYTES = COUNT + Integer.BYTES;
+  private static final int ORDER_KIND = 1;
+  private static final int LENGTH = 2;
+  private static final int DIGEST = LENGTH + Integer.BYTES;
+  private static final int PAYLOAD = DIGEST + Digest.BYTES;
+  private static final ChangeKind[] KINDS = ChangeKind.values();
+
+  private final MutableDirectBuffer buffer;
+  private int bytes;
+
+  /** Creates an empty batch whose first change will follow {@code position}. */
+  public ChangeBatch(long position) {
+    buffer = new ExpandableArrayBuffer();
+    reset(position);
+  }
+
+  private ChangeBatch(UnsafeBuffer encoded) {
+    buffer = encoded;
+    bytes = encoded.capacity();
+  }
+
+  /**
+   * Wraps the batch that extends from {@code offset} to the end of the array, without copying it.
+   *
+   * @throws IllegalArgumentException if the bytes are not a batch
+   */
+  public static ChangeBatch wrap(byte[] encoded, int offset) {
+    ChangeBatch batch = new ChangeBatch(new UnsafeBuffer(encoded, offset, encoded.length - offset));
+    if (!batch.isWellFormed()) {
+      throw new IllegalArgumentException("malformed batch of changes");
+    }
+    return batch;
+  }
+
+  private boolean isWellFormed() {
+    if (bytes < HEADER_BYTES || size() < 0 || previousPosition() < 0) {
+      return false;
+    }
+    int change = HEADER_BYTES;
+    for (int i = 0; i < size(); i++) {
+      int left = bytes - change - PAYLOAD;
+      if (left < 0
+          || length(change) < 0
+          || length(change) > left
+          || Byte.toUnsignedInt(buffer.getByte(change)) >= KINDS.length) {
+        return false;
+      }
+      change = next(change);
+    }
+    return change == bytes;
+  }
+
+  /** Empties the batch. Its next change will follow {@code position}. */
+  public void reset(long position) {
+    buffer.putLong(0, position, ORDER);
+    buffer.putInt(COUNT, 0, ORDER);
+    bytes = HEADER_BYTES;
+  }
+
+  /** Returns the position before the first change. */
+  public long previousPosition() {
+    return buffer.getLong(0, ORDER);
+  }
+
+  @Override
+  public long position() {
+    return previousPosition() + size();
+  }
+
+  /** Returns the number of changes. */
+  public int size() {
+    return buffer.getInt(COUNT, ORDER);
+  }
+
+  /** Returns the length of the encoding. */
+  public int bytes() {
+    return bytes;
+  }
+
+  /** Returns the encoding, preceded by {@code headerBytes} bytes for the caller to fill. */
+  public byte[] encode(int headerBytes) {
+    byte[] encoded = new byte[headerBytes + bytes];
+    buffer.getBytes(0, encoded, headerBytes, bytes);
+    return encoded;
+  }
+
+  @Override
+  public long appendVote(
+      OrderKind kind, DirectBuffer order, int orderOffset, DirectBuffer knownDigest) {
+    return add(ChangeKind.VOTE, kind, order, orderOffset, Order.bytes(kind), knownDigest);
+  }
+
+  @Override
+  public long appendExecution(
+      DirectBuffer certificate, int certificateOffset, int length, DirectBuffer knownDigest) {
+    OrderKind kind = CertificateLayout.orderKind(certificate, certificateOffset, length);
+    return add(ChangeKind.EXECUTION, kind, certificate, certificateOffset, length, knownDigest);
+  }
+
+  @Override
+  public long appendSettlement(DirectBuffer receipt, int receiptOffset, DirectBuffer knownDigest) {
+    return add(
+        ChangeKind.SETTLEMENT,
+        OrderKind.NONE,
+        receipt,
+        receiptOffset,
+        JournalFormat.SETTLEMENT_BYTES,
+        knownDigest);
+  }
+
+  private long add(
+      ChangeKind kind,
+      OrderKind orderKind,
+      DirectBuffer payload,
+      int offset,
+      int length,
+      DirectBuffer digest) {
+    buffer.putByte(bytes, (byte) kind.ordinal());
+    buffer.putByte(bytes + ORDER_KIND, (byte) orderKind.value());
+    buffer.putInt(bytes + LENGTH, length, ORDER);
+    buffer.putBytes(bytes + DIGEST, digest, 0, Digest.BYTES);
+    buffer.putBytes(bytes + PAYLOAD, payload, offset, length);
+    bytes += PAYLOAD + length;
+    buffer.putInt(COUNT, size() + 1, ORDER);
+    return position();
+  }
+
+  /**
+   * Appends the changes that the sink does not have yet.
+   *
+   * @throws IllegalStateException if the sink ends before this batch begins
+   */
+  public void appendTo(ChangeSink sink) {
+    UnsafeBuffer digest = new UnsafeBuffer();
+    for (int change = firstAfter(sink.position()); change < bytes; change = next(change)) {
+      digest.wrap(buffer, change + DIGEST, Digest.BYTES);
+      int payload = change + PAYLOAD;
+      var _ =
+          switch (kind(change)) {
+            case VOTE -> sink.appendVote(orderKind(change), buffer, payload, digest);
+            case EXECUTION -> sink.appendExecution(buffer, payload, length(change), digest);
+            case SETTLEMENT -> sink.appendSettlement(buffer, payload, digest);
+          };
+    }
+  }
+
+  /**
+   * Replays the changes that the ledger does not have yet.
+   *
+   * @throws IllegalStateException if the changes do not continue the ledger's state
+   */
+  public void replay(Ledger ledger) {
+    ChangeRestorer restorer = new ChangeRestorer(ledger);
+    for (int change = firstAfter(ledger.journalPosition()); change < bytes; change = next(change)) {
+      ChangeKind kind = kind(change);
+      OrderKind orderKind = orderKind(change);
+      int inPayload = kind == ChangeKind.EXECUTION ? CertificateLayout.orderOffset(orderKind) : 0;
+      restorer.restore(kind, orderKind, buffer, change + PAYLOAD + inPayload);
+    }
+  }
+
+  /** Returns the offset of the first change after a position. */
+  private int firstAfter(long position) {
+    if (position < previousPosition()) {
+      throw new IllegalStateException(
+          "the changes follow position %d, but the replica is at %d"
+              .formatted(previousPosition(), position));
+    }
+    int change = HEADER_BYTES;
+    for (long skipped = previousPosition(); skipped < position && change < bytes; skipped++) {
+      change = next(change);
+    }
+    return change;
+  }
+
+  private ChangeKind kind(int change) {
+    return KINDS[buffer.getByte(change)];
+  }
+
+  private OrderKind orderKind(int change) {
+    return OrderKind.get(buffer.getByte(change + ORDER_KIND));
+  }
+
+  private int length(int change) {
+    return buffer.getInt(change + LENGTH, ORDER);
+  }
+
+  private int next(int change) {
+    return change + PAYLOAD + length(change);
+  }
+}
