@@ -51,6 +51,8 @@ final class ArchitectureTest {
           .definedBy("io.meshpay.gateway..")
           .layer("web")
           .definedBy("io.meshpay.web..")
+          .layer("cluster")
+          .definedBy("io.meshpay.cluster..")
           .layer("simulator")
           .definedBy("io.meshpay.simulator..")
           .layer("load-generator")
@@ -75,6 +77,9 @@ final class ArchitectureTest {
           .mayOnlyAccessLayers("protocol", "mesh-io", "node", "client")
           .whereLayer("web")
           .mayOnlyAccessLayers("protocol", "mesh-io", "node", "client")
+          .whereLayer("cluster")
+          .mayOnlyAccessLayers(
+              "protocol", "state-store", "ingest-pipeline", "mesh-io", "node", "authority")
           .whereLayer("simulator")
           .mayOnlyAccessLayers(
               "protocol",
@@ -83,6 +88,7 @@ final class ArchitectureTest {
               "mesh-io",
               "node",
               "authority",
+              "cluster",
               "client",
               "gateway")
           .whereLayer("load-generator")
@@ -96,6 +102,7 @@ final class ArchitectureTest {
               "client",
               "gateway",
               "web",
+              "cluster",
               "simulator",
               "load-generator");
 
@@ -125,6 +132,7 @@ final class ArchitectureTest {
               "io.meshpay.pipeline.admission..",
               "io.meshpay.pipeline.signature..",
               "io.meshpay.pipeline.apply..",
+              "io.meshpay.pipeline.commit..",
               "io.meshpay.pipeline.response..")
           .and(not(resideInAnyPackage(PROTOCOL_IO_PACKAGES)))
           .or(
@@ -201,6 +209,7 @@ final class ArchitectureTest {
               resideInAnyPackage(
                   "io.meshpay.pipeline..",
                   "io.meshpay.state..",
+                  "io.meshpay.cluster.log..",
                   "io.meshpay.client.session..",
                   "io.meshpay.client.wallet..",
                   "io.meshpay.simulator.."))
@@ -246,6 +255,15 @@ final class ArchitectureTest {
               "java\\.(security\\.SecureRandom|util\\.concurrent\\.ThreadLocalRandom)");
 
   @ArchTest
+  static final ArchRule ratisStaysBehindTheReplicatedLog =
+      noClasses()
+          .that()
+          .resideOutsideOfPackage("io.meshpay.cluster.ratis..")
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage("org.apache.ratis..");
+
+  @ArchTest
   static final ArchRule chronicleMapStaysInTheStateStore =
       noClasses()
           .that()
@@ -280,19 +298,23 @@ final class ArchitectureTest {
       noClasses()
           .that()
           .resideOutsideOfPackages(
-              "io.meshpay.authority..", "io.meshpay.simulator..", "io.meshpay.cli.committee")
+              "io.meshpay.authority..",
+              "io.meshpay.cluster..",
+              "io.meshpay.simulator..",
+              "io.meshpay.cli.committee")
           .should()
           .dependOnClassesThat(COORDINATOR_API);
 
   /**
    * Some classes are public only for neighbouring packages; other modules may use only those
-   * listed. The simulator may also use the peer-to-peer logic.
+   * listed. The cluster and the simulator assemble authorities of their own from these parts.
    */
   @ArchTest
   static final ArchRule otherModulesUseOnlyAuthorityCommandsAndSettings =
       noClasses()
           .that()
-          .resideOutsideOfPackages("io.meshpay.authority..", "io.meshpay.simulator..")
+          .resideOutsideOfPackages(
+              "io.meshpay.authority..", "io.meshpay.cluster..", "io.meshpay.simulator..")
           .should()
           .dependOnClassesThat(
               resideInAPackage("io.meshpay.authority..")
