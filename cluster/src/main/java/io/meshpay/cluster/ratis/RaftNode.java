@@ -1,0 +1,258 @@
+package io.meshpay.cluster.ratis;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.meshpay.cluster.ratis.ReplicaStatus.PeerStatus;
+import io.meshpay.cluster.tls.ClusterTls;
+import io.meshpay.protocol.file.DurableFiles;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.conf.Parameters;
+import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.grpc.GrpcConfigKeys;
+import org.apache.ratis.grpc.GrpcTlsConfig;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.GroupManagementRequest;
+import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.RaftGroup;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.util.ExitUtils;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One machine's Raft server for one epoch. It hosts a {@link RaftReplica} for each of its shards.
+ */
+public final class RaftNode implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(RaftNode.class);
+
+  private static final long MAINTENANCE_MILLIS = 2_000;
+
+  /** How long a follower may be silent before the leader opens new connections to it. */
+  private static final long RECONNECT_MILLIS = 5_000;
+
+  private final Path directory;
+  private final RaftPeerId self;
+  private final String groupPrefix;
+  private final RaftServer server;
+  private final Map<Integer, RaftReplica> replicas = new ConcurrentHashMap<>();
+  private final Map<RaftGroupId, ListenerAdapter> adapters = new ConcurrentHashMap<>();
+  private final ScheduledExecutorService maintenance =
+      Executors.newScheduledThreadPool(
+          2, Thread.ofPlatform().daemon().name("raft-maintenance-", 0).factory());
+
+  private RaftNode(
+      Path directory, String peerId, RaftProperties properties, ClusterTls tls, String groupPrefix)
+      throws IOException {
+    this.directory = directory;
+    this.groupPrefix = groupPrefix;
+    self = RaftPeerId.valueOf(peerId);
+    Parameters parameters = new Parameters();
+    GrpcConfigKeys.TLS.setConf(
+        parameters,
+        GrpcTlsConfig.newBuilder()
+            .setKeyManager(tls.keyManager())
+            .setTrustManager(tls.trustManager())
+            .setMutualTls(true)
+            .setProtocols(ClusterTls.PROTOCOL)
+            .build());
+    PeerRequestGuard guard =
+        new PeerRequestGuard(self, group -> DurableFiles.forceFolder(storageOf(group)));
+    GrpcConfigKeys.Server.setServicesCustomizer(
+        parameters, (builder, _) -> builder.intercept(guard));
+    // RaftServerProxy.initGroups would start every group that it finds on disk at once, and without
+    // its founders. So the server is built on a directory that does not exist. Each group reads the
+    // setting again when it is added (StorageImplUtils.initRaftStorage).
+    RaftServerConfigKeys.setStorageDir(properties, List.of(directory.resolve("none").toFile()));
+    server =
+        RaftServer.newBuilder()
+            .setServerId(self)
+            .setProperties(properties)
+            .setParameters(parameters)
+            .setStateMachineRegistry(adapters::get)
+            .build();
+    RaftServerConfigKeys.setStorageDir(properties, List.of(directory.toFile()));
+  }
+
+  /**
+   * Starts a server without any group.
+   *
+   * @param directory the epoch's Raft storage, which is created if necessary
+   * @param peerId this machine's id in all groups of the epoch
+   * @param electionTimeoutMillis the least silence after which a follower starts an election
+   */
+  public static RaftNode start(
+      Path directory,
+      String peerId,
+      InetSocketAddress bind,
+      ClusterTls tls,
+      UUID clusterId,
+      long epoch,
+      long electionTimeoutMillis)
+      throws IOException {
+    RaftProperties properties = RatisProperties.of(bind, electionTimeoutMillis);
+    return start(
+        directory,
+        peerId,
+        properties,
+        tls,
+        clusterId + "/" + epoch,
+        LogRetention.DEFAULT,
+        MAINTENANCE_MILLIS);
+  }
+
+  @SuppressWarnings("FutureReturnValueIgnored") // The tasks handle their failures.
+  static RaftNode start(
+      Path directory,
+      String peerId,
+      RaftProperties properties,
+      ClusterTls tls,
+      String groupPrefix,
+      LogRetention retention,
+      long maintenanceMillis)
+      throws IOException {
+    // Otherwise GrpcServicesImpl.startImpl calls System.exit if it cannot bind the port.
+    ExitUtils.disableSystemExit();
+    DurableFiles.createFolders(directory);
+    RaftNode node = new RaftNode(directory, peerId, properties, tls, groupPrefix);
+    try {
+      node.server.start();
+    } catch (IOException | ExitUtils.ExitException e) {
+      node.close();
+      throw new IOException(
+          "cannot listen for Raft on %s:%d (%s); check this machine's raft address in the cluster file"
+              .formatted(
+                  GrpcConfigKeys.Server.host(properties),
+                  GrpcConfigKeys.Server.port(properties),
+                  rootCause(e).getMessage()),
+          e);
+    }
+    node.maintenance.scheduleWithFixedDelay(
+        () -> node.replicas.values().forEach(replica -> replica.maintain(retention)),
+        maintenanceMillis,
+        maintenanceMillis,
+        TimeUnit.MILLISECONDS);
+    node.maintenance.scheduleWithFixedDelay(
+        node::reconnectSilentFollowers, RECONNECT_MILLIS, RECONNECT_MILLIS, TimeUnit.MILLISECONDS);
+    return node;
+  }
+
+  /**
+   * Returns this machine's replica of a shard, which is stopped at first.
+   *
+   * @param founders the group's members at the start of the epoch, even if some were replaced
+   *     since. If this machine is not one of them, it waits for {@link RaftReplica#replacePeer}.
+   */
+  public RaftReplica replica(int shard, List<Peer> founders) {
+    UUID group = UUID.nameUUIDFromBytes((groupPrefix + "/" + shard).getBytes(UTF_8));
+    return replicas.computeIfAbsent(
+        shard, _ -> new RaftReplica(this, shard, RaftGroupId.valueOf(group), founders));
+  }
+
+  /** Returns this machine's id in the groups. */
+  public String peerId() {
+    return self.toString();
+  }
+
+  /** Returns the directory with a group's log segments, term and vote (RaftStorageDirectory). */
+  Path storageOf(RaftGroupId group) {
+    return directory.resolve(group.getUuid().toString()).resolve("current");
+  }
+
+  RaftServer.Division addGroup(RaftGroup group, ListenerAdapter adapter) throws IOException {
+    adapters.put(group.getGroupId(), adapter);
+    // Without the format flag, StorageImplUtils recovers the storage, or creates it if there is
+    // none.
+    manage(GroupManagementRequest.newAdd(ClientId.randomId(), self, 0, group, false));
+    Path storage = storageOf(group.getGroupId());
+    DurableFiles.forceFolder(storage);
+    DurableFiles.forceFolderOf(storage);
+    DurableFiles.forceFolder(directory);
+    return server.getDivision(group.getGroupId());
+  }
+
+  void removeGroup(RaftGroupId group) throws IOException {
+    adapters.remove(group);
+    if (isHosted(group)) {
+      manage(GroupManagementRequest.newRemove(ClientId.randomId(), self, 0, group, false, false));
+    }
+  }
+
+  private boolean isHosted(RaftGroupId group) {
+    for (RaftGroupId hosted : server.getGroupIds()) {
+      if (hosted.equals(group)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private void manage(GroupManagementRequest request) throws IOException {
+    try {
+      RaftClientReply reply = server.groupManagement(request);
+      if (!reply.isSuccess()) {
+        throw reply.getException();
+      }
+    } catch (IOException | RuntimeException e) {
+      throw new IOException(rootCause(e).getMessage(), e);
+    }
+  }
+
+  /**
+   * GrpcServerProtocolClient sets no keepalive. After a long partition, TCP's exponential backoff
+   * would keep the old connections silent for up to two more minutes.
+   */
+  private void reconnectSilentFollowers() {
+    try {
+      Map<String, Long> silence = new HashMap<>();
+      for (RaftReplica replica : replicas.values()) {
+        ReplicaStatus status = replica.status();
+        if (status.role() == ReplicaStatus.Role.LEADER) {
+          for (PeerStatus peer : status.peers()) {
+            silence.merge(peer.id(), peer.silentMillis(), Math::min);
+          }
+        }
+      }
+      silence.forEach(
+          (id, millis) -> {
+            if (millis >= RECONNECT_MILLIS) {
+              server
+                  .getServerRpc()
+                  .handleException(RaftPeerId.valueOf(id), new IOException("silent"), true);
+            }
+          });
+    } catch (RuntimeException e) {
+      LOG.debug("Cannot reconnect to a silent follower", e);
+    }
+  }
+
+  private static Throwable rootCause(Throwable failure) {
+    return failure.getCause() == null ? failure : rootCause(failure.getCause());
+  }
+
+  /** Stops all replicas and the server, and waits until the port and the files are free. */
+  @Override
+  public void close() throws IOException {
+    maintenance.shutdown();
+    try {
+      // RaftServerProxy.close does not wait for its groups to close.
+      for (RaftReplica replica : replicas.values()) {
+        replica.stop();
+      }
+    } finally {
+      server.close();
+    }
+  }
+}

@@ -1,0 +1,265 @@
+package io.meshpay.cluster.ratis;
+
+import io.meshpay.cluster.log.Checkpoint;
+import io.meshpay.cluster.log.ReplicatedLog;
+import io.meshpay.cluster.ratis.ReplicaStatus.PeerStatus;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.RaftGroup;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.protocol.SetConfigurationRequest;
+import org.apache.ratis.protocol.TransferLeadershipRequest;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.util.JavaUtils;
+import org.apache.ratis.util.function.CheckedFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * This machine's replica of one shard's Raft group. It can be stopped and started again, for
+ * example to replace the shard's data by a copy. Thread-safe; only {@link #start} and {@link #stop}
+ * block.
+ */
+public final class RaftReplica implements ReplicatedLog {
+  private static final long TRANSFER_MILLIS_MAX = 5_000;
+
+  private record Run(
+      RaftServer.Division division, ListenerAdapter adapter, ProposalQueue proposals) {}
+
+  private final RaftNode node;
+  private final int shard;
+  private final RaftGroupId groupId;
+  private final List<Peer> founders;
+  private final AtomicLong retainedUntilNanos = new AtomicLong(System.nanoTime());
+  private volatile @Nullable Run run;
+  private volatile long logBytes;
+
+  RaftReplica(RaftNode node, int shard, RaftGroupId groupId, List<Peer> founders) {
+    this.node = node;
+    this.shard = shard;
+    this.groupId = groupId;
+    this.founders = List.copyOf(founders);
+  }
+
+  /**
+   * Opens the Raft log and takes part in the group. The listener gets the entries after the
+   * checkpoint, possibly before this method returns.
+   *
+   * @param stored the checkpoint of the shard's data on this machine
+   * @throws IOException if the log is missing or damaged, or does not continue the checkpoint
+   */
+  public synchronized void start(Checkpoint stored, Listener listener, ReplicaOwner owner)
+      throws IOException {
+    if (run != null) {
+      throw new IllegalStateException("the replica of shard " + shard + " is already running");
+    }
+    boolean founder = founders.stream().anyMatch(peer -> peer.id().equals(node.peerId()));
+    if (founder && stored.index() >= 0 && !Files.exists(node.storageOf(groupId))) {
+      throw new IOException(
+          "the Raft log of shard %d is missing from %s, and without it this machine could contradict its earlier votes; run 'meshpay cluster replace' for this machine"
+              .formatted(shard, node.storageOf(groupId).getParent()));
+    }
+    // A configuration in the log takes precedence (ServerState.initialize). A peer that is in none
+    // neither votes nor stands until a leader adds it (RaftServerImpl.start).
+    RaftGroup group =
+        RaftGroup.valueOf(
+            groupId, founder ? founders.stream().map(RaftReplica::toRatis).toList() : List.of());
+    ListenerAdapter adapter =
+        new ListenerAdapter(EntryId.termIndex(stored.index()), listener, owner);
+    try {
+      RaftServer.Division division = node.addGroup(group, adapter);
+      run = new Run(division, adapter, new ProposalQueue(division, shard));
+    } catch (IOException e) {
+      adapter.abandon();
+      node.removeGroup(groupId);
+      throw new IOException(
+          "cannot start the replica of shard " + shard + ": " + e.getMessage(), e);
+    }
+    adapter.onStarted();
+  }
+
+  /** Leaves the group until the next start, and keeps the log. Afterwards, nothing is delivered. */
+  public synchronized void stop() throws IOException {
+    Run stopping = run;
+    if (stopping != null) {
+      run = null;
+      stopping.adapter().stop();
+      stopping.proposals().close();
+      node.removeGroup(groupId);
+    }
+  }
+
+  /** The caller must not change the array afterwards, because it is not copied. */
+  @Override
+  public void propose(byte[] entry, Runnable onFailure) {
+    if (entry.length > ENTRY_BYTES_MAX) {
+      throw new IllegalArgumentException(
+          "an entry of " + entry.length + " bytes exceeds the limit of " + ENTRY_BYTES_MAX);
+    }
+    Run current = run;
+    if (current == null) {
+      onFailure.run();
+    } else {
+      current.proposals().propose(entry, onFailure);
+    }
+  }
+
+  /** Returns the peer id of the leader as far as this replica knows. It is cheap to call. */
+  public Optional<String> leader() {
+    Run current = run;
+    RaftPeerId leader = current == null ? null : current.division().getInfo().getLeaderId();
+    return leader == null ? Optional.empty() : Optional.of(leader.toString());
+  }
+
+  /** Returns this replica's view of the group. */
+  public ReplicaStatus status() {
+    Run current = run;
+    return current == null
+        ? ReplicaStatus.STOPPED
+        : GroupInspector.status(current.division(), logBytes);
+  }
+
+  /**
+   * Makes another peer the leader. It fails if this replica is not the leader, or the peer does not
+   * catch up and win in time. Proposals fail meanwhile (RaftServerImpl.checkLeaderState).
+   */
+  public CompletableFuture<Void> transferLeadership(String peerId) {
+    return administer(
+        "hand shard " + shard + " over to " + peerId,
+        division ->
+            division
+                .getRaftServer()
+                .transferLeadershipAsync(
+                    new TransferLeadershipRequest(
+                        ClientId.randomId(),
+                        division.getId(),
+                        groupId,
+                        0,
+                        RaftPeerId.valueOf(peerId),
+                        TRANSFER_MILLIS_MAX)));
+  }
+
+  /**
+   * Replaces a member of the group by a peer that is already running. Call it on the leader;
+   * repeating it changes nothing. The new peer catches up before it counts
+   * (LeaderStateImpl.checkStaging), and the change needs a majority of both the old and the new
+   * members (joint consensus).
+   */
+  public CompletableFuture<Void> replacePeer(String oldId, Peer replacement) {
+    return administer(
+        "replace " + oldId + " by " + replacement.id() + " in shard " + shard,
+        division -> {
+          List<RaftPeer> current = List.copyOf(division.getRaftConf().getCurrentPeers());
+          List<RaftPeer> next = new ArrayList<>(current);
+          boolean hasOld = next.removeIf(peer -> peer.getId().toString().equals(oldId));
+          boolean hasNew =
+              next.stream().anyMatch(peer -> peer.getId().toString().equals(replacement.id()));
+          if (hasOld == hasNew || oldId.equals(replacement.id())) {
+            throw new IllegalArgumentException(
+                "exactly one of the two must be a member, and the members are "
+                    + current.stream().map(RaftPeer::getId).toList());
+          }
+          if (hasOld) {
+            next.add(toRatis(replacement));
+          }
+          SetConfigurationRequest.Arguments change =
+              SetConfigurationRequest.Arguments.newBuilder()
+                  .setMode(SetConfigurationRequest.Mode.COMPARE_AND_SET)
+                  .setServersInCurrentConf(current)
+                  .setServersInNewConf(next)
+                  .build();
+          return division
+              .getRaftServer()
+              .setConfigurationAsync(
+                  new SetConfigurationRequest(
+                      ClientId.randomId(), division.getId(), groupId, 0, change));
+        });
+  }
+
+  /** Suspends purging, so that a replica that is copying this one can continue from the log. */
+  public void retainLog(long millis) {
+    long untilNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
+    retainedUntilNanos.updateAndGet(old -> untilNanos - old > 0 ? untilNanos : old);
+  }
+
+  /** Stores a checkpoint, purges the log, and notices a group that Ratis has closed. */
+  synchronized void maintain(LogRetention retention) {
+    Run current = run;
+    if (current == null || current.adapter().isStopped()) {
+      return;
+    }
+    try {
+      if (!current.division().getInfo().isAlive()) {
+        // StateMachineUpdater.run and SegmentedRaftLogWorker.run close it without a notification.
+        throw new IOException(
+            "Ratis stopped the replica of shard " + shard + " after an error; see the log above");
+      }
+      purge(current.division(), current.adapter().saveCheckpoint(), retention);
+    } catch (IOException | RuntimeException e) {
+      current.adapter().fail(e);
+    }
+  }
+
+  @SuppressWarnings("FutureReturnValueIgnored") // RaftLogBase.purge logs a failure.
+  private void purge(RaftServer.Division division, long checkpointIndex, LogRetention retention)
+      throws IOException {
+    division.getRaftLog().updateSnapshotIndex(checkpointIndex);
+    List<LogRetention.Segment> closed = LogRetention.closedSegments(node.storageOf(groupId));
+    logBytes = closed.stream().mapToLong(LogRetention.Segment::bytes).sum();
+    ReplicaStatus status = status();
+    long lagEntries = status.peers().stream().mapToLong(PeerStatus::lagEntries).max().orElse(0);
+    long index = retention.purgeIndex(closed, checkpointIndex, status.commitIndex() - lagEntries);
+    if (index >= 0 && System.nanoTime() - retainedUntilNanos.get() >= 0) {
+      division.getRaftLog().purge(index);
+    }
+  }
+
+  /**
+   * Runs a request off the caller's thread, because RaftServerProxy blocks while it submits one.
+   */
+  private CompletableFuture<Void> administer(
+      String action,
+      CheckedFunction<RaftServer.Division, CompletableFuture<RaftClientReply>, IOException>
+          request) {
+    Run current = run;
+    if (current == null) {
+      return CompletableFuture.failedFuture(
+          new IOException("cannot " + action + ": the replica is not running"));
+    }
+    return CompletableFuture.completedFuture(current.division())
+        .thenComposeAsync(
+            division ->
+                JavaUtils.callAsUnchecked(() -> request.apply(division), CompletionException::new),
+            Thread.ofPlatform().daemon().name("raft-admin")::start)
+        .handle((reply, thrown) -> outcome(action, thrown == null ? reply.getException() : thrown))
+        .thenCompose(Function.identity());
+  }
+
+  private static CompletableFuture<Void> outcome(String action, @Nullable Throwable failure) {
+    if (failure == null) {
+      return CompletableFuture.completedFuture(null);
+    }
+    Throwable cause = JavaUtils.unwrapCompletionException(failure);
+    return CompletableFuture.failedFuture(
+        new IOException("cannot " + action + ": " + cause.getMessage(), cause));
+  }
+
+  /**
+   * All peers have the same priority. Otherwise LeaderStateImpl.checkPeersForYieldingLeader would
+   * move the leadership without draining the pipeline first.
+   */
+  private static RaftPeer toRatis(Peer peer) {
+    return RaftPeer.newBuilder().setId(peer.id()).setAddress(peer.address()).build();
+  }
+}
