@@ -6,6 +6,7 @@ import io.meshpay.authority.config.AuthorityFiles;
 import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.authority.data.LedgerStats;
 import io.meshpay.authority.data.OpenedStorage;
+import io.meshpay.authority.data.TextFileWriter;
 import io.meshpay.authority.epoch.EpochStore;
 import io.meshpay.authority.epoch.Membership;
 import io.meshpay.authority.epoch.StandbyReceiver;
@@ -17,6 +18,7 @@ import io.meshpay.authority.maintenance.JournalScrubber;
 import io.meshpay.authority.maintenance.LedgerStatsCache;
 import io.meshpay.authority.maintenance.SegmentRetention;
 import io.meshpay.authority.maintenance.SnapshotScheduler;
+import io.meshpay.authority.peer.LedgerQueries;
 import io.meshpay.authority.peer.LocalPipeline;
 import io.meshpay.authority.probe.EndpointMonitor;
 import io.meshpay.authority.state.AuthorityState;
@@ -39,10 +41,8 @@ import io.meshpay.node.run.VertxSettings;
 import io.meshpay.pipeline.Pipeline;
 import io.meshpay.pipeline.admission.MessageHandler;
 import io.meshpay.pipeline.request.AuxiliaryService;
-import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.message.MessageLimits;
-import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.transport.FrameReceiver;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -185,6 +185,7 @@ final class AuthorityAssembly implements Assembly {
     shutdownSteps.add("history", history::close);
     history.start();
     VotingGuard votingGuard = new VotingGuard(config.name(), storage, pipeline, serviceState);
+    security.expireKeysOn(network);
     PeerComponent peers =
         new PeerComponent(
             config,
@@ -198,8 +199,9 @@ final class AuthorityAssembly implements Assembly {
                     messageBytesMax,
                     files.index(),
                     thread,
-                    lost -> votingGuard.revoke(describe(lost))),
+                    lost -> votingGuard.revoke(LedgerQueries.describeLostVote(lost))),
             storage.directory().folder(),
+            TextFileWriter.LOCAL,
             network,
             security,
             votingGuard::revoke);
@@ -306,12 +308,6 @@ final class AuthorityAssembly implements Assembly {
         membership.directories(context.config()),
         context.config().journal().segments().archive(),
         storage.isReadOnly());
-  }
-
-  private static String describe(Order lost) {
-    return ("its data is an older copy: peers hold its vote for payment %d of %s, which is"
-            + " missing from its journal")
-        .formatted(lost.sequenceNumber(), Address.format(lost.payer()));
   }
 
   private void log(MeshVertx mesh, AuthorityInfo facts, AuthorityFiles files, LedgerStats opened) {

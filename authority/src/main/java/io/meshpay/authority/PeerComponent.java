@@ -4,7 +4,8 @@ import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.authority.config.AuthorityFiles;
 import io.meshpay.authority.data.CatchUpCheckpointFile;
 import io.meshpay.authority.data.EquivocationFile;
-import io.meshpay.authority.peer.LocalPipeline;
+import io.meshpay.authority.data.TextFileWriter;
+import io.meshpay.authority.peer.LocalLedger;
 import io.meshpay.authority.peer.PeerInbox;
 import io.meshpay.authority.peer.PeerMessageHandler;
 import io.meshpay.authority.peer.chain.ChainRelay;
@@ -50,7 +51,7 @@ import java.util.function.LongSupplier;
  * Runs the peer protocols (anti-entropy, equivocation detection and chain relay) on one event loop,
  * and connects them to the network, timers and disk.
  */
-final class PeerComponent {
+public final class PeerComponent {
   private static final long CHECKPOINT_MILLIS = TimeUnit.MINUTES.toMillis(1);
 
   /** Each delivery takes about 0.1 ms, and clients share this event loop. */
@@ -67,7 +68,7 @@ final class PeerComponent {
   private final PeerLinks links;
   private final MeshDiscovery discovery;
   private final PeerInbox inbox;
-  private final LocalPipeline localPipeline;
+  private final LocalLedger ledger;
   private final AntiEntropy antiEntropy;
   private final EquivocationDetector equivocations;
   private final ChainRelay chains;
@@ -79,24 +80,27 @@ final class PeerComponent {
   private final AtomicLong gossipDropped = new AtomicLong();
   private final CountDownLatch isInformed = new CountDownLatch(1);
   private long wakeAtMicros = Long.MAX_VALUE;
+  private long checkpointTimer;
   private boolean isStarted;
   private boolean isClosed;
 
   /**
    * @param clockMicros the wall clock, in microseconds since the Unix epoch
    * @param nanoClock a monotonic clock, in nanoseconds
-   * @param localPipeline creates the pipeline adapter, given the executor for its callbacks
-   * @param directory the data directory
+   * @param ledger creates the access to the ledger, given the executor for its callbacks
+   * @param directory holds the catch-up positions and equivocation proofs
+   * @param writer replaces the files in that directory
    * @param onOutdated called on the event loop with the evidence that the local data is an older
    *     copy
    */
-  PeerComponent(
+  public PeerComponent(
       AuthorityConfig config,
       AuthorityFiles files,
       LongSupplier clockMicros,
       LongSupplier nanoClock,
-      Function<Consumer<Runnable>, LocalPipeline> localPipeline,
+      Function<Consumer<Runnable>, LocalLedger> ledger,
       Path directory,
+      TextFileWriter writer,
       MeshNetwork network,
       MeshSecurity security,
       Consumer<String> onOutdated) {
@@ -104,13 +108,12 @@ final class PeerComponent {
     this.files = files;
     this.clockMicros = clockMicros;
     this.nanoClock = nanoClock;
-    positions = new CatchUpCheckpointFile(directory);
+    positions = new CatchUpCheckpointFile(directory, writer);
     this.onOutdated = onOutdated;
     context = network.loops().getFirst();
     equivocationRecorder =
-        new EquivocationRecorder(config.name(), new EquivocationFile(directory), context);
+        new EquivocationRecorder(config.name(), new EquivocationFile(directory, writer), context);
     SignatureVerifier verifier = SignatureVerifiers.best();
-    security.expireKeysOn(network);
     discovery = MeshDiscovery.of(security, config.mesh().networkInterface());
     links =
         new PeerLinks(
@@ -122,7 +125,7 @@ final class PeerComponent {
             context,
             new LinkEvents());
     inbox = new PeerInbox(files.committee().members().size(), this::nowMicros, new Deliveries());
-    this.localPipeline = localPipeline.apply(this::execute);
+    this.ledger = ledger.apply(this::execute);
     PeerSettings settings =
         PeerSettings.of(
             TimeUnit.MILLISECONDS.toMicros(config.mesh().heartbeatMillis()),
@@ -134,7 +137,7 @@ final class PeerComponent {
             files.index(),
             files.key(),
             verifier,
-            this.localPipeline,
+            this.ledger,
             settings,
             environment);
     equivocations =
@@ -142,24 +145,23 @@ final class PeerComponent {
             files.committee(),
             files.index(),
             verifier,
-            this.localPipeline,
+            this.ledger,
             settings.heartbeatMicros(),
             antiEntropy::isAlive,
             environment);
     chains =
-        new ChainRelay(
-            files.committee(), files.index(), this.localPipeline, antiEntropy, environment);
+        new ChainRelay(files.committee(), files.index(), this.ledger, antiEntropy, environment);
   }
 
   /** Returns the handler for payments that are relayed from one authority to the next. */
-  MessageHandler chainMessages() {
+  public MessageHandler chainMessages() {
     return new ChainRequestHandler(
         (request, answer) -> execute(() -> chains.onRequest(request, answer)),
-        localPipeline::onResponseThread);
+        ledger::onResponseThread);
   }
 
   /** Returns the handler for heartbeats and gossip that arrive on this authority's port. */
-  MessageHandler messages() {
+  public MessageHandler messages() {
     return new PeerMessageHandler(
         files.committee().epoch(),
         (link, beat) -> {
@@ -177,7 +179,7 @@ final class PeerComponent {
   }
 
   /** Returns the queue of peer messages, which also identifies the members' links. Thread-safe. */
-  PeerInbox inbox() {
+  public PeerInbox inbox() {
     return inbox;
   }
 
@@ -203,7 +205,7 @@ final class PeerComponent {
   }
 
   /** Uses the endpoints of a reloaded committee file. */
-  void moveTo(Committee reloaded) {
+  public void moveTo(Committee reloaded) {
     execute(() -> links.moveTo(reloaded));
   }
 
@@ -213,17 +215,17 @@ final class PeerComponent {
   }
 
   /** Returns the latest view of the peers. Thread-safe. */
-  CommitteeView view() {
+  public CommitteeView view() {
     return view;
   }
 
   /** Returns whether a peer has claimed, unverifiably, to be in a later epoch. Thread-safe. */
-  boolean hasHeardOfLaterEpoch() {
+  public boolean hasHeardOfLaterEpoch() {
     return hasHeardOfLaterEpoch;
   }
 
   /** Returns the known equivocations. Thread-safe. */
-  EquivocationView equivocators() {
+  public EquivocationView equivocators() {
     return equivocators;
   }
 
@@ -232,7 +234,7 @@ final class PeerComponent {
    *
    * @param port the port on which this authority listens
    */
-  void start(int port) {
+  public void start(int port) {
     Map<PublicKey, Long> known = positions.read();
     List<Heartbeat> furthest = positions.readHeartbeats();
     List<Equivocation> proofs = equivocationRecorder.read();
@@ -249,7 +251,8 @@ final class PeerComponent {
           furthest.forEach(antiEntropy::resume);
           equivocations.resume(proofs);
           equivocationRecorder.resume(equivocations.known());
-          context.owner().setPeriodic(CHECKPOINT_MILLIS, _ -> execute(this::saveCheckpoints));
+          checkpointTimer =
+              context.owner().setPeriodic(CHECKPOINT_MILLIS, _ -> execute(this::saveCheckpoints));
           links.open();
           discovery.start(
               new AnnouncementSigner(
@@ -268,6 +271,11 @@ final class PeerComponent {
     isInformed.await();
   }
 
+  /** Returns whether {@link #awaitPeerEvidence} would return at once. Thread-safe. */
+  public boolean hasPeerEvidence() {
+    return isInformed.getCount() == 0;
+  }
+
   private void execute(Runnable task) {
     context.runOnContext(_ -> run(task));
   }
@@ -279,7 +287,7 @@ final class PeerComponent {
     }
     task.run();
     view = antiEntropy.view();
-    localPipeline.setWithdrawing(isStarted && view.contact().allowsWithdrawals());
+    ledger.setWithdrawing(isStarted && view.contact().allowsWithdrawals());
     equivocations.dropped(gossipDropped.getAndSet(0));
     equivocators = equivocations.view();
     if (isStarted) {
@@ -343,7 +351,7 @@ final class PeerComponent {
     return TimeUnit.NANOSECONDS.toMicros(nanoClock.getAsLong());
   }
 
-  Future<Void> close() {
+  public Future<Void> close() {
     return Future.future(done -> context.runOnContext(_ -> stop(done)));
   }
 
@@ -353,6 +361,7 @@ final class PeerComponent {
     isInformed.countDown(); // No more evidence will arrive.
     List<Future<Void>> closing = new ArrayList<>();
     if (isStarted) {
+      var _ = context.owner().cancelTimer(checkpointTimer);
       closing.add(saveCheckpoints());
       closing.add(equivocationRecorder.finish(equivocations.known()));
     }

@@ -1,6 +1,5 @@
 package io.meshpay.authority.data;
 
-import io.meshpay.protocol.file.DurableFiles;
 import io.meshpay.protocol.file.FailureText;
 import io.meshpay.protocol.layout.MalformedMessageException;
 import io.meshpay.protocol.message.Heartbeat;
@@ -38,8 +37,14 @@ public final class CatchUpCheckpointFile {
   private static final Pattern HEARTBEAT = Pattern.compile("heartbeat ((?:[0-9a-f]{2}){1,256})");
 
   private final Path file;
+  private final TextFileWriter writer;
 
   public CatchUpCheckpointFile(Path folder) {
+    this(folder, TextFileWriter.LOCAL);
+  }
+
+  public CatchUpCheckpointFile(Path folder, TextFileWriter writer) {
+    this.writer = writer;
     file = folder.resolve(FILE);
   }
 
@@ -101,7 +106,7 @@ public final class CatchUpCheckpointFile {
     positions.forEach(
         (key, position) -> lines.append(key.toHex()).append(' ').append(position).append('\n'));
     try {
-      DurableFiles.replace(file, lines.toString());
+      writer.replace(file, lines.toString());
     } catch (IOException e) {
       LOG.info("cannot write {}: {}", file, FailureText.describe(e));
     }

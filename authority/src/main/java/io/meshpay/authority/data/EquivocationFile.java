@@ -1,7 +1,6 @@
 package io.meshpay.authority.data;
 
 import io.meshpay.authority.peer.equivocation.Equivocation;
-import io.meshpay.protocol.file.DurableFiles;
 import io.meshpay.protocol.file.FailureText;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.sbe.OrderKind;
@@ -29,8 +28,14 @@ public final class EquivocationFile {
   private static final Pattern LINE = Pattern.compile("([0-9]{1,18}) ([0-9a-f]+) ([0-9a-f]+)");
 
   private final Path file;
+  private final TextFileWriter writer;
 
   public EquivocationFile(Path folder) {
+    this(folder, TextFileWriter.LOCAL);
+  }
+
+  public EquivocationFile(Path folder, TextFileWriter writer) {
+    this.writer = writer;
     file = folder.resolve(FILE);
   }
 
@@ -94,7 +99,7 @@ public final class EquivocationFile {
           .append('\n');
     }
     try {
-      DurableFiles.replace(file, lines.toString());
+      writer.replace(file, lines.toString());
     } catch (IOException e) {
       LOG.info("cannot write {}: {}", file, FailureText.describe(e));
     }

@@ -92,7 +92,7 @@ public final class ExecutionPager implements Closeable {
    * Returns the entry for a record, or null for a vote. A withdrawal is listed twice: when executed
    * and when settled.
    */
-  private static @Nullable Execution execution(JournalRecord record) {
+  public static @Nullable Execution execution(JournalRecord record) {
     return switch (record.kind()) {
       case VOTE -> null;
       case EXECUTION -> {

@@ -2,6 +2,7 @@ package io.meshpay.authority.history;
 
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.Signer;
+import io.meshpay.protocol.treehead.ShardTreeHead;
 import io.meshpay.protocol.treehead.SignedTreeHead;
 import io.meshpay.protocol.treehead.TreeHead;
 import java.util.concurrent.CompletableFuture;
@@ -24,6 +25,8 @@ public final class TreeHeadSigner {
   private final Supplier<CompletableFuture<TreeHead>> journal;
   private final Signer signer;
   private final Committee committee;
+  private final int shard;
+  private final int shards;
   private final LongSupplier nanoClock;
   private @Nullable CompletableFuture<?> refresh;
   private long refreshedNanos;
@@ -38,6 +41,19 @@ public final class TreeHeadSigner {
       Signer signer,
       Committee committee,
       LongSupplier nanoClock) {
+    this(journal, signer, committee, 0, 1, nanoClock);
+  }
+
+  /** Creates the signer for one shard of a cluster. */
+  public TreeHeadSigner(
+      Supplier<CompletableFuture<TreeHead>> journal,
+      Signer signer,
+      Committee committee,
+      int shard,
+      int shards,
+      LongSupplier nanoClock) {
+    this.shard = shard;
+    this.shards = shards;
     this.journal = journal;
     this.signer = signer;
     this.committee = committee;
@@ -78,10 +94,16 @@ public final class TreeHeadSigner {
     TreeHead head = newestHead;
     SignedTreeHead signed = last;
     if (head != null && (signed == null || head.treeSize() > signed.head().treeSize())) {
-      signed = SignedTreeHead.sign(signer, committee, after(signed, head));
+      signed = ShardTreeHead.sign(signer, committee, shard, shards, after(signed, head)).signed();
       last = signed;
     }
     return signed;
+  }
+
+  /** Returns the {@link #latest} head with its shard, without which it cannot be verified. */
+  public @Nullable ShardTreeHead latestWithShard() {
+    SignedTreeHead signed = latest();
+    return signed == null ? null : new ShardTreeHead(shard, shards, signed);
   }
 
   /**

@@ -1,9 +1,7 @@
 package io.meshpay.authority.peer;
 
-import io.meshpay.authority.peer.chain.ChainRelay;
 import io.meshpay.authority.peer.equivocation.Equivocation;
-import io.meshpay.authority.peer.equivocation.LocalVotes;
-import io.meshpay.authority.peer.sync.LocalState;
+import io.meshpay.load.target.AccountProgress;
 import io.meshpay.pipeline.Pipeline;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.layout.MalformedMessageException;
@@ -15,17 +13,11 @@ import io.meshpay.protocol.message.MessageCodec;
 import io.meshpay.protocol.message.Settlement;
 import io.meshpay.protocol.message.TransferRequest;
 import io.meshpay.protocol.order.Order;
-import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.transport.FrameReceiver;
 import io.meshpay.protocol.transport.Link;
-import io.meshpay.protocol.value.Digest;
 import io.meshpay.protocol.value.PublicKey;
-import io.meshpay.state.rules.AccountView;
-import io.meshpay.state.rules.EquivocationLog;
-import io.meshpay.state.rules.Ledger;
 import io.meshpay.state.rules.TokenSet;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -43,9 +35,9 @@ import org.jspecify.annotations.Nullable;
  * has no record of. In that case the local data is an older copy, and the authority could vote
  * twice.
  */
-public final class LocalPipeline implements LocalState, LocalVotes, ChainRelay.LocalAuthority {
+public final class LocalPipeline implements LocalLedger {
   private final Pipeline pipeline;
-  private final AccountView view;
+  private final LedgerQueries queries;
   private final int messageBytesMax;
   private final int self;
   private final Consumer<Runnable> thread;
@@ -56,12 +48,6 @@ public final class LocalPipeline implements LocalState, LocalVotes, ChainRelay.L
   private final Map<Long, PendingRequest> inFlight = new HashMap<>();
   private @Nullable StateSummary lastCommitted;
   private long requestIds;
-
-  /** The partition of the accounts to scan next. */
-  private int nextPartition;
-
-  /** The number of the ledger's equivocation proofs already reported. */
-  private long conflictsSeen;
 
   /**
    * A request in flight in the pipeline.
@@ -96,7 +82,7 @@ public final class LocalPipeline implements LocalState, LocalVotes, ChainRelay.L
     this.self = self;
     this.thread = thread;
     this.onLostVote = onLostVote;
-    view = new AccountView(tokens);
+    queries = new LedgerQueries(tokens);
     receiver = pipeline.receiver(Map.of());
     catchUp = pipeline.catchUpReceiver();
   }
@@ -106,7 +92,7 @@ public final class LocalPipeline implements LocalState, LocalVotes, ChainRelay.L
     // If the pipeline is full, the next heartbeat retries.
     var _ =
         pipeline.read(
-            LocalPipeline::standing,
+            LedgerQueries::summary,
             standing -> {
               StateSummary durable = durable(standing);
               if (durable != null) {
@@ -128,22 +114,12 @@ public final class LocalPipeline implements LocalState, LocalVotes, ChainRelay.L
     return lastCommitted;
   }
 
-  private static StateSummary standing(Ledger ledger) {
-    UnsafeBuffer digest = new UnsafeBuffer(new byte[Digest.BYTES]);
-    ledger.copyStateDigest(digest, 0);
-    return new StateSummary(ledger.journalPosition(), Digest.read(digest, 0));
-  }
-
   @Override
   public void progress(List<PublicKey> accounts, Consumer<List<AccountProgress>> use) {
     var _ =
         pipeline.read(
-            ledger -> accounts.stream().map(account -> progress(ledger, account)).toList(),
+            ledger -> accounts.stream().map(account -> queries.progress(ledger, account)).toList(),
             found -> thread.accept(() -> use.accept(found)));
-  }
-
-  private AccountProgress progress(Ledger ledger, PublicKey account) {
-    return new AccountProgress(nextNumber(ledger, account), view.openWithdrawal());
   }
 
   @Override
@@ -151,13 +127,7 @@ public final class LocalPipeline implements LocalState, LocalVotes, ChainRelay.L
       List<ExecutionsResponse.Execution> listed, Consumer<List<ExecutionsResponse.Execution>> use) {
     var _ =
         pipeline.read(
-            ledger ->
-                listed.stream()
-                    .filter(
-                        each ->
-                            ledger.withdrawals().receipt(each.account(), each.sequenceNumber())
-                                != null)
-                    .toList(),
+            ledger -> listed.stream().filter(each -> LedgerQueries.isEnded(ledger, each)).toList(),
             ended -> thread.accept(() -> use.accept(ended)));
   }
 
@@ -165,39 +135,17 @@ public final class LocalPipeline implements LocalState, LocalVotes, ChainRelay.L
   public void nextSequenceNumbers(List<PublicKey> accounts, Consumer<List<Long>> use) {
     var _ =
         pipeline.read(
-            ledger -> accounts.stream().map(account -> reachedNumber(ledger, account)).toList(),
+            ledger ->
+                accounts.stream().map(account -> queries.reachedNumber(ledger, account)).toList(),
             numbers -> thread.accept(() -> use.accept(numbers)));
-  }
-
-  private long reachedNumber(Ledger ledger, PublicKey account) {
-    long next = nextNumber(ledger, account);
-    return view.isKnown() ? next : -1;
-  }
-
-  /** Runs on the ledger thread, to which the view is confined. */
-  private long nextNumber(Ledger ledger, PublicKey account) {
-    boolean isKnown = ledger.readAccount(new UnsafeBuffer(account.toBytes()), 0, view);
-    return isKnown ? view.nextSequenceNumber() : 0;
   }
 
   @Override
   public void scan(Consumer<Scan> use) {
     // Pending orders cannot complete at a stopped authority, so querying the peers is pointless.
     if (!isStopped()) {
-      var _ = pipeline.read(this::look, seen -> thread.accept(() -> use.accept(seen)));
+      var _ = pipeline.read(queries::scan, seen -> thread.accept(() -> use.accept(seen)));
     }
-  }
-
-  /** Runs on the ledger thread, to which the scan position is confined. */
-  private Scan look(Ledger ledger) {
-    List<Order> pending = new ArrayList<>();
-    nextPartition = ledger.forEachPending(nextPartition, pending::add);
-    List<Equivocation.Pair> conflicts = new ArrayList<>();
-    EquivocationLog equivocationLog = ledger.equivocations();
-    equivocationLog.forEachAfter(
-        conflictsSeen, (known, order) -> conflicts.add(Equivocation.Pair.of(known, order)));
-    conflictsSeen = equivocationLog.recorded();
-    return new Scan(pending, conflicts);
   }
 
   @Override
@@ -242,7 +190,7 @@ public final class LocalPipeline implements LocalState, LocalVotes, ChainRelay.L
     // The read precedes the execution, because both pass through the pipeline in order.
     CompletableFuture<Boolean> isVoteLost =
         hasOwnVote
-            ? pipeline.read(ledger -> isVoteMissing(ledger, order))
+            ? pipeline.read(ledger -> queries.isVoteMissing(ledger, order))
             : CompletableFuture.completedFuture(false);
     submit(
         target,
@@ -267,28 +215,14 @@ public final class LocalPipeline implements LocalState, LocalVotes, ChainRelay.L
     target.onFrame(responses, new UnsafeBuffer(bytes), 0, bytes.length);
   }
 
-  /** Runs a task on the thread that sends responses, unless the pipeline is full. */
+  @Override
   public void onResponseThread(Runnable task) {
     var _ = pipeline.read(_ -> task, Runnable::run);
   }
 
-  /** Enables or disables voting for withdrawals; see {@code ContactState.allowsWithdrawals}. */
+  @Override
   public void setWithdrawing(boolean isWithdrawing) {
     pipeline.setWithdrawing(isWithdrawing);
-  }
-
-  /** Returns whether the order is the account's next one, but the ledger has no vote for it. */
-  private boolean isVoteMissing(Ledger ledger, Order order) {
-    long next = nextNumber(ledger, order.payer());
-    if (order instanceof ThawOrder thaw) {
-      boolean isExecutable = next == thaw.thawedSequenceNumber() || next == thaw.sequenceNumber();
-      return isExecutable && !thaw.equals(ledger.thaws().voted(thaw.payer()));
-    }
-    if (next != order.sequenceNumber()) {
-      return false; // An executed order is no evidence either way.
-    }
-    DirectBuffer voted = new UnsafeBuffer(view.pendingOrder(), 0, view.pendingOrderBytes());
-    return !voted.equals(new UnsafeBuffer(order.toBytes()));
   }
 
   private void onResponse(Message.Response response) {

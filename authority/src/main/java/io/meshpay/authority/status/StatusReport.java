@@ -8,7 +8,7 @@ import io.meshpay.authority.peer.sync.CommitteeView;
 import io.meshpay.authority.peer.sync.ContactState;
 import io.meshpay.authority.state.ServiceState;
 import io.meshpay.protocol.address.Address;
-import io.meshpay.protocol.treehead.SignedTreeHead;
+import io.meshpay.protocol.treehead.ShardTreeHead;
 import io.meshpay.protocol.treehead.TreeHeadJson;
 import io.meshpay.protocol.value.PublicKey;
 import io.vertx.core.json.JsonArray;
@@ -29,7 +29,7 @@ public record StatusReport(
     AuthorityInfo info,
     ServiceState.Current now,
     LedgerStats ledger,
-    @Nullable SignedTreeHead treeHead,
+    @Nullable ShardTreeHead treeHead,
     RuntimeStats runtimeStats,
     SegmentStats segments,
     Warnings warnings,
@@ -85,7 +85,7 @@ public record StatusReport(
       putLedger(body);
     }
     if (treeHead != null) {
-      body.put(TreeHeadJson.STATUS_FIELD, new JsonObject(TreeHeadJson.write(treeHead)));
+      body.put(TreeHeadJson.STATUS_FIELD, new JsonObject(TreeHeadJson.writeWithShard(treeHead)));
     }
     if (info.index() >= 0) {
       body.put("authorityIndex", info.index());

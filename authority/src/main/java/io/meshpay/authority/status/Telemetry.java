@@ -218,7 +218,7 @@ public final class Telemetry implements AutoCloseable {
             info,
             serviceState.now(),
             reading,
-            now == null ? null : now.treeHeads().latest(),
+            now == null ? null : now.treeHeads().latestWithShard(),
             new StatusReport.RuntimeStats(
                 endpoint,
                 connections,

@@ -91,8 +91,17 @@ public final class StrictJson {
    */
   public static void readPart(
       String text, String name, Function<StrictJson, Map<String, Runnable>> fieldsOf) {
+    readPart(text, name, fieldsOf, _ -> Map.of());
+  }
+
+  /** As {@link #readPart(String, String, Function)}, with optional fields. */
+  public static void readPart(
+      String text,
+      String name,
+      Function<StrictJson, Map<String, Runnable>> fieldsOf,
+      Function<StrictJson, Map<String, Runnable>> optionalOf) {
     if (!hasField(text, name)) {
-      read(new StringReader(text), fieldsOf);
+      read(new StringReader(text), fieldsOf, optionalOf);
       return;
     }
     try (JsonParser parser = parser(text)) {
@@ -102,7 +111,7 @@ public final class StrictJson {
         boolean isWanted = name.equals(parser.currentName());
         parser.nextToken();
         if (isWanted) {
-          json.object(fieldsOf.apply(json));
+          json.object(fieldsOf.apply(json), optionalOf.apply(json));
         } else {
           parser.skipChildren();
         }

@@ -44,24 +44,32 @@ public record SignedTreeHead(
    * @param signer must have the key of a committee member
    */
   public static SignedTreeHead sign(Signer signer, Committee committee, TreeHead head) {
+    return sign(signer, committee, head, head.toBytes());
+  }
+
+  static SignedTreeHead sign(Signer signer, Committee committee, TreeHead head, byte[] body) {
     AuthorityMember member = committee.member(committee.indexOf(signer.publicKey()));
     if (member == null) {
       throw new IllegalArgumentException(
           signer.publicKey() + " is not the key of a committee member");
     }
-    byte[] message = committee.signingContext().message(Domain.JOURNAL_TREE_HEAD, head.toBytes());
+    byte[] message = committee.signingContext().message(Domain.JOURNAL_TREE_HEAD, body);
     return new SignedTreeHead(
         member.name(), committee.epoch(), committee.id(), head, signer.sign(message));
   }
 
   /** Verifies that an authority of this committee signed this head. */
   public Standing check(Committee committee, SignatureVerifier verifier) {
+    return check(committee, verifier, head.toBytes());
+  }
+
+  Standing check(Committee committee, SignatureVerifier verifier, byte[] body) {
     if (epoch != committee.epoch() || !committeeId.equals(committee.id())) {
       return Standing.OTHER_COMMITTEE;
     }
     for (AuthorityMember member : committee.members()) {
       if (member.name().equals(authority)) {
-        boolean isSigned = isSignedBy(member, committee, verifier);
+        boolean isSigned = isSignedBy(member, committee, verifier, body);
         return isSigned ? Standing.GENUINE : Standing.BAD_SIGNATURE;
       }
     }
@@ -69,14 +77,14 @@ public record SignedTreeHead(
   }
 
   private boolean isSignedBy(
-      AuthorityMember member, Committee committee, SignatureVerifier verifier) {
+      AuthorityMember member, Committee committee, SignatureVerifier verifier, byte[] body) {
     SignatureBatch batch = new SignatureBatch(1);
     int entry =
         batch.add(
             member.key(),
             signature,
             committee.signingContext().prefix(Domain.JOURNAL_TREE_HEAD),
-            head.toBytes());
+            body);
     verifier.verify(batch);
     return batch.isValid(entry);
   }

@@ -16,7 +16,8 @@ import java.util.Map;
  * }</pre>
  *
  * <p>64-bit numbers are decimal strings. All fields are required. Unknown fields are skipped for
- * forward compatibility; see {@link StrictJson}.
+ * forward compatibility; see {@link StrictJson}. The head of one of several shards also has {@code
+ * "requires":["shards"],"shard":2,"shards":4}, so that a reader without shards refuses it.
  */
 public final class TreeHeadJson {
   /** The field of an authority's status that contains its latest tree head. */
@@ -24,6 +25,8 @@ public final class TreeHeadJson {
 
   /** A field that every status has, used to recognize one. */
   private static final String STATE_FIELD = "state";
+
+  private static final String SHARDS = "shards";
 
   private TreeHeadJson() {}
 
@@ -34,14 +37,39 @@ public final class TreeHeadJson {
    * @throws InvalidJsonException with the error and its location
    */
   public static SignedTreeHead parse(String text) {
+    requireHead(text);
+    Draft draft = new Draft();
+    StrictJson.readPart(text, STATUS_FIELD, draft::fields);
+    return draft.head();
+  }
+
+  /** As {@link #parse}, but also accepts the head of a shard. */
+  public static ShardTreeHead parseWithShard(String text) {
+    requireHead(text);
+    Draft draft = new Draft();
+    StrictJson.readPart(text, STATUS_FIELD, draft::fields, draft::shardFields);
+    try {
+      return new ShardTreeHead(draft.shard, draft.shards, draft.head());
+    } catch (IllegalArgumentException e) {
+      throw new InvalidJsonException(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private static void requireHead(String text) {
     if (StrictJson.hasField(text, STATE_FIELD) && !StrictJson.hasField(text, STATUS_FIELD)) {
       throw new InvalidJsonException(
           "this /status response has no tree head yet; fetch it again when the"
               + " authority is ready");
     }
-    Draft draft = new Draft();
-    StrictJson.readPart(text, STATUS_FIELD, draft::fields);
-    return draft.head();
+  }
+
+  /** Returns the JSON form that {@link #parseWithShard} reads. */
+  public static String writeWithShard(ShardTreeHead head) {
+    String whole = write(head.signed());
+    return head.shards() == 1
+        ? whole
+        : "{\n  \"requires\": [\"shards\"],\n  \"shard\": %d,\n  \"shards\": %d,%s"
+            .formatted(head.shard(), head.shards(), whole.substring(1));
   }
 
   /** Returns the JSON form that {@link #parse} reads. None of the strings needs escaping. */
@@ -79,6 +107,16 @@ public final class TreeHeadJson {
     private long timestampMicros;
     private Digest root = committeeId;
     private Signature signature = Signature.of(new byte[Signature.BYTES]);
+
+    private int shard;
+    private int shards = 1;
+
+    Map<String, Runnable> shardFields(StrictJson json) {
+      return Map.of(
+          "requires", () -> json.requires(SHARDS),
+          "shard", () -> shard = json.integer(),
+          "shards", () -> shards = json.integer());
+    }
 
     Map<String, Runnable> fields(StrictJson json) {
       return Map.of(

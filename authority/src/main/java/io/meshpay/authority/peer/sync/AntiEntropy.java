@@ -1,5 +1,6 @@
 package io.meshpay.authority.peer.sync;
 
+import io.meshpay.authority.peer.chain.CertificateGossip;
 import io.meshpay.authority.peer.chain.ChainRelay;
 import io.meshpay.authority.peer.sync.LocalState.StateSummary;
 import io.meshpay.protocol.committee.Committee;
@@ -349,7 +350,8 @@ public final class AntiEntropy implements ChainRelay.PeerStatus {
 
   /** Starts a catch-up session with the next peer that may be ahead, unless one is running. */
   private void scheduleCatchUp() {
-    if (local.isStopped()) {
+    // A session that fails for a local reason must not count against the peer.
+    if (local.isStopped() || !local.isAvailable()) {
       session = null;
       return;
     }

@@ -10,7 +10,7 @@ import io.meshpay.protocol.message.Heartbeat;
 import io.meshpay.protocol.value.Signature;
 
 /** Signs this authority's heartbeats and verifies those of its peers. Not thread-safe. */
-final class HeartbeatAuthenticator {
+public final class HeartbeatAuthenticator {
   private static final Signature UNSIGNED = Signature.of(new byte[Signature.BYTES]);
 
   private final Committee committee;
@@ -19,7 +19,8 @@ final class HeartbeatAuthenticator {
   private final SignatureVerifier verifier;
   private final SignatureBatch batch = new SignatureBatch(1);
 
-  HeartbeatAuthenticator(Committee committee, int self, Signer signer, SignatureVerifier verifier) {
+  public HeartbeatAuthenticator(
+      Committee committee, int self, Signer signer, SignatureVerifier verifier) {
     this.committee = committee;
     this.self = self;
     this.signer = signer;
@@ -47,7 +48,7 @@ final class HeartbeatAuthenticator {
   /**
    * Returns whether the heartbeat was signed in this epoch by the committee member that it names.
    */
-  boolean isAuthentic(Heartbeat beat) {
+  public boolean isAuthentic(Heartbeat beat) {
     AuthorityMember sender = committee.member(beat.authority());
     if (sender == null || beat.epoch() != committee.epoch()) {
       return false;

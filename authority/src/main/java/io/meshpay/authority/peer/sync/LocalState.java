@@ -31,6 +31,14 @@ public interface LocalState {
   }
 
   /**
+   * Returns whether the whole ledger can be reached. It cannot while a shard of a cluster has no
+   * leader.
+   */
+  default boolean isAvailable() {
+    return true;
+  }
+
+  /**
    * The progress of one account.
    *
    * @param nextSequenceNumber its next sequence number
