@@ -428,6 +428,20 @@
     <data name="proof" id="3" type="varDataEncoding"/>
   </sbe:message>
 
+  <!-- Authorities that run on several machines. -->
+
+  <sbe:message name="ShardMapRequest" id="47" description="SHARD_MAP_REQUEST: asks an authority which of its machines leads each shard.">
+    <field name="requestId" id="1" type="int64"/>
+  </sbe:message>
+
+  <sbe:message name="ShardMapResponse" id="48" description="SHARD_MAP_RESPONSE: the leader of each shard; an unsigned hint.">
+    <field name="requestId" id="1" type="int64"/>
+    <field name="epoch" id="2" type="int64"/>
+    <group name="shards" id="3" dimensionType="groupSizeEncoding">
+      <field name="leader" id="1" type="uint8"/>
+    </group>
+  </sbe:message>
+
   <!-- Errors. -->
 
   <sbe:message name="Error" id="16" description="ERROR: rejects a request; not signed, so never trust a single one.">

@@ -34,6 +34,7 @@ public final class TcpLink implements CloseableLink {
   private final MeshCounters counters;
   private final TcpOutbox outbox;
   private final ChannelPromise unobserved;
+  private final ResponderLock responders = new ResponderLock();
   private final Promise<Void> closed = Promise.promise();
 
   private final AtomicBoolean wakeQueued = new AtomicBoolean();
@@ -100,19 +101,38 @@ public final class TcpLink implements CloseableLink {
     boolean added =
         loop.inEventLoop()
             ? outbox.addOnLoop(buffer, offset, length)
-            : outbox.addOffLoop(buffer, offset, length);
+            : addOffLoop(buffer, offset, length);
     if (!added) {
       counters.droppedOut(1);
       closeAsSlow();
     }
   }
 
+  private boolean addOffLoop(DirectBuffer buffer, int offset, int length) {
+    boolean isHeld = responders.acquire();
+    try {
+      return outbox.addOffLoop(buffer, offset, length);
+    } finally {
+      responders.release(isHeld);
+    }
+  }
+
+  @Override
+  public void allowConcurrentResponses() {
+    responders.enable();
+  }
+
   @Override
   public void flush() {
     if (loop.inEventLoop()) {
       connection.flush();
-    } else {
+      return;
+    }
+    boolean isHeld = responders.acquire();
+    try {
       handOver();
+    } finally {
+      responders.release(isHeld);
     }
   }
 
@@ -137,8 +157,15 @@ public final class TcpLink implements CloseableLink {
     if (loop.inEventLoop()) {
       window.completedOnLoop(count);
       connection.completed();
-    } else if (window.completedOffLoop(count)) {
-      wake();
+      return;
+    }
+    boolean isHeld = responders.acquire();
+    try {
+      if (window.completedOffLoop(count)) {
+        wake();
+      }
+    } finally {
+      responders.release(isHeld);
     }
   }
 

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  * A link to one remote UDP address.
  *
  * <p>All links of a socket must be used by the same two threads, the socket's event loop and one
- * responding thread, because they share one queue between those threads.
+ * responding thread, because they share one queue between those threads. {@link
+ * #allowConcurrentResponses} lifts this restriction for the whole socket.
  */
 public final class UdpLink implements CloseableLink {
   /** The burst that any address may send while the socket has capacity. */
@@ -73,11 +74,12 @@ public final class UdpLink implements CloseableLink {
   @Override
   public void completed(int frames) {
     addressInFlight.addAndGet(-frames);
-    if (socket.completed(frames)) {
-      pending.completedOnLoop(frames);
-    } else {
-      pending.completedOffLoop(frames);
-    }
+    socket.completed(pending, frames);
+  }
+
+  @Override
+  public void allowConcurrentResponses() {
+    socket.allowConcurrentResponses();
   }
 
   /**

@@ -57,6 +57,7 @@ final class UdpSocket extends ChannelInboundHandlerAdapter {
   private final UdpPeerTable peers;
   private final MutableDirectBuffer frame = Buffers.of(new byte[0]);
   private final Queue<DatagramPacket> responses;
+  private final ResponderLock responders = new ResponderLock();
   private final AtomicBoolean wakeQueued = new AtomicBoolean();
   private final Runnable wake = this::onWake;
   private final Promise<Void> closed = Promise.promise();
@@ -201,10 +202,23 @@ final class UdpSocket extends ChannelInboundHandlerAdapter {
     DatagramPacket datagram = new DatagramPacket(content, link.remoteAddress());
     if (loop.inEventLoop()) {
       write(datagram);
-    } else if (!responses.offer(datagram)) {
+    } else if (!handOver(datagram)) {
       datagram.release();
       counters.droppedOut(1);
     }
+  }
+
+  private boolean handOver(DatagramPacket datagram) {
+    boolean isHeld = responders.acquire();
+    try {
+      return responses.offer(datagram);
+    } finally {
+      responders.release(isHeld);
+    }
+  }
+
+  void allowConcurrentResponses() {
+    responders.enable();
   }
 
   private void write(DatagramPacket datagram) {
@@ -233,15 +247,21 @@ final class UdpSocket extends ChannelInboundHandlerAdapter {
     }
   }
 
-  /** Counts completed frames, and returns whether the caller is the event loop. */
-  boolean completed(int frames) {
+  /** Counts completed frames in the socket's window and in that of their link. */
+  void completed(BackpressureWindow ofLink, int frames) {
     if (loop.inEventLoop()) {
       window.completedOnLoop(frames);
-      return true;
+      ofLink.completedOnLoop(frames);
+      return;
     }
-    // No wake-up is needed: while the window is full, datagrams are dropped rather than delayed.
-    window.completedOffLoop(frames);
-    return false;
+    boolean isHeld = responders.acquire();
+    try {
+      // No wake-up is needed: while the window is full, datagrams are dropped rather than delayed.
+      window.completedOffLoop(frames);
+      ofLink.completedOffLoop(frames);
+    } finally {
+      responders.release(isHeld);
+    }
   }
 
   private void wake() {

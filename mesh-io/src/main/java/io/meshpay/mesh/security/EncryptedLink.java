@@ -39,6 +39,11 @@ class EncryptedLink implements Link {
   }
 
   @Override
+  public void allowConcurrentResponses() {
+    link.allowConcurrentResponses();
+  }
+
+  @Override
   public void send(DirectBuffer buffer, int offset, int length) {
     SessionCipher current = session;
     byte[] envelope = current == null ? null : current.encrypt(buffer, offset, length);

@@ -31,6 +31,9 @@ public final class Committee {
   /** The maximum number of tokens. */
   public static final int TOKENS_MAX = 64;
 
+  /** The maximum number of machines that are listed for one authority. */
+  public static final int MACHINES_MAX = 255;
+
   private static final Pattern NAME = Pattern.compile("[a-z0-9-]{1,32}");
 
   private final long epoch;
@@ -40,6 +43,7 @@ public final class Committee {
   private final List<Token> tokens;
   private final Map<Integer, Token> tokensById = new HashMap<>();
   private final Map<String, Token> tokensBySymbol = new HashMap<>();
+  private final Map<String, List<Endpoint>> machinesByName;
   private final Lineage lineage;
   private final Committee genesis;
   private final long totalPower;
@@ -60,7 +64,7 @@ public final class Committee {
       List<AuthorityMember> members,
       List<GatewayMember> gateways,
       List<Token> tokens) {
-    this(epoch, genesisDigest, members, gateways, tokens, Lineage.GENESIS);
+    this(epoch, genesisDigest, members, gateways, tokens, Map.of(), Lineage.GENESIS);
   }
 
   private Committee(
@@ -69,7 +73,9 @@ public final class Committee {
       List<AuthorityMember> members,
       List<GatewayMember> gateways,
       List<Token> tokens,
+      Map<String, List<Endpoint>> machinesByName,
       Lineage lineage) {
+    this.machinesByName = Map.copyOf(machinesByName);
     this.lineage = lineage;
     Committee previous = lineage.previous();
     genesis = previous == null ? this : previous.genesis;
@@ -100,14 +106,71 @@ public final class Committee {
   }
 
   /**
-   * Returns the same committee with other endpoints.
+   * Returns the same committee with other endpoints. An authority keeps its {@link #machines}
+   * unless it moves to an endpoint that is not among them.
    *
    * @throws InvalidCommitteeException if anything but endpoints differs
    */
   public Committee withEndpointsOf(List<AuthorityMember> members, List<GatewayMember> gateways) {
-    Committee moved = new Committee(epoch, genesisDigest, members, gateways, tokens, lineage);
+    Committee moved =
+        new Committee(
+            epoch, genesisDigest, members, gateways, tokens, machinesKeptBy(members), lineage);
     check(moved.id.equals(id), "only the endpoints of a committee can change within an epoch");
     return moved;
+  }
+
+  /**
+   * Returns the same committee with another list of an authority's machines.
+   *
+   * @param machines see {@link #machines}; empty to remove the list
+   * @throws InvalidCommitteeException if the list is too long or repeats an endpoint
+   */
+  public Committee withMachines(int authority, List<Endpoint> machines) {
+    String name = members.get(authority).name();
+    check(
+        machines.size() <= MACHINES_MAX,
+        "authority " + name + " lists more than " + MACHINES_MAX + " machines");
+    check(
+        Set.copyOf(machines).size() == machines.size(),
+        "authority " + name + " lists a machine twice");
+    check(
+        machines.stream().noneMatch(Endpoint::isAnywhere),
+        "authority " + name + " lists a machine with the unspecified address");
+    if (machines.equals(machines(authority))) {
+      return this;
+    }
+    Map<String, List<Endpoint>> next = new HashMap<>(machinesByName);
+    next.put(name, List.copyOf(machines));
+    next.values().removeIf(List::isEmpty);
+    return new Committee(epoch, genesisDigest, members, gateways, tokens, next, lineage);
+  }
+
+  /**
+   * Returns this committee with the {@link #machines} that another one lists, for the authorities
+   * that have none here and that the other one knows under the same name and address.
+   */
+  public Committee withMachinesOf(Committee other) {
+    Map<String, List<Endpoint>> merged = other.machinesKeptBy(members);
+    merged.putAll(machinesByName);
+    return merged.equals(machinesByName)
+        ? this
+        : new Committee(epoch, genesisDigest, members, gateways, tokens, merged, lineage);
+  }
+
+  /** Returns the lists that still apply. Keys are not compared, because members rotate them. */
+  private Map<String, List<Endpoint>> machinesKeptBy(List<AuthorityMember> next) {
+    Map<String, List<Endpoint>> kept = new HashMap<>();
+    for (AuthorityMember member : members) {
+      List<Endpoint> machines = machinesByName.get(member.name());
+      if (machines != null
+          && next.stream()
+              .filter(each -> each.name().equals(member.name()))
+              .map(AuthorityMember::endpoint)
+              .anyMatch(at -> at.equals(member.endpoint()) || machines.contains(at))) {
+        kept.put(member.name(), machines);
+      }
+    }
+    return kept;
   }
 
   /**
@@ -125,7 +188,9 @@ public final class Committee {
       Set<Integer> retired,
       List<Token> tokens) {
     Lineage next = new Lineage(this, null, Set.copyOf(retired), true);
-    Committee draft = new Committee(epoch + 1, openingDigest, members, gateways, tokens, next);
+    Committee draft =
+        new Committee(
+            epoch + 1, openingDigest, members, gateways, tokens, machinesKeptBy(members), next);
     SuccessionRules.check(this, draft);
     return draft;
   }
@@ -136,7 +201,7 @@ public final class Committee {
   }
 
   private Committee with(Lineage other) {
-    return new Committee(epoch, genesisDigest, members, gateways, tokens, other);
+    return new Committee(epoch, genesisDigest, members, gateways, tokens, machinesByName, other);
   }
 
   Lineage lineage() {
@@ -212,6 +277,15 @@ public final class Committee {
     return index >= 0 && index < members.size() ? members.get(index) : null;
   }
 
+  /**
+   * Returns the endpoints of an authority's machines if it runs on several, and otherwise an empty
+   * list. The list is not part of the committee id or of links. A successor inherits it unless the
+   * authority moves to an endpoint that is not in the list.
+   */
+  public List<Endpoint> machines(int authority) {
+    return machinesByName.getOrDefault(members.get(authority).name(), List.of());
+  }
+
   /** Returns the index of the authority with this key, or -1 if there is none. */
   public int indexOf(PublicKey key) {
     for (int index = 0; index < members.size(); index++) {
@@ -284,6 +358,7 @@ public final class Committee {
     return other instanceof Committee that
         && id.equals(that.id)
         && members.equals(that.members)
+        && machinesByName.equals(that.machinesByName)
         && gateways.equals(that.gateways);
   }
 

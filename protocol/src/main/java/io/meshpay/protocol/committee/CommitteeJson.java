@@ -29,9 +29,9 @@ import org.jspecify.annotations.Nullable;
  *  "tokens":[{"id":1,"symbol":"USD","decimals":2}]}
  * }</pre>
  *
- * <p>64-bit numbers are decimal strings. All fields are required except a gateway's endpoint.
- * Unknown fields are skipped for forward compatibility (see {@link StrictJson}) and do not affect
- * the committee id.
+ * <p>64-bit numbers are decimal strings. All fields are required except a gateway's endpoint and an
+ * authority's {@code "machines"}, an array of endpoints. Unknown fields are skipped for forward
+ * compatibility (see {@link StrictJson}) and do not affect the committee id.
  *
  * <p>The file of a later epoch also has {@code "requires":["epochs"]}, the genesis committee as
  * {@code "genesis"}, the chain's links in base64url as {@code "links"}, and {@code "retired":true}
@@ -79,7 +79,11 @@ public final class CommitteeJson {
     }
     fields.add("\"epoch\": \"" + committee.epoch() + "\"");
     fields.add("\"genesisDigest\": \"" + committee.genesisDigest().toHex() + "\"");
-    fields.add(array("authorities", committee.members().stream().map(CommitteeJson::write)));
+    fields.add(
+        array(
+            "authorities",
+            IntStream.range(0, committee.members().size())
+                .mapToObj(index -> writeMember(committee, index))));
     fields.add(
         array(
             "gateways",
@@ -99,9 +103,22 @@ public final class CommitteeJson {
     return '"' + Base64.getUrlEncoder().withoutPadding().encodeToString(link.toBytes()) + '"';
   }
 
-  private static String write(AuthorityMember member) {
-    return "{\"name\": \"%s\", \"key\": \"%s\", \"endpoint\": \"%s\", \"votingPower\": \"%d\"}"
-        .formatted(member.name(), member.key().toHex(), member.endpoint(), member.votingPower());
+  private static String writeMember(Committee committee, int index) {
+    AuthorityMember member = committee.members().get(index);
+    List<Endpoint> machines = committee.machines(index);
+    String machinesField =
+        machines.isEmpty()
+            ? ""
+            : machines.stream()
+                .map(machine -> "\"" + machine + "\"")
+                .collect(Collectors.joining(", ", ", \"machines\": [", "]"));
+    return "{\"name\": \"%s\", \"key\": \"%s\", \"endpoint\": \"%s\", \"votingPower\": \"%d\"%s}"
+        .formatted(
+            member.name(),
+            member.key().toHex(),
+            member.endpoint(),
+            member.votingPower(),
+            machinesField);
   }
 
   private static String writeGateway(Committee committee, int index) {
@@ -135,6 +152,7 @@ public final class CommitteeJson {
     private static final Endpoint NO_ENDPOINT = new Endpoint("nowhere", 1);
 
     private final List<AuthorityMember> members = new ArrayList<>();
+    private final List<List<Endpoint>> machines = new ArrayList<>();
     private final List<GatewayMember> gateways = new ArrayList<>();
     private final List<Token> tokens = new ArrayList<>();
     private final Set<Integer> retired = new HashSet<>();
@@ -179,7 +197,8 @@ public final class CommitteeJson {
     Committee genesisCommittee() {
       Committee.check(links.isEmpty(), "the file has links, but field \"genesis\" is missing");
       Committee.check(retired.isEmpty(), "only \"meshpay committee change\" can revoke a gateway");
-      Committee committee = new Committee(epoch, genesisDigest, members, gateways, tokens);
+      Committee committee =
+          withMachines(new Committee(epoch, genesisDigest, members, gateways, tokens));
       return requiresEpochs ? committee.withEpochs() : committee;
     }
 
@@ -202,18 +221,34 @@ public final class CommitteeJson {
               && sealed.tokens().equals(tokens)
               && sealed.retiredGateways().equals(retired),
           "it differs from the committee that its last link seals; only endpoints may be edited");
-      return sealed.withEndpointsOf(members, gateways);
+      return withMachines(sealed.withEndpointsOf(members, gateways));
+    }
+
+    private Committee withMachines(Committee committee) {
+      Committee result = committee;
+      for (int index = 0; index < machines.size(); index++) {
+        result = result.withMachines(index, machines.get(index));
+      }
+      return result;
     }
 
     private void readMember(StrictJson json) {
       checkRoom(json, members, Committee.AUTHORITIES_MAX);
+      List<Endpoint> listed = new ArrayList<>();
       json.object(
           Map.of(
               "name", () -> name = json.text(),
               "key", () -> key = json.text(PublicKey::fromHex),
               "endpoint", () -> endpoint = json.text(Endpoint::parse),
-              "votingPower", () -> votingPower = json.decimal()));
+              "votingPower", () -> votingPower = json.decimal()),
+          Map.of("machines", () -> json.array(() -> readMachine(json, listed))));
       members.add(new AuthorityMember(name, key, endpoint, votingPower));
+      machines.add(listed);
+    }
+
+    private static void readMachine(StrictJson json, List<Endpoint> listed) {
+      checkRoom(json, listed, Committee.MACHINES_MAX);
+      listed.add(json.text(Endpoint::parse));
     }
 
     private void readGateway(StrictJson json) {

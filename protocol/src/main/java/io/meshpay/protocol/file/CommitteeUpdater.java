@@ -22,7 +22,8 @@ public final class CommitteeUpdater {
 
   /**
    * Atomically replaces a committee file if it is from an earlier epoch than {@code newer}, and
-   * creates it if it does not exist. Several processes may update the same file at once.
+   * creates it if it does not exist. Several processes may update the same file at once. Lists of
+   * machines that only the file has are kept.
    *
    * @return whether the file was written
    * @throws InvalidLinkException if the file belongs to another ledger or to a fork; it is
@@ -33,6 +34,7 @@ public final class CommitteeUpdater {
       throws IOException, InvalidLinkException {
     Path target = DurableFiles.target(file).toAbsolutePath();
     boolean exists = Files.exists(target);
+    Committee written = newer;
     if (exists) {
       if (!Files.isRegularFile(target)) {
         throw new FileSystemException(file.toString(), null, "not a regular file");
@@ -44,6 +46,7 @@ public final class CommitteeUpdater {
       if (!Files.isWritable(target)) {
         throw new AccessDeniedException(file.toString());
       }
+      written = newer.withMachinesOf(stored);
     }
     // Each process has its own draft, because wallets share a committee file without a lock.
     Path draft =
@@ -57,7 +60,8 @@ public final class CommitteeUpdater {
               StandardOpenOption.WRITE,
               StandardOpenOption.TRUNCATE_EXISTING)) {
         DurableFiles.writeAndForce(
-            channel, ByteBuffer.wrap(CommitteeJson.write(newer).getBytes(StandardCharsets.UTF_8)));
+            channel,
+            ByteBuffer.wrap(CommitteeJson.write(written).getBytes(StandardCharsets.UTF_8)));
       }
       if (exists) {
         copyAccess(target, draft);

@@ -28,7 +28,8 @@ public sealed interface Message
           RecertifyRequest,
           ThawRequest,
           ThawReceiptRequest,
-          ConflictRequest {
+          ConflictRequest,
+          ShardMapRequest {
     /**
      * Returns the id that matches responses to requests on a link. The sender may choose any value.
      */
@@ -51,6 +52,7 @@ public sealed interface Message
           LinkResponse,
           ChangeResponse,
           ConflictResponse,
+          ShardMapResponse,
           ErrorMessage {
     /** Returns the id of the request. */
     long requestId();

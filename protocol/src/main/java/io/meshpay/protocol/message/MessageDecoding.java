@@ -48,6 +48,8 @@ import io.meshpay.protocol.sbe.RecertifyRequestDecoder;
 import io.meshpay.protocol.sbe.SettlementDecoder;
 import io.meshpay.protocol.sbe.SettlementRequestDecoder;
 import io.meshpay.protocol.sbe.SettlementResponseDecoder;
+import io.meshpay.protocol.sbe.ShardMapRequestDecoder;
+import io.meshpay.protocol.sbe.ShardMapResponseDecoder;
 import io.meshpay.protocol.sbe.SurveyRequestDecoder;
 import io.meshpay.protocol.sbe.SurveyResponseDecoder;
 import io.meshpay.protocol.sbe.SyncRequestDecoder;
@@ -126,6 +128,8 @@ final class MessageDecoding {
           EpochMessageCodec.conflictResponse(buffer, offset);
       case RecertifyRequestDecoder.TEMPLATE_ID -> decoding.recertifyRequest();
       case ThawReceiptRequestDecoder.TEMPLATE_ID -> decoding.thawReceiptRequest();
+      case ShardMapRequestDecoder.TEMPLATE_ID -> ShardMapCodec.request(buffer, offset);
+      case ShardMapResponseDecoder.TEMPLATE_ID -> ShardMapCodec.response(buffer, offset);
       case ErrorDecoder.TEMPLATE_ID -> decoding.error();
       default -> throw new IllegalStateException("unknown message template id " + template);
     };

@@ -98,6 +98,8 @@ final class MessageEncoding {
       case ChangeRequest request -> EpochMessageCodec.put(request, buffer, offset);
       case ThawRequest request -> EpochMessageCodec.put(request, buffer, offset);
       case ConflictRequest request -> EpochMessageCodec.put(request, buffer, offset);
+      case ShardMapRequest request -> ShardMapCodec.put(request, buffer, offset);
+      case ShardMapResponse response -> ShardMapCodec.put(response, buffer, offset);
       case LinkResponse response -> EpochMessageCodec.put(response, buffer, offset);
       case ChangeResponse response -> EpochMessageCodec.put(response, buffer, offset);
       case ConflictResponse response -> EpochMessageCodec.put(response, buffer, offset);

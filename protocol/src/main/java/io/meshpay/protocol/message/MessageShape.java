@@ -50,6 +50,8 @@ import io.meshpay.protocol.sbe.RecertifyRequestDecoder;
 import io.meshpay.protocol.sbe.SettlementDecoder;
 import io.meshpay.protocol.sbe.SettlementRequestDecoder;
 import io.meshpay.protocol.sbe.SettlementResponseDecoder;
+import io.meshpay.protocol.sbe.ShardMapRequestDecoder;
+import io.meshpay.protocol.sbe.ShardMapResponseDecoder;
 import io.meshpay.protocol.sbe.SurveyRequestDecoder;
 import io.meshpay.protocol.sbe.SurveyResponseDecoder;
 import io.meshpay.protocol.sbe.SyncRequestDecoder;
@@ -174,6 +176,8 @@ public final class MessageShape {
       case ChangeResponseDecoder.TEMPLATE_ID -> ChangeResponseDecoder.BLOCK_LENGTH;
       case ConflictResponseDecoder.TEMPLATE_ID -> ConflictResponseDecoder.BLOCK_LENGTH;
       case ThawReceiptRequestDecoder.TEMPLATE_ID -> ThawReceiptRequestDecoder.BLOCK_LENGTH;
+      case ShardMapRequestDecoder.TEMPLATE_ID -> ShardMapRequestDecoder.BLOCK_LENGTH;
+      case ShardMapResponseDecoder.TEMPLATE_ID -> ShardMapResponseDecoder.BLOCK_LENGTH;
       case ErrorDecoder.TEMPLATE_ID -> ErrorDecoder.BLOCK_LENGTH;
       default -> UNKNOWN_TEMPLATE;
     };
@@ -220,6 +224,7 @@ public final class MessageShape {
           EpochMessageValidator.conflicts(buffer, next, end);
       case ThawReceiptRequestDecoder.TEMPLATE_ID ->
           EpochMessageValidator.thawReceipt(buffer, offset, next, end);
+      case ShardMapResponseDecoder.TEMPLATE_ID -> ShardMapCodec.checkShards(buffer, next, end);
       case ErrorDecoder.TEMPLATE_ID -> error(buffer, offset, next, end);
       default -> next;
     };

@@ -6,7 +6,8 @@ import org.agrona.DirectBuffer;
  * The response channel to one remote party: a TCP connection, or the source address of a datagram.
  *
  * <p>At most two threads may use a link concurrently: the event loop that passes its frames to a
- * {@link FrameReceiver}, and one thread that responds to them later.
+ * {@link FrameReceiver}, and one thread that responds to them later. A receiver that needs more
+ * responding threads calls {@link #allowConcurrentResponses}.
  */
 public interface Link {
   /**
@@ -30,6 +31,12 @@ public interface Link {
   default Object source() {
     return this;
   }
+
+  /**
+   * Lets any number of threads respond from now on, at the cost of a lock. Call this on the event
+   * loop, before passing the link to those threads. The default suits a link that is thread-safe.
+   */
+  default void allowConcurrentResponses() {}
 
   /**
    * Copies a message into the send queue, to be sent at the next {@link #flush()}. The message is

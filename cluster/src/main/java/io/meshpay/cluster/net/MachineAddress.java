@@ -1,0 +1,11 @@
+package io.meshpay.cluster.net;
+
+import io.meshpay.protocol.committee.Endpoint;
+
+/** The name of a machine, and the endpoint at which the other machines call it. */
+public record MachineAddress(String name, Endpoint endpoint) {
+  @Override
+  public String toString() {
+    return "machine " + name + " at " + endpoint;
+  }
+}
