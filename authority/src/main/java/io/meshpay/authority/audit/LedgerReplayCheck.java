@@ -172,6 +172,14 @@ final class LedgerReplayCheck {
           return null; // A contradicting receipt is journaled although it is refused.
         }
       }
+      case CREDIT -> {
+        try {
+          ledger.credits().restore(record.source(), record.sourcePosition(), record.postings());
+          return null;
+        } catch (IllegalStateException e) {
+          return subject(record) + ": " + duplicateReason(record);
+        }
+      }
     }
     ErrorCode refusal = verdict.error();
     if (refusal != null) {
@@ -185,6 +193,8 @@ final class LedgerReplayCheck {
       case VOTE -> "the vote for order " + order(record).sequenceNumber();
       case EXECUTION -> "the execution of order " + order(record).sequenceNumber();
       case SETTLEMENT -> "the settlement of withdrawal " + receipt.sequenceNumber();
+      case CREDIT ->
+          "the credit for position " + record.sourcePosition() + " of shard " + record.source();
     };
   }
 
@@ -197,6 +207,7 @@ final class LedgerReplayCheck {
       case VOTE -> "the same vote appears earlier in the journal";
       case EXECUTION -> "the payer's order with this sequence number was already executed";
       case SETTLEMENT -> "the withdrawal had already ended";
+      case CREDIT -> "it is not the next credit of that shard for this one";
     };
   }
 

@@ -46,6 +46,7 @@ final class SignatureCheck {
             case VOTE -> record.order();
             case EXECUTION -> record.certificate();
             case SETTLEMENT -> record.settlement();
+            case CREDIT -> record.hasCertificate() ? record.certificate() : record.order();
           };
       byte[] copy = new byte[from.capacity()];
       from.getBytes(0, copy);
@@ -104,6 +105,8 @@ final class SignatureCheck {
             case VOTE -> vote(task);
             case EXECUTION -> execution(task, certificates.get(i));
             case SETTLEMENT -> settlement(task);
+            case CREDIT ->
+                task.orderKind() == OrderKind.NONE ? null : execution(task, certificates.get(i));
           };
       if (problem != null) {
         Violation violation = new Violation(task.position(), task.file(), task.offset(), problem);
@@ -125,6 +128,7 @@ final class SignatureCheck {
       }
       case EXECUTION -> readCertificateAhead(task);
       case SETTLEMENT -> null;
+      case CREDIT -> task.orderKind() == OrderKind.NONE ? null : readCertificateAhead(task);
     };
   }
 

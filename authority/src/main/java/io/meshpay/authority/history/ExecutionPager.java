@@ -89,12 +89,12 @@ public final class ExecutionPager implements Closeable {
   }
 
   /**
-   * Returns the entry for a record, or null for a vote. A withdrawal is listed twice: when executed
-   * and when settled.
+   * Returns the entry for a record, or null for a vote and for a credit, which the payer's shard
+   * lists. A withdrawal is listed twice: when executed and when settled.
    */
   public static @Nullable Execution execution(JournalRecord record) {
     return switch (record.kind()) {
-      case VOTE -> null;
+      case VOTE, CREDIT -> null;
       case EXECUTION -> {
         Order order = Order.read(record.orderKind(), record.order(), 0);
         yield new Execution(order.payer(), order.sequenceNumber());

@@ -17,7 +17,6 @@ import io.meshpay.state.history.HistoryEntry;
 import io.meshpay.state.history.HistoryFeed;
 import io.meshpay.state.history.HistoryIndex;
 import io.meshpay.state.history.RoleFilter;
-import io.meshpay.state.journal.format.ChangeKind;
 import io.meshpay.state.journal.format.JournalIdentity;
 import io.meshpay.state.journal.read.JournalRecord;
 import io.meshpay.state.journal.write.Journal;
@@ -374,7 +373,7 @@ public final class HistoryReader implements Closeable {
   /** Returns an entry's certificate. The buffer is valid until the next read. */
   private DirectBuffer certificate(HistoryEntry entry) throws IOException {
     JournalRecord record = source.read(entry.position(), entry.offset());
-    if (record.kind() != ChangeKind.EXECUTION) {
+    if (!record.hasCertificate()) {
       // The request named a pseudo-account; see HistoryFeed.receiptsOf.
       throw new HistoryUnavailableException(0, null);
     }

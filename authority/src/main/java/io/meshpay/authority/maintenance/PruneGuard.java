@@ -117,7 +117,7 @@ public final class PruneGuard {
       JournalRecord record, Map<ReplicationTracker.Subject, Requirement> required) {
     Requirement found =
         switch (record.kind()) {
-          case VOTE -> null;
+          case VOTE, CREDIT -> null;
           case EXECUTION -> {
             Order order = Order.read(record.orderKind(), record.order(), 0);
             yield new Requirement(order.payer(), order.sequenceNumber(), null);

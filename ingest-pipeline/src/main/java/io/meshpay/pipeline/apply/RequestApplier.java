@@ -257,9 +257,23 @@ public final class RequestApplier {
     };
   }
 
+  /**
+   * Refuses a read that reached the wrong shard, which must not sign that the account is unknown.
+   */
+  private boolean refusesForeign(Slot slot, int accountOffset) {
+    boolean isForeign = !ledger.shard().owns(slot.message, accountOffset);
+    if (isForeign) {
+      slot.refuse(ErrorCode.NOT_VOTING, 0);
+    }
+    return isForeign;
+  }
+
   private void readAccount(Slot slot) {
     int key =
         MessageHeaderDecoder.ENCODED_LENGTH + AccountInfoRequestDecoder.accountEncodingOffset();
+    if (refusesForeign(slot, key)) {
+      return;
+    }
     account.putBytes(0, slot.message, key, PublicKey.BYTES);
     ledger.readAccount(account, 0, view);
     slot.journalPosition = view.journalPosition();
@@ -282,6 +296,9 @@ public final class RequestApplier {
 
   private void readConflict(Slot slot) {
     int key = MessageHeaderDecoder.ENCODED_LENGTH + ConflictRequestDecoder.accountEncodingOffset();
+    if (refusesForeign(slot, key)) {
+      return;
+    }
     PublicKey payer = PublicKey.read(slot.message, key);
     ledger.readAccount(slot.message, key, view);
     Stream<Order> pending =
@@ -312,6 +329,9 @@ public final class RequestApplier {
     ErrorCode error = verdict.error();
     slot.journalPosition = ledger.journalPosition();
     slot.hasChange = verdict.hasChanged();
+    if (slot.hasChange && !ledger.shard().isWhole()) {
+      slot.copyPostings(ledger.credits().outgoing());
+    }
     if (error == null) {
       return true;
     }

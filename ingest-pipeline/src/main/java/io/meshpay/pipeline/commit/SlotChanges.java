@@ -34,11 +34,12 @@ public final class SlotChanges {
       case THAW -> sink.appendVote(OrderKind.THAW, slot.message, slot.orderOffset, slot.digest);
       case WITHDRAWAL, WITHDRAWAL_RECERTIFY ->
           sink.appendVote(OrderKind.WITHDRAWAL, slot.message, slot.orderOffset, slot.digest);
-      case SETTLEMENT -> sink.appendSettlement(slot.message, slot.orderOffset, slot.digest);
+      case SETTLEMENT ->
+          sink.appendSettlement(slot.message, slot.orderOffset, slot.digest, slot.postings());
       case CONFIRMATION, WITHDRAWAL_CONFIRMATION, THAW_CONFIRMATION -> {
         int certificate = Slot.CERTIFICATE_OFFSET;
         int bytes = slot.messageBytes - certificate;
-        yield sink.appendExecution(slot.message, certificate, bytes, slot.digest);
+        yield sink.appendExecution(slot.message, certificate, bytes, slot.digest, slot.postings());
       }
       case ACCOUNT_INFO, CONFLICT, THAW_RECEIPT ->
           throw new IllegalStateException("a read request has no change to write to the journal");

@@ -6,6 +6,7 @@ import io.meshpay.protocol.sbe.MessageHeaderDecoder;
 import io.meshpay.protocol.sbe.OrderKind;
 import io.meshpay.protocol.transport.Link;
 import io.meshpay.protocol.value.Digest;
+import io.meshpay.state.shard.Postings;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -89,6 +90,9 @@ public final class Slot {
   /** The complete response to a CONFLICT request; set by the apply stage. */
   public byte @Nullable [] unsignedResponse;
 
+  /** Allocated on first use, so that an unsharded authority has none. */
+  private @Nullable Postings postings;
+
   public Slot(UnsafeBuffer message) {
     this.message = message;
   }
@@ -96,6 +100,18 @@ public final class Slot {
   public void refuse(ErrorCode code, long about) {
     refusal = code;
     detail = about;
+  }
+
+  /** Returns the postings of the slot's change for other shards; set by the apply stage. */
+  public Postings postings() {
+    return postings == null ? Postings.NONE : postings;
+  }
+
+  public void copyPostings(Postings from) {
+    if (postings == null) {
+      postings = new Postings();
+    }
+    postings.copy(from);
   }
 
   public boolean isTask() {
@@ -135,6 +151,9 @@ public final class Slot {
     detail = 0;
     hasChange = false;
     journalPosition = 0;
+    if (postings != null) {
+      postings.clear();
+    }
     entryNumber = 0;
   }
 }

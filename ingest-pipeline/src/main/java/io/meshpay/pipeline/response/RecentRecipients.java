@@ -1,9 +1,11 @@
 package io.meshpay.pipeline.response;
 
+import io.meshpay.pipeline.request.PipelineTask;
 import io.meshpay.pipeline.request.RequestKind;
 import io.meshpay.pipeline.request.Slot;
 import io.meshpay.protocol.sbe.TransferOrderDecoder;
 import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.state.replication.ChangeBatch;
 import java.util.concurrent.atomic.AtomicLongArray;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -60,16 +62,30 @@ public final class RecentRecipients {
     return isWatched;
   }
 
-  /** Records the recipient if the slot executed a transfer. */
+  /** Records the recipients of the transfers that the slot executed or credited in this shard. */
   void record(Slot slot) {
     AtomicLongArray noted = positions;
-    if (noted != null
-        && slot.kind == RequestKind.CONFIRMATION
-        && slot.hasChange
-        && !slot.isRefused()) {
+    if (noted == null || !slot.hasChange || slot.isRefused()) {
+      return;
+    }
+    PipelineTask task = slot.task;
+    ChangeBatch changes = task == null ? null : task.changes();
+    if (changes != null) {
+      recordCredits(changes, noted);
+    } else if (slot.kind == RequestKind.CONFIRMATION && slot.postings().count() == 0) {
       int bucket = bucket(slot.message, slot.orderOffset + RECIPIENT_OFFSET);
       noted.setRelease(bucket, slot.journalPosition);
     }
+  }
+
+  private static void recordCredits(ChangeBatch changes, AtomicLongArray noted) {
+    changes.forEachCredit(
+        (credit, position) -> {
+          if (credit.hasCertificate()) {
+            noted.setRelease(
+                bucket(credit.buffer(), credit.orderOffset() + RECIPIENT_OFFSET), position);
+          }
+        });
   }
 
   /**

@@ -17,6 +17,7 @@ import io.meshpay.state.rules.EndedWithdrawal;
 import io.meshpay.state.rules.Ledger;
 import io.meshpay.state.rules.LedgerImport;
 import io.meshpay.state.rules.TokenSet;
+import io.meshpay.state.shard.Shard;
 import io.meshpay.state.store.AccountStore;
 import java.math.BigInteger;
 import java.nio.BufferUnderflowException;
@@ -72,6 +73,16 @@ public final class EpochState {
   /** Exports a ledger. Call this on the ledger's thread; it scans the store. */
   public static EpochState export(Ledger ledger) {
     return read(encode(ledger));
+  }
+
+  /**
+   * Merges the exports of all shards of an authority. Once all credits are delivered, the result
+   * has the bytes that an unsharded ledger exports.
+   *
+   * @throws IllegalArgumentException if an account is in two parts
+   */
+  public static EpochState merge(List<EpochState> shards) {
+    return shards.size() == 1 ? shards.getFirst() : read(StateMerge.encode(shards));
   }
 
   private static byte[] encode(Ledger ledger) {
@@ -312,6 +323,12 @@ public final class EpochState {
    */
   public void importInto(
       AccountStore store, Committee next, Collection<? extends Order> carriedOrders) {
+    importInto(store, next, carriedOrders, Shard.WHOLE);
+  }
+
+  /** Writes one shard's part of this state into an empty store. Pass the orders of all shards. */
+  public void importInto(
+      AccountStore store, Committee next, Collection<? extends Order> carriedOrders, Shard shard) {
     require(
         new HashSet<Order>(carriedOrders).containsAll(carried),
         "cannot import the state: the opening drops an order that is still carried");
@@ -321,7 +338,7 @@ public final class EpochState {
         "cannot import the state: it has more than twice the account limit of "
             + store.entriesMax()
             + " entries; raise the limit");
-    LedgerImport target = new LedgerImport(store, TokenSet.of(next));
+    LedgerImport target = new LedgerImport(store, TokenSet.of(next), shard);
     forEachAccount(target::account);
     forEachEnded(target::ended);
     target.carry(carriedOrders);

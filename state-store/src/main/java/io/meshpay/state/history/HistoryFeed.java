@@ -67,6 +67,11 @@ public final class HistoryFeed {
     switch (record.kind()) {
       case VOTE -> {} // Only executed orders are payments.
       case EXECUTION, SETTLEMENT -> addBlocking(filter, record);
+      case CREDIT -> {
+        if (record.hasCertificate()) {
+          addBlocking(filter, record);
+        }
+      }
     }
   }
 
@@ -86,33 +91,51 @@ public final class HistoryFeed {
       return addSettlement(index, record);
     }
     DirectBuffer order = record.order();
+    if (record.orderKind() == OrderKind.TRANSFER) {
+      return addTransfer(filter, record);
+    }
     if (record.orderKind() == OrderKind.THAW) {
       long thawed = number(order, ThawOrder.SEQUENCE_NUMBER_OFFSET) - 1;
       filter.add(ThawFilter.fingerprint(order, ThawOrder.PAYER_OFFSET, thawed));
-    } else if (record.orderKind() == OrderKind.TRANSFER) {
-      long number = number(order, TransferOrder.SEQUENCE_NUMBER_OFFSET);
-      if (filter.mayContain(ThawFilter.fingerprint(order, TransferOrder.SENDER_OFFSET, number))) {
-        return addPossiblyLate(record, number);
-      }
     }
     return add(index, record.position(), record.offset(), record.orderKind(), order, 0);
   }
 
-  /** Adds a transfer that may follow its thaw, keeping the sender's entries sorted by number. */
-  private boolean addPossiblyLate(JournalRecord record, long number) throws IOException {
+  /** Adds the sides of a transfer that belong to this shard. */
+  private boolean addTransfer(ThawFilter filter, JournalRecord record) throws IOException {
     DirectBuffer order = record.order();
-    PublicKey sender = PublicKey.read(order, TransferOrder.SENDER_OFFSET);
-    List<HistoryEntry> previous = index.newest(sender, RoleFilter.SENT, Long.MAX_VALUE, 1);
-    long sortedNumber =
-        previous.isEmpty() ? number : Math.max(number, previous.getFirst().sequenceNumber());
+    long position = record.position();
+    long number = number(order, TransferOrder.SEQUENCE_NUMBER_OFFSET);
+    if (record.kind() == ChangeKind.CREDIT) {
+      return index.addSide(
+          HistoryRole.RECEIVED,
+          position,
+          record.offset(),
+          order,
+          TransferOrder.RECIPIENT_OFFSET,
+          number);
+    }
+    if (filter.mayContain(ThawFilter.fingerprint(order, TransferOrder.SENDER_OFFSET, number))) {
+      number = sortedNumber(PublicKey.read(order, TransferOrder.SENDER_OFFSET), number);
+    }
+    if (record.destinations() != 0) {
+      return index.addWithoutRecipient(
+          position, record.offset(), order, TransferOrder.SENDER_OFFSET, number);
+    }
     return index.add(
-        record.position(),
+        position,
         record.offset(),
         order,
         TransferOrder.SENDER_OFFSET,
         order,
         TransferOrder.RECIPIENT_OFFSET,
-        sortedNumber);
+        number);
+  }
+
+  /** Returns the number that keeps the sender's entries sorted if a transfer follows its thaw. */
+  private long sortedNumber(PublicKey sender, long number) throws IOException {
+    List<HistoryEntry> previous = index.newest(sender, RoleFilter.SENT, Long.MAX_VALUE, 1);
+    return previous.isEmpty() ? number : Math.max(number, previous.getFirst().sequenceNumber());
   }
 
   private static boolean addSettlement(HistoryIndex index, JournalRecord record) {

@@ -7,7 +7,8 @@ import java.nio.ByteBuffer;
 
 /**
  * Encodes the owner identity stored in every history index file: epoch (i64), committee ID and
- * authority key.
+ * authority key. The first two bytes of the key are XORed with the shard and the shard count minus
+ * 1, which leaves the key of an unsharded authority unchanged.
  */
 final class HistoryIdentityCodec {
   private static final int BYTES = Long.BYTES + Digest.BYTES + PublicKey.BYTES;
@@ -17,7 +18,10 @@ final class HistoryIdentityCodec {
   /** Writes an identity at the buffer's position, in its byte order. */
   static void put(JournalIdentity identity, ByteBuffer buffer) {
     buffer.putLong(identity.epoch());
-    buffer.put(identity.committeeId().toBytes()).put(identity.authority().toBytes());
+    byte[] key = identity.authority().toBytes();
+    key[0] ^= (byte) identity.shard();
+    key[1] ^= (byte) (identity.shards() - 1);
+    buffer.put(identity.committeeId().toBytes()).put(key);
   }
 
   /** Returns whether the buffer holds the identity at its position, and advances past it. */

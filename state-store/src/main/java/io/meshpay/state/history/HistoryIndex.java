@@ -172,12 +172,23 @@ public final class HistoryIndex implements AutoCloseable {
     return true;
   }
 
-  /** Like {@link #add}, for a payment that leaves MeshPay and has no recipient account. */
+  /** Like {@link #add}, for a withdrawal or a payment to another shard. */
   public boolean addWithoutRecipient(
       long position,
       long segmentOffset,
       DirectBuffer sender,
       int senderOffset,
+      long sequenceNumber) {
+    return addSide(HistoryRole.SENT, position, segmentOffset, sender, senderOffset, sequenceNumber);
+  }
+
+  /** Like {@link #add}, for only one account of a payment. */
+  boolean addSide(
+      HistoryRole role,
+      long position,
+      long segmentOffset,
+      DirectBuffer account,
+      int accountOffset,
       long sequenceNumber) {
     if (position <= addedPosition) {
       return true;
@@ -188,7 +199,7 @@ public final class HistoryIndex implements AutoCloseable {
     parts
         .view()
         .active()
-        .add(sender, senderOffset, HistoryRole.SENT, position, sequenceNumber, segmentOffset);
+        .add(account, accountOffset, role, position, sequenceNumber, segmentOffset);
     addedPosition = position;
     return true;
   }

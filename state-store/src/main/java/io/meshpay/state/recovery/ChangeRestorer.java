@@ -9,6 +9,7 @@ import io.meshpay.protocol.sbe.WithdrawalOrderDecoder;
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.state.journal.format.ChangeKind;
 import io.meshpay.state.rules.Ledger;
+import io.meshpay.state.shard.Postings;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -22,12 +23,14 @@ public final class ChangeRestorer {
   }
 
   /**
-   * Restores the change at the ledger's next position.
+   * Restores the vote, execution or settlement at the ledger's next position.
    *
    * @param bytes holds the order, or the block of a settlement, at {@code offset}
+   * @param postings the change's recorded postings for other shards
    * @throws IllegalStateException if the change is impossible in the ledger's state
    */
-  public void restore(ChangeKind kind, OrderKind orderKind, DirectBuffer bytes, int offset) {
+  public void restore(
+      ChangeKind kind, OrderKind orderKind, DirectBuffer bytes, int offset, Postings postings) {
     switch (kind) {
       case VOTE -> restoreVote(orderKind, bytes, offset);
       case EXECUTION -> restoreExecution(orderKind, bytes, offset);
@@ -41,7 +44,9 @@ public final class ChangeRestorer {
                           offset,
                           SettlementDecoder.BLOCK_LENGTH,
                           SettlementDecoder.SCHEMA_VERSION));
+      case CREDIT -> throw new IllegalArgumentException("LedgerCredits restores credits");
     }
+    ledger.credits().requireOutgoing(postings);
   }
 
   private void restoreVote(OrderKind kind, DirectBuffer order, int offset) {

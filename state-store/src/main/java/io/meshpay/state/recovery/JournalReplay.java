@@ -7,6 +7,7 @@ import io.meshpay.state.journal.format.ChangeKind;
 import io.meshpay.state.journal.read.JournalReader;
 import io.meshpay.state.journal.read.JournalRecord;
 import io.meshpay.state.rules.Ledger;
+import io.meshpay.state.shard.Postings;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -89,7 +90,7 @@ final class JournalReplay {
 
   private void apply(Change change) throws ReplayException {
     try {
-      change.apply(restorer);
+      change.apply(ledger, restorer);
     } catch (IllegalStateException e) {
       throw new ReplayException(
           ("record %d, in segment %d at byte %d, is inconsistent with the preceding" + " state: %s")
@@ -104,6 +105,9 @@ final class JournalReplay {
   private static final class Change {
     private final UnsafeBuffer bytes = new UnsafeBuffer(new byte[ThawOrder.BYTES]);
     private final TransferOrderDecoder transfer = new TransferOrderDecoder().wrap(bytes, 0);
+    private final Postings postings = new Postings();
+    private int source;
+    private long sourcePosition;
     private ChangeKind kind = ChangeKind.VOTE;
     private OrderKind orderKind = OrderKind.NONE;
     private long position;
@@ -122,18 +126,30 @@ final class JournalReplay {
                     + " cannot execute: a newer MeshPay made it")
                 .formatted(position, segment, offset, orderKind));
       }
+      postings.copy(record.postings());
+      if (kind == ChangeKind.CREDIT) {
+        source = record.source();
+        sourcePosition = record.sourcePosition();
+        return;
+      }
       DirectBuffer payload = kind == ChangeKind.SETTLEMENT ? record.settlement() : record.order();
       bytes.putBytes(0, payload, 0, payload.capacity());
     }
 
     void prefetch(Ledger ledger) {
-      if (orderKind == OrderKind.TRANSFER) {
+      if (kind == ChangeKind.CREDIT) {
+        ledger.credits().prefetch(postings);
+      } else if (orderKind == OrderKind.TRANSFER) {
         ledger.prefetch(transfer);
       }
     }
 
-    void apply(ChangeRestorer restorer) {
-      restorer.restore(kind, orderKind, bytes, 0);
+    void apply(Ledger ledger, ChangeRestorer restorer) {
+      if (kind == ChangeKind.CREDIT) {
+        ledger.credits().restore(source, sourcePosition, postings);
+      } else {
+        restorer.restore(kind, orderKind, bytes, 0, postings);
+      }
     }
   }
 }

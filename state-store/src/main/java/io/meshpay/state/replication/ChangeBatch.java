@@ -9,7 +9,10 @@ import io.meshpay.state.journal.format.JournalFormat;
 import io.meshpay.state.journal.write.ChangeSink;
 import io.meshpay.state.recovery.ChangeRestorer;
 import io.meshpay.state.rules.Ledger;
+import io.meshpay.state.shard.Credit;
+import io.meshpay.state.shard.Postings;
 import java.nio.ByteOrder;
+import java.util.function.ObjLongConsumer;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -22,11 +25,13 @@ import org.agrona.concurrent.UnsafeBuffer;
  *
  * <pre>
  * batch:   i64 position before the first change, i32 number of changes, the changes
- * change:  u8 kind, u8 order kind, i32 payload length, digest (32), payload
+ * change:  u8 kind, u8 order kind, i32 payload length, digest (32), u8 posting count, payload,
+ *          postings
  * </pre>
  *
- * <p>The payload is an order, a certificate or the block of a settlement. Integers are
- * little-endian. The bytes come from an authenticated replica, so only their structure is checked.
+ * <p>The payload is an order, a certificate, the block of a settlement, or a {@link Credit}, whose
+ * digest is zero. The {@link Postings} are those for other shards. Integers are little-endian. The
+ * bytes come from an authenticated replica, so only their structure is checked.
  */
 public final class ChangeBatch implements ChangeSink {
   private static final ByteOrder ORDER = ByteOrder.LITTLE_ENDIAN;
@@ -35,7 +40,9 @@ public final class ChangeBatch implements ChangeSink {
   private static final int ORDER_KIND = 1;
   private static final int LENGTH = 2;
   private static final int DIGEST = LENGTH + Integer.BYTES;
-  private static final int PAYLOAD = DIGEST + Digest.BYTES;
+  private static final int POSTING_COUNT = DIGEST + Digest.BYTES;
+  private static final int PAYLOAD = POSTING_COUNT + 1;
+  private static final DirectBuffer NO_DIGEST = new UnsafeBuffer(new byte[Digest.BYTES]);
   private static final ChangeKind[] KINDS = ChangeKind.values();
 
   private final MutableDirectBuffer buffer;
@@ -74,7 +81,8 @@ public final class ChangeBatch implements ChangeSink {
       int left = bytes - change - PAYLOAD;
       if (left < 0
           || length(change) < 0
-          || length(change) > left
+          || postingCount(change) > Postings.COUNT_MAX
+          || length(change) > left - postingCount(change) * Postings.POSTING_BYTES
           || Byte.toUnsignedInt(buffer.getByte(change)) >= KINDS.length) {
         return false;
       }
@@ -120,25 +128,45 @@ public final class ChangeBatch implements ChangeSink {
   @Override
   public long appendVote(
       OrderKind kind, DirectBuffer order, int orderOffset, DirectBuffer knownDigest) {
-    return add(ChangeKind.VOTE, kind, order, orderOffset, Order.bytes(kind), knownDigest);
+    return add(
+        ChangeKind.VOTE, kind, order, orderOffset, Order.bytes(kind), knownDigest, Postings.NONE);
   }
 
   @Override
   public long appendExecution(
-      DirectBuffer certificate, int certificateOffset, int length, DirectBuffer knownDigest) {
+      DirectBuffer certificate,
+      int certificateOffset,
+      int length,
+      DirectBuffer knownDigest,
+      Postings postings) {
     OrderKind kind = CertificateLayout.orderKind(certificate, certificateOffset, length);
-    return add(ChangeKind.EXECUTION, kind, certificate, certificateOffset, length, knownDigest);
+    return add(
+        ChangeKind.EXECUTION, kind, certificate, certificateOffset, length, knownDigest, postings);
   }
 
   @Override
-  public long appendSettlement(DirectBuffer receipt, int receiptOffset, DirectBuffer knownDigest) {
+  public long appendSettlement(
+      DirectBuffer receipt, int receiptOffset, DirectBuffer knownDigest, Postings postings) {
     return add(
         ChangeKind.SETTLEMENT,
         OrderKind.NONE,
         receipt,
         receiptOffset,
         JournalFormat.SETTLEMENT_BYTES,
-        knownDigest);
+        knownDigest,
+        postings);
+  }
+
+  @Override
+  public long appendCredit(Credit credit) {
+    return add(
+        ChangeKind.CREDIT,
+        OrderKind.NONE,
+        credit.buffer(),
+        credit.offset(),
+        credit.length(),
+        NO_DIGEST,
+        Postings.NONE);
   }
 
   private long add(
@@ -147,13 +175,18 @@ public final class ChangeBatch implements ChangeSink {
       DirectBuffer payload,
       int offset,
       int length,
-      DirectBuffer digest) {
+      DirectBuffer digest,
+      Postings postings) {
     buffer.putByte(bytes, (byte) kind.ordinal());
     buffer.putByte(bytes + ORDER_KIND, (byte) orderKind.value());
     buffer.putInt(bytes + LENGTH, length, ORDER);
     buffer.putBytes(bytes + DIGEST, digest, 0, Digest.BYTES);
     buffer.putBytes(bytes + PAYLOAD, payload, offset, length);
+    buffer.putByte(bytes + POSTING_COUNT, (byte) postings.count());
     bytes += PAYLOAD + length;
+    if (postings.count() > 0) {
+      bytes += postings.write(buffer, bytes);
+    }
     buffer.putInt(COUNT, size() + 1, ORDER);
     return position();
   }
@@ -165,14 +198,20 @@ public final class ChangeBatch implements ChangeSink {
    */
   public void appendTo(ChangeSink sink) {
     UnsafeBuffer digest = new UnsafeBuffer();
+    Postings postings = new Postings();
+    Credit credit = new Credit();
     for (int change = firstAfter(sink.position()); change < bytes; change = next(change)) {
       digest.wrap(buffer, change + DIGEST, Digest.BYTES);
       int payload = change + PAYLOAD;
       var _ =
           switch (kind(change)) {
             case VOTE -> sink.appendVote(orderKind(change), buffer, payload, digest);
-            case EXECUTION -> sink.appendExecution(buffer, payload, length(change), digest);
-            case SETTLEMENT -> sink.appendSettlement(buffer, payload, digest);
+            case EXECUTION ->
+                sink.appendExecution(
+                    buffer, payload, length(change), digest, read(change, postings));
+            case SETTLEMENT ->
+                sink.appendSettlement(buffer, payload, digest, read(change, postings));
+            case CREDIT -> sink.appendCredit(read(change, credit));
           };
     }
   }
@@ -184,12 +223,50 @@ public final class ChangeBatch implements ChangeSink {
    */
   public void replay(Ledger ledger) {
     ChangeRestorer restorer = new ChangeRestorer(ledger);
+    Postings postings = new Postings();
+    Credit credit = new Credit();
     for (int change = firstAfter(ledger.journalPosition()); change < bytes; change = next(change)) {
       ChangeKind kind = kind(change);
+      if (kind == ChangeKind.CREDIT) {
+        ledger.credits().restore(read(change, credit));
+        continue;
+      }
       OrderKind orderKind = orderKind(change);
       int inPayload = kind == ChangeKind.EXECUTION ? CertificateLayout.orderOffset(orderKind) : 0;
-      restorer.restore(kind, orderKind, buffer, change + PAYLOAD + inPayload);
+      restorer.restore(
+          kind, orderKind, buffer, change + PAYLOAD + inPayload, read(change, postings));
     }
+  }
+
+  /** Visits each credit with its position. The credit is valid only during the call. */
+  public void forEachCredit(ObjLongConsumer<Credit> visitor) {
+    Credit credit = new Credit();
+    long position = previousPosition();
+    for (int change = HEADER_BYTES; change < bytes; change = next(change)) {
+      position++;
+      if (kind(change) == ChangeKind.CREDIT) {
+        visitor.accept(read(change, credit), position);
+      }
+    }
+  }
+
+  private Credit read(int change, Credit into) {
+    return into.wrap(buffer, change + PAYLOAD, change + PAYLOAD + length(change));
+  }
+
+  private Postings read(int change, Postings into) {
+    int count = postingCount(change);
+    if (count == 0) {
+      return Postings.NONE;
+    }
+    if (!into.read(buffer, change + PAYLOAD + length(change), bytes, count)) {
+      throw new IllegalArgumentException("malformed postings in a batch of changes");
+    }
+    return into;
+  }
+
+  private int postingCount(int change) {
+    return Byte.toUnsignedInt(buffer.getByte(change + POSTING_COUNT));
   }
 
   /** Returns the offset of the first change after a position. */
@@ -219,6 +296,6 @@ public final class ChangeBatch implements ChangeSink {
   }
 
   private int next(int change) {
-    return change + PAYLOAD + length(change);
+    return change + PAYLOAD + length(change) + postingCount(change) * Postings.POSTING_BYTES;
   }
 }

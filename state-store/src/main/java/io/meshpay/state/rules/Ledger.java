@@ -10,6 +10,7 @@ import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.sbe.OrderKind;
 import io.meshpay.protocol.sbe.TransferOrderDecoder;
 import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.state.shard.Shard;
 import io.meshpay.state.store.AccountCursor;
 import io.meshpay.state.store.AccountRecord;
 import io.meshpay.state.store.AccountStore;
@@ -35,8 +36,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * ledger rejects all further calls.
  *
  * <p>On machines with enough cores, other threads share the work; see {@link ParallelLedgerWorker}.
- * Unlike FastPay, the ledger is not sharded by account. A payment would change two shards, but the
- * journal, its Merkle tree and replay all need one global sequence of changes.
+ * A ledger may also hold only one {@link Shard} of the accounts. It then refuses the requests of
+ * other shards' payers with NOT_VOTING, and pays their accounts through {@link LedgerCredits}.
  *
  * <p>The store has one entry per pair of account and token. The set of pairs depends only on which
  * certificates were executed. The sequence in which they were executed determines which token an
@@ -54,6 +55,7 @@ public final class Ledger {
   private final LedgerWithdrawals withdrawals;
   private final SupplyLimit supply;
   private final LedgerThaws thaws;
+  private final LedgerCredits credits;
 
   /** A scratch verdict for replayed changes. */
   private final LedgerVerdict replayVerdict = new LedgerVerdict();
@@ -81,7 +83,8 @@ public final class Ledger {
             keys,
             new PreferredOrders(),
             CarriedOrders.NONE,
-            OrderFingerprint.DISABLED));
+            OrderFingerprint.DISABLED,
+            Shard.WHOLE));
   }
 
   /**
@@ -97,6 +100,27 @@ public final class Ledger {
       Collection<? extends Order> carried,
       AccountKeyCheck keys,
       LongSupplier salt) {
+    return open(store, committee, carried, keys, salt, Shard.WHOLE);
+  }
+
+  /**
+   * Opens one shard of the ledger of a committee's epoch.
+   *
+   * @param carried the carried orders of all shards
+   * @throws IllegalStateException if the store is inconsistent or belongs to another shard
+   */
+  public static Ledger open(
+      AccountStore store,
+      Committee committee,
+      Collection<? extends Order> carried,
+      AccountKeyCheck keys,
+      LongSupplier salt,
+      Shard shard) {
+    // This check of the store's owner comes before anything else is written to the store.
+    var _ = new ShardEntries(store, shard);
+    if (!shard.isWhole()) {
+      shard.payees().open(store.entriesMax(), salt);
+    }
     return new Ledger(
         store,
         new PaymentRules(
@@ -107,7 +131,8 @@ public final class Ledger {
             new CarriedOrders(carried),
             committee.requiresEpochs()
                 ? OrderFingerprint.open(store, salt)
-                : OrderFingerprint.DISABLED));
+                : OrderFingerprint.DISABLED,
+            shard));
   }
 
   private Ledger(AccountStore store, PaymentRules rules) {
@@ -115,11 +140,15 @@ public final class Ledger {
     this.store = store;
     this.reservations = new EntryReservations(store, issuers.size() > 0);
     this.rules = rules;
-    withdrawals = new LedgerWithdrawals(store, rules, digest, equivocations, reservations, changes);
+    credits = new LedgerCredits(store, rules, digest, reservations, changes);
+    withdrawals =
+        new LedgerWithdrawals(store, rules, digest, equivocations, reservations, credits, changes);
     supply = new SupplyLimit(store, issuers, rules.carried());
-    thaws = new LedgerThaws(store, rules, digest, reservations, supply, changes);
+    thaws = new LedgerThaws(store, rules, digest, reservations, supply, credits, changes);
     store.forEach(this::countEntry);
     issuers.forEach(this::openIssuer);
+    credits.open(
+        issuers.size() * rules.tokens().size() + (rules.fingerprints().isEnabled() ? 1 : 0));
   }
 
   /** Creates all of an issuer's entries up front; {@link EntryReservations} explains why. */
@@ -127,7 +156,9 @@ public final class Ledger {
     AccountCursor issuer = new AccountCursor();
     for (int i = 0; i < rules.tokens().size(); i++) {
       issuer.load(store, account, 0, rules.tokens().id(i));
-      if (!issuer.hasPair()) {
+      if (!rules.shard().owns(account, 0)) {
+        rules.shard().payees().add(account, 0, rules.tokens().id(i));
+      } else if (!issuer.hasPair()) {
         changes.addAccounts(issuer.isKnown() ? 0 : 1);
         issuer.storeBalance(store, account, 0, 0);
       }
@@ -138,6 +169,7 @@ public final class Ledger {
     if (slot == HEAD_SLOT) {
       changes.addAccounts(1);
       reservations.reserve(record.reservations());
+      credits.countHead(account, offset, record);
       var _ = rules.carried().of(account, offset, record); // Fails if the opening lacks them.
     } else if (slot != record.token() || (slot > HEAD_SLOT && record.nextSequenceNumber() != 0)) {
       throw new IllegalStateException(
@@ -149,7 +181,8 @@ public final class Ledger {
   }
 
   /**
-   * Credits an opening balance. Allowed only before the first vote or execution.
+   * Credits an opening balance. Allowed only before the first vote or execution. Give every shard
+   * all balances; it stores its own and counts the others.
    *
    * @param account a buffer with the 32 key bytes at {@code offset}
    * @param amount from 1 to 2^63-1, in the token's smallest unit
@@ -168,6 +201,17 @@ public final class Ledger {
     if (amount < 1) {
       throw new IllegalArgumentException("amount must be positive: " + amount);
     }
+    if (rules.shard().owns(account, offset)) {
+      storeOpeningBalance(account, offset, token, amount);
+    } else if (rules.keys().isAcceptable(account, offset)) {
+      rules.shard().payees().add(account, offset, token);
+    } else {
+      throw new IllegalArgumentException("invalid account key");
+    }
+    credits.countOpeningBalance();
+  }
+
+  private void storeOpeningBalance(DirectBuffer account, int offset, int token, long amount) {
     AccountCursor recipient = new AccountCursor();
     recipient.load(store, account, offset, token);
     if (!recipient.isKnown() && !rules.keys().isAcceptable(account, offset)) {
@@ -201,7 +245,8 @@ public final class Ledger {
    * Refusals, in the order checked: UNKNOWN_TOKEN, INVALID_AMOUNT, UNKNOWN_ACCOUNT,
    * SEQUENCE_ALREADY_USED, SEQUENCE_TOO_HIGH, CONFLICTING_ORDER (with the pending or the
    * {@linkplain #prefer preferred} order), THAW_PENDING, SEVERAL_CARRIED, UNKNOWN_GATEWAY (the
-   * sender is a retired gateway), INSUFFICIENT_BALANCE, INVALID_ACCOUNT_KEY, ACCOUNTS_FULL.
+   * sender is a retired gateway), INSUFFICIENT_BALANCE, INVALID_ACCOUNT_KEY, ACCOUNTS_FULL,
+   * OVERLOADED (see {@link ForeignCapacity}).
    *
    * @param order all 172 verified bytes
    */
@@ -304,12 +349,32 @@ public final class Ledger {
       verdict.refuse(ErrorCode.ACCOUNTS_FULL, 0);
       return;
     }
+    if (isLimited && change.isToOtherShard() && refusesForeignPayee(order, verdict)) {
+      return;
+    }
     applyChange(order, change, change.isVote() ? changes.countVote() : changes.countExecution());
   }
 
   private boolean hasCapacityFor(TransferOrderDecoder order) {
-    return reservations.hasRoomForTransfer(
-        rules.issuers().has(order.buffer(), PaymentChange.senderOffset(order)));
+    return reservations.hasRoomForTransfer(isFromGateway(order));
+  }
+
+  private boolean isFromGateway(TransferOrderDecoder order) {
+    return rules.issuers().has(order.buffer(), PaymentChange.senderOffset(order));
+  }
+
+  private boolean refusesForeignPayee(TransferOrderDecoder order, LedgerVerdict verdict) {
+    return !rules.isKnownForeignPayee(order)
+        && credits
+            .capacity()
+            .refuses(
+                verdict.change().recipientShard(),
+                order.buffer(),
+                PaymentChange.recipientOffset(order),
+                (int) order.token(),
+                1,
+                isFromGateway(order),
+                verdict);
   }
 
   private void recordEquivocation(TransferOrderDecoder order, LedgerVerdict verdict) {
@@ -328,10 +393,31 @@ public final class Ledger {
   private void applyChange(TransferOrderDecoder order, PaymentChange change, long journalPosition) {
     changes.begin();
     count(change);
+    if (!rules.shard().isWhole()) {
+      countAcrossShards(order, change, journalPosition);
+    }
     change.journalPosition(journalPosition);
     change.apply(order, digest);
     change.store(order, store);
     changes.end();
+  }
+
+  private void countAcrossShards(
+      TransferOrderDecoder order, PaymentChange change, long journalPosition) {
+    if (change.isVote()) {
+      credits.capacity().countVotes(change.recipientShard(), 1);
+      return;
+    }
+    credits.endVotes(order.buffer(), PaymentChange.senderOffset(order), change.sender().head());
+    if (change.isToOtherShard()) {
+      credits.post(
+          change.recipientShard(),
+          order.buffer(),
+          PaymentChange.recipientOffset(order),
+          (int) order.token(),
+          order.amount(),
+          journalPosition);
+    }
   }
 
   private void count(PaymentChange change) {
@@ -353,6 +439,16 @@ public final class Ledger {
   /** Returns the part of the ledger that handles thaws. */
   public LedgerThaws thaws() {
     return thaws;
+  }
+
+  /** Returns the part of the ledger that exchanges credits with other shards. */
+  public LedgerCredits credits() {
+    return credits;
+  }
+
+  /** Returns the shard whose accounts this ledger holds. Thread-safe. */
+  public Shard shard() {
+    return rules.shard();
   }
 
   /** Returns the orders that are carried under an account's next number, sorted by digest. */
@@ -500,7 +596,9 @@ public final class Ledger {
     return reservations.reserved();
   }
 
-  /** Returns the number of changes since genesis: new votes, executions and settlements. */
+  /**
+   * Returns the number of changes since genesis: new votes, executions, settlements and credits.
+   */
   public long journalPosition() {
     return changes.position();
   }

@@ -5,6 +5,7 @@ import io.meshpay.protocol.sbe.OrderKind;
 import io.meshpay.protocol.sbe.TransferOrderDecoder;
 import io.meshpay.protocol.sbe.WithdrawalOrderDecoder;
 import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.state.shard.Shard;
 import io.meshpay.state.store.AccountCursor;
 import io.meshpay.state.store.AccountRecord;
 import io.meshpay.state.store.AccountStore;
@@ -12,14 +13,18 @@ import io.meshpay.state.store.Int128;
 import java.util.Collection;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the state that a previous epoch left into an empty store, at journal position 0. Pass all
- * accounts first, then the ended withdrawals, and then call {@link #carry}.
+ * accounts first, then the ended withdrawals, and then call {@link #carry}. A shard gets the whole
+ * state and keeps its own part.
  */
 public final class LedgerImport {
   private final AccountStore store;
   private final TokenSet tokens;
+  private final Shard shard;
+  private final ShardEntries shardEntries;
   private final UnsafeBuffer key = new UnsafeBuffer(new byte[PublicKey.BYTES]);
   private final AccountCursor cursor = new AccountCursor();
   private final AccountRecord record = new AccountRecord();
@@ -27,15 +32,22 @@ public final class LedgerImport {
   private final ReceiptEntry receipt = new ReceiptEntry();
   private final Int128 units = new Int128();
 
+  /** An upper bound for the entries that all shards import. */
+  private long memberEntries;
+
+  private @Nullable PublicKey lastWithdrawer;
+
   /**
    * @throws IllegalArgumentException if the store is not empty
    */
-  public LedgerImport(AccountStore store, TokenSet tokens) {
+  public LedgerImport(AccountStore store, TokenSet tokens, Shard shard) {
     if (store.entries() != 0) {
       throw new IllegalArgumentException("cannot import a state: the store is not empty");
     }
     this.store = store;
     this.tokens = tokens;
+    this.shard = shard;
+    shardEntries = new ShardEntries(store, shard);
   }
 
   /** Adds an account with its balances and its open withdrawal. */
@@ -43,6 +55,10 @@ public final class LedgerImport {
     account.account().copyTo(key, 0);
     AccountState.OpenWithdrawal open = account.withdrawal();
     List<AccountState.Balance> balances = account.balances();
+    memberEntries += Math.max(1, balances.size()) + (open == null ? 0 : 2);
+    if (!shard.owns(key, 0)) {
+      return;
+    }
     if (balances.isEmpty()) {
       balances =
           List.of(new AccountState.Balance(open == null ? tokens.id(0) : open.token(), 0, 0));
@@ -70,7 +86,13 @@ public final class LedgerImport {
 
   /** Adds an ended withdrawal. */
   public void ended(EndedWithdrawal ended) {
-    ended.receipt().account().copyTo(key, 0);
+    PublicKey payer = ended.receipt().account();
+    memberEntries += payer.equals(lastWithdrawer) ? 1 : 2;
+    lastWithdrawer = payer;
+    if (!shard.owns(payer)) {
+      return;
+    }
+    payer.copyTo(key, 0);
     receipt.load(store, key, 0, ended.receipt().sequenceNumber());
     receipt.end(ended.receipt(), ended.token(), ended.amount());
     if (ended.contested()) {
@@ -90,6 +112,10 @@ public final class LedgerImport {
   public void carry(Collection<? extends Order> orders) {
     CarriedOrders carried = new CarriedOrders(orders);
     for (Order order : orders) {
+      memberEntries += order.kind() == OrderKind.WITHDRAWAL ? 2 : 0;
+      if (!shard.owns(order.payer())) {
+        continue;
+      }
       order.payer().copyTo(key, 0);
       if (!store.load(key, 0, AccountStore.HEAD_SLOT, record)
           || record.nextSequenceNumber() != order.sequenceNumber()) {
@@ -102,6 +128,9 @@ public final class LedgerImport {
       }
       store.store(key, 0, AccountStore.HEAD_SLOT, record);
     }
+    if (!shard.isWhole()) {
+      shardEntries.addToGenesis(memberEntries);
+    }
   }
 
   private void makePending(Order order) {
@@ -109,8 +138,9 @@ public final class LedgerImport {
     if (order.kind() == OrderKind.TRANSFER) {
       TransferOrderDecoder transfer = new TransferOrderDecoder().wrap(bytes, 0);
       PendingOrderStorage.put(transfer, record);
-      cursor.load(store, bytes, PaymentChange.recipientOffset(transfer), known(order.token()));
-      record.reservesEntry(!cursor.hasPair());
+      int recipient = PaymentChange.recipientOffset(transfer);
+      cursor.load(store, bytes, recipient, known(order.token()));
+      record.reservesEntry(shard.owns(bytes, recipient) && !cursor.hasPair());
       return;
     }
     withdrawal.load(store, key, 0);

@@ -8,11 +8,11 @@ import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.sbe.TransferOrderDecoder;
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.state.shard.Shard;
 import io.meshpay.state.store.AccountCursor;
 import io.meshpay.state.store.AccountRecord;
 import io.meshpay.state.store.AccountStore;
 import io.meshpay.state.store.EntryReservations;
-import io.meshpay.state.store.Int128;
 import java.util.List;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +36,7 @@ public final class LedgerThaws {
   private final StateDigest digest;
   private final EntryReservations reservations;
   private final SupplyLimit supply;
+  private final LedgerCredits credits;
   private final LedgerChangeTracker changes;
 
   LedgerThaws(
@@ -44,6 +45,7 @@ public final class LedgerThaws {
       StateDigest digest,
       EntryReservations reservations,
       SupplyLimit supply,
+      LedgerCredits credits,
       LedgerChangeTracker changes) {
     this.store = store;
     this.paymentRules = paymentRules;
@@ -51,6 +53,7 @@ public final class LedgerThaws {
     this.digest = digest;
     this.reservations = reservations;
     this.supply = supply;
+    this.credits = credits;
     this.changes = changes;
   }
 
@@ -59,7 +62,7 @@ public final class LedgerThaws {
    * committee allows no thaws), UNKNOWN_TOKEN, INVALID_AMOUNT, UNKNOWN_ACCOUNT,
    * SEQUENCE_ALREADY_USED, SEQUENCE_TOO_HIGH, THAW_PENDING, UNKNOWN_GATEWAY, CONFLICTING_ORDER or
    * SEVERAL_CARRIED (under the thaw's own number), THAW_INCOMPLETE, INSUFFICIENT_BALANCE,
-   * INVALID_ACCOUNT_KEY, ACCOUNTS_FULL.
+   * INVALID_ACCOUNT_KEY, ACCOUNTS_FULL, OVERLOADED.
    */
   public void vote(ThawOrder thaw, LedgerVerdict verdict) {
     changes.requireIntact();
@@ -71,7 +74,8 @@ public final class LedgerThaws {
     if (verdict.hasChanged()
         && rules.allowsSupply(thaw, payer.head(), supply, verdict)
         && rules.allowsRecipients(thaw, verdict)
-        && allowsCapacity(thaw, verdict)) {
+        && allowsCapacity(thaw, verdict)
+        && allowsForeignCapacity(thaw, verdict)) {
       applyVote(thaw, payer, changes.countVote());
     }
   }
@@ -90,11 +94,36 @@ public final class LedgerThaws {
     return hasRoom;
   }
 
+  private boolean allowsForeignCapacity(ThawOrder thaw, LedgerVerdict verdict) {
+    Shard shard = paymentRules.shard();
+    boolean isFromGateway = paymentRules.issuers().has(key(thaw.payer()), 0);
+    for (TransferOrder order : thaw.orders()) {
+      DirectBuffer payee = key(order.recipient());
+      int destination = shard.foreignShardOf(payee, 0);
+      if (destination != Shard.OWN
+          && !shard.payees().contains(payee, 0, order.token())
+          && credits
+              .capacity()
+              .refuses(
+                  destination,
+                  payee,
+                  0,
+                  order.token(),
+                  thaw.orders().size(),
+                  isFromGateway,
+                  verdict)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
   private void applyVote(ThawOrder thaw, AccountCursor payer, long journalPosition) {
     DirectBuffer account = key(thaw.payer());
     int reserved = rules.reservations(thaw);
     changes.begin();
     reservations.reserve(reserved);
+    credits.startThawVote(thaw);
     ThawVoteStorage.store(store, thaw, journalPosition);
     new ExecutedThawEntry(store, account, 0).store(store, account, 0, journalPosition);
     payer.head().markThawVote(thaw.sequenceNumber(), reserved);
@@ -142,6 +171,7 @@ public final class LedgerThaws {
     changes.addAccounts(payer.isKnown() ? 0 : 1);
     while (head.nextSequenceNumber() <= thaw.sequenceNumber()) {
       reservations.release(head.reservationsOfNextNumber());
+      credits.endVotes(account, 0, head);
       PaymentChange.advanceSequence(account, 0, head, OrderFingerprint.UNKNOWN, digest);
     }
     head.awaitsCertificates(!unpaid.isEmpty());
@@ -150,19 +180,10 @@ public final class LedgerThaws {
     executed.set(thaw.sequenceNumber(), unpaid);
     executed.store(store, account, 0, journalPosition);
     for (TransferOrder order : unpaid) {
-      credit(order.sender(), order.token(), -order.amount(), journalPosition);
-      credit(order.recipient(), order.token(), order.amount(), journalPosition);
+      credits.pay(account, 0, order.token(), -order.amount(), journalPosition);
+      credits.pay(key(order.recipient()), 0, order.token(), order.amount(), journalPosition);
     }
     changes.end();
-  }
-
-  private void credit(PublicKey account, int token, long amount, long journalPosition) {
-    AccountCursor cursor = rules.load(account, token);
-    Int128 balance = new Int128();
-    cursor.balance().readBalance(balance);
-    PaymentChange.replaceBalance(key(account), 0, cursor.balance(), balance.add(amount), digest);
-    cursor.storeBalance(store, key(account), 0, journalPosition);
-    changes.addAccounts(cursor.isKnown() ? 0 : 1);
   }
 
   /**
@@ -220,6 +241,13 @@ public final class LedgerThaws {
     executed.store(store, order.buffer(), offset, journalPosition);
     sender.head().awaitsCertificates(executed.awaitsCertificates());
     sender.storeHead(store, order.buffer(), offset, journalPosition);
+    // A payee in another shard gets the certificate for their history.
+    credits.pay(
+        order.buffer(),
+        PaymentChange.recipientOffset(order),
+        (int) order.token(),
+        0,
+        journalPosition);
     changes.end();
   }
 

@@ -45,10 +45,11 @@ public final class LedgerWithdrawals {
   private final StateDigest digest;
   private final EquivocationLog equivocations;
   private final EntryReservations reservations;
+  private final LedgerCredits credits;
   private final LedgerChangeTracker changes;
 
   private final AccountCursor payer = new AccountCursor();
-  private final AccountCursor credited = new AccountCursor();
+
   private final WithdrawalEntry entry = new WithdrawalEntry();
   private final ReceiptEntry ended = new ReceiptEntry();
   private final Int128 units = new Int128();
@@ -66,12 +67,14 @@ public final class LedgerWithdrawals {
       StateDigest digest,
       EquivocationLog equivocations,
       EntryReservations reservations,
+      LedgerCredits credits,
       LedgerChangeTracker changes) {
     this.store = store;
     this.rules = rules;
     this.digest = digest;
     this.equivocations = equivocations;
     this.reservations = reservations;
+    this.credits = credits;
     this.changes = changes;
   }
 
@@ -106,7 +109,8 @@ public final class LedgerWithdrawals {
       WithdrawalOrderDecoder order, boolean hasCertificate, LedgerVerdict verdict) {
     DirectBuffer buffer = order.buffer();
     int sender = senderOffset(order);
-    if (!rules.isPayable(order.token(), order.amount(), verdict)) {
+    if (rules.refusesForeign(buffer, sender, verdict)
+        || !rules.isPayable(order.token(), order.amount(), verdict)) {
       return;
     }
     payer.load(store, buffer, sender, (int) order.token());
@@ -208,7 +212,8 @@ public final class LedgerWithdrawals {
     DirectBuffer buffer = order.buffer();
     int sender = senderOffset(order);
     long number = order.sequenceNumber();
-    if (!rules.isExecutable(order.token(), order.amount(), number, verdict)) {
+    if (rules.refusesForeign(buffer, sender, verdict)
+        || !rules.isExecutable(order.token(), order.amount(), number, verdict)) {
       return;
     }
     payer.load(store, buffer, sender, (int) order.token());
@@ -233,6 +238,7 @@ public final class LedgerWithdrawals {
     int sender = senderOffset(order);
     changes.begin();
     reservations.release(payer.head().reservationsOfNextNumber());
+    credits.endVotes(buffer, sender, payer.head());
     changes.addAccounts(payer.isKnown() ? 0 : 1);
     PaymentChange.advanceSequence(buffer, sender, payer.head(), OrderFingerprint.UNKNOWN, digest);
     move(buffer, sender, -order.amount(), order.amount());
@@ -267,6 +273,9 @@ public final class LedgerWithdrawals {
     Settlement given = Settlement.readBlock(receipt.buffer(), receipt.offset());
     DirectBuffer buffer = receipt.buffer();
     int account = accountOffset(receipt);
+    if (rules.refusesForeign(buffer, account, verdict)) {
+      return;
+    }
     long number = given.sequenceNumber();
     ended.load(store, buffer, account, number);
     if (ended.isEnded()) {
@@ -395,10 +404,7 @@ public final class LedgerWithdrawals {
 
   /** Credits an account. It may be the payer, so store the payer's record first. */
   private void credit(DirectBuffer account, int token, long amount, long journalPosition) {
-    credited.load(store, account, 0, token);
-    credited.balance().readBalance(units);
-    PaymentChange.replaceBalance(account, 0, credited.balance(), units.add(amount), digest);
-    credited.storeBalance(store, account, 0, journalPosition);
+    credits.pay(account, 0, token, amount, journalPosition);
   }
 
   /**

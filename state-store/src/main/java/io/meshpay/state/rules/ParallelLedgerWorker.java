@@ -10,8 +10,8 @@ import io.meshpay.state.store.SharedEntries;
  * payment reads, and the ledger is not used in the meantime.
  *
  * <p>Workers handle only the fast path: ordinary payments between accounts whose store entries
- * support concurrent access. Refusals, duplicates, conflicts and new entries are left to the
- * ledger.
+ * support concurrent access. Refusals, duplicates, conflicts, new entries and payments to other
+ * shards are left to the ledger.
  */
 public final class ParallelLedgerWorker {
   private final PaymentRules rules;
@@ -50,7 +50,9 @@ public final class ParallelLedgerWorker {
     return !accounts.hasMissed()
         && verdict.hasChanged()
         && !verdict.isEquivocation()
-        && !verdict.change().concernsReservation();
+        && !verdict.change().concernsReservation()
+        && !verdict.change().isToOtherShard()
+        && !verdict.change().sender().head().hasThawVote();
   }
 
   /**

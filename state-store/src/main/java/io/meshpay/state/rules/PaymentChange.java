@@ -2,6 +2,7 @@ package io.meshpay.state.rules;
 
 import io.meshpay.protocol.sbe.TransferOrderDecoder;
 import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.state.shard.Shard;
 import io.meshpay.state.store.AccountCursor;
 import io.meshpay.state.store.AccountEntries;
 import io.meshpay.state.store.AccountRecord;
@@ -21,6 +22,7 @@ final class PaymentChange {
   private final AccountCursor recipient = new AccountCursor();
   private final Int128 debited = new Int128();
   private final Int128 credited = new Int128();
+  private int recipientShard = Shard.OWN;
   private boolean isVote;
   private boolean isToSelf;
   private boolean concernsReservation;
@@ -40,8 +42,21 @@ final class PaymentChange {
     sender.load(accounts, order.buffer(), senderOffset(order), (int) order.token());
   }
 
-  void loadRecipient(AccountEntries accounts, TransferOrderDecoder order) {
-    recipient.load(accounts, order.buffer(), recipientOffset(order), (int) order.token());
+  /** Loads the recipient, unless it belongs to another shard. */
+  void loadRecipient(AccountEntries accounts, TransferOrderDecoder order, Shard shard) {
+    recipientShard = shard.foreignShardOf(order.buffer(), recipientOffset(order));
+    if (!isToOtherShard()) {
+      recipient.load(accounts, order.buffer(), recipientOffset(order), (int) order.token());
+    }
+  }
+
+  boolean isToOtherShard() {
+    return recipientShard != Shard.OWN;
+  }
+
+  /** Returns the recipient's shard, or {@link Shard#OWN}. */
+  int recipientShard() {
+    return recipientShard;
   }
 
   AccountCursor sender() {
@@ -74,7 +89,7 @@ final class PaymentChange {
   void prepareVote() {
     isVote = true;
     isToSelf = false;
-    concernsReservation = !recipient.hasPair();
+    concernsReservation = !isToOtherShard() && !recipient.hasPair();
   }
 
   /**
@@ -93,6 +108,8 @@ final class PaymentChange {
     if (!isToSelf) {
       sender.balance().readBalance(debited);
       debited.subtract(order.amount());
+    }
+    if (!isToSelf && !isToOtherShard()) {
       recipient.balance().readBalance(credited);
       credited.add(order.amount());
     }
@@ -117,7 +134,8 @@ final class PaymentChange {
     if (isVote) {
       return 0;
     }
-    return (sender.isKnown() ? 0 : 1) + (isToSelf || recipient.isKnown() ? 0 : 1);
+    return (sender.isKnown() ? 0 : 1)
+        + (isToSelf || isToOtherShard() || recipient.isKnown() ? 0 : 1);
   }
 
   void journalPosition(long position) {
@@ -135,6 +153,8 @@ final class PaymentChange {
     advanceSequence(buffer, senderOffset(order), sender.head(), fingerprint, digest);
     if (!isToSelf) {
       replaceBalance(buffer, senderOffset(order), sender.balance(), debited, digest);
+    }
+    if (!isToSelf && !isToOtherShard()) {
       replaceBalance(buffer, recipientOffset(order), recipient.balance(), credited, digest);
     }
   }
@@ -168,6 +188,8 @@ final class PaymentChange {
       return;
     }
     sender.storeAll(accounts, buffer, senderOffset, journalPosition);
-    recipient.storeBalance(accounts, buffer, recipientOffset(order), journalPosition);
+    if (!isToOtherShard()) {
+      recipient.storeBalance(accounts, buffer, recipientOffset(order), journalPosition);
+    }
   }
 }

@@ -6,6 +6,7 @@ import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.sbe.OrderKind;
 import io.meshpay.protocol.sbe.TransferOrderDecoder;
+import io.meshpay.state.shard.Shard;
 import io.meshpay.state.store.AccountCursor;
 import io.meshpay.state.store.AccountEntries;
 import io.meshpay.state.store.AccountRecord;
@@ -32,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param preferredOrders the order to vote for when an account has signed conflicting orders
  * @param carried the orders that the epoch's opening carries
  * @param fingerprints identifies executed transfers, if the committee allows thaws
+ * @param shard the accounts that the ledger holds
  */
 record PaymentRules(
     TokenSet tokens,
@@ -39,10 +41,11 @@ record PaymentRules(
     AccountKeyCheck keys,
     PreferredOrders preferredOrders,
     CarriedOrders carried,
-    OrderFingerprint fingerprints) {
+    OrderFingerprint fingerprints,
+    Shard shard) {
   /** Returns these rules with another key check. */
   PaymentRules withKeys(AccountKeyCheck other) {
-    return new PaymentRules(tokens, issuers, other, preferredOrders, carried, fingerprints);
+    return new PaymentRules(tokens, issuers, other, preferredOrders, carried, fingerprints, shard);
   }
 
   /**
@@ -55,7 +58,8 @@ record PaymentRules(
       TransferOrderDecoder order,
       boolean hasCertificate,
       LedgerVerdict verdict) {
-    if (!isPayable(order.token(), order.amount(), verdict)) {
+    if (refusesForeign(order.buffer(), PaymentChange.senderOffset(order), verdict)
+        || !isPayable(order.token(), order.amount(), verdict)) {
       return;
     }
     PaymentChange change = verdict.change();
@@ -75,7 +79,7 @@ record PaymentRules(
     if (sender.head().carriesOrders()) {
       if (allowsCarried(
           OrderKind.TRANSFER, order.buffer(), order.offset(), hasCertificate, verdict)) {
-        change.loadRecipient(accounts, order);
+        change.loadRecipient(accounts, order, shard);
         change.prepareVote();
         verdict.accept(true);
       }
@@ -93,14 +97,37 @@ record PaymentRules(
       verdict.refuse(ErrorCode.INSUFFICIENT_BALANCE, change.available().clampToLong());
       return;
     }
-    change.loadRecipient(accounts, order);
-    if (!change.recipient().isKnown()
+    change.loadRecipient(accounts, order, shard);
+    if (!isRecipientKnown(order, change)
         && !keys.isAcceptable(order.buffer(), PaymentChange.recipientOffset(order))) {
       verdict.refuse(ErrorCode.INVALID_ACCOUNT_KEY, 0);
       return;
     }
     change.prepareVote();
     verdict.accept(true);
+  }
+
+  private boolean isRecipientKnown(TransferOrderDecoder order, PaymentChange change) {
+    return change.isToOtherShard() ? isKnownForeignPayee(order) : change.recipient().isKnown();
+  }
+
+  /** Returns whether the recipient is known to have an entry for the token in another shard. */
+  boolean isKnownForeignPayee(TransferOrderDecoder order) {
+    return shard
+        .payees()
+        .contains(order.buffer(), PaymentChange.recipientOffset(order), (int) order.token());
+  }
+
+  /**
+   * Refuses a request that was routed to the wrong shard; returns whether it did. The error is a
+   * temporary one, because this shard knows nothing about the account.
+   */
+  boolean refusesForeign(DirectBuffer payer, int offset, LedgerVerdict verdict) {
+    boolean isForeign = !shard.owns(payer, offset);
+    if (isForeign) {
+      verdict.refuse(ErrorCode.NOT_VOTING, 0);
+    }
+    return isForeign;
   }
 
   /** Returns whether the account exists and this is its next sequence number; otherwise refuses. */
@@ -217,14 +244,15 @@ record PaymentRules(
             : isCovered(order, change))) {
       return false;
     }
-    change.loadRecipient(accounts, order);
+    change.loadRecipient(accounts, order, shard);
     change.prepareVote();
     return true;
   }
 
   /** See {@link Ledger#execute}. */
   void decideExecution(AccountEntries accounts, TransferOrderDecoder order, LedgerVerdict verdict) {
-    if (!isExecutable(order.token(), order.amount(), order.sequenceNumber(), verdict)) {
+    if (refusesForeign(order.buffer(), PaymentChange.senderOffset(order), verdict)
+        || !isExecutable(order.token(), order.amount(), order.sequenceNumber(), verdict)) {
       return;
     }
     PaymentChange change = verdict.change();
@@ -233,7 +261,7 @@ record PaymentRules(
     if (!isNextToExecute(head, order.sequenceNumber(), verdict)) {
       return;
     }
-    change.loadRecipient(accounts, order);
+    change.loadRecipient(accounts, order, shard);
     change.prepareExecution(order, fingerprints.of(order.buffer(), order.offset()));
     verdict.accept(true);
     if (head.hasPending()

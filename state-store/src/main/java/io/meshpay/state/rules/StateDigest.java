@@ -11,6 +11,7 @@ import java.security.DigestException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
+import java.util.Collection;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -74,6 +75,17 @@ public final class StateDigest {
     UnsafeBuffer bytes = new UnsafeBuffer(new byte[BYTES]);
     digest.copyTo(bytes, 0);
     return Digest.read(bytes, 0);
+  }
+
+  /** Returns the digest of an authority from those of its shards, with no credit in flight. */
+  public static Digest sum(Collection<Digest> shards) {
+    StateDigest total = new StateDigest();
+    for (Digest shard : shards) {
+      shard.copyTo(total.hashBuffer, 0);
+      total.add();
+    }
+    total.copyTo(total.hashBuffer, 0);
+    return Digest.read(total.hashBuffer, 0);
   }
 
   /** Writes the {@link #BYTES} bytes of the digest at {@code offset}. */

@@ -35,6 +35,9 @@ final class ThawRules {
 
   /** Checks what does not depend on the payer's account. */
   boolean allowsOrders(ThawOrder thaw, LedgerVerdict verdict) {
+    if (rules.refusesForeign(key(thaw.payer()), 0, verdict)) {
+      return false;
+    }
     if (!rules.fingerprints().isEnabled()) {
       verdict.refuse(ErrorCode.UNSUPPORTED, 0);
       return false;
@@ -170,10 +173,11 @@ final class ThawRules {
     return true;
   }
 
-  /** Returns how many entries the execution may create for recipients. */
+  /** Returns how many entries the execution may create for recipients in this shard. */
   int reservations(ThawOrder thaw) {
     return (int)
         thaw.orders().stream()
+            .filter(order -> rules.shard().owns(order.recipient()))
             .filter(order -> !load(order.recipient(), order.token()).hasPair())
             .count();
   }

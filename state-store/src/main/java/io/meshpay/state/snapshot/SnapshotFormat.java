@@ -1,5 +1,6 @@
 package io.meshpay.state.snapshot;
 
+import io.meshpay.protocol.committee.ShardMap;
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.state.journal.format.JournalIdentity;
@@ -13,7 +14,7 @@ import java.util.zip.CRC32C;
  * CRC32C of all entries. Integers are little-endian.
  *
  * <table>
- *  <caption>Header, 256 bytes</caption> <tr><th>offset</th><th>bytes</th><th>field</th></tr> <tr><td>0</td><td>8</td><td>{@code MPSNAP} and two zeros</td></tr> <tr><td>8</td><td>4</td><td>format version, 1</td></tr> <tr><td>12</td><td>4</td><td>zero</td></tr> <tr><td>16</td><td>8</td><td>epoch</td></tr> <tr><td>24</td><td>32</td><td>committee id</td></tr> <tr><td>56</td><td>32</td><td>the authority's key</td></tr> <tr><td>88</td><td>8</td><td>journal position of the last included change</td></tr> <tr><td>96</td><td>8</td><td>number of entries</td></tr> <tr><td>104</td><td>32</td><td>state digest</td></tr> <tr><td>136</td><td>116</td><td>zero</td></tr> <tr><td>252</td><td>4</td><td>CRC32C of the preceding bytes</td></tr>
+ *  <caption>Header, 256 bytes</caption> <tr><th>offset</th><th>bytes</th><th>field</th></tr> <tr><td>0</td><td>8</td><td>{@code MPSNAP} and two zeros</td></tr> <tr><td>8</td><td>4</td><td>format version, 1</td></tr> <tr><td>12</td><td>1</td><td>shard</td></tr> <tr><td>13</td><td>1</td><td>shard count minus 1</td></tr> <tr><td>14</td><td>2</td><td>zero</td></tr> <tr><td>16</td><td>8</td><td>epoch</td></tr> <tr><td>24</td><td>32</td><td>committee id</td></tr> <tr><td>56</td><td>32</td><td>the authority's key</td></tr> <tr><td>88</td><td>8</td><td>journal position of the last included change</td></tr> <tr><td>96</td><td>8</td><td>number of entries</td></tr> <tr><td>104</td><td>32</td><td>state digest</td></tr> <tr><td>136</td><td>116</td><td>zero</td></tr> <tr><td>252</td><td>4</td><td>CRC32C of the preceding bytes</td></tr>
  * </table>
  *
  * <table>
@@ -30,6 +31,7 @@ final class SnapshotFormat {
 
   private static final long MAGIC = 0x0000_5041_4e53_504dL; // "MPSNAP", little-endian
   private static final int VERSION_OFFSET = 8;
+  private static final int SHARD_OFFSET = 12;
   private static final int EPOCH_OFFSET = 16;
   private static final int CRC_OFFSET = HEADER_BYTES - Integer.BYTES;
 
@@ -43,7 +45,9 @@ final class SnapshotFormat {
   /** Fills {@code into} with the header. */
   static void putHeader(ByteBuffer into, JournalIdentity identity, Snapshot snapshot) {
     into.clear().order(ByteOrder.LITTLE_ENDIAN);
-    into.putLong(MAGIC).putInt(VERSION).putInt(0).putLong(identity.epoch());
+    into.putLong(MAGIC).putInt(VERSION);
+    into.put((byte) identity.shard()).put((byte) (identity.shards() - 1)).putShort((short) 0);
+    into.putLong(identity.epoch());
     into.put(identity.committeeId().toBytes()).put(identity.authority().toBytes());
     into.putLong(snapshot.position()).putLong(snapshot.entries());
     into.put(snapshot.stateDigest().toBytes());
@@ -63,6 +67,9 @@ final class SnapshotFormat {
     from.clear().order(ByteOrder.LITTLE_ENDIAN);
     boolean isValid =
         from.getInt(CRC_OFFSET) == crc(from.slice(0, CRC_OFFSET)) && from.getLong(0) == MAGIC;
+    if (isValid && from.getInt(VERSION_OFFSET) == VERSION) {
+      isValid = shard(from) < shards(from) && shards(from) <= ShardMap.SHARDS_MAX;
+    }
     return isValid ? from.getInt(VERSION_OFFSET) : 0;
   }
 
@@ -79,12 +86,20 @@ final class SnapshotFormat {
     long position = from.getLong();
     long entries = from.getLong();
     return new Header(
-        new JournalIdentity(epoch, committeeId, authority),
+        new JournalIdentity(epoch, committeeId, authority, shard(from), shards(from)),
         new Snapshot(position, entries, Digest.of(bytes(from))));
   }
 
   /** The owner and metadata of a snapshot. */
   record Header(JournalIdentity identity, Snapshot snapshot) {}
+
+  private static int shard(ByteBuffer header) {
+    return Byte.toUnsignedInt(header.get(SHARD_OFFSET));
+  }
+
+  private static int shards(ByteBuffer header) {
+    return Byte.toUnsignedInt(header.get(SHARD_OFFSET + 1)) + 1;
+  }
 
   private static byte[] bytes(ByteBuffer from) {
     byte[] bytes = new byte[Digest.BYTES];

@@ -185,6 +185,11 @@ public final class AccountRecord {
     return hasFlag(THAW_AT_NEXT | THAW_AFTER_NEXT);
   }
 
+  /** Returns whether {@link #advance} ends the vote for a thaw. */
+  public boolean hasThawVoteAtNextNumber() {
+    return hasFlag(THAW_AT_NEXT);
+  }
+
   /**
    * Records a vote for a thaw.
    *

@@ -39,6 +39,9 @@ public interface AccountStore extends AccountEntries, AutoCloseable {
    */
   int THAW_VOTE_SLOT = -6;
 
+  /** The slot for what a sharded ledger knows about one shard. Its key is the shard's index. */
+  int SHARD_SLOT = -16;
+
   /**
    * Returns a view with which another thread can access the entries that support concurrent use, if
    * any.

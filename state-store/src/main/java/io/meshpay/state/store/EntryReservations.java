@@ -34,11 +34,49 @@ package io.meshpay.state.store;
  * <p>The bound requires the same entriesMax at every authority, or a capacity of twice the largest.
  * Reservations overcount: two payers may each reserve the same new pair. An attacker can hold one
  * reservation per account indefinitely, at the cost of freezing those accounts.
+ *
+ * <h2>Shards</h2>
+ *
+ * <p>Keys can be ground into one shard, and other members can form a quorum, so each of the S
+ * shards has a store of the full capacity. The proof needs only the last claim of step 2, for the
+ * authority as a whole. Each shard's accounts therefore get a <i>share</i> of (entriesMax − the
+ * authority's genesis entries) / S such votes. Let a shard's <i>growth</i> be the entries that it
+ * has created or reserved since genesis, and the <i>window</i> w a constant.
+ *
+ * <ul>
+ *   <li>Any vote that may create an entry in shard d needs growth + (S − 1) w &le; share. Shard d
+ *       knows its growth. Another shard uses a report of d's committed state, however old.
+ *   <li>The other shard also needs at most w <i>unreported</i> payees in d, this vote included:
+ *       those of its pending votes, and those of its postings that d had not applied at the report.
+ *   <li>A vote needs neither if its pair is in genesis or a certificate has paid it, because it is
+ *       then not for a first certificate.
+ * </ul>
+ *
+ * <p>Take the latest state of d on which any such vote relied. Each of d's own votes for a first
+ * certificate counts in that growth. So does each vote of another shard, unless it was unreported
+ * at that shard's last vote, which used this state or an earlier one. The votes thus number at most
+ * growth + (S − 1) w, which is at most the share. Both counts of postings are in the stores, so a
+ * restart or failover loses only reports, which refuses more votes and never fewer.
+ *
+ * <p>The windows take up to an eighth of each share. An attacker who holds a window's worth of
+ * pending votes stops one shard's payers from creating accounts in one other shard. The last eighth
+ * of each window is therefore kept for gateways. Payments to existing accounts continue.
  */
 public final class EntryReservations {
+  private static final int WINDOWS_PER_SHARE = 8;
+  private static final int GATEWAY_PARTS_PER_WINDOW = 8;
+
+  /** Enough for any thaw, beside the part for gateways. */
+  private static final int WINDOW_MIN = 8;
+
   private final AccountStore store;
-  private final long creditLimit;
-  private final long transferLimit;
+  private final long tenth;
+  private long withdrawalLimit;
+  private long creditLimit;
+  private long transferLimit;
+  private long memberGenesis;
+  private long ownGenesis;
+  private long window;
   private long reserved;
 
   /**
@@ -46,9 +84,47 @@ public final class EntryReservations {
    */
   public EntryReservations(AccountStore store, boolean hasGateways) {
     this.store = store;
-    long tenth = hasGateways ? store.entriesMax() / 10 : 0;
-    creditLimit = store.entriesMax() - tenth;
+    tenth = hasGateways ? store.entriesMax() / 10 : 0;
+    withdrawalLimit = store.entriesMax();
+    creditLimit = withdrawalLimit - tenth;
     transferLimit = creditLimit - tenth;
+  }
+
+  /**
+   * Lowers the limits to those of one shard.
+   *
+   * @param memberEntries at least the genesis entries of all shards; equal in every shard
+   * @param ownEntries the genesis entries of this shard
+   */
+  public void share(int shards, long memberEntries, long ownEntries) {
+    memberGenesis = memberEntries;
+    ownGenesis = ownEntries;
+    long room = store.entriesMax() - memberEntries;
+    window = Math.max(WINDOW_MIN, room / shards / shards / WINDOWS_PER_SHARE);
+    long base = ownEntries - (shards - 1) * window;
+    withdrawalLimit = base + Math.floorDiv(room, shards);
+    creditLimit = base + Math.floorDiv(room - tenth, shards);
+    transferLimit = base + Math.floorDiv(room - 2 * tenth, shards);
+  }
+
+  /** Returns the genesis entries of all shards, as given to {@link #share}. */
+  public long memberGenesis() {
+    return memberGenesis;
+  }
+
+  /** Returns the number of entries that this shard has created or reserved since genesis. */
+  public long growth() {
+    return store.entries() + reserved - ownGenesis;
+  }
+
+  /** Returns whether a vote may create entries in another shard that reported this growth. */
+  public boolean hasRoomInOtherShard(long growth, boolean isFromGateway) {
+    return growth <= (isFromGateway ? creditLimit : transferLimit) - ownGenesis;
+  }
+
+  /** Returns how many unreported payees this shard may have in another shard. */
+  public long window(boolean isFromGateway) {
+    return isFromGateway ? window : window - window / GATEWAY_PARTS_PER_WINDOW;
   }
 
   /** Returns whether a transfer may reserve an entry for its recipient. */
@@ -68,7 +144,7 @@ public final class EntryReservations {
 
   /** Returns whether a withdrawal may create this many entries. */
   public boolean hasCapacityForWithdrawal(int entries) {
-    return store.entries() + reserved + entries <= store.entriesMax();
+    return store.entries() + reserved + entries <= withdrawalLimit;
   }
 
   /**
@@ -76,7 +152,7 @@ public final class EntryReservations {
    * create entries.
    */
   public double usage() {
-    return (double) (store.entries() + reserved) / transferLimit;
+    return (double) (store.entries() + reserved) / Math.max(1, transferLimit);
   }
 
   /** Returns whether genesis may create another entry. */

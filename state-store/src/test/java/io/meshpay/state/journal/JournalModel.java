@@ -52,6 +52,7 @@ final class JournalModel {
           case VOTE -> record.order();
           case EXECUTION -> record.certificate();
           case SETTLEMENT -> record.settlement();
+          case CREDIT -> throw new AssertionError("an unsharded journal has no credits");
         };
     byte[] bytes = new byte[content.capacity()];
     content.getBytes(0, bytes);

@@ -16,6 +16,7 @@ import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.state.store.AccountStore;
 import io.meshpay.state.store.HeapAccountStore;
+import io.meshpay.state.store.SipHash;
 import io.meshpay.testing.TestCommittee;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -29,8 +30,8 @@ final class OrderFingerprintTest {
     for (int i = 0; i < 15; i++) {
       message.putByte(3 + i, (byte) i);
     }
-    OrderFingerprint hash = new OrderFingerprint(true, 0x0706050403020100L, 0x0f0e0d0c0b0a0908L);
-    assertEquals(0xa129ca6149be45e5L, hash.sipHash(message, 3, 15));
+    SipHash hash = new SipHash(0x0706050403020100L, 0x0f0e0d0c0b0a0908L);
+    assertEquals(0xa129ca6149be45e5L, hash.of(message, 3, 15));
   }
 
   @Test

@@ -10,6 +10,7 @@ import io.meshpay.protocol.value.Signature;
 import java.nio.ByteBuffer;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Compresses certificates in a journal segment by replacing repeated data with back-references.
@@ -120,7 +121,7 @@ public final class CertificateCompressor {
    *
    * @param document holds a certificate at {@code at} that passes {@code CertificateShape}
    * @param kind the kind of its order
-   * @param digest holds the order's digest at offset 0
+   * @param digest holds the order's digest at offset 0; null if no other record has the order
    * @param into receives the payload at {@code index}
    * @param segmentOffset the segment offset that corresponds to {@code index}
    * @return the payload length
@@ -130,7 +131,7 @@ public final class CertificateCompressor {
       int at,
       int length,
       OrderKind kind,
-      DirectBuffer digest,
+      @Nullable DirectBuffer digest,
       MutableDirectBuffer into,
       int index,
       long segmentOffset) {
@@ -152,15 +153,17 @@ public final class CertificateCompressor {
   }
 
   private void packTransfer(
-      DirectBuffer document, int at, DirectBuffer digest, MutableDirectBuffer into) {
+      DirectBuffer document, int at, @Nullable DirectBuffer digest, MutableDirectBuffer into) {
     int votes = Layout.groupCount(document, at + DOCUMENT_VOTES - Layout.GROUP_DIMENSION_BYTES);
     into.putShort(cursor, (short) votes, JournalFormat.ORDER);
-    int order = orders.find(digest, 0);
+    int order = digest == null ? 0 : orders.find(digest, 0);
     into.putInt(cursor + 2, order, JournalFormat.ORDER);
     cursor += 6;
     if (order == 0) {
       int orderAt = at + CertificateLayout.orderOffset(OrderKind.TRANSFER);
-      addTransfer(digest, cursor + toOffset);
+      if (digest != null) {
+        addTransfer(digest, cursor + toOffset);
+      }
       into.putBytes(cursor, document, orderAt, TransferOrder.BYTES);
       cursor += TransferOrder.BYTES;
     }

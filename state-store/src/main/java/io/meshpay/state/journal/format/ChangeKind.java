@@ -7,7 +7,9 @@ public enum ChangeKind {
   /** The execution of a certificate. */
   EXECUTION(RecordKind.EXECUTION),
   /** The settlement or voiding of a withdrawal by a gateway's receipt. */
-  SETTLEMENT(RecordKind.SETTLEMENT);
+  SETTLEMENT(RecordKind.SETTLEMENT),
+  /** A payment from another shard of the same authority. */
+  CREDIT(RecordKind.CREDIT);
 
   private final RecordKind record;
 

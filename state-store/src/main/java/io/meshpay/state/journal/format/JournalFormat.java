@@ -4,14 +4,16 @@ import io.meshpay.protocol.layout.Layout;
 import io.meshpay.protocol.sbe.SettlementDecoder;
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.state.shard.Postings;
 import java.nio.ByteOrder;
 
 /**
  * The on-disk format of the write-ahead journal. Integers are little-endian, and offsets count from
  * the start of the file.
  *
- * <p>New segments are written in {@link #VERSION}. A segment never changes its version: an older
- * segment is read, and writing continues in a new segment.
+ * <p>New segments are written in {@link #VERSION}, or in {@link #VERSION_OF_SHARDS} if the
+ * authority is sharded. A segment never changes its version: an older segment is read, and writing
+ * continues in a new segment.
  *
  * <p>A segment is a fixed-length file named after the position of its first record. It starts with
  * a {@link SegmentHeader}. Records follow, zero-padded to multiples of 8 bytes, and the rest of the
@@ -41,7 +43,13 @@ import java.nio.ByteOrder;
  *  the thaw paid is recorded once and moves no money.
  *  SETTLEMENT (5): the block of the SETTLEMENT message, with request id zero. A second record
  *  for the same withdrawal contradicts the first.
+ *  CREDIT (6), only in a shard: a transfer's certificate as in EXECUTION, or nothing; then
+ *     u8   the source shard
+ *     i64  the position in the source's journal
  * </pre>
+ *
+ * <p>In a shard, each EXECUTION, SETTLEMENT and CREDIT record ends with its {@link Postings} and
+ * their count as u8. A CREDIT has those that it applies; the others have those for other shards.
  */
 public final class JournalFormat {
   public static final ByteOrder ORDER = ByteOrder.LITTLE_ENDIAN;
@@ -65,12 +73,21 @@ public final class JournalFormat {
   /** The maximum certificate length: the most that fits in a confirmation request. */
   public static final int CERTIFICATE_BYTES_MAX = Layout.VAR_DATA_BYTES_MAX;
 
-  static final int RECORD_BYTES_MAX = executionBytesMax(CERTIFICATE_BYTES_MAX);
+  /** The length of the source shard and position in a CREDIT record. */
+  public static final int CREDIT_SOURCE_BYTES = 1 + Long.BYTES;
+
+  /** The most that a record in a shard has after its certificate or receipt. */
+  public static final int TRAILER_BYTES_MAX = CREDIT_SOURCE_BYTES + Postings.BYTES_MAX + 1;
+
+  static final int RECORD_BYTES_MAX = executionBytesMax(CERTIFICATE_BYTES_MAX) + TRAILER_BYTES_MAX;
 
   static final long HEADER_MAGIC = 0x4A79_6150_6873_654DL; // "MeshPayJ"
 
-  /** The format version of new segments. */
+  /** The format version of new segments of an authority that is not sharded. */
   public static final int VERSION = 5;
+
+  /** The format version of a shard's segments, and the newest version. */
+  public static final int VERSION_OF_SHARDS = 6;
 
   /**
    * The version in which all votes were for transfers. Version 2 has no SETTLEMENT records, version
@@ -89,6 +106,8 @@ public final class JournalFormat {
   static final int HEADER_SALT_AT = HEADER_GROUP_AT + 8;
   static final int HEADER_PREVIOUS_AT = HEADER_SALT_AT + 8;
   public static final int HEADER_PEAKS_AT = HEADER_PREVIOUS_AT + 8;
+  static final int HEADER_SHARD_AT = 4088;
+  static final int HEADER_SHARDS_AT = 4089;
   public static final int HEADER_CRC_AT = 4092;
   public static final int HEADER_BYTES = 4096;
 

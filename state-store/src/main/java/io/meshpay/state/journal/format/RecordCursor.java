@@ -90,7 +90,7 @@ public final class RecordCursor {
     }
     int number = record.getByte(JournalFormat.RECORD_KIND);
     RecordKind found = RecordKind.of(number);
-    if (found == null) {
+    if (found == null || (found == RecordKind.CREDIT && !header.identity().isSharded())) {
       throw new JournalCorruptException(
           header.fileName(), at, "record kind " + number + " is unknown to this version");
     }
@@ -120,7 +120,7 @@ public final class RecordCursor {
               && !isFirst
               && record.getLong(JournalFormat.END_POSITION, JournalFormat.ORDER)
                   == nextPosition - 1;
-      case VOTE, EXECUTION, SETTLEMENT -> !isFirst;
+      case VOTE, EXECUTION, SETTLEMENT, CREDIT -> !isFirst;
     };
   }
 

@@ -13,7 +13,9 @@ public enum RecordKind {
   /** The execution of a certificate. */
   EXECUTION(4),
   /** The settlement or voiding of a withdrawal. */
-  SETTLEMENT(5);
+  SETTLEMENT(5),
+  /** The postings of another shard's change. */
+  CREDIT(6);
 
   private static final RecordKind[] KINDS = values();
 
@@ -29,7 +31,7 @@ public enum RecordKind {
 
   /** Returns whether the record is a ledger change with its own position. */
   public boolean isChange() {
-    return this == VOTE || this == EXECUTION || this == SETTLEMENT;
+    return this != GROUP && this != END;
   }
 
   static @Nullable RecordKind of(int number) {

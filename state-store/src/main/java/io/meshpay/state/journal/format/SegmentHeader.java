@@ -1,5 +1,6 @@
 package io.meshpay.state.journal.format;
 
+import io.meshpay.protocol.committee.ShardMap;
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.state.disk.ReadableFile;
@@ -13,7 +14,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  *
  * <pre>
  *    0       "MeshPayJ"
- *    8  u32  format version, at most {@link JournalFormat#VERSION}
+ *    8  u32  format version, at most {@link JournalFormat#VERSION_OF_SHARDS}
  *   12  u32  segment length in bytes
  *   16  i64  epoch
  *   24       committee id, 32 bytes
@@ -23,6 +24,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  *  104  i64  salt of the record CRCs
  *  112  i64  first position of the previous segment; 0 in the first segment
  *  120       peaks of the {@link JournalMerkleTree} over all earlier records, 32 bytes each; then zeros
+ * 4088  u8   in version 6, the shard; then u8, the shard count
  * 4092  u32  CRC-32C of all preceding bytes
  * </pre>
  *
@@ -46,12 +48,12 @@ public record SegmentHeader(
   /** Returns a placeholder for the predecessor of the first segment. */
   public static SegmentHeader none(JournalIdentity identity) {
     return new SegmentHeader(
-        JournalFormat.VERSION, identity, 0, 0, 0, 0, 0, new UnsafeBuffer(new byte[0]));
+        identity.formatVersion(), identity, 0, 0, 0, 0, 0, new UnsafeBuffer(new byte[0]));
   }
 
   /** Returns whether records may be appended. Segments of older versions are read-only. */
   public boolean isWritable() {
-    return version == JournalFormat.VERSION;
+    return version == identity.formatVersion();
   }
 
   public String fileName() {
@@ -77,6 +79,10 @@ public record SegmentHeader(
     buffer.putLong(JournalFormat.HEADER_SALT_AT, salt, JournalFormat.ORDER);
     buffer.putLong(JournalFormat.HEADER_PREVIOUS_AT, previousFirstPosition, JournalFormat.ORDER);
     buffer.putBytes(JournalFormat.HEADER_PEAKS_AT, peaks, 0, peaks.capacity());
+    if (identity.isSharded()) {
+      buffer.putByte(JournalFormat.HEADER_SHARD_AT, (byte) identity.shard());
+      buffer.putByte(JournalFormat.HEADER_SHARDS_AT, (byte) identity.shards());
+    }
     buffer.putInt(JournalFormat.HEADER_CRC_AT, crc(bytes), JournalFormat.ORDER);
     return bytes.clear();
   }
@@ -106,21 +112,30 @@ public record SegmentHeader(
       throw new JournalCorruptException(name, 0, "header checksum mismatch");
     }
     int version = buffer.getInt(JournalFormat.HEADER_VERSION_AT, JournalFormat.ORDER);
-    if (version > JournalFormat.VERSION) {
+    if (version > JournalFormat.VERSION_OF_SHARDS) {
       throw JournalIdentityException.ofNewerVersion(name, version);
     }
     if (version < JournalFormat.VERSION_OF_TRANSFERS) {
       throw new JournalCorruptException(name, 0, "invalid format version " + version);
     }
-    requireIdentity(name, identity, readIdentity(buffer));
+    requireIdentity(name, identity, readIdentity(version, buffer, name));
     return readRemainingFields(version, buffer, file, name, identity);
   }
 
-  private static JournalIdentity readIdentity(UnsafeBuffer buffer) {
+  private static JournalIdentity readIdentity(int version, UnsafeBuffer buffer, String name)
+      throws JournalCorruptException {
+    boolean isSharded = version == JournalFormat.VERSION_OF_SHARDS;
+    int shard = isSharded ? buffer.getByte(JournalFormat.HEADER_SHARD_AT) : 0;
+    int shards = isSharded ? buffer.getByte(JournalFormat.HEADER_SHARDS_AT) : 1;
+    if (isSharded && (shards < 2 || shards > ShardMap.SHARDS_MAX || shard < 0 || shard >= shards)) {
+      throw new JournalCorruptException(name, 0, "invalid shard " + shard + " of " + shards);
+    }
     return new JournalIdentity(
         buffer.getLong(JournalFormat.HEADER_EPOCH_AT, JournalFormat.ORDER),
         Digest.read(buffer, JournalFormat.HEADER_COMMITTEE_AT),
-        PublicKey.read(buffer, JournalFormat.HEADER_AUTHORITY_AT));
+        PublicKey.read(buffer, JournalFormat.HEADER_AUTHORITY_AT),
+        shard,
+        shards);
   }
 
   private static void requireIdentity(String name, JournalIdentity expected, JournalIdentity actual)

@@ -9,14 +9,19 @@ import io.meshpay.state.journal.format.CertificateDecompressor;
 import io.meshpay.state.journal.format.ChangeKind;
 import io.meshpay.state.journal.format.JournalCorruptException;
 import io.meshpay.state.journal.format.JournalFormat;
+import io.meshpay.state.journal.format.JournalIdentity;
 import io.meshpay.state.journal.format.RecordCursor;
 import io.meshpay.state.journal.format.RecordKind;
 import io.meshpay.state.journal.format.SegmentHeader;
 import io.meshpay.state.journal.format.SegmentName;
 import io.meshpay.state.journal.format.VoteLayout;
+import io.meshpay.state.shard.Credit;
+import io.meshpay.state.shard.Postings;
 import java.io.IOException;
 import java.util.Objects;
 import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
+import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +36,9 @@ public final class JournalRecord {
   private final UnsafeBuffer certificate = new UnsafeBuffer(orderBytes, 0, 0);
   private final UnsafeBuffer settlement = new UnsafeBuffer(orderBytes, 0, 0);
 
+  private final Postings postings = new Postings();
+  private final Credit credit = new Credit();
+  private final ExpandableArrayBuffer creditBytes = new ExpandableArrayBuffer();
   private ChangeKind kind = ChangeKind.VOTE;
   private OrderKind orderKind = OrderKind.NONE;
   private @Nullable SegmentHeader header;
@@ -38,7 +46,12 @@ public final class JournalRecord {
   private long position;
   private long offset;
   private DirectBuffer bytes = orderBytes;
+
+  /** The length of the record without its postings and a credit's source. */
   private int length;
+
+  private int source;
+  private long sourcePosition;
 
   JournalRecord(CertificateDecompressor unpacking) {
     this.unpacking = unpacking;
@@ -51,6 +64,7 @@ public final class JournalRecord {
           case VOTE -> ChangeKind.VOTE;
           case EXECUTION -> ChangeKind.EXECUTION;
           case SETTLEMENT -> ChangeKind.SETTLEMENT;
+          case CREDIT -> ChangeKind.CREDIT;
           case GROUP, END -> throw new IllegalArgumentException(newKind + " is not a state change");
         };
     header = cursor.header();
@@ -59,11 +73,51 @@ public final class JournalRecord {
     offset = cursor.offset();
     bytes = cursor.record();
     length = cursor.length();
+    postings.clear();
+    JournalIdentity identity = cursor.header().identity();
+    if (identity.isSharded() && kind != ChangeKind.VOTE && !readTrailer(identity)) {
+      throw damaged("malformed postings");
+    }
     orderKind = readOrder(cursor.header().version());
-    if (kind == ChangeKind.SETTLEMENT ? !isSettlement() : orderKind == OrderKind.NONE) {
+    if (!isWellFormed()) {
       throw damaged("malformed payload");
     }
     order.wrap(orderBytes, 0, Order.bytes(orderKind));
+  }
+
+  /** Reads the fields at the end of a shard's record, and shortens {@link #length} by them. */
+  private boolean readTrailer(JournalIdentity identity) {
+    int end = length - 1;
+    int count = bytes.getByte(end);
+    int start = end - count * Postings.POSTING_BYTES;
+    length = start - (kind == ChangeKind.CREDIT ? JournalFormat.CREDIT_SOURCE_BYTES : 0);
+    if (length < JournalFormat.RECORD_BYTES || !postings.read(bytes, start, end, count)) {
+      return false;
+    }
+    if (kind == ChangeKind.CREDIT) {
+      source = Byte.toUnsignedInt(bytes.getByte(length));
+      sourcePosition = bytes.getLong(length + 1, JournalFormat.ORDER);
+      return Credit.areConsistent(source, sourcePosition, postings)
+          && source < identity.shards()
+          && postings.destination(0) == identity.shard();
+    }
+    for (int i = 0; i < count; i++) {
+      int destination = postings.destination(i);
+      if (destination == identity.shard()
+          || destination >= identity.shards()
+          || postings.previous(i) >= position) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private boolean isWellFormed() {
+    return switch (kind) {
+      case VOTE, EXECUTION -> orderKind != OrderKind.NONE;
+      case SETTLEMENT -> isSettlement();
+      case CREDIT -> length == JournalFormat.RECORD_BYTES || orderKind == OrderKind.TRANSFER;
+    };
   }
 
   private boolean isSettlement() {
@@ -76,7 +130,7 @@ public final class JournalRecord {
   private OrderKind readOrder(int version) throws IOException {
     return switch (kind) {
       case VOTE -> readVote(version);
-      case EXECUTION -> unpacking.readOrder(bytes, length, offset, orderBytes);
+      case EXECUTION, CREDIT -> unpacking.readOrder(bytes, length, offset, orderBytes);
       case SETTLEMENT -> OrderKind.NONE;
     };
   }
@@ -117,7 +171,10 @@ public final class JournalRecord {
     return offset;
   }
 
-  /** Returns the kind of order that was voted for or executed, or NONE for a settlement. */
+  /**
+   * Returns the kind of order that was voted for, executed or credited; NONE for a settlement and
+   * for a credit without a certificate.
+   */
   public OrderKind orderKind() {
     return orderKind;
   }
@@ -145,11 +202,11 @@ public final class JournalRecord {
    * Returns the executed certificate exactly as appended, including its header; it fills the
    * buffer.
    *
-   * @throws IllegalStateException if this record is not an execution
+   * @throws IllegalStateException unless {@link #hasCertificate()}
    * @throws JournalCorruptException if the certificate cannot be reconstructed
    */
   public DirectBuffer certificate() throws IOException {
-    if (kind != ChangeKind.EXECUTION) {
+    if (!hasCertificate()) {
       throw new IllegalStateException(kind + " has no certificate");
     }
     int certificateLength = unpacking.unpack(bytes, length, offset);
@@ -158,6 +215,76 @@ public final class JournalRecord {
     }
     certificate.wrap(unpacking.document(), 0, certificateLength);
     return certificate;
+  }
+
+  /** Returns whether this is an execution, or the credit of a transfer. */
+  public boolean hasCertificate() {
+    return kind != ChangeKind.VOTE && orderKind != OrderKind.NONE;
+  }
+
+  /** Returns the postings that a credit applied, or that another change has for other shards. */
+  public Postings postings() {
+    return postings;
+  }
+
+  /** Returns a mask in which bit d is set if this change has a credit for shard d. */
+  public long destinations() {
+    return kind == ChangeKind.CREDIT ? 0 : postings.destinations();
+  }
+
+  /**
+   * Encodes this change's {@link Credit} for one of its {@link #destinations()}.
+   *
+   * @return the credit's length
+   * @throws JournalCorruptException if the certificate cannot be reconstructed
+   */
+  public int writeCredit(int destination, MutableDirectBuffer into, int intoOffset)
+      throws IOException {
+    if (kind == ChangeKind.CREDIT) {
+      throw new IllegalStateException("a credit causes no further credits");
+    }
+    return write(header().identity().shard(), position, destination, into, intoOffset);
+  }
+
+  private int write(
+      int from, long fromPosition, int destination, MutableDirectBuffer into, int intoOffset)
+      throws IOException {
+    int certificateBytes = orderKind == OrderKind.TRANSFER ? certificate().capacity() : 0;
+    return Credit.write(
+        from, fromPosition, destination, postings, certificate, certificateBytes, into, intoOffset);
+  }
+
+  /** Returns the shard from which a credit came. */
+  public int source() {
+    requireCredit();
+    return source;
+  }
+
+  /** Returns the position of a credit's debit in the journal of its {@link #source()}. */
+  public long sourcePosition() {
+    requireCredit();
+    return sourcePosition;
+  }
+
+  /**
+   * Returns a credit exactly as appended.
+   *
+   * @throws IllegalStateException if this record is not a credit
+   * @throws JournalCorruptException if the credit cannot be reconstructed
+   */
+  public Credit credit() throws IOException {
+    int creditLength = write(source(), sourcePosition, postings.destination(0), creditBytes, 0);
+    try {
+      return credit.wrap(creditBytes, 0, creditLength);
+    } catch (IllegalArgumentException e) {
+      throw damaged(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private void requireCredit() {
+    if (kind != ChangeKind.CREDIT) {
+      throw new IllegalStateException("expected a credit record, but found " + kind);
+    }
   }
 
   private JournalCorruptException damaged(String what) {

@@ -1,6 +1,8 @@
 package io.meshpay.state.journal.write;
 
 import io.meshpay.protocol.sbe.OrderKind;
+import io.meshpay.state.shard.Credit;
+import io.meshpay.state.shard.Postings;
 import org.agrona.DirectBuffer;
 
 /**
@@ -11,10 +13,18 @@ import org.agrona.DirectBuffer;
 public interface ChangeSink {
   long appendVote(OrderKind kind, DirectBuffer order, int orderOffset, DirectBuffer knownDigest);
 
+  /** Appends an execution with its postings for other shards. */
   long appendExecution(
-      DirectBuffer certificate, int certificateOffset, int length, DirectBuffer knownDigest);
+      DirectBuffer certificate,
+      int certificateOffset,
+      int length,
+      DirectBuffer knownDigest,
+      Postings postings);
 
-  long appendSettlement(DirectBuffer receipt, int receiptOffset, DirectBuffer knownDigest);
+  long appendSettlement(
+      DirectBuffer receipt, int receiptOffset, DirectBuffer knownDigest, Postings postings);
+
+  long appendCredit(Credit credit);
 
   /** Returns the position of the last change. */
   long position();

@@ -2,6 +2,7 @@ package io.meshpay.state.journal.write;
 
 import io.meshpay.protocol.message.SettlementDigest;
 import io.meshpay.protocol.order.OrderDigest;
+import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.sbe.OrderKind;
 import io.meshpay.protocol.sbe.SettlementDecoder;
 import io.meshpay.protocol.value.Digest;
@@ -9,10 +10,13 @@ import io.meshpay.state.disk.ReadableDisk;
 import io.meshpay.state.journal.format.CertificateCompressor;
 import io.meshpay.state.journal.format.CertificateLayout;
 import io.meshpay.state.journal.format.ChangeKind;
+import io.meshpay.state.journal.format.CreditDigest;
 import io.meshpay.state.journal.format.JournalFormat;
 import io.meshpay.state.journal.format.JournalIdentity;
 import io.meshpay.state.journal.format.JournalMerkleTree;
 import io.meshpay.state.journal.format.VoteLayout;
+import io.meshpay.state.shard.Credit;
+import io.meshpay.state.shard.Postings;
 import java.io.Closeable;
 import java.io.IOException;
 import org.agrona.DirectBuffer;
@@ -40,7 +44,9 @@ public final class Journal implements ChangeSink, Closeable {
 
   private final CertificateCompressor packing;
   private final JournalMerkleTree tree;
+  private final JournalIdentity identity;
   private final OrderDigest orderDigest = new OrderDigest();
+  private final CreditDigest creditDigest = new CreditDigest();
   private final UnsafeBuffer digest = new UnsafeBuffer(new byte[Digest.BYTES]);
 
   private long position;
@@ -63,6 +69,7 @@ public final class Journal implements ChangeSink, Closeable {
     this.sync = sync;
     this.environment = environment;
     this.recovery = recovery;
+    identity = segments.identity();
     position = recovery.lastPosition();
     lastFsyncNanos = sync == JournalSync.INTERVAL ? environment.nanoClock().getAsLong() : 0;
   }
@@ -184,7 +191,7 @@ public final class Journal implements ChangeSink, Closeable {
     OrderKind kind = requireCertificate(certificate, certificateOffset, length);
     int order = certificateOffset + CertificateLayout.orderOffset(kind);
     orderDigest.compute(kind, certificate, order, digest, 0);
-    return append(kind, certificate, certificateOffset, length, digest);
+    return append(kind, certificate, certificateOffset, length, digest, Postings.NONE);
   }
 
   /**
@@ -193,11 +200,21 @@ public final class Journal implements ChangeSink, Closeable {
    * @param knownDigest holds the {@link OrderDigest} of the certificate's order at offset 0; not
    *     verified
    */
-  @Override
   public long appendExecution(
       DirectBuffer certificate, int certificateOffset, int length, DirectBuffer knownDigest) {
+    return appendExecution(certificate, certificateOffset, length, knownDigest, Postings.NONE);
+  }
+
+  /** Appends an execution with its postings for other shards. */
+  @Override
+  public long appendExecution(
+      DirectBuffer certificate,
+      int certificateOffset,
+      int length,
+      DirectBuffer knownDigest,
+      Postings postings) {
     OrderKind kind = requireCertificate(certificate, certificateOffset, length);
-    return append(kind, certificate, certificateOffset, length, knownDigest);
+    return append(kind, certificate, certificateOffset, length, knownDigest, postings);
   }
 
   private static OrderKind requireCertificate(DirectBuffer certificate, int offset, int length) {
@@ -214,10 +231,13 @@ public final class Journal implements ChangeSink, Closeable {
       DirectBuffer certificate,
       int certificateOffset,
       int length,
-      DirectBuffer knownDigest) {
+      DirectBuffer knownDigest,
+      Postings postings) {
+    int trailerBytes = postingsBytes(postings);
     requireNotFailed();
     try {
-      GroupCommitBuffer group = segments.group(JournalFormat.executionBytesMax(length), position);
+      GroupCommitBuffer group =
+          segments.group(JournalFormat.executionBytesMax(length) + trailerBytes, position);
       int payloadBytes =
           packing.pack(
               certificate,
@@ -228,7 +248,8 @@ public final class Journal implements ChangeSink, Closeable {
               group.buffer(),
               group.payloadIndex(),
               group.nextOffset() + JournalFormat.RECORD_BYTES);
-      return added(group, ChangeKind.EXECUTION, payloadBytes, knownDigest);
+      return added(
+          group, ChangeKind.EXECUTION, withPostings(group, payloadBytes, postings), knownDigest);
     } catch (IOException | RuntimeException e) {
       throw broken(e);
     }
@@ -243,19 +264,101 @@ public final class Journal implements ChangeSink, Closeable {
    * @return the settlement's position
    * @throws JournalFailedException on a current or earlier disk error
    */
-  @Override
   public long appendSettlement(DirectBuffer receipt, int receiptOffset, DirectBuffer knownDigest) {
+    return appendSettlement(receipt, receiptOffset, knownDigest, Postings.NONE);
+  }
+
+  /** Appends a settlement receipt with its postings for other shards. */
+  @Override
+  public long appendSettlement(
+      DirectBuffer receipt, int receiptOffset, DirectBuffer knownDigest, Postings postings) {
+    int trailerBytes = postingsBytes(postings);
     requireNotFailed();
     try {
       int payloadBytes = JournalFormat.SETTLEMENT_BYTES;
-      GroupCommitBuffer group = segments.group(JournalFormat.RECORD_BYTES + payloadBytes, position);
+      GroupCommitBuffer group =
+          segments.group(JournalFormat.RECORD_BYTES + payloadBytes + trailerBytes, position);
       int payload = group.payloadIndex();
       group.buffer().putBytes(payload, receipt, receiptOffset, payloadBytes);
       group.buffer().putLong(payload + SettlementDecoder.requestIdEncodingOffset(), 0);
-      return added(group, ChangeKind.SETTLEMENT, payloadBytes, knownDigest);
+      return added(
+          group, ChangeKind.SETTLEMENT, withPostings(group, payloadBytes, postings), knownDigest);
     } catch (IOException | RuntimeException e) {
       throw broken(e);
     }
+  }
+
+  /**
+   * Appends a credit from another shard. Performs I/O only if the group buffer or the segment is
+   * full.
+   *
+   * @return the credit's position in this journal
+   * @throws IllegalArgumentException if the credit is for another shard; nothing is appended
+   * @throws JournalFailedException on a current or earlier disk error
+   */
+  @Override
+  public long appendCredit(Credit credit) {
+    if (credit.destination() != identity.shard() || credit.source() >= identity.shards()) {
+      throw new IllegalArgumentException("the credit is not for " + identity);
+    }
+    requireNotFailed();
+    int orderBytes = credit.hasCertificate() ? TransferOrder.BYTES : 0;
+    creditDigest.compute(
+        credit.source(),
+        credit.position(),
+        credit.postings(),
+        credit.buffer(),
+        credit.orderOffset(),
+        orderBytes,
+        digest);
+    try {
+      int recordBytes =
+          JournalFormat.executionBytesMax(credit.certificateLength())
+              + JournalFormat.TRAILER_BYTES_MAX;
+      GroupCommitBuffer group = segments.group(recordBytes, position);
+      int payloadBytes = credit.hasCertificate() ? packCertificate(credit, group) : 0;
+      int source = group.payloadIndex() + payloadBytes;
+      group.buffer().putByte(source, (byte) credit.source());
+      group.buffer().putLong(source + 1, credit.position(), JournalFormat.ORDER);
+      payloadBytes += JournalFormat.CREDIT_SOURCE_BYTES;
+      return added(
+          group, ChangeKind.CREDIT, withPostings(group, payloadBytes, credit.postings()), digest);
+    } catch (IOException | RuntimeException e) {
+      throw broken(e);
+    }
+  }
+
+  private int packCertificate(Credit credit, GroupCommitBuffer group) {
+    return packing.pack(
+        credit.buffer(),
+        credit.certificateOffset(),
+        credit.certificateLength(),
+        OrderKind.TRANSFER,
+        null,
+        group.buffer(),
+        group.payloadIndex(),
+        group.nextOffset() + JournalFormat.RECORD_BYTES);
+  }
+
+  /** Returns the number of bytes that {@link #withPostings} adds. */
+  private int postingsBytes(Postings postings) {
+    if (identity.isSharded()) {
+      return postings.length() + 1;
+    }
+    if (postings.count() > 0) {
+      throw new IllegalArgumentException("the journal of an unsharded authority has no postings");
+    }
+    return 0;
+  }
+
+  /** Ends a payload with its postings if this is a shard, and returns the payload's new length. */
+  private int withPostings(GroupCommitBuffer group, int payloadBytes, Postings postings) {
+    if (!identity.isSharded()) {
+      return payloadBytes;
+    }
+    int length = payloadBytes + postings.write(group.buffer(), group.payloadIndex() + payloadBytes);
+    group.buffer().putByte(group.payloadIndex() + length, (byte) postings.count());
+    return length + 1;
   }
 
   private long added(

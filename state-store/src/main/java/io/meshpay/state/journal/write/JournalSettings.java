@@ -50,7 +50,9 @@ public record JournalSettings(
   public static int bytesMin(int certificateBytesMax) {
     int records =
         JournalFormat.aligned(JournalFormat.GROUP_BYTES)
-            + JournalFormat.aligned(JournalFormat.executionBytesMax(certificateBytesMax))
+            + JournalFormat.aligned(
+                JournalFormat.executionBytesMax(certificateBytesMax)
+                    + JournalFormat.TRAILER_BYTES_MAX)
             + JournalFormat.aligned(JournalFormat.END_BYTES);
     int headers = 1 + (records + JournalFormat.HEADER_BYTES - 1) / JournalFormat.HEADER_BYTES;
     return headers * JournalFormat.HEADER_BYTES;

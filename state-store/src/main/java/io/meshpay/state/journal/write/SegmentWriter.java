@@ -4,6 +4,7 @@ import io.meshpay.state.disk.Disk;
 import io.meshpay.state.disk.DiskFile;
 import io.meshpay.state.journal.format.CertificateCompressor;
 import io.meshpay.state.journal.format.JournalFormat;
+import io.meshpay.state.journal.format.JournalIdentity;
 import io.meshpay.state.journal.format.JournalMerkleTree;
 import io.meshpay.state.journal.format.SegmentHeader;
 import io.meshpay.state.journal.format.SegmentName;
@@ -99,7 +100,8 @@ final class SegmentWriter implements Closeable {
     changeBytesMax =
         GROUP_RECORD_BYTES
             + JournalFormat.aligned(
-                JournalFormat.executionBytesMax(settings.certificateBytesMax()));
+                JournalFormat.executionBytesMax(settings.certificateBytesMax())
+                    + (last.identity().isSharded() ? JournalFormat.TRAILER_BYTES_MAX : 0));
     spare = new SegmentPreallocator(disk, environment.background(), settings.segmentBytes());
     group = new GroupCommitBuffer(settings.groupBytesMax());
     writtenPosition = tree.size();
@@ -149,7 +151,7 @@ final class SegmentWriter implements Closeable {
     UnsafeBuffer peaksBuffer = new UnsafeBuffer(peaks);
     tree.copyPeaks(peaksBuffer, 0);
     return new SegmentHeader(
-        JournalFormat.VERSION,
+        header.identity().formatVersion(),
         header.identity(),
         settings.segmentBytes(),
         tree.size() + 1,
@@ -300,6 +302,10 @@ final class SegmentWriter implements Closeable {
       throw new IllegalStateException("no segment is open");
     }
     return current;
+  }
+
+  JournalIdentity identity() {
+    return header.identity();
   }
 
   long firstPosition() {

@@ -1,0 +1,349 @@
+package io.meshpay.state.rules;
+
+import io.meshpay.protocol.order.ThawOrder;
+import io.meshpay.protocol.order.TransferOrder;
+import io.meshpay.protocol.sbe.OrderKind;
+import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.state.shard.Credit;
+import io.meshpay.state.shard.CreditResult;
+import io.meshpay.state.shard.Postings;
+import io.meshpay.state.shard.Shard;
+import io.meshpay.state.store.AccountCursor;
+import io.meshpay.state.store.AccountRecord;
+import io.meshpay.state.store.AccountStore;
+import io.meshpay.state.store.EntryReservations;
+import io.meshpay.state.store.Int128;
+import java.util.ArrayList;
+import java.util.List;
+import org.agrona.DirectBuffer;
+
+/**
+ * The part of a {@link Ledger} that moves money between the shards of an authority.
+ *
+ * <p>The payer's shard debits at once and records a posting for each foreign beneficiary in the
+ * same journal record, which makes the journal a transactional outbox. A relay delivers those
+ * postings as {@link Credit}s, at least once. Each credit names its predecessor, and the
+ * destination keeps a watermark for each source in its store, so it applies each credit exactly
+ * once and in order. Like an execution, a credit is never refused for funds, keys or capacity.
+ *
+ * <p>The relay also carries capacity feedback: it passes a {@link #query} to the destination's
+ * {@link #report}, and the result to {@link #accept}. {@link EntryReservations} has the rule.
+ *
+ * <p>Use only on the ledger's thread, unless a method says otherwise.
+ */
+public final class LedgerCredits {
+  private final AccountStore store;
+  private final Shard shard;
+  private final TokenSet tokens;
+  private final StateDigest digest;
+  private final EntryReservations reservations;
+  private final LedgerChangeTracker changes;
+  private final ShardEntries entries;
+  private final ForeignCapacity capacity;
+  private final AccountCursor payee = new AccountCursor();
+  private final Int128 balance = new Int128();
+  private final Postings outgoing = new Postings();
+  private long outgoingPosition;
+
+  /** The accounts with a thaw vote, collected while the store is scanned. */
+  private final List<PublicKey> thawing = new ArrayList<>();
+
+  LedgerCredits(
+      AccountStore store,
+      PaymentRules rules,
+      StateDigest digest,
+      EntryReservations reservations,
+      LedgerChangeTracker changes) {
+    this.store = store;
+    this.shard = rules.shard();
+    this.tokens = rules.tokens();
+    this.digest = digest;
+    this.reservations = reservations;
+    this.changes = changes;
+    entries = new ShardEntries(store, shard);
+    capacity = new ForeignCapacity(shard, entries, reservations);
+  }
+
+  /**
+   * Applies the next credit of its source.
+   *
+   * @throws IllegalArgumentException if the credit is not for this shard; nothing has changed
+   */
+  public CreditResult apply(Credit credit) {
+    return apply(credit.source(), credit.position(), credit.postings());
+  }
+
+  private CreditResult apply(int source, long sourcePosition, Postings postings) {
+    changes.requireIntact();
+    requireOwn(source, postings);
+    long watermark = entries.watermark(source);
+    if (sourcePosition <= watermark) {
+      return CreditResult.DUPLICATE;
+    }
+    if (postings.previous(0) != watermark) {
+      return CreditResult.GAP;
+    }
+    changes.begin();
+    long position = changes.next();
+    for (int i = 0; i < postings.count(); i++) {
+      if (postings.amount(i) != 0) {
+        addToBalance(
+            postings.buffer(),
+            postings.accountOffset(i),
+            postings.token(i),
+            postings.amount(i),
+            position);
+      }
+    }
+    entries.receive(source, sourcePosition, postings.count(), position);
+    changes.end();
+    return CreditResult.APPLIED;
+  }
+
+  private void requireOwn(int source, Postings postings) {
+    boolean isOwn = source < shard.count() && postings.destination(0) == shard.index();
+    for (int i = 0; i < postings.count(); i++) {
+      isOwn &=
+          shard.owns(postings.buffer(), postings.accountOffset(i))
+              && tokens.contains(postings.token(i));
+    }
+    if (!isOwn) {
+      throw new IllegalArgumentException(
+          "a credit from shard %d is not for the accounts and tokens of %s"
+              .formatted(source, shard));
+    }
+  }
+
+  /**
+   * Replays the credit at the next journal position.
+   *
+   * @throws IllegalStateException as {@link Ledger#restoreVote}
+   */
+  public void restore(Credit credit) {
+    restore(credit.source(), credit.position(), credit.postings());
+  }
+
+  /** Like {@link #restore(Credit)}, for the fields of a CREDIT record. */
+  public void restore(int source, long sourcePosition, Postings postings) {
+    String problem = "no credit is possible at position ";
+    try {
+      if (apply(source, sourcePosition, postings) != CreditResult.APPLIED) {
+        throw new IllegalStateException(problem + (changes.position() + 1));
+      }
+    } catch (IllegalArgumentException e) {
+      throw new IllegalStateException(problem + (changes.position() + 1), e);
+    }
+  }
+
+  /** Prefetches the beneficiaries of a credit into the CPU cache. Changes no state. */
+  public void prefetch(Postings postings) {
+    for (int i = 0; i < postings.count(); i++) {
+      store.prefetch(postings.buffer(), postings.accountOffset(i));
+    }
+  }
+
+  /** Returns the source's position of the last credit that was applied from it, or 0. */
+  public long watermark(int source) {
+    return entries.watermark(source);
+  }
+
+  /**
+   * Returns the position of the last change with a credit for a shard, or 0. All credits are
+   * delivered when it equals that shard's {@link #watermark} for this one.
+   */
+  public long lastSent(int destination) {
+    return entries.lastSent(destination);
+  }
+
+  /** Returns the postings of the latest change; valid until the next change. */
+  public Postings outgoing() {
+    return outgoingPosition == changes.position() ? outgoing : Postings.NONE;
+  }
+
+  /**
+   * Checks that the change that was just replayed had the recorded postings.
+   *
+   * @throws IllegalStateException as {@link Ledger#restoreVote}
+   */
+  public void requireOutgoing(Postings recorded) {
+    if (!outgoing().matches(recorded)) {
+      throw new IllegalStateException(
+          "the postings at position " + changes.position() + " do not follow from the change");
+    }
+  }
+
+  /** Returns whether a vote is waiting for a report of this shard. Thread-safe. */
+  public boolean wantsReport(int destination) {
+    return capacity.wantsReport(destination);
+  }
+
+  /** Returns the request for a shard's {@link #report}. Thread-safe. */
+  public byte[] query(int destination) {
+    return capacity.query(destination).toBytes();
+  }
+
+  /**
+   * Answers another shard's {@link #query}. Changes nothing. Send the answer only after the
+   * ledger's current position is committed.
+   *
+   * @throws IllegalArgumentException if the query is malformed or not for this shard
+   */
+  public byte[] report(byte[] query) {
+    changes.requireIntact();
+    CapacityMessage asked = CapacityMessage.parse(query, shard);
+    List<CapacityMessage.Pair> answers = new ArrayList<>();
+    for (CapacityMessage.Pair pair : asked.pairs()) {
+      boolean exists = tokens.contains(pair.token()) && hasPair(pair.account(), pair.token());
+      answers.add(new CapacityMessage.Pair(pair.account(), pair.token(), exists));
+    }
+    return new CapacityMessage(
+            shard.index(),
+            asked.sender(),
+            changes.position(),
+            entries.received(asked.sender()),
+            reservations.growth(),
+            answers)
+        .toBytes();
+  }
+
+  private boolean hasPair(PublicKey account, int token) {
+    payee.load(store, ThawRules.key(account), 0, token);
+    return payee.hasPair();
+  }
+
+  /**
+   * Takes a shard's {@link #report}. Reports may be lost, late or repeated. Thread-safe.
+   *
+   * @throws IllegalArgumentException if the report is malformed or not for this shard
+   */
+  public void accept(byte[] report) {
+    capacity.accept(CapacityMessage.parse(report, shard));
+  }
+
+  ForeignCapacity capacity() {
+    return capacity;
+  }
+
+  /** Pays an account as part of the change at a position: directly, or by a posting. */
+  void pay(DirectBuffer account, int offset, int token, long amount, long journalPosition) {
+    int destination = shard.foreignShardOf(account, offset);
+    if (destination != Shard.OWN) {
+      post(destination, account, offset, token, amount, journalPosition);
+    } else if (amount != 0) {
+      addToBalance(account, offset, token, amount, journalPosition);
+    }
+  }
+
+  private void addToBalance(
+      DirectBuffer account, int offset, int token, long amount, long journalPosition) {
+    payee.load(store, account, offset, token);
+    payee.balance().readBalance(balance);
+    PaymentChange.replaceBalance(account, offset, payee.balance(), balance.add(amount), digest);
+    payee.storeBalance(store, account, offset, journalPosition);
+    changes.addAccounts(payee.isKnown() ? 0 : 1);
+  }
+
+  /** Adds a posting to the change at a position. */
+  void post(
+      int destination,
+      DirectBuffer account,
+      int offset,
+      int token,
+      long amount,
+      long journalPosition) {
+    if (outgoingPosition != journalPosition) {
+      outgoing.clear();
+      outgoingPosition = journalPosition;
+    }
+    long previous = entries.lastSent(destination);
+    for (int i = outgoing.count() - 1; i >= 0; i--) {
+      previous = outgoing.destination(i) == destination ? outgoing.previous(i) : previous;
+    }
+    outgoing.add(destination, previous, account, offset, token, amount);
+    entries.send(destination, journalPosition);
+    shard.payees().add(account, offset, token);
+  }
+
+  /** Counts the foreign payees of a new vote for a thaw. */
+  void startThawVote(ThawOrder thaw) {
+    countVotes(thaw, 1);
+  }
+
+  /** Stops counting the votes that spending the account's next sequence number ends. */
+  void endVotes(DirectBuffer account, int offset, AccountRecord head) {
+    if (shard.isWhole()) {
+      return;
+    }
+    countPendingTransfer(head, -1);
+    if (head.hasThawVoteAtNextNumber()) {
+      countThawVote(account, offset, head, -1);
+    }
+  }
+
+  private void countPendingTransfer(AccountRecord head, int votes) {
+    if (head.pendingKind() == OrderKind.TRANSFER) {
+      capacity.countVotes(
+          shard.foreignShardOf(head.buffer(), AccountRecord.PENDING_RECIPIENT_OFFSET), votes);
+    }
+  }
+
+  private void countThawVote(DirectBuffer account, int offset, AccountRecord head, int votes) {
+    ThawOrder thaw = ThawVoteStorage.load(store, account, offset, head);
+    if (thaw != null) {
+      countVotes(thaw, votes);
+    }
+  }
+
+  private void countVotes(ThawOrder thaw, int votes) {
+    for (TransferOrder order : thaw.orders()) {
+      capacity.countVotes(shard.foreignShardOf(ThawRules.key(order.recipient()), 0), votes);
+    }
+  }
+
+  /** Counts a head record that was found while the ledger is being opened. */
+  void countHead(DirectBuffer account, int offset, AccountRecord head) {
+    if (shard.isWhole()) {
+      return;
+    }
+    if (!shard.owns(account, offset)) {
+      throw new IllegalStateException("the store holds an account that is not in " + shard);
+    }
+    countPendingTransfer(head, 1);
+    if (head.hasThawVote()) {
+      thawing.add(PublicKey.read(account, offset));
+    }
+  }
+
+  /**
+   * Completes the opening of the ledger, after the scan of its store.
+   *
+   * @param fixedEntries the number of entries that an unsharded ledger has without any balance
+   */
+  void open(int fixedEntries) {
+    if (shard.isWhole()) {
+      return;
+    }
+    AccountRecord head = new AccountRecord();
+    for (PublicKey account : thawing) {
+      if (store.load(ThawRules.key(account), 0, AccountStore.HEAD_SLOT, head)) {
+        countThawVote(ThawRules.key(account), 0, head, 1);
+      }
+    }
+    thawing.clear();
+    if (changes.position() == 0) {
+      entries.addToGenesis(0);
+    }
+    reservations.share(
+        shard.count(),
+        entries.memberGenesis() + fixedEntries + shard.count(),
+        entries.ownGenesis());
+  }
+
+  /** Counts an opening balance of any shard, after it was stored if it is this shard's. */
+  void countOpeningBalance() {
+    if (!shard.isWhole()) {
+      entries.addToGenesis(1);
+      reservations.share(shard.count(), reservations.memberGenesis() + 1, entries.ownGenesis());
+    }
+  }
+}
