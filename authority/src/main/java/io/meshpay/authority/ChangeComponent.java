@@ -16,7 +16,6 @@ import io.meshpay.authority.epoch.ChangeService;
 import io.meshpay.authority.epoch.EpochStore;
 import io.meshpay.authority.epoch.LinkService;
 import io.meshpay.authority.epoch.Membership;
-import io.meshpay.authority.state.ChangeProgress;
 import io.meshpay.mesh.MeshNetwork;
 import io.meshpay.mesh.discovery.MeshDiscovery;
 import io.meshpay.mesh.security.MeshSecurity;
@@ -177,7 +176,7 @@ final class ChangeComponent implements ChangeHost, ChangeService.Listener {
   private void start(ChangeParticipant created) {
     participant = created;
     phase = created.phase();
-    context.changeProgress().set(progress(created.phase()));
+    context.changeProgress().set(ChangeReadiness.progress(created.phase()));
     context.shutdownSteps().add("committee change", service::close);
     if (membership.isSuperseded()) {
       adopt(membership.newest());
@@ -227,7 +226,7 @@ final class ChangeComponent implements ChangeHost, ChangeService.Listener {
     }
     phase = now;
     hasSeenStop |= before == MemberPhase.VOTING && now == MemberPhase.STOPPED;
-    context.changeProgress().set(progress(now));
+    context.changeProgress().set(ChangeReadiness.progress(now));
     Member own = member;
     if (own != null && now != MemberPhase.VOTING) {
       own.stop();
@@ -237,16 +236,6 @@ final class ChangeComponent implements ChangeHost, ChangeService.Listener {
         own.renewDataId();
       }
     }
-  }
-
-  private static ChangeProgress.Phase progress(MemberPhase phase) {
-    return switch (phase) {
-      case VOTING, RETIRED -> ChangeProgress.Phase.NONE;
-      case STOPPED -> ChangeProgress.Phase.STOPPED;
-      case LOCKED -> ChangeProgress.Phase.LOCKED;
-      case FOLLOWING -> ChangeProgress.Phase.FOLLOWING;
-      case STANDBY -> ChangeProgress.Phase.STANDBY;
-    };
   }
 
   @Override

@@ -30,18 +30,32 @@ import org.jspecify.annotations.Nullable;
  * Wires up an authority that has no ledger: a standby that waits for its first epoch, or a retired
  * member. It serves HTTP, links and the messages of a committee change.
  */
-final class NonMemberAssembly implements Assembly {
+public final class NonMemberAssembly implements Assembly {
   private final int cores = Runtime.getRuntime().availableProcessors();
   private final EpochContext context;
   private final AuthorityConfig config;
   private final Membership membership;
   private final boolean isReadOnly;
+  private final @Nullable String waitReason;
   private final ShutdownSteps shutdownSteps;
   private volatile int httpPort;
   private volatile int meshPort;
   private volatile @Nullable MeshNetwork network;
 
-  NonMemberAssembly(EpochContext context, Membership membership, boolean isReadOnly) {
+  public NonMemberAssembly(EpochContext context, Membership membership, boolean isReadOnly) {
+    this(context, membership, isReadOnly, null);
+  }
+
+  /**
+   * @param waitReason if not null, the authority is a standby for this reason, whatever its role,
+   *     and the caller obtains its epoch
+   */
+  public NonMemberAssembly(
+      EpochContext context,
+      Membership membership,
+      boolean isReadOnly,
+      @Nullable String waitReason) {
+    this.waitReason = waitReason;
     this.context = context;
     this.membership = membership;
     this.isReadOnly = isReadOnly;
@@ -69,7 +83,7 @@ final class NonMemberAssembly implements Assembly {
 
   @Override
   public void open() throws OperatorException, InterruptedException {
-    boolean isStandby = membership.role() == Membership.Role.STANDBY;
+    boolean isStandby = waitReason != null || membership.role() == Membership.Role.STANDBY;
     if (isStandby && isReadOnly) {
       throw OperatorException.configuration(
           "%s has not started its first epoch, so there is nothing to read"
@@ -98,7 +112,7 @@ final class NonMemberAssembly implements Assembly {
       AccountMap.warmUp(config.limits());
     }
     announce(isStandby);
-    if (!isReadOnly) {
+    if (!isReadOnly && waitReason == null) {
       MeshSecurity security = NetworkComponent.security(config, membership.committee());
       MeshDiscovery discovery = MeshDiscovery.of(security, config.mesh().networkInterface());
       shutdownSteps.add("discovery", _ -> discovery.close());
@@ -117,8 +131,8 @@ final class NonMemberAssembly implements Assembly {
     Committee newest = membership.newest();
     StandbyReceiver receiver =
         new StandbyReceiver(
-            change.services(isReadOnly),
-            membership.role() == Membership.Role.RETIRED
+            change.services(isReadOnly || waitReason != null),
+            waitReason == null && membership.role() == Membership.Role.RETIRED
                 ? ErrorCode.WRONG_EPOCH
                 : ErrorCode.NOT_VOTING,
             newest.epoch());
@@ -137,9 +151,12 @@ final class NonMemberAssembly implements Assembly {
 
   private void announce(boolean isStandby) {
     String reason =
-        isStandby
-            ? "it is waiting for epoch %d to start".formatted(membership.committee().epoch() + 1)
-            : "it is not a member of epoch %d".formatted(membership.newest().epoch());
+        waitReason != null
+            ? waitReason
+            : isStandby
+                ? "it is waiting for epoch %d to start"
+                    .formatted(membership.committee().epoch() + 1)
+                : "it is not a member of epoch %d".formatted(membership.newest().epoch());
     AuthorityState state = isStandby ? AuthorityState.STANDBY : AuthorityState.RETIRED;
     context
         .changeProgress()

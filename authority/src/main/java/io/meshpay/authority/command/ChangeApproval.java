@@ -16,6 +16,7 @@ import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.protocol.file.FailureText;
 import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.state.disk.Disk;
 import io.meshpay.state.disk.FileDisk;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -31,6 +32,15 @@ public final class ChangeApproval {
   /** Serials are times in milliseconds. The margin is wide, because clocks may be far off. */
   private static final long SERIAL_LEAD_MILLIS_MAX = Duration.ofDays(365_000).toMillis();
 
+  /** Signs and stores the approval of a plan that has passed all checks. */
+  public interface Recorder<T> {
+    /**
+     * @param disk the change directory
+     */
+    T record(Membership membership, SigningKey key, KeyRing keys, Disk disk)
+        throws OperatorException, InvalidChangeException, IOException;
+  }
+
   private ChangeApproval() {}
 
   /**
@@ -44,6 +54,30 @@ public final class ChangeApproval {
   public static Approval approve(
       AuthorityConfig config, ChangePlan plan, char @Nullable [] passphrase)
       throws OperatorException {
+    return approve(
+        config,
+        plan,
+        passphrase,
+        (membership, key, keys, disk) -> {
+          // The key is durable first, so that no approval names a key that a crash has lost.
+          Approval stored = ApprovalFiles.find(disk, plan);
+          if (stored != null) {
+            requireNextKey(config, keys, stored);
+            return stored;
+          }
+          Committee committee = membership.committee();
+          SigningKey next =
+              plan.continues(config.name()) ? keys.nextKey(committee.epoch(), plan.digest()) : null;
+          Approval approval = Approval.sign(committee, plan, key, next);
+          ApprovalFiles.save(disk, plan, approval);
+          return approval;
+        });
+  }
+
+  /** Checks that the member may approve a plan, and then calls the recorder. */
+  public static <T> T approve(
+      AuthorityConfig config, ChangePlan plan, char @Nullable [] passphrase, Recorder<T> recorder)
+      throws OperatorException {
     try (KeyRing keys = new KeyRing(config.key(), passphrase)) {
       Membership membership = Membership.read(config, keys);
       requireMember(config, membership);
@@ -55,17 +89,7 @@ public final class ChangeApproval {
       Path folder = membership.directories(config).change();
       FileDisk disk = FileDisk.open(folder);
       try {
-        // The key is durable first, so that no approval names a key that a crash has lost.
-        Approval stored = ApprovalFiles.find(disk, plan);
-        if (stored != null) {
-          requireNextKey(config, keys, stored);
-          return stored;
-        }
-        SigningKey next =
-            plan.continues(config.name()) ? keys.nextKey(committee.epoch(), plan.digest()) : null;
-        Approval approval = Approval.sign(committee, plan, files.key(), next);
-        ApprovalFiles.save(disk, plan, approval);
-        return approval;
+        return recorder.record(membership, files.key(), keys, disk);
       } finally {
         FileOwnership.copy(config.data(), folder);
       }

@@ -138,17 +138,62 @@ public final class KeyRing implements AutoCloseable {
    */
   public synchronized SigningKey nextKey(long epoch, Digest plan)
       throws OperatorException, IOException {
-    Path file =
-        target.resolveSibling(
-            target.getFileName() + NEXT + epoch + "-" + plan.toHex().substring(0, PLAN_DIGITS));
+    Path file = nextFile(epoch, plan.toHex());
     if (Files.exists(file)) {
       return read(file);
     }
     SigningKey key = SigningKey.generate();
-    String document =
-        KeyFile.isEncrypted(configured)
-            ? KeyDocument.write(key, Objects.requireNonNull(passphrase))
-            : KeyDocument.write(key);
+    create(file, protect(key));
+    return key;
+  }
+
+  /** Returns the content of a key file that has the passphrase of the current key, if any. */
+  public synchronized String protect(SigningKey key) {
+    return KeyFile.isEncrypted(configured)
+        ? KeyDocument.write(key, Objects.requireNonNull(passphrase))
+        : KeyDocument.write(key);
+  }
+
+  /** Returns whether a file of this ring declares a key. */
+  public boolean contains(PublicKey key) {
+    return key.equals(declared(fileOf(key)));
+  }
+
+  /** Returns the content of a key's file, still encrypted, for another machine of a cluster. */
+  public synchronized String document(PublicKey key) throws OperatorException {
+    if (!contains(key)) {
+      throw OperatorException.configuration(
+          "no key file beside %s has the key %s".formatted(configured, key));
+    }
+    return AuthorityFiles.readText(fileOf(key), "key");
+  }
+
+  /**
+   * Durably adds a key, unless the ring has it. The file is named after the key, because two
+   * machines of a cluster may each create a key for the same plan.
+   *
+   * @param epoch the epoch before the one in which the key votes
+   * @param document the content of its key file
+   */
+  public synchronized void addNext(long epoch, PublicKey key, String document) throws IOException {
+    try {
+      if (!KeyDocument.publicKey(document).equals(key)) {
+        throw new IOException("the key document does not declare the key " + key);
+      }
+    } catch (KeyDocumentException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+    if (!contains(key)) {
+      create(nextFile(epoch, key.toHex()), document);
+    }
+  }
+
+  private Path nextFile(long epoch, String hex) {
+    return target.resolveSibling(
+        target.getFileName() + NEXT + epoch + "-" + hex.substring(0, PLAN_DIGITS));
+  }
+
+  private void create(Path file, String document) throws IOException {
     Path draft = DurableFiles.draftOf(file);
     erase(draft);
     if (draft.getFileSystem().supportedFileAttributeViews().contains("posix")) {
@@ -158,13 +203,14 @@ public final class KeyRing implements AutoCloseable {
     } else {
       Files.createFile(draft);
     }
-    FileOwnership.copy(target, draft);
+    if (Files.exists(target)) {
+      FileOwnership.copy(target, draft);
+    }
     try (FileChannel channel = FileChannel.open(draft, StandardOpenOption.WRITE)) {
       DurableFiles.writeAndForce(channel, StandardCharsets.UTF_8.encode(document));
     }
     DurableFiles.move(draft, file);
     DurableFiles.forceFolderOf(file);
-    return key;
   }
 
   /**

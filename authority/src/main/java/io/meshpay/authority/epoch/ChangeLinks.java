@@ -45,6 +45,7 @@ public final class ChangeLinks implements RequestSender {
   private final AtomicInteger guesses = new AtomicInteger();
   private final BiConsumer<AuthorityMember, Message.Response> onResponse;
   private final Map<AuthorityMember, Connection> connections = new HashMap<>();
+  private final long idleTimer;
   private boolean isClosed;
 
   /**
@@ -68,7 +69,8 @@ public final class ChangeLinks implements RequestSender {
     context = network.loops().getFirst();
     this.discovery = discovery;
     this.onResponse = onResponse;
-    context.owner().setPeriodic(IDLE_MILLIS, _ -> context.runOnContext(_ -> dropIdle()));
+    idleTimer =
+        context.owner().setPeriodic(IDLE_MILLIS, _ -> context.runOnContext(_ -> dropIdle()));
   }
 
   @Override
@@ -116,6 +118,7 @@ public final class ChangeLinks implements RequestSender {
 
   /** Drops all connections, without waiting. */
   public void close() {
+    context.owner().cancelTimer(idleTimer);
     context.runOnContext(
         _ -> {
           isClosed = true;

@@ -32,4 +32,14 @@ public interface EarlierEpochs {
    *     opening. Any other journal may lack payments, or contain a thaw that was dropped
    */
   @Nullable HistoryReader open(long index) throws IOException;
+
+  /** Returns the shard that had an account in an earlier epoch. */
+  default int shardOf(long index, PublicKey account) throws IOException {
+    return 0;
+  }
+
+  /** As {@link #open(long)}, for one of the epoch's shards. */
+  default @Nullable HistoryReader open(long index, int shard) throws IOException {
+    return open(index);
+  }
 }

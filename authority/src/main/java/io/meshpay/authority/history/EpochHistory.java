@@ -29,10 +29,13 @@ final class EpochHistory implements Closeable {
   /** Each reader takes a few megabytes. */
   private static final int READERS_MAX = 4;
 
+  /** The journal of one shard in the epoch with an index. */
+  private record Source(long index, int shard) {}
+
   private final EarlierEpochs earlier;
 
-  /** By epoch index, least recently used first. */
-  private final SequencedMap<Long, HistoryReader> readers = new LinkedHashMap<>();
+  /** Least recently used first. */
+  private final SequencedMap<Source, HistoryReader> readers = new LinkedHashMap<>();
 
   private boolean isFailureLogged;
 
@@ -70,7 +73,7 @@ final class EpochHistory implements Closeable {
       index--;
     }
     if (index < earlier.count()) {
-      reader = reader(index, available);
+      reader = reader(index, account, available);
     }
     try {
       List<Certificate> found = reader.sent(account, first, certificatesMax, bytesMax);
@@ -98,7 +101,8 @@ final class EpochHistory implements Closeable {
     long index = Math.min(earlier.count(), (beforePosition - 1) >> POSITION_BITS);
     long before = beforePosition - base(index);
     while (true) {
-      HistoryReader reader = index == earlier.count() ? current : reader(index, base(index + 1));
+      HistoryReader reader =
+          index == earlier.count() ? current : reader(index, account, base(index + 1));
       HistoryPage page =
           page(reader, base(index), account, filter, before, certificatesMax, bytesMax);
       if (page.nextBeforePosition() != 0 || !existedBefore(index, account)) {
@@ -145,7 +149,8 @@ final class EpochHistory implements Closeable {
     for (long index = earlier.count(); index >= 0; index--) {
       long position;
       try {
-        position = (index == earlier.count() ? current : reader(index, 0)).lastReceived(account);
+        position =
+            (index == earlier.count() ? current : reader(index, account, 0)).lastReceived(account);
       } catch (HistoryUnavailableException e) {
         return 0;
       }
@@ -182,20 +187,26 @@ final class EpochHistory implements Closeable {
    *
    * @param available what to report as the start of the history if the epoch is unavailable
    */
-  private HistoryReader reader(long index, long available) throws IOException {
-    boolean isBehind;
-    HistoryReader reader = readers.get(index);
+  private HistoryReader reader(long index, PublicKey account, long available) throws IOException {
+    Source source;
     try {
-      reader = reader == null ? open(index) : reader;
+      source = new Source(index, earlier.shardOf(index, account));
+    } catch (IOException e) {
+      throw new HistoryUnavailableException(available, e);
+    }
+    boolean isBehind;
+    HistoryReader reader = readers.get(source);
+    try {
+      reader = reader == null ? open(source) : reader;
       if (reader == null) {
         throw new HistoryUnavailableException(available, null);
       }
-      readers.putLast(index, reader);
+      readers.putLast(source, reader);
       isBehind = reader.isBehind() && feed(reader);
     } catch (HistoryUnavailableException e) {
       throw e;
     } catch (IOException e) {
-      fail(index, e);
+      fail(source, e);
       throw new HistoryUnavailableException(available, e);
     }
     if (isBehind) {
@@ -204,8 +215,8 @@ final class EpochHistory implements Closeable {
     return reader;
   }
 
-  private @Nullable HistoryReader open(long index) throws IOException {
-    HistoryReader opened = earlier.open(index);
+  private @Nullable HistoryReader open(Source source) throws IOException {
+    HistoryReader opened = earlier.open(source.index(), source.shard());
     if (opened != null && readers.size() == READERS_MAX) {
       close(readers.pollFirstEntry().getValue());
     }
@@ -245,12 +256,12 @@ final class EpochHistory implements Closeable {
   }
 
   /** Drops a failed reader, so that the next request opens it again. */
-  private void fail(long index, IOException failure) {
+  private void fail(Source source, IOException failure) {
     if (!isFailureLogged) {
       LOG.warn("cannot serve the history of an earlier epoch: {}", FailureText.describe(failure));
       isFailureLogged = true;
     }
-    HistoryReader failed = readers.remove(index);
+    HistoryReader failed = readers.remove(source);
     if (failed != null) {
       close(failed);
     }

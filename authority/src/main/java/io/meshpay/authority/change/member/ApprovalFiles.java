@@ -4,6 +4,7 @@ import io.meshpay.authority.change.codec.FieldWriter;
 import io.meshpay.authority.change.plan.Approval;
 import io.meshpay.authority.change.plan.ChangePlan;
 import io.meshpay.state.disk.Disk;
+import io.meshpay.state.disk.ReadableDisk;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
@@ -28,15 +29,15 @@ public final class ApprovalFiles {
   private static final long REFRESH_MICROS = 100_000;
 
   /** A plan with this authority's approval. */
-  record Approved(ChangePlan plan, Approval approval) {}
+  public record Approved(ChangePlan plan, Approval approval) {}
 
-  private final Disk disk;
+  private final ReadableDisk disk;
   private final long epoch;
   private final LongSupplier microClock;
   private final Map<String, Approved> files = new TreeMap<>();
   private long nextRefreshMicros;
 
-  ApprovalFiles(Disk disk, long epoch, LongSupplier microClock) {
+  ApprovalFiles(ReadableDisk disk, long epoch, LongSupplier microClock) {
     this.disk = disk;
     this.epoch = epoch;
     this.microClock = microClock;
@@ -45,6 +46,12 @@ public final class ApprovalFiles {
 
   /** Stores an approval durably. Store its next private key first. */
   public static void save(Disk disk, ChangePlan plan, Approval approval) throws IOException {
+    save(ChangeStorage.of(disk), plan, approval);
+  }
+
+  /** Stores an approval durably. Store its next private key first. */
+  public static void save(ChangeStorage disk, ChangePlan plan, Approval approval)
+      throws IOException {
     FieldWriter out = new FieldWriter();
     plan.write(out);
     approval.write(out);
@@ -52,16 +59,21 @@ public final class ApprovalFiles {
   }
 
   /** Returns the stored approval of a plan, or null if there is none. */
-  public static @Nullable Approval find(Disk disk, ChangePlan plan) throws IOException {
+  public static @Nullable Approval find(ReadableDisk disk, ChangePlan plan) throws IOException {
     Approved approved = read(disk, nameOf(plan));
     return approved == null ? null : approved.approval;
+  }
+
+  /** Returns the readable approvals of an epoch, highest serial first. */
+  public static List<Approved> list(ReadableDisk disk, long epoch) {
+    return new ApprovalFiles(disk, epoch, () -> 0).list();
   }
 
   private static String nameOf(ChangePlan plan) {
     return ChangeFiles.name(plan.epoch(), ChangeFiles.APPROVAL + plan.digest().toHex());
   }
 
-  private static @Nullable Approved read(Disk disk, String name) throws IOException {
+  private static @Nullable Approved read(ReadableDisk disk, String name) throws IOException {
     return ChangeFiles.readDocument(
         disk, name, in -> new Approved(ChangePlan.read(in), Approval.read(in)));
   }

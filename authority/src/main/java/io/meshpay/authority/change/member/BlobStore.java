@@ -9,7 +9,6 @@ import io.meshpay.authority.change.opening.Opening;
 import io.meshpay.authority.change.opening.OpeningHeader;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.value.Digest;
-import io.meshpay.state.disk.Disk;
 import io.meshpay.state.epoch.EpochState;
 import java.io.IOException;
 import java.util.Arrays;
@@ -36,13 +35,13 @@ final class BlobStore {
   @SuppressWarnings("ArrayRecordComponent") // Never compared.
   private record Held(Digest hash, byte[] bytes) {}
 
-  private final Disk disk;
+  private final ChangeStorage disk;
   private final Map<Role, Held> held = new EnumMap<>(Role.class);
 
   /** File names by the hexadecimal hash, so that a query for an unknown blob causes no I/O. */
   private final Map<String, String> files = new HashMap<>();
 
-  BlobStore(Disk disk) throws IOException {
+  BlobStore(ChangeStorage disk) throws IOException {
     this.disk = disk;
     for (String name : disk.list()) {
       String prefix = ChangeFiles.name(ChangeFiles.epochOf(name), ChangeFiles.BLOB);
@@ -92,7 +91,7 @@ final class BlobStore {
     String hex = id.hash().toHex();
     if (!files.containsKey(hex)) {
       String name = ChangeFiles.name(epoch, ChangeFiles.BLOB + hex);
-      ChangeFiles.write(disk, name, bytes);
+      disk.write(name, bytes);
       files.put(hex, name);
     }
   }

@@ -7,6 +7,7 @@ import io.meshpay.authority.change.codec.FieldWriter;
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.state.disk.Disk;
 import io.meshpay.state.disk.DiskFile;
+import io.meshpay.state.disk.ReadableDisk;
 import io.meshpay.state.disk.ReadableFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * change ends, is written atomically, and ends with the SHA-256 of its contents unless it is a
  * blob.
  */
-final class ChangeFiles {
+public final class ChangeFiles {
   static final String BALLOT = "ballot";
   static final String LINK = "link";
   static final String APPROVAL = "approval-";
@@ -32,12 +33,12 @@ final class ChangeFiles {
 
   private ChangeFiles() {}
 
-  static String name(long epoch, String kind) {
+  public static String name(long epoch, String kind) {
     return epoch + "-" + kind;
   }
 
   /** Returns the epoch in a file's name, or {@link Long#MAX_VALUE} for a foreign file. */
-  static long epochOf(String name) {
+  public static long epochOf(String name) {
     try {
       return Long.parseLong(name.substring(0, Math.max(0, name.indexOf('-'))));
     } catch (NumberFormatException foreign) {
@@ -45,17 +46,18 @@ final class ChangeFiles {
     }
   }
 
-  static boolean isTemporary(String name) {
+  public static boolean isTemporary(String name) {
     return name.endsWith(".tmp");
   }
 
-  static void writeDocument(Disk disk, String name, FieldWriter document) throws IOException {
-    write(disk, name, document.fixed(BlobId.sha256(document.toBytes())).toBytes());
+  public static void writeDocument(ChangeStorage disk, String name, FieldWriter document)
+      throws IOException {
+    disk.write(name, document.fixed(BlobId.sha256(document.toBytes())).toBytes());
   }
 
   /** Returns null if the file does not exist, and throws if it is damaged. */
-  static <T> @Nullable T readDocument(Disk disk, String name, Function<FieldReader, T> read)
-      throws IOException {
+  public static <T> @Nullable T readDocument(
+      ReadableDisk disk, String name, Function<FieldReader, T> read) throws IOException {
     if (!disk.exists(name)) {
       return null;
     }
@@ -86,7 +88,8 @@ final class ChangeFiles {
   }
 
   /** Reads from an offset to the end of the file, or {@code bytesMax} bytes if that is less. */
-  static byte[] read(Disk disk, String name, long from, int bytesMax) throws IOException {
+  public static byte[] read(ReadableDisk disk, String name, long from, int bytesMax)
+      throws IOException {
     try (ReadableFile file = disk.openToRead(name)) {
       byte[] bytes = new byte[Math.clamp(file.length() - from, 0, bytesMax)];
       for (int offset = 0; offset < bytes.length; offset += SLICE_BYTES) {

@@ -23,7 +23,7 @@ import io.meshpay.protocol.message.ChangeResponse;
 import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.protocol.value.PublicKey;
-import io.meshpay.state.disk.Disk;
+import io.meshpay.state.disk.ReadableDisk;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;
@@ -88,7 +88,7 @@ public final class ChangeParticipant {
    * Returns whether a change has stopped this epoch. If so, stop the pipeline before it starts, so
    * that it never votes again.
    */
-  public static boolean isStopped(Disk disk, Committee committee) throws IOException {
+  public static boolean isStopped(ReadableDisk disk, Committee committee) throws IOException {
     return disk.exists(ChangeFiles.name(committee.epoch(), ChangeFiles.BALLOT))
         || disk.exists(ChangeFiles.name(committee.epoch(), ChangeFiles.LINK));
   }

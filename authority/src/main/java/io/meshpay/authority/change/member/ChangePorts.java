@@ -12,8 +12,18 @@ import java.util.function.LongSupplier;
  * @param microClock a monotonic clock in microseconds
  */
 public record ChangePorts(
-    Disk disk,
+    ChangeStorage disk,
     ChangeHost host,
     RequestSender sender,
     SignatureVerifier verifier,
-    LongSupplier microClock) {}
+    LongSupplier microClock) {
+  /** Creates the environment of a participant whose files are in a local directory. */
+  public ChangePorts(
+      Disk disk,
+      ChangeHost host,
+      RequestSender sender,
+      SignatureVerifier verifier,
+      LongSupplier microClock) {
+    this(ChangeStorage.of(disk), host, sender, verifier, microClock);
+  }
+}

@@ -5,7 +5,6 @@ import io.meshpay.authority.change.ballot.SealingState;
 import io.meshpay.authority.change.codec.BlobId;
 import io.meshpay.authority.change.codec.FieldWriter;
 import io.meshpay.authority.change.plan.Mandate;
-import io.meshpay.state.disk.Disk;
 import java.io.IOException;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -14,14 +13,14 @@ import org.jspecify.annotations.Nullable;
 final class SealingRecord {
   private record Contents(SealingState state, Mandate mandate) {}
 
-  private final Disk disk;
+  private final ChangeStorage disk;
   private final String name;
   private final BlobStore blobs;
   private @Nullable Contents contents;
   private @Nullable BlobId mandateId;
   private @Nullable BlobId lockId;
 
-  SealingRecord(Disk disk, long epoch, BlobStore blobs) throws IOException {
+  SealingRecord(ChangeStorage disk, long epoch, BlobStore blobs) throws IOException {
     this.disk = disk;
     this.blobs = blobs;
     name = ChangeFiles.name(epoch, ChangeFiles.BALLOT);

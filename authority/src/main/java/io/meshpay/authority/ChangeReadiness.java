@@ -1,0 +1,62 @@
+package io.meshpay.authority;
+
+import io.meshpay.authority.change.message.MemberHealth;
+import io.meshpay.authority.change.message.MemberHealth.Sync;
+import io.meshpay.authority.change.message.MemberPhase;
+import io.meshpay.authority.data.LedgerStats;
+import io.meshpay.authority.peer.sync.CommitteeView;
+import io.meshpay.authority.peer.sync.ContactState;
+import io.meshpay.authority.state.AuthorityState;
+import io.meshpay.authority.state.ChangeProgress;
+import java.util.concurrent.TimeUnit;
+
+/** Derives what a member tells a coordinator about its health. Confined to one thread. */
+public final class ChangeReadiness {
+  /** A shorter loss of contact, as at every start, is no reason to look for a later epoch. */
+  private static final long PARTITION_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+  private final EpochContext context;
+  private long heardNanos = System.nanoTime();
+
+  public ChangeReadiness(EpochContext context) {
+    this.context = context;
+  }
+
+  public MemberHealth health(CommitteeView view, boolean hasHeardOfLaterEpoch, LedgerStats stats) {
+    ContactState contact = view.contact();
+    long nowNanos = System.nanoTime();
+    if (contact != ContactState.PARTITIONED) {
+      heardNanos = nowNanos;
+    }
+    boolean hearsQuorum =
+        contact != ContactState.PARTITIONED
+            || (nowNanos - heardNanos < PARTITION_NANOS && !hasHeardOfLaterEpoch);
+    AuthorityState state = context.serviceState().now().state();
+    return new MemberHealth(
+        state == AuthorityState.VOTING || state == AuthorityState.CHANGING,
+        state == AuthorityState.RECOVERING,
+        hearsQuorum,
+        syncOf(view),
+        stats.entries() + stats.entriesReserved(),
+        context.config().limits().accountsMax(),
+        "");
+  }
+
+  /** Returns how status and metrics show a participant's phase. */
+  public static ChangeProgress.Phase progress(MemberPhase phase) {
+    return switch (phase) {
+      case VOTING, RETIRED -> ChangeProgress.Phase.NONE;
+      case STOPPED -> ChangeProgress.Phase.STOPPED;
+      case LOCKED -> ChangeProgress.Phase.LOCKED;
+      case FOLLOWING -> ChangeProgress.Phase.FOLLOWING;
+      case STANDBY -> ChangeProgress.Phase.STANDBY;
+    };
+  }
+
+  private static Sync syncOf(CommitteeView view) {
+    if (!view.historyGap().isEmpty()) {
+      return Sync.HISTORY_GAP;
+    }
+    return view.contact() == ContactState.RECOVERING ? Sync.CATCHING_UP : Sync.IN_SYNC;
+  }
+}
