@@ -85,6 +85,19 @@
               </sources>
             </configuration>
           </execution>
+          <execution>
+            <!-- The contract test of the replicated log, shared by cluster and simulator. -->
+            <id>add-cluster-testing</id>
+            <phase>generate-test-sources</phase>
+            <goals>
+              <goal>add-test-source</goal>
+            </goals>
+            <configuration>
+              <sources>
+                <source>${root.dir}/cluster/src/testing/java</source>
+              </sources>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
     </plugins>

@@ -1,0 +1,164 @@
+package io.meshpay.cluster.ratis;
+
+import static io.meshpay.cluster.ratis.TestMachine.SEGMENT_BYTES;
+import static io.meshpay.cluster.ratis.TestMachine.awaitLeader;
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.meshpay.cluster.ratis.ReplicaStatus.PeerStatus;
+import io.meshpay.cluster.ratis.ReplicaStatus.Role;
+import io.meshpay.cluster.tls.ClusterTls;
+import io.meshpay.testing.Await;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Handover, catch-up and replacement in a group of three. */
+@Tag("slow")
+final class RaftGroupTest {
+  private static final int LARGE_BYTES = SEGMENT_BYTES * 3 / 4;
+
+  @TempDir Path root;
+  private final List<TestMachine> machines = new ArrayList<>();
+  private List<Peer> founders;
+  private TestMachine leader;
+  private TestMachine second;
+  private TestMachine third;
+
+  @BeforeEach
+  void startGroup() throws IOException {
+    founders = TestMachine.peers(3);
+    for (Peer peer : founders) {
+      add(peer, TestMachine.TLS).start();
+    }
+    leader = awaitLeader(machines);
+    second = machines.get((machines.indexOf(leader) + 1) % 3);
+    third = machines.get((machines.indexOf(leader) + 2) % 3);
+    leader.commit(1, 1, 8);
+    second.awaitEntry(1);
+    third.awaitEntry(1);
+  }
+
+  @AfterEach
+  void close() throws IOException {
+    for (TestMachine machine : machines) {
+      machine.close();
+    }
+  }
+
+  private TestMachine add(Peer peer, ClusterTls tls) throws IOException {
+    machines.add(new TestMachine(root, peer, founders, tls));
+    return machines.getLast();
+  }
+
+  @Test
+  void leadershipMovesToTheNamedPeer() throws Exception {
+    assertThrows(
+        ExecutionException.class, () -> third.replica.transferLeadership(second.peer.id()).get());
+    assertThrows(ExecutionException.class, () -> leader.replica.transferLeadership("nobody").get());
+    assertTrue(leader.listener.isLeading());
+
+    leader.replica.transferLeadership(second.peer.id()).get(60, SECONDS);
+    Await.until(second.listener::isLeading);
+    assertFalse(leader.listener.isLeading());
+    second.commit(2, 2, 8);
+    third.awaitEntry(2);
+    assertEquals(Optional.of(second.peer.id()), third.replica.leader());
+    assertEquals(Role.LEADER, second.replica.status().role());
+    assertEquals(Role.FOLLOWER, leader.replica.status().role());
+    Await.until(() -> second.replica.status().peers().stream().allMatch(p -> p.lagEntries() == 0));
+  }
+
+  @Test
+  void aReplicaBehindThePurgedLogContinuesFromACopy() throws Exception {
+    third.replica.stop();
+    leader.checkpointing = true;
+    leader.commit(2, 12, LARGE_BYTES);
+    leader.awaitPurge();
+    assertTrue(peerStatus(leader, third).lagEntries() >= 11);
+
+    third.start();
+    third.tooFarBehind.get(60, SECONDS);
+    third.replica.stop();
+    third.checkpointIndex = leader.lastIndex();
+    leader.commit(13, 13, 8);
+    third.start();
+
+    second.replica.stop();
+    leader.commit(14, 14, 8);
+    third.awaitEntry(14);
+    assertEquals(List.of(13, 14), third.listener.numbers());
+  }
+
+  @Test
+  void aReplacementAtTheSameAddressCountsOnlyOnceItIsAMember() throws Exception {
+    third.close();
+    TestMachine replacement = add(new Peer("new", third.peer.address()), TestMachine.TLS);
+    replacement.checkpointIndex = leader.lastIndex();
+    replacement.start();
+    leader.commit(2, 2, 8);
+    awaitIgnored(replacement, Role.JOINING);
+
+    leader.replica.replacePeer(third.peer.id(), replacement.peer).get(60, SECONDS);
+    leader.replica.replacePeer(third.peer.id(), replacement.peer).get(60, SECONDS);
+    assertThrows(
+        ExecutionException.class,
+        () -> leader.replica.replacePeer(second.peer.id(), replacement.peer).get());
+    replacement.awaitEntry(2);
+    assertFalse(replacement.tooFarBehind.isDone());
+
+    // It remembers its membership, and a majority now depends on it.
+    replacement.replica.stop();
+    replacement.start();
+    leader.replica.stop();
+    awaitLeader(List.of(second, replacement)).commit(3, 3, 8);
+    replacement.awaitEntry(3);
+    assertEquals(List.of(2, 3), replacement.listener.numbers());
+    assertEquals(
+        List.of(leader.peer.id(), second.peer.id(), "new").stream().sorted().toList(),
+        replacement.replica.status().peers().stream().map(PeerStatus::id).toList());
+  }
+
+  @Test
+  void aMachineWithAnotherCertificateGetsNothing() throws Exception {
+    third.close();
+    TestMachine stranger = add(third.peer, ClusterTls.create());
+    stranger.start();
+    leader.commit(2, 2, 8);
+    awaitIgnored(stranger, Role.CANDIDATE);
+    assertTrue(leader.listener.isLeading());
+  }
+
+  /**
+   * Checks that the machine at the third address hears nothing during several of the leader's
+   * retries.
+   */
+  private void awaitIgnored(TestMachine machine, Role role) {
+    long untilMillis = peerStatus(leader, third).silentMillis() + 800;
+    Await.until(
+        () -> {
+          assertEquals(Optional.empty(), machine.replica.leader());
+          return peerStatus(leader, third).silentMillis() > untilMillis
+              && machine.replica.status().role() == role;
+        });
+    assertEquals(List.of(), machine.listener.numbers());
+  }
+
+  private static PeerStatus peerStatus(TestMachine observer, TestMachine machine) {
+    return observer.replica.status().peers().stream()
+        .filter(peer -> peer.id().equals(machine.peer.id()))
+        .findFirst()
+        .orElseThrow();
+  }
+}

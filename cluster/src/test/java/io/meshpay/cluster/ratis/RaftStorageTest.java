@@ -1,0 +1,173 @@
+package io.meshpay.cluster.ratis;
+
+import static io.meshpay.cluster.ratis.TestMachine.SEGMENT_BYTES;
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.meshpay.cluster.log.ReplicatedLog;
+import io.meshpay.testing.Await;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.apache.ratis.util.FileUtils;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Recovery, purging and backpressure, in a group of one. */
+@Tag("slow")
+final class RaftStorageTest {
+  private static final int LARGE_BYTES = SEGMENT_BYTES * 3 / 4;
+  private static final int PAGE_BYTES = 4096;
+
+  @TempDir Path root;
+  private TestMachine machine;
+
+  @BeforeEach
+  void startGroup() throws IOException {
+    List<Peer> peers = TestMachine.peers(1);
+    machine = new TestMachine(root, peers.getFirst(), peers, TestMachine.TLS);
+    restart();
+  }
+
+  @AfterEach
+  void close() throws IOException {
+    machine.close();
+  }
+
+  private void restart() throws IOException {
+    machine.replica.stop();
+    machine.start();
+    Await.until(machine.listener::isLeading);
+  }
+
+  @Test
+  void theLogIsPurgedOnlyUpToTheStoredCheckpointAndNotWhileRetained() throws Exception {
+    machine.commit(1, 6, LARGE_BYTES);
+    awaitMaintenance();
+    assertEquals(1, machine.files("log_0-").size());
+
+    machine.checkpointIndex = machine.listener.entries().get(1).index();
+    machine.awaitPurge();
+    restart();
+    assertEquals(List.of(3, 4, 5, 6), machine.listener.numbers());
+
+    machine.replica.retainLog(600_000);
+    List<Path> kept = machine.files("log_");
+    machine.checkpointIndex = machine.listener.entries().get(2).index();
+    awaitMaintenance();
+    assertTrue(machine.files("log_").containsAll(kept));
+
+    machine.replica.stop();
+    machine.checkpointIndex = -1;
+    assertRefused("older copy");
+    assertTrue(machine.files("log_").containsAll(kept));
+  }
+
+  private void awaitMaintenance() {
+    int saved = machine.checkpointsSaved.get();
+    Await.until(() -> machine.checkpointsSaved.get() >= saved + 3);
+  }
+
+  @Test
+  void aPartlyWrittenLastEntryIsDroppedButOtherDamageIsRefused() throws Exception {
+    machine.commit(1, 2, 3 * PAGE_BYTES);
+    machine.replica.stop();
+    Path segment = machine.files("log_inprogress").getFirst();
+    byte[] intact = Files.readAllBytes(segment);
+
+    for (int offset : new int[] {PAGE_BYTES, 5 * PAGE_BYTES}) {
+      byte[] damaged = intact.clone();
+      damaged[offset] ^= 1;
+      Files.write(segment, damaged);
+      assertRefused("corrupted");
+      assertArrayEquals(damaged, Files.readAllBytes(segment));
+    }
+
+    Files.write(segment, Arrays.copyOf(Arrays.copyOf(intact, 5 * PAGE_BYTES), SEGMENT_BYTES));
+    restart();
+    machine.commit(3, 3, 8);
+    assertEquals(List.of(1, 3), machine.listener.numbers());
+  }
+
+  @Test
+  void aCopiedCheckpointSupersedesConflictingEntries() throws Exception {
+    machine.commit(1, 1, 8);
+    restart();
+    machine.commit(2, 4, 8);
+    machine.replica.stop();
+    var second = EntryId.termIndex(machine.listener.entries().get(1).index());
+    machine.checkpointIndex = EntryId.of(second.getTerm() - 1, second.getIndex());
+
+    restart();
+    machine.commit(5, 5, 8);
+    assertEquals(List.of(5), machine.listener.numbers());
+  }
+
+  @Test
+  void aFounderThatLostItsLogIsRefused() throws Exception {
+    machine.commit(1, 1, 8);
+    machine.replica.stop();
+    machine.checkpointIndex = machine.lastIndex();
+    FileUtils.deleteFully(root.resolve(machine.peer.id()));
+
+    assertRefused("is missing");
+    assertFalse(Files.exists(root.resolve(machine.peer.id())));
+  }
+
+  @Test
+  void deliveryWaitsForALaggingListenerAndDoesNotDelayAStop() throws Exception {
+    CompletableFuture<Void> durable = new CompletableFuture<>();
+    machine.listener.durableWhen(durable);
+    int fitting = ListenerAdapter.BACKLOG_BYTES_MAX / ReplicatedLog.ENTRY_BYTES_MAX - 1;
+    machine.commit(1, fitting, ReplicatedLog.ENTRY_BYTES_MAX);
+    long commitIndex = machine.replica.status().commitIndex();
+    machine.propose(fitting + 1, ReplicatedLog.ENTRY_BYTES_MAX);
+    Await.until(() -> machine.replica.status().commitIndex() > commitIndex);
+    awaitMaintenance();
+    assertEquals(fitting, machine.listener.numbers().size());
+
+    machine.replica.stop();
+    assertEquals(fitting, machine.listener.numbers().size());
+    assertFalse(machine.listener.isLeading());
+    Await.until(() -> machine.failedProposals.get() == 1);
+    restart();
+    assertEquals(fitting + 1, machine.listener.numbers().size());
+  }
+
+  @Test
+  void aFailedCheckpointEndsTheLeadership() throws Exception {
+    machine.commit(1, 1, 8);
+    machine.diskFull = true;
+    assertEquals("disk full", machine.failure.get(60, SECONDS).getMessage());
+    assertFalse(machine.listener.isLeading());
+  }
+
+  @Test
+  void aPortInUseIsReported() {
+    Peer sameAddress = new Peer("other", machine.peer.address());
+    IOException refusal =
+        assertThrows(
+            IOException.class,
+            () -> new TestMachine(root, sameAddress, List.of(sameAddress), TestMachine.TLS));
+    assertTrue(
+        String.valueOf(refusal.getMessage())
+            .contains("cannot listen for Raft on " + sameAddress.address()));
+  }
+
+  private void assertRefused(String reason) {
+    String message = String.valueOf(assertThrows(IOException.class, machine::start).getMessage());
+    assertTrue(message.contains(reason), message);
+    assertEquals(ReplicaStatus.STOPPED, machine.replica.status());
+    assertEquals(List.of(), machine.listener.numbers());
+  }
+}

@@ -1,0 +1,151 @@
+package io.meshpay.cluster.ratis;
+
+import static io.meshpay.cluster.testing.RecordingListener.entry;
+
+import io.meshpay.cluster.log.Checkpoint;
+import io.meshpay.cluster.log.ReplicatedLog;
+import io.meshpay.cluster.testing.RecordingListener;
+import io.meshpay.cluster.tls.ClusterTls;
+import io.meshpay.mesh.FreePorts;
+import io.meshpay.testing.Await;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.util.SizeInBytes;
+
+/** A Raft server on the loopback interface with one shard, small segments and a short log. */
+final class TestMachine implements ReplicaOwner, AutoCloseable {
+  static final ClusterTls TLS = ClusterTls.create();
+  static final int SEGMENT_BYTES = 64 << 10;
+
+  private static final long ELECTION_TIMEOUT_MILLIS = 700;
+  private static final long MAINTENANCE_MILLIS = 20;
+  private static final LogRetention RETENTION = new LogRetention(SEGMENT_BYTES, 4 * SEGMENT_BYTES);
+
+  final Peer peer;
+  final RaftReplica replica;
+  final CompletableFuture<Void> tooFarBehind = new CompletableFuture<>();
+  final CompletableFuture<Throwable> failure = new CompletableFuture<>();
+  final AtomicInteger failedProposals = new AtomicInteger();
+  final AtomicInteger checkpointsSaved = new AtomicInteger();
+  volatile RecordingListener listener = new RecordingListener();
+
+  /** While set, the stored checkpoint follows the deliveries. */
+  volatile boolean checkpointing;
+
+  volatile long checkpointIndex = -1;
+  volatile boolean diskFull;
+
+  private final Path directory;
+  private final RaftNode node;
+
+  TestMachine(Path root, Peer peer, List<Peer> founders, ClusterTls tls) throws IOException {
+    this.peer = peer;
+    directory = root.resolve(peer.id());
+    int port = Integer.parseInt(peer.address().split(":")[1]);
+    RaftProperties properties =
+        RatisProperties.of(
+            InetSocketAddress.createUnresolved("127.0.0.1", port), ELECTION_TIMEOUT_MILLIS);
+    RaftServerConfigKeys.Log.setSegmentSizeMax(properties, SizeInBytes.valueOf(SEGMENT_BYTES));
+    node =
+        RaftNode.start(
+            directory, peer.id(), properties, tls, "test", RETENTION, MAINTENANCE_MILLIS);
+    replica = node.replica(0, founders);
+  }
+
+  static List<Peer> peers(int count) throws IOException {
+    List<Peer> peers = new ArrayList<>();
+    for (int port : FreePorts.onLoopback(count)) {
+      peers.add(new Peer("m" + peers.size(), "127.0.0.1:" + port));
+    }
+    return peers;
+  }
+
+  static TestMachine awaitLeader(List<TestMachine> machines) {
+    while (true) {
+      for (TestMachine machine : machines) {
+        if (machine.listener.isLeading()) {
+          return machine;
+        }
+      }
+      Await.until(() -> machines.stream().anyMatch(machine -> machine.listener.isLeading()));
+    }
+  }
+
+  /** Starts the replica at the stored checkpoint, with a new listener. */
+  void start() throws IOException {
+    listener = new RecordingListener();
+    start(listener);
+  }
+
+  void start(ReplicatedLog.Listener target) throws IOException {
+    replica.start(new Checkpoint(checkpointIndex, -1, 0), target, this);
+  }
+
+  void propose(int number, int length) {
+    replica.propose(entry(number, length), failedProposals::incrementAndGet);
+  }
+
+  /** Commits entries one by one. */
+  void commit(int first, int last, int length) {
+    for (int number = first; number <= last; number++) {
+      propose(number, length);
+      awaitEntry(number);
+    }
+  }
+
+  void awaitEntry(int number) {
+    Await.until(() -> listener.numbers().contains(number), () -> replica.status().toString());
+  }
+
+  long lastIndex() {
+    return listener.entries().getLast().index();
+  }
+
+  /** Returns the log files whose names start with the prefix. */
+  List<Path> files(String prefix) throws IOException {
+    try (Stream<Path> groups = Files.list(directory);
+        Stream<Path> files = Files.list(groups.findFirst().orElseThrow().resolve("current"))) {
+      return files.filter(file -> file.toFile().getName().startsWith(prefix)).sorted().toList();
+    }
+  }
+
+  void awaitPurge() throws IOException {
+    Await.until(() -> files("log_0-").isEmpty());
+  }
+
+  @Override
+  public Checkpoint saveCheckpoint() throws IOException {
+    if (diskFull) {
+      throw new IOException("disk full");
+    }
+    if (checkpointing && !listener.entries().isEmpty()) {
+      checkpointIndex = lastIndex();
+    }
+    checkpointsSaved.incrementAndGet();
+    return new Checkpoint(checkpointIndex, -1, 0);
+  }
+
+  @Override
+  public void onTooFarBehind() {
+    tooFarBehind.complete(null);
+  }
+
+  @Override
+  public void onFailure(Throwable cause) {
+    failure.complete(cause);
+  }
+
+  @Override
+  public void close() throws IOException {
+    node.close();
+  }
+}
