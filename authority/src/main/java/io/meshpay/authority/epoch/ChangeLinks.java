@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
@@ -43,6 +44,10 @@ public final class ChangeLinks implements RequestSender {
   private final Committee committee;
   private final MeshDiscovery discovery;
   private final AtomicInteger guesses = new AtomicInteger();
+
+  /** The connection attempts to each member that is a cluster, by its index. */
+  private final Map<Integer, Integer> attempts = new ConcurrentHashMap<>();
+
   private final BiConsumer<AuthorityMember, Message.Response> onResponse;
   private final Map<AuthorityMember, Connection> connections = new HashMap<>();
   private final long idleTimer;
@@ -92,6 +97,14 @@ public final class ChangeLinks implements RequestSender {
       boolean isSameMachine =
           known.key().equals(peer.key())
               || (known.name().equals(peer.name()) && peer.endpoint().isAnywhere());
+      List<Endpoint> machines = committee.machines(index);
+      if (!machines.isEmpty()
+          && known.name().equals(peer.name())
+          && (known.endpoint().equals(peer.endpoint()) || machines.contains(peer.endpoint()))) {
+        // Every machine of a cluster forwards requests, so each attempt tries the next one.
+        int attempt = attempts.merge(index, 1, Integer::sum) - 1;
+        return machines.get(Math.floorMod(attempt, machines.size()));
+      }
       Endpoint found = isSameMachine ? discovery.find(index, peer.endpoint()) : null;
       if (found != null) {
         return found;
@@ -107,12 +120,19 @@ public final class ChangeLinks implements RequestSender {
         : later.get(Math.floorMod(guesses.getAndIncrement(), later.size()));
   }
 
+  private boolean isCluster(AuthorityMember peer) {
+    int index = committee.indexOf(peer.key());
+    return index >= 0 && !committee.machines(index).isEmpty();
+  }
+
   private void dropIdle() {
     for (Connection connection : List.copyOf(connections.values())) {
-      if (!connection.wasUsed) {
+      // A cluster's machine that hangs must not hide the others.
+      if (!connection.wasUsed || (connection.isSilent && isCluster(connection.peer))) {
         connection.drop();
       }
       connection.wasUsed = false;
+      connection.isSilent = true;
     }
   }
 
@@ -131,6 +151,7 @@ public final class ChangeLinks implements RequestSender {
     private final AuthorityLink link;
     private final List<byte[]> waiting = new ArrayList<>();
     private boolean wasUsed;
+    private boolean isSilent;
 
     Connection(AuthorityMember peer) {
       this.peer = peer;
@@ -172,6 +193,7 @@ public final class ChangeLinks implements RequestSender {
 
     @Override
     public void onFrame(int node, DirectBuffer buffer, int offset, int length) {
+      isSilent = false;
       try {
         if (MessageCodec.decode(buffer, offset, length) instanceof Message.Response response) {
           onResponse.accept(peer, response);

@@ -87,7 +87,8 @@ public final class StoredEpochs implements EarlierEpochs {
             Thread.ofPlatform().name("epoch-" + epoch + "-index").factory()));
   }
 
-  private static PublicKey key(Path folder) throws IOException {
+  /** Returns the key with which a data directory was written. */
+  public static PublicKey key(Path folder) throws IOException {
     try {
       return DataIdentity.read(folder.resolve(DataDirectory.IDENTITY)).key();
     } catch (OperatorException e) {

@@ -1,0 +1,60 @@
+package io.meshpay.cluster.change;
+
+import io.meshpay.authority.change.codec.FieldReader;
+import io.meshpay.authority.change.codec.FieldWriter;
+import io.meshpay.protocol.committee.ShardMap;
+import io.meshpay.state.epoch.EpochState;
+import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a machine needs to store an epoch, apart from its opening and state.
+ *
+ * @param committeeJson the committee file, whose links the receiver verifies
+ * @param seat null if the cluster is not a member of the epoch
+ * @param end the end of the epoch that the receiver is leaving, if its history is complete
+ */
+record EpochDescription(String committeeJson, @Nullable Seat seat, @Nullable EpochEnd end) {
+  /**
+   * The cluster's part in an epoch.
+   *
+   * @param keyDocument the content of the key file, which is encrypted if the member's key is
+   * @param openingBytes 0 in the genesis epoch, like {@code stateBytes}
+   */
+  record Seat(int shards, String keyDocument, int openingBytes, int stateBytes) {
+    Seat {
+      FieldReader.require(
+          shards >= 1 && shards <= ShardMap.SHARDS_MAX, "the shard count is out of range");
+      FieldReader.require(
+          Math.max(openingBytes, stateBytes) <= EpochState.BYTES_MAX, "a file is too long");
+    }
+
+    /** Omits the key, so that it cannot reach a log. */
+    @Override
+    public String toString() {
+      return "Seat[shards=" + shards + "]";
+    }
+  }
+
+  static EpochDescription read(FieldReader in) {
+    return new EpochDescription(
+        readText(in),
+        in.optional(from -> new Seat(from.u8(), readText(from), from.i32(), from.i32())),
+        in.optional(EpochEnd::parse));
+  }
+
+  static String readText(FieldReader in) {
+    return new String(in.bytes(), StandardCharsets.UTF_8);
+  }
+
+  byte[] toBytes() {
+    return new FieldWriter()
+        .text(committeeJson)
+        .optional(
+            seat,
+            (own, out) ->
+                out.u8(own.shards).text(own.keyDocument).i32(own.openingBytes).i32(own.stateBytes))
+        .optional(end, EpochEnd::write)
+        .toBytes();
+  }
+}

@@ -1,0 +1,50 @@
+package io.meshpay.cluster.change;
+
+import io.meshpay.authority.change.codec.FieldReader;
+import io.meshpay.authority.change.codec.FieldWriter;
+import io.meshpay.authority.change.member.ChangeFiles;
+import io.meshpay.authority.change.member.ChangeStorage;
+import io.meshpay.protocol.committee.ShardMap;
+import io.meshpay.protocol.treehead.TreeHead;
+import io.meshpay.state.disk.FileDisk;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Where each shard's journal ended in an epoch whose whole history the cluster has. A replica that
+ * was behind when its machine moved on is shorter, and must not be served as that history.
+ *
+ * @param positions by shard
+ */
+public record EpochEnd(List<Long> positions) {
+  private static final String FILE = "end";
+
+  public EpochEnd {
+    positions = List.copyOf(positions);
+  }
+
+  static EpochEnd of(ShardHeads heads) {
+    return new EpochEnd(heads.heads().stream().map(TreeHead::treeSize).toList());
+  }
+
+  /** Returns null if the epoch is incomplete, has not ended, or ended on a single machine. */
+  public static @Nullable EpochEnd read(Path epochFolder) throws IOException {
+    return ChangeFiles.readDocument(FileDisk.forInspection(epochFolder), FILE, EpochEnd::parse);
+  }
+
+  void save(Path epochFolder) throws IOException {
+    FieldWriter out = new FieldWriter();
+    write(out);
+    ChangeFiles.writeDocument(ChangeStorage.of(FileDisk.existing(epochFolder)), FILE, out);
+  }
+
+  static EpochEnd parse(FieldReader in) {
+    return new EpochEnd(in.list(ShardMap.SHARDS_MAX, FieldReader::i64));
+  }
+
+  void write(FieldWriter out) {
+    out.list(positions, (position, to) -> to.i64(position));
+  }
+}

@@ -1,0 +1,167 @@
+package io.meshpay.cluster.change;
+
+import io.meshpay.authority.change.InvalidChangeException;
+import io.meshpay.authority.change.codec.FieldWriter;
+import io.meshpay.authority.change.member.ChangeFiles;
+import io.meshpay.authority.change.opening.Opening;
+import io.meshpay.authority.data.EpochDirectories;
+import io.meshpay.cluster.change.EpochRequest.Kind;
+import io.meshpay.cluster.config.ClusterLayout;
+import io.meshpay.node.run.OperatorException;
+import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.committee.CommitteeJson;
+import io.meshpay.protocol.committee.InvalidCommitteeException;
+import io.meshpay.protocol.committee.InvalidLinkException;
+import io.meshpay.protocol.crypto.KeyDocument;
+import io.meshpay.protocol.crypto.KeyDocumentException;
+import io.meshpay.protocol.value.Digest;
+import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.state.disk.FileDisk;
+import io.meshpay.state.epoch.EpochState;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/** Both sides of copying an offer or a stored epoch from one machine to another. It blocks. */
+final class EpochTransfer {
+  private static final int PIECE_BYTES = 4 << 20;
+
+  /** Sends a request to the machine that has the files, and waits for the response. */
+  interface Peer {
+    byte[] call(EpochRequest request) throws IOException;
+  }
+
+  private record KeyedOffer(Offer offer, String keyDocument) {}
+
+  private final MachineEpochs epochs;
+  private final OfferStore offers;
+
+  EpochTransfer(MachineEpochs epochs, OfferStore offers) {
+    this.epochs = epochs;
+    this.offers = offers;
+  }
+
+  byte[] serveOffer(@Nullable Digest id) throws IOException, OperatorException {
+    for (Offer offer : offers.list()) {
+      if (offer.id().equals(id)) {
+        PublicKey next = offer.approval().nextKey();
+        String document = next == null ? "" : epochs.keys().document(next);
+        return offer.write(new FieldWriter()).text(document).toBytes();
+      }
+    }
+    throw new IOException("this machine does not have the approval");
+  }
+
+  void fetchOffer(Peer peer, Digest id) throws IOException {
+    KeyedOffer fetched =
+        Pieces.parse(
+            peer.call(new EpochRequest(Kind.OFFER, 0, 0, id)),
+            in -> new KeyedOffer(Offer.read(in), EpochDescription.readText(in)));
+    if (!fetched.offer.id().equals(id)
+        || fetched.offer.plan().epoch() != epochs.membership().committee().epoch()) {
+      throw new IOException("the machine sent another approval than the requested one");
+    }
+    offers.add(fetched.offer, fetched.keyDocument);
+  }
+
+  /** Describes the newest stored epoch to a machine that is leaving {@code callerEpoch}. */
+  byte[] describe(long callerEpoch) throws IOException, OperatorException {
+    MachineEpochs.Stored newest = epochs.newest();
+    if (newest == null) {
+      throw new IOException("this machine has not stored an epoch yet");
+    }
+    EpochDirectories directories = epochs.directories();
+    long epoch = newest.committee().epoch();
+    boolean isGenesis = epoch == directories.genesisEpoch();
+    PublicKey key = newest.key();
+    EpochDescription.Seat seat =
+        key == null
+            ? null
+            : new EpochDescription.Seat(
+                ClusterLayout.readShards(directories.folder(epoch)),
+                isGenesis ? "" : epochs.keys().document(key),
+                isGenesis ? 0 : Math.toIntExact(Files.size(directories.opening(epoch))),
+                isGenesis ? 0 : Math.toIntExact(Files.size(directories.state(epoch))));
+    EpochEnd end =
+        directories.isComplete(callerEpoch) ? EpochEnd.read(directories.folder(callerEpoch)) : null;
+    return new EpochDescription(CommitteeJson.write(newest.committee()), seat, end).toBytes();
+  }
+
+  byte[] servePiece(EpochRequest request) throws IOException {
+    String name =
+        request.kind() == Kind.OPENING ? EpochDirectories.OPENING : EpochDirectories.STATE;
+    Path folder = epochs.directories().folder(request.epoch());
+    return ChangeFiles.read(FileDisk.forInspection(folder), name, request.offset(), PIECE_BYTES);
+  }
+
+  /**
+   * Fetches, verifies and stores a peer's newest epoch.
+   *
+   * @param epochMin the earliest epoch that this machine may open next
+   */
+  void fetchEpoch(Peer peer, long epochMin) throws IOException {
+    long leaving = epochs.membership().committee().epoch();
+    EpochDescription description =
+        Pieces.parse(
+            peer.call(new EpochRequest(Kind.DESCRIBE, leaving, 0, null)), EpochDescription::read);
+    Committee committee = verify(description.committeeJson(), epochMin);
+    EpochDescription.Seat seat = description.seat();
+    if (seat == null) {
+      if (offers.chosenBy(committee) != null) {
+        throw new IOException("the machine has retired, although the cluster is still a member");
+      }
+      epochs.retire(committee, description.end());
+    } else if (committee.epoch() == committee.genesisEpoch()) {
+      epochs.joinGenesis(committee, epochs.loadKey(committee), seat.shards());
+    } else {
+      fetchOpening(peer, committee, seat, description.end());
+    }
+  }
+
+  private Committee verify(String committeeJson, long epochMin) throws IOException {
+    try {
+      Committee committee = CommitteeJson.parse(committeeJson);
+      var _ = epochs.membership().newest().chain().merge(committee.chain());
+      if (committee.epoch() < epochMin) {
+        throw new IOException("the machine has only epoch " + committee.epoch());
+      }
+      return committee;
+    } catch (InvalidCommitteeException | InvalidLinkException e) {
+      throw new IOException("the machine's committee is invalid here: " + e.getMessage(), e);
+    }
+  }
+
+  private void fetchOpening(
+      Peer peer, Committee committee, EpochDescription.Seat seat, @Nullable EpochEnd end)
+      throws IOException {
+    long epoch = committee.epoch();
+    Offer chosen = offers.chosenBy(committee);
+    if (chosen != null && chosen.shards() != seat.shards()) {
+      throw new IOException(
+          "the machine has %d shards in epoch %d, but the approval says %d"
+              .formatted(seat.shards(), epoch, chosen.shards()));
+    }
+    Opening opening;
+    PublicKey key;
+    try {
+      key = KeyDocument.publicKey(seat.keyDocument());
+      opening = Opening.parse(download(peer, Kind.OPENING, epoch, seat.openingBytes()));
+    } catch (InvalidChangeException | KeyDocumentException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+    EpochState state = EpochState.parse(download(peer, Kind.STATE, epoch, seat.stateBytes()));
+    if (committee.indexOf(key) < 0
+        || !opening.digest().equals(committee.genesisDigest())
+        || !state.hash().equals(opening.stateHash())) {
+      throw new IOException("the machine's key, opening or state is not of epoch " + epoch);
+    }
+    epochs.keys().addNext(epoch - 1, key, seat.keyDocument());
+    epochs.install(committee, seat.shards(), opening, state, end);
+  }
+
+  private static byte[] download(Peer peer, Kind kind, long epoch, int length) throws IOException {
+    return Pieces.download(
+        length, offset -> peer.call(new EpochRequest(kind, epoch, offset, null)));
+  }
+}

@@ -1,0 +1,205 @@
+package io.meshpay.cluster.change;
+
+import io.meshpay.authority.change.member.ChangeStorage;
+import io.meshpay.authority.change.member.OpeningBlobs;
+import io.meshpay.authority.change.opening.Opening;
+import io.meshpay.authority.config.AuthorityConfig;
+import io.meshpay.authority.config.KeyRing;
+import io.meshpay.authority.data.DataDirectory;
+import io.meshpay.authority.data.EpochDirectories;
+import io.meshpay.authority.epoch.EpochStore;
+import io.meshpay.authority.epoch.Membership;
+import io.meshpay.cluster.config.ClusterLayout;
+import io.meshpay.cluster.shard.Shards;
+import io.meshpay.node.run.OperatorException;
+import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.committee.ShardMap;
+import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.state.disk.FileDisk;
+import io.meshpay.state.epoch.EpochState;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stores epochs on one machine. The steps are those of {@link EpochStore}, preceded by the shard
+ * count and the end of the previous epoch, so the committee file remains the commit point. It
+ * stores at most one epoch, because the machine then reopens. Thread-safe.
+ */
+final class MachineEpochs {
+  /**
+   * An epoch that is stored here.
+   *
+   * @param key null if the cluster is not a member
+   */
+  record Stored(Committee committee, @Nullable PublicKey key) {}
+
+  private final AuthorityConfig config;
+  private final Membership membership;
+  private final KeyRing keys;
+  private final EpochDirectories directories;
+  private final ChangeStorage changeFiles;
+  private final @Nullable Stored opened;
+  private volatile @Nullable Stored next;
+
+  /**
+   * @param config the configuration with the root data directory
+   */
+  MachineEpochs(AuthorityConfig config, Membership membership, KeyRing keys) throws IOException {
+    this.config = config;
+    this.membership = membership;
+    this.keys = keys;
+    directories = membership.directories(config);
+    changeFiles = ChangeStorage.of(FileDisk.open(directories.change()));
+    opened = stored(config, membership);
+  }
+
+  /**
+   * Returns the epoch that a machine can open, or null if it must fetch one. A machine's key alone
+   * does not prove that the cluster has retired: it may be an outdated copy.
+   */
+  static @Nullable Stored stored(AuthorityConfig config, Membership membership) {
+    EpochDirectories directories = membership.directories(config);
+    Committee committee = membership.committee();
+    boolean isStored =
+        switch (membership.role()) {
+          case MEMBER -> ClusterLayout.hasShards(directories.folder(committee.epoch()));
+          case RETIRED -> hasRetired(directories, committee);
+          case STANDBY -> false;
+        };
+    return isStored ? new Stored(committee, membership.key()) : null;
+  }
+
+  private static boolean hasRetired(EpochDirectories directories, Committee newest) {
+    return newest.chain().committees().stream()
+        .map(Committee::epoch)
+        .anyMatch(
+            epoch ->
+                epoch != newest.genesisEpoch()
+                    && Files.exists(directories.committee(epoch))
+                    && !Files.exists(directories.opening(epoch)));
+  }
+
+  Membership membership() {
+    return membership;
+  }
+
+  KeyRing keys() {
+    return keys;
+  }
+
+  EpochDirectories directories() {
+    return directories;
+  }
+
+  /** Returns this machine's own change directory. */
+  ChangeStorage changeFiles() {
+    return changeFiles;
+  }
+
+  /** Returns the epoch in which this machine runs, or null if it waits for its first. */
+  @Nullable Stored opened() {
+    return opened;
+  }
+
+  /** Returns the epoch to which this machine is about to move, or null. */
+  @Nullable Stored next() {
+    return next;
+  }
+
+  @Nullable Stored newest() {
+    Stored later = next;
+    return later != null ? later : opened;
+  }
+
+  /** Stores the shard count of the genesis epoch, which has no opening. */
+  synchronized void joinGenesis(Committee genesis, PublicKey key, int shards) throws IOException {
+    if (next == null) {
+      ClusterLayout.writeShards(directories.folder(genesis.epoch()), shards);
+      next = new Stored(genesis, key);
+    }
+  }
+
+  /**
+   * Stores an epoch of which the cluster is a member. Its key must be in the key ring.
+   *
+   * @param end null unless the cluster has the whole history of the epoch that this machine leaves
+   */
+  synchronized void install(
+      Committee committee, int shards, Opening opening, EpochState state, @Nullable EpochEnd end)
+      throws IOException {
+    if (next != null) {
+      return;
+    }
+    PublicKey key = loadKey(committee);
+    OpeningBlobs.save(changeFiles, committee, opening, state);
+    endEpoch(end);
+    ClusterLayout.writeShards(directories.folder(committee.epoch()), shards);
+    EpochStore.install(config.data(), committee, opening, state);
+    next = new Stored(committee, key);
+  }
+
+  /** Returns the cluster's key in a committee, after checking that this machine can read it. */
+  PublicKey loadKey(Committee committee) throws IOException {
+    PublicKey key = keys.find(committee);
+    if (key == null) {
+      throw new IOException(
+          "no key file beside %s belongs to epoch %d".formatted(config.key(), committee.epoch()));
+    }
+    try {
+      var _ = keys.load(key);
+    } catch (OperatorException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+    return key;
+  }
+
+  /** Stores an epoch of which the cluster is not a member. */
+  synchronized void retire(Committee committee, @Nullable EpochEnd end) throws IOException {
+    if (next != null) {
+      return;
+    }
+    if (keys.find(committee) != null) {
+      throw new IOException(
+          "this machine has a key of epoch %d, so it does not retire".formatted(committee.epoch()));
+    }
+    if (opened != null) {
+      // The new members may have no other source for the opening.
+      Path replicated =
+          ClusterLayout.files(directories.folder(opened.committee.epoch()), Shards.PRIMARY);
+      OpeningBlobs.copy(FileDisk.forInspection(replicated), changeFiles, committee);
+    }
+    endEpoch(end);
+    EpochStore.install(config.data(), committee);
+    next = new Stored(committee, null);
+  }
+
+  private void endEpoch(@Nullable EpochEnd end) throws IOException {
+    if (opened != null) {
+      long epoch = opened.committee.epoch();
+      if (end != null) {
+        end.save(directories.folder(epoch));
+      }
+      directories.markComplete(epoch, end != null);
+    }
+  }
+
+  /** Deletes what ended epochs no longer need: their change files and account maps. */
+  void deleteObsolete() throws IOException {
+    if (opened == null) {
+      return;
+    }
+    OpeningBlobs.deleteObsolete(changeFiles, opened.committee);
+    for (long epoch : directories.epochs()) {
+      for (int shard = 0;
+          epoch < opened.committee.epoch() && shard < ShardMap.SHARDS_MAX;
+          shard++) {
+        Path replica = ClusterLayout.shard(directories.folder(epoch), shard);
+        if (Files.isDirectory(replica)) {
+          DataDirectory.deleteMaps(replica);
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,41 @@
+package io.meshpay.cluster.change;
+
+import io.meshpay.authority.change.codec.FieldReader;
+import io.meshpay.authority.change.codec.FieldWriter;
+import io.meshpay.authority.change.plan.Approval;
+import io.meshpay.authority.change.plan.ChangePlan;
+import io.meshpay.protocol.committee.ShardMap;
+import io.meshpay.protocol.value.Digest;
+import io.meshpay.protocol.value.PublicKey;
+
+/**
+ * An approval that one machine has signed, with the shard count for the next epoch. The primary
+ * publishes it to the coordinator once the machines have it.
+ *
+ * <p>Every offer has a next key of its own, and is written once, before that key is stored
+ * anywhere. The sealed committee names exactly one key of this member. All machines therefore
+ * derive the same shard count from it, even if operators approved on several machines at once.
+ */
+record Offer(ChangePlan plan, Approval approval, int shards) {
+  Offer {
+    FieldReader.require(
+        shards >= 1 && shards <= ShardMap.SHARDS_MAX, "the shard count is out of range");
+    FieldReader.require(approval.plan().equals(plan.id()), "the approval is of another plan");
+  }
+
+  /** Identifies the offer by its next key, or by its plan if the member leaves. */
+  Digest id() {
+    PublicKey next = approval.nextKey();
+    return next == null ? plan.digest() : Digest.of(next.toBytes());
+  }
+
+  static Offer read(FieldReader in) {
+    return new Offer(ChangePlan.read(in), Approval.read(in), in.u8());
+  }
+
+  FieldWriter write(FieldWriter out) {
+    plan.write(out);
+    approval.write(out);
+    return out.u8(shards);
+  }
+}
