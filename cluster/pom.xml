@@ -55,6 +55,12 @@
       <artifactId>ratis-grpc</artifactId>
     </dependency>
     <dependency>
+      <!-- Ratis does not start without an implementation of its metrics API. -->
+      <groupId>org.apache.ratis</groupId>
+      <artifactId>ratis-metrics-default</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
       <groupId>org.bouncycastle</groupId>
       <artifactId>bcprov-jdk18on</artifactId>
     </dependency>

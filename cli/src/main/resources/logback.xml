@@ -15,6 +15,8 @@
   <logger name="io.netty.channel.AbstractChannel" level="ERROR"/>
   <logger name="io.vertx" level="WARN"/>
   <logger name="net.openhft" level="WARN"/>
+  <!-- Ratis warns about every failed message to an absent peer. The cluster reports absent peers and elections itself. -->
+  <logger name="org.apache.ratis" level="${meshpay.log.ratis:-ERROR}"/>
   <root level="${meshpay.log.level:-WARN}">
     <appender-ref ref="console"/>
   </root>
