@@ -301,7 +301,8 @@ final class ArchitectureTest {
               "io.meshpay.authority..",
               "io.meshpay.cluster..",
               "io.meshpay.simulator..",
-              "io.meshpay.cli.committee")
+              "io.meshpay.cli.committee",
+              "io.meshpay.cli.clusteradmin")
           .should()
           .dependOnClassesThat(COORDINATOR_API);
 

@@ -32,7 +32,15 @@ final class HelpLayout extends Help {
           new Audience("Pay", List.of("wallet", "shell", "carry")),
           new Audience(
               "Operate",
-              List.of("committee", "authority", "gateway", "web", "mesh", "monitor", "audit")),
+              List.of(
+                  "committee",
+                  "authority",
+                  "cluster",
+                  "gateway",
+                  "web",
+                  "mesh",
+                  "monitor",
+                  "audit")),
           new Audience("Test", List.of("demo", "bench", "simulate", "crowd", "lab")));
 
   HelpLayout(CommandSpec command, ColorScheme colors) {

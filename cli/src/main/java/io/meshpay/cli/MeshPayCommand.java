@@ -3,6 +3,7 @@ package io.meshpay.cli;
 import io.meshpay.authority.audit.AuditCommand;
 import io.meshpay.authority.command.AuthorityCommand;
 import io.meshpay.cli.bench.BenchCommand;
+import io.meshpay.cli.clusteradmin.ClusterCommand;
 import io.meshpay.cli.committee.CommitteeCommand;
 import io.meshpay.cli.demo.DemoCommand;
 import io.meshpay.cli.lab.LabCommand;
@@ -44,6 +45,7 @@ public final class MeshPayCommand implements ShellCommand.CommandFactory {
           DemoCommand.class,
           CommitteeCommand.class,
           AuthorityCommand.class,
+          ClusterCommand.class,
           WalletCommand.class,
           CarryCommand.class,
           GatewayCommand.class,

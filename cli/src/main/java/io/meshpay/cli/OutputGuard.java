@@ -68,7 +68,8 @@ final class OutputGuard {
               + "|(?m:^(wallet|committee|key) *= *\")");
 
   /** Files that identify an authority's data directory or archive. */
-  private static final List<String> DATA_MARKERS = List.of("identity.toml", "archive.toml");
+  private static final List<String> DATA_MARKERS =
+      List.of("identity.toml", "archive.toml", "machine.toml", "shards.toml");
 
   private OutputGuard() {}
 

@@ -61,7 +61,8 @@ final class AuthorityBenchOptions {
             picks.seed(),
             throwaway.tuning(),
             throwaway.jvmOptions(),
-            throwaway.folder());
+            throwaway.folder(),
+            throwaway.cluster());
     CorpusPlan payments = picks.plan(accounts);
     settings.put("picks", payments.text());
     settings.put("durationSeconds", load.durationSeconds());

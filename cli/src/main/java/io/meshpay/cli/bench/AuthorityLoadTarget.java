@@ -1,5 +1,6 @@
 package io.meshpay.cli.bench;
 
+import io.meshpay.cli.cluster.AuthorityProcess;
 import io.meshpay.load.corpus.ConflictingOrders;
 import io.meshpay.load.corpus.Corpus;
 import io.meshpay.load.corpus.CorpusException;
@@ -89,8 +90,12 @@ final class AuthorityLoadTarget implements LoadTarget {
   }
 
   private long signersExpected() throws IOException, InterruptedException {
-    PrometheusScrape metrics = PrometheusScrape.parse(target.process().http().metrics());
-    return metrics.values().getOrDefault(SIGNERS_EXPECTED, 0.0).longValue();
+    long signers = 0;
+    for (AuthorityProcess process : target.processes()) {
+      PrometheusScrape metrics = PrometheusScrape.parse(process.http().metrics());
+      signers += metrics.values().getOrDefault(SIGNERS_EXPECTED, 0.0).longValue();
+    }
+    return signers;
   }
 
   @Override
@@ -144,7 +149,7 @@ final class AuthorityLoadTarget implements LoadTarget {
 
   @Override
   public List<TargetProcess> processes() {
-    return List.of(TargetProcess.of(target.process()));
+    return target.processes().stream().map(TargetProcess::of).toList();
   }
 
   @Override

@@ -75,6 +75,7 @@ public final class BenchCommand implements Callable<Integer> {
       Set.of(
           TemporaryCommitteeOptions.class,
           CommitteeSizeOptions.class,
+          ClusterOptions.class,
           HostileConnectionOptions.class);
 
   /** Lower case, as typed on the command line. */

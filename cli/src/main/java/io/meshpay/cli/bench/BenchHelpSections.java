@@ -59,6 +59,9 @@ final class BenchHelpSections {
               "metrics-host"),
           new Section(
               "Authorities started for the run:",
+              "shards",
+              "replicas",
+              "machines",
               "journal-sync",
               "leaves",
               "verifier",

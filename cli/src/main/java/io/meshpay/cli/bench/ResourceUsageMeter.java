@@ -5,6 +5,7 @@ import io.meshpay.load.machine.HiccupMeter;
 import io.meshpay.load.machine.ProcessUsage;
 import io.meshpay.load.machine.ProcessorTime;
 import io.meshpay.load.machine.PrometheusScrape;
+import io.meshpay.load.report.ClusterCost;
 import io.meshpay.load.report.LoadCost;
 import io.meshpay.load.report.PipelineStepTiming;
 import io.meshpay.load.report.ProcessCost;
@@ -92,15 +93,29 @@ final class ResourceUsageMeter implements AutoCloseable {
     SequencedMap<String, ProcessCost> authorities = new LinkedHashMap<>();
     List<PrometheusScrape> before = new ArrayList<>();
     List<PrometheusScrape> after = new ArrayList<>();
+    List<ClusterCost.MachineCost> machines = new ArrayList<>();
+    String clusterName = "";
     for (int i = 0; i < targets.size(); i++) {
       Target target = targets.get(i);
       PrometheusScrape from = target.metricsBefore();
       PrometheusScrape to = from == null ? null : metrics(target.process());
-      authorities.put(target.process().name(), cost(used.get(i), from, to));
+      ProcessCost cost = cost(used.get(i), from, to);
+      if (target.process().isMachine() && from != null && to != null) {
+        clusterName = target.process().member();
+        machines.add(new ClusterCost.MachineCost(target.process().name(), cost, from, to));
+        continue;
+      }
+      authorities.put(target.process().name(), cost);
       if (from != null && to != null) {
         before.add(from);
         after.add(to);
       }
+    }
+    ClusterCost cluster = machines.isEmpty() ? null : ClusterCost.of(machines);
+    if (cluster != null) {
+      authorities.putFirst(clusterName, cluster.total());
+      before.add(PrometheusScrape.sum(machines.stream().map(each -> each.before()).toList()));
+      after.add(PrometheusScrape.sum(machines.stream().map(each -> each.after()).toList()));
     }
     if (after.isEmpty()) {
       return new LoadCost(
@@ -121,7 +136,8 @@ final class ResourceUsageMeter implements AutoCloseable {
         PipelineStepTiming.between(from, to),
         steal,
         hiccups.observed(),
-        webNode);
+        webNode,
+        cluster);
   }
 
   /** Reports the peak memory, because connecting the phones may need more than serving them. */

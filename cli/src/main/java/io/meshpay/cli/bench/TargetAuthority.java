@@ -2,6 +2,7 @@ package io.meshpay.cli.bench;
 
 import io.meshpay.cli.cluster.AuthorityProcess;
 import io.meshpay.cli.cluster.ClusterException;
+import io.meshpay.cli.cluster.ClusterShape;
 import io.meshpay.cli.cluster.LocalAuthority;
 import io.meshpay.cli.cluster.LocalCluster;
 import io.meshpay.cli.committee.AuthorityPorts;
@@ -94,9 +95,10 @@ public final class TargetAuthority implements AutoCloseable {
     AuthorityPorts ports = new AuthorityPorts(free.get(0), free.get(1));
     Files.createDirectories(folder);
     LocalAuthority member = TargetAuthorityFiles.write(throwaway, folder, ports, settings.tuning());
+    ClusterShape shape = settings.cluster();
     LocalCluster cluster =
         LocalCluster.start(
-            List.of(member),
+            shape == null ? List.of(member) : shape.convert(member, progress),
             folder.resolve("logs"),
             jvmOptions(settings),
             READY_MILLIS + READY_MILLIS_PER_ACCOUNT * settings.accounts(),
@@ -137,8 +139,14 @@ public final class TargetAuthority implements AutoCloseable {
     return new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
   }
 
+  /** Returns the authority's process, or the first machine of a cluster. */
   public AuthorityProcess process() {
     return cluster.authorities().getFirst();
+  }
+
+  /** Returns the authority's process, or all machines of a cluster. */
+  public List<AuthorityProcess> processes() {
+    return cluster.authorities();
   }
 
   /** Throws if the authority has exited. */

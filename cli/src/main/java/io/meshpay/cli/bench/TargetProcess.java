@@ -13,11 +13,22 @@ import org.jspecify.annotations.Nullable;
 /**
  * A local authority or web node under load test.
  *
- * @param name an authority's name in the committee file, or {@link #WEB_NODE}
+ * @param name the name of an authority or a cluster's machine, or {@link #WEB_NODE}
  * @param http its status and metrics endpoint; null if unknown
+ * @param member the authority to which the process belongs
  */
-record TargetProcess(String name, ProcessHandle handle, @Nullable AuthorityHttpClient http) {
+record TargetProcess(
+    String name, ProcessHandle handle, @Nullable AuthorityHttpClient http, String member) {
   static final String WEB_NODE = "web node";
+
+  TargetProcess(String name, ProcessHandle handle, @Nullable AuthorityHttpClient http) {
+    this(name, handle, http, name);
+  }
+
+  /** Returns whether the process is one machine of a cluster. */
+  boolean isMachine() {
+    return !name.equals(member);
+  }
 
   /** Finds the local web node that serves a WebSocket address with an explicit port. */
   static Optional<TargetProcess> findWebNode(URI relay) {
@@ -27,7 +38,8 @@ record TargetProcess(String name, ProcessHandle handle, @Nullable AuthorityHttpC
 
   /** Wraps an authority that the load test started. */
   static TargetProcess of(AuthorityProcess process) {
-    return new TargetProcess(process.name(), process.handle(), process.http());
+    return new TargetProcess(
+        process.name(), process.handle(), process.http(), process.authority().member());
   }
 
   /** Finds the local processes of a running committee by their listening ports. */

@@ -1,5 +1,6 @@
 package io.meshpay.cli.bench;
 
+import io.meshpay.cli.cluster.ClusterShape;
 import io.meshpay.cli.committee.AuthorityTuning;
 import java.nio.file.Path;
 import java.util.List;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param tuning overrides of the default configuration
  * @param jvmOptions the JVM options of the process
  * @param folder the directory in which its files are kept; null for a temporary directory
+ * @param cluster the authority's size as a cluster; null for a single machine
  */
 public record TargetSettings(
     int authorities,
@@ -21,7 +23,8 @@ public record TargetSettings(
     long seed,
     AuthorityTuning tuning,
     List<String> jvmOptions,
-    @Nullable Path folder) {
+    @Nullable Path folder,
+    @Nullable ClusterShape cluster) {
   /** A payment needs a payer and a payee. */
   public static final int ACCOUNTS_MIN = 2;
 

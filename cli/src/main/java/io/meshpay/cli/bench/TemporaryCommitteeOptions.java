@@ -2,6 +2,7 @@ package io.meshpay.cli.bench;
 
 import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.authority.config.JournalConfig;
+import io.meshpay.cli.cluster.ClusterShape;
 import io.meshpay.cli.cluster.LocalCommittee;
 import io.meshpay.cli.committee.AuthorityTuning;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ final class TemporaryCommitteeOptions {
   private static final int DEFAULT_COMMITTEE_ACCOUNTS = 200;
 
   @Mixin private CommitteeSizeOptions size = new CommitteeSizeOptions();
+  @Mixin private ClusterOptions cluster = new ClusterOptions();
 
   @Option(
       names = "--journal-sync",
@@ -76,6 +78,19 @@ final class TemporaryCommitteeOptions {
     return size;
   }
 
+  /**
+   * Returns the first authority's size as a cluster, or null for a single machine.
+   *
+   * @throws IllegalArgumentException naming the invalid option
+   */
+  @Nullable ClusterShape cluster() {
+    ClusterShape shape = cluster.shape();
+    if (shape != null && !journalSync.equals(JournalConfig.DEFAULT.sync())) {
+      throw new IllegalArgumentException("a cluster supports only --journal-sync commit");
+    }
+    return shape;
+  }
+
   List<String> jvmOptions() {
     return jvmOptions;
   }
@@ -123,7 +138,8 @@ final class TemporaryCommitteeOptions {
               .formatted(LocalCommittee.ACCOUNTS_MAX));
     }
     return new LocalCommittee.Size(
-        size.authorities(), accounts, TargetAuthority.BALANCE, tuning(), jvmOptions);
+            size.authorities(), accounts, TargetAuthority.BALANCE, tuning(), jvmOptions)
+        .withCluster(cluster());
   }
 
   void putSettings(SequencedMap<String, Object> settings) {
@@ -132,6 +148,12 @@ final class TemporaryCommitteeOptions {
     settings.put("timings", !isUntimed);
     settings.put("verifier", verifier);
     settings.put("accountsOnDisk", !isInMemory);
+    ClusterShape shape = cluster();
+    if (shape != null) {
+      settings.put("machines", shape.machines());
+      settings.put("shards", shape.shards());
+      settings.put("replicas", shape.replicas());
+    }
   }
 
   private static final class SyncModeCandidates implements Iterable<String> {

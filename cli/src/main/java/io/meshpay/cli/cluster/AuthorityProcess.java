@@ -24,7 +24,7 @@ public final class AuthorityProcess extends ServerProcess {
     http = new AuthorityHttpClient(authority.httpHost(), authority.httpPort());
   }
 
-  LocalAuthority authority() {
+  public LocalAuthority authority() {
     return authority;
   }
 

@@ -119,13 +119,22 @@ public record ClusterAudit(List<Finding> authorities, List<String> ended, BigInt
             .toList();
     List<Finding> findings = new ArrayList<>();
     List<String> ended = new ArrayList<>();
-    for (int i = 0; i < processes.size(); i++) {
-      if (!processes.get(i).isAlive()) {
-        ended.add(processes.get(i).exitDescription());
+    List<String> members = new ArrayList<>();
+    for (AuthorityProcess process : processes) {
+      // A cluster is audited through its first machine, which has the member's endpoint.
+      boolean isFirst = !members.contains(process.authority().member());
+      if (isFirst) {
+        members.add(process.authority().member());
+      }
+      if (!process.isAlive()) {
+        ended.add(process.exitDescription());
+      }
+      if (!isFirst || !process.isAlive()) {
         continue;
       }
+      int i = members.size() - 1;
       AuthorityMember member = committee.members().get(i);
-      JsonNode status = processes.get(i).http().status();
+      JsonNode status = process.http().status();
       Holdings held = read(committee, i, accounts, token, progress);
       findings.add(
           new Finding(

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A temporary committee with funded wallets that runs on the loopback address until it is closed.
@@ -54,6 +55,7 @@ public record LocalCommittee(Committee committee, CommitteeLayout files, LocalCl
    * @param balance each account's opening balance, in smallest units
    * @param jvmOptions the JVM options of each authority; empty for the small-process defaults
    * @param gateways the number of gateways
+   * @param cluster the first authority's size as a cluster; null for a single machine
    */
   public record Size(
       int authorities,
@@ -61,12 +63,24 @@ public record LocalCommittee(Committee committee, CommitteeLayout files, LocalCl
       long balance,
       AuthorityTuning tuning,
       List<String> jvmOptions,
-      int gateways) {
+      int gateways,
+      @Nullable ClusterShape cluster) {
     /** A small committee for interactive use, not for measurements. */
     public static final Size DEMO = new Size(4, 100, 100_000);
 
     public Size {
       jvmOptions = List.copyOf(jvmOptions);
+    }
+
+    /** Creates a size in which every authority is a single machine. */
+    public Size(
+        int authorities,
+        int accounts,
+        long balance,
+        AuthorityTuning tuning,
+        List<String> jvmOptions,
+        int gateways) {
+      this(authorities, accounts, balance, tuning, jvmOptions, gateways, null);
     }
 
     /** Creates a size without gateways: all money is in the opening balances. */
@@ -82,6 +96,10 @@ public record LocalCommittee(Committee committee, CommitteeLayout files, LocalCl
     /** Creates a size with the default authority configuration. */
     public Size(int authorities, int accounts, long balance) {
       this(authorities, accounts, balance, AuthorityTuning.DEFAULT, List.of());
+    }
+
+    public Size withCluster(@Nullable ClusterShape shape) {
+      return new Size(authorities, accounts, balance, tuning, jvmOptions, gateways, shape);
     }
 
     List<String> jvm() {
@@ -170,6 +188,11 @@ public record LocalCommittee(Committee committee, CommitteeLayout files, LocalCl
               files.authorityConfig(number),
               HOST,
               plan.places().get(number - 1).httpPort()));
+    }
+    ClusterShape shape = size.cluster();
+    if (shape != null) {
+      members.addAll(0, shape.convert(members.removeFirst(), progress));
+      committee = CommitteeReader.readCommittee(files.committee());
     }
     LocalCluster cluster =
         LocalCluster.start(

@@ -41,7 +41,7 @@ public record AuthorityAddresses(
   }
 
   /** Returns whether the authority is reachable only from its own machine. */
-  boolean isLocalOnly() {
+  public boolean isLocalOnly() {
     return endpoint.host().equals(httpHost);
   }
 }

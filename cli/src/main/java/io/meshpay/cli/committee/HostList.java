@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param places the authorities' addresses, in list order
  * @param warnings warnings about valid but probably unintended input
  */
-record HostList(List<AuthorityAddresses> places, List<String> warnings) {
+public record HostList(List<AuthorityAddresses> places, List<String> warnings) {
   /** The wildcard bind address. */
   private static final String ANY_ADDRESS = "0.0.0.0";
 
@@ -88,6 +88,11 @@ record HostList(List<AuthorityAddresses> places, List<String> warnings) {
       warnings.add(sizeWarning);
     }
     return new HostList(places(entries, basePort), List.copyOf(warnings));
+  }
+
+  /** Parses the list for the machines of a cluster, to which the warnings do not apply. */
+  public static List<AuthorityAddresses> addresses(List<String> texts, int basePort) {
+    return parse(texts, basePort).places();
   }
 
   private static Entry entry(String text) {

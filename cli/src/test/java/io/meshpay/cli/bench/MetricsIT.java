@@ -49,7 +49,8 @@ final class MetricsIT {
   private static AuthorityBenchPlan plan() {
     AccountDistribution uniform = new AccountDistribution.Uniform();
     return new AuthorityBenchPlan(
-        new TargetSettings(4, 300, 1, CommitteeFixture.TUNING, JavaCommand.SMALL_PROCESS, null),
+        new TargetSettings(
+            4, 300, 1, CommitteeFixture.TUNING, JavaCommand.SMALL_PROCESS, null, null),
         new CorpusPlan(uniform, uniform, 0, 1),
         new LoadPlan(
             new LoadSpec.Rate(200, 1_000), 3, 1, 1, HostileConnectionPlan.NONE, null, null),

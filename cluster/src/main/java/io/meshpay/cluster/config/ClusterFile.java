@@ -1,18 +1,20 @@
 package io.meshpay.cluster.config;
 
 import io.meshpay.authority.config.ClusterSection;
+import io.meshpay.cluster.net.Handshake;
+import io.meshpay.cluster.net.MachineAddress;
 import io.meshpay.node.config.SettingsFile;
 import io.meshpay.node.config.TomlTable;
 import io.meshpay.node.config.TomlText;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Endpoint;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The contents of {@code cluster.toml}, of which every machine has a copy. The shard count is
@@ -22,7 +24,7 @@ import java.util.UUID;
  * @param member the authority's name in the committee file
  * @param replicas the number of replicas of each shard: 3, or 1 for no redundancy
  * @param electionTimeoutMillis the shortest time for which a follower waits for its leader; the
- *     longest is twice that
+ *     longest is 1.5 times that
  * @param machines in the order that determines the {@link Placement}
  */
 public record ClusterFile(
@@ -32,7 +34,7 @@ public record ClusterFile(
   public static final int REPLICAS_DEFAULT = 3;
   public static final int ELECTION_TIMEOUT_MILLIS_LOW = 100;
   public static final int ELECTION_TIMEOUT_MILLIS_HIGH = 60_000;
-  public static final int ELECTION_TIMEOUT_MILLIS_DEFAULT = 1_000;
+  public static final int ELECTION_TIMEOUT_MILLIS_DEFAULT = 700;
 
   private static final String ID = "[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}";
 
@@ -98,14 +100,21 @@ public record ClusterFile(
     return indexOf(MachineIdentity.machineOf(peerId));
   }
 
+  /** Returns the machines' addresses on the machine network. */
+  public List<MachineAddress> addresses() {
+    return machines.stream().map(each -> new MachineAddress(each.name(), each.internal())).toList();
+  }
+
   /**
-   * Returns a hash of what all machines must agree on. It omits addresses and the timeout, which
-   * you can change one machine at a time.
+   * Returns what a machine or a command declares on the machine network. It omits addresses and the
+   * timeout, which you can change one machine at a time.
+   *
+   * @param machine a machine's index, or {@link Handshake#COMMAND}
    */
-  public UUID fingerprint() {
-    List<String> names = machines.stream().map(Machine::name).toList();
-    String text = id + " " + member + " " + replicas + " " + names;
-    return UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8));
+  public Handshake handshake(int machine, Handshake.@Nullable Epoch epoch) {
+    String names = String.join(",", machines.stream().map(Machine::name).toList());
+    String layout = "machines %s; replicas %d".formatted(names, replicas);
+    return new Handshake(id.toString(), layout, machine, epoch);
   }
 
   public static ClusterFile read(Path file) throws OperatorException {
@@ -169,7 +178,7 @@ public record ClusterFile(
             id = "%s"
             member = %s
             replicas = %d
-            electionTimeoutMillis = %d   # a follower waits one to two times this for its leader
+            electionTimeoutMillis = %d   # a follower waits 1 to 1.5 times this for its leader
             """
                 .formatted(id, TomlText.quoted(member), replicas, electionTimeoutMillis));
     for (Machine machine : machines) {

@@ -56,6 +56,11 @@ public record MachineConfig(
     return cluster.machines().get(index);
   }
 
+  /** Returns the file with the cluster's TLS key and certificate. */
+  public Path tlsFile() {
+    return section.tls();
+  }
+
   /** Returns the local address of the Raft server. */
   public Endpoint raftBind() {
     return bind(self().raft());

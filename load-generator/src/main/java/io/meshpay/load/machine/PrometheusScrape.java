@@ -38,11 +38,20 @@ public record PrometheusScrape(Map<String, Double> values, Map<String, Double> s
 
   /** Returns the mean of several processes' metrics; a missing metric counts as 0. */
   public static PrometheusScrape mean(List<PrometheusScrape> texts) {
+    return sumDividedBy(texts, texts.size());
+  }
+
+  /** Returns the sum of several processes' metrics. */
+  public static PrometheusScrape sum(List<PrometheusScrape> texts) {
+    return sumDividedBy(texts, 1);
+  }
+
+  private static PrometheusScrape sumDividedBy(List<PrometheusScrape> texts, int divisor) {
     Map<String, Double> values = new HashMap<>();
     Map<String, Double> series = new HashMap<>();
     for (PrometheusScrape text : texts) {
-      text.values.forEach((name, value) -> values.merge(name, value / texts.size(), Double::sum));
-      text.series.forEach((name, value) -> series.merge(name, value / texts.size(), Double::sum));
+      text.values.forEach((name, value) -> values.merge(name, value / divisor, Double::sum));
+      text.series.forEach((name, value) -> series.merge(name, value / divisor, Double::sum));
     }
     return new PrometheusScrape(values, series);
   }

@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param hiccups the machine stalls that were detected
  * @param webNode the usage of the web node under test, with its peak resident memory; null if there
  *     is none on this machine
+ * @param cluster the usage of each machine of an authority that is a cluster, or null. The other
+ *     components count the cluster as one authority, with the sum of its machines
  */
 public record LoadCost(
     ProcessCost generator,
@@ -24,7 +26,28 @@ public record LoadCost(
     List<PipelineStepTiming> steps,
     double stealPercent,
     Hiccups hiccups,
-    @Nullable ProcessCost webNode) {
+    @Nullable ProcessCost webNode,
+    @Nullable ClusterCost cluster) {
+  static final String BATCHES = "meshpay_batches_total";
+  static final String BATCHED_MESSAGES = "meshpay_batched_messages_total";
+
+  /** Creates the usage of a test without a cluster. */
+  public LoadCost(
+      ProcessCost generator,
+      SequencedMap<String, ProcessCost> authorities,
+      SequencedMap<String, Double> metrics,
+      List<PipelineStepTiming> steps,
+      double stealPercent,
+      Hiccups hiccups,
+      @Nullable ProcessCost webNode) {
+    this(generator, authorities, metrics, steps, stealPercent, hiccups, webNode, null);
+  }
+
+  /** Returns the mean number of messages in a group commit; 0 if it is unknown. */
+  double meanBatchMessages() {
+    return metric(BATCHED_MESSAGES) / Math.max(1, metric(BATCHES));
+  }
+
   /** Returns the mean usage per authority; null if none is known. */
   public @Nullable ProcessCost authority() {
     return ProcessCost.mean(authorities.values());

@@ -44,6 +44,12 @@ public final class LoadJson {
       journal.put("recordsPerSecond", rounded(result.journalRecordsPerSecond()));
       journal.put("bytesPerPayment", rounded(result.journalBytesPerPayment()));
     }
+    ClusterCost cluster = result.cost().cluster();
+    if (cluster != null) {
+      cluster.writeJson(root.putObject("cluster"), result.payments());
+    } else if (result.cost().meanBatchMessages() > 0) {
+      root.put("meanBatchMessages", rounded(result.cost().meanBatchMessages()));
+    }
     ObjectNode steps = root.putObject("authoritySteps");
     for (PipelineStepTiming step : result.cost().steps()) {
       steps
@@ -225,7 +231,7 @@ public final class LoadJson {
     node.put("java", machine.java());
   }
 
-  private static double rounded(double value) {
+  static double rounded(double value) {
     return Math.round(value * 100) / 100.0;
   }
 }

@@ -59,6 +59,10 @@ public final class LoadText {
       cost(text, "authority", authority, result.payments());
       each(text, result);
     }
+    ClusterCost cluster = result.cost().cluster();
+    if (cluster != null) {
+      cluster.writeText(text, result.payments());
+    }
     targetSteps(text, result);
     schedule(text, result);
     for (Map.Entry<String, Long> failure : result.failures().entrySet()) {
@@ -190,6 +194,9 @@ public final class LoadText {
     text.format(
         "             journal: %,.0f records/s, %.0f bytes per payment%n",
         result.journalRecordsPerSecond(), result.journalBytesPerPayment());
+    if (result.cost().cluster() == null && result.cost().meanBatchMessages() > 0) {
+      text.format("             mean batch: %.1f messages%n", result.cost().meanBatchMessages());
+    }
     if (result.cost().steps().isEmpty()) {
       return;
     }

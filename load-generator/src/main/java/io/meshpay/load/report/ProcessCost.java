@@ -31,6 +31,23 @@ public record ProcessCost(
         mean(costs, ProcessCost::allocatedBytes));
   }
 
+  /** The sum of several processes whose figures are all known. */
+  static ProcessCost sum(Collection<ProcessCost> costs) {
+    return new ProcessCost(
+        new ProcessUsage(
+            sum(costs, cost -> cost.used().cpuMicros()),
+            sum(costs, cost -> cost.used().voluntarySwitches()),
+            sum(costs, cost -> cost.used().involuntarySwitches()),
+            sum(costs, cost -> cost.used().residentBytes())),
+        costs.stream().mapToDouble(ProcessCost::gcPauseMillis).sum(),
+        sum(costs, ProcessCost::gcPauses),
+        sum(costs, ProcessCost::allocatedBytes));
+  }
+
+  private static long sum(Collection<ProcessCost> costs, ToLongFunction<ProcessCost> of) {
+    return costs.stream().mapToLong(of).sum();
+  }
+
   private static long mean(Collection<ProcessCost> costs, ToLongFunction<ProcessCost> of) {
     return Math.round(costs.stream().mapToLong(of).average().orElse(-1));
   }

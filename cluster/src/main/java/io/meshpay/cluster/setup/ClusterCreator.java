@@ -1,0 +1,304 @@
+package io.meshpay.cluster.setup;
+
+import io.meshpay.authority.StorageComponent;
+import io.meshpay.authority.config.AuthorityConfig;
+import io.meshpay.authority.config.AuthorityFiles;
+import io.meshpay.authority.config.ClusterSection;
+import io.meshpay.authority.config.KeyRing;
+import io.meshpay.authority.data.DataDirectory;
+import io.meshpay.authority.data.DataLossGuard;
+import io.meshpay.authority.epoch.EpochStore;
+import io.meshpay.authority.epoch.Membership;
+import io.meshpay.cluster.config.ClusterFile;
+import io.meshpay.cluster.config.ClusterLayout;
+import io.meshpay.cluster.config.Machine;
+import io.meshpay.cluster.config.MachineIdentity;
+import io.meshpay.cluster.tls.ClusterTls;
+import io.meshpay.node.config.CommitteeFiles;
+import io.meshpay.node.config.TomlTable;
+import io.meshpay.node.config.TomlText;
+import io.meshpay.node.run.OperatorException;
+import io.meshpay.protocol.committee.AuthorityMember;
+import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.committee.CommitteeJson;
+import io.meshpay.protocol.committee.Endpoint;
+import io.meshpay.protocol.console.Progress;
+import io.meshpay.protocol.file.DurableFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Turns a single-machine authority into a cluster. At no time can two copies of the authority vote
+ * independently, and repeating the command completes it after a crash:
+ *
+ * <ol>
+ *   <li>Check the data, and change nothing if a check fails.
+ *   <li>Fence the old data, so that it cannot run alone.
+ *   <li>Write all machines' directories into a hidden draft. A repeat starts the draft again.
+ *   <li>Record the destination in the old data. This is the commit point: a repeat never writes a
+ *       second set of machines, which could vote differently with the same key.
+ *   <li>Rename the draft, update the committee file and erase the old directory's key.
+ * </ol>
+ */
+public final class ClusterCreator {
+  private static final String RECORD = "converted.toml";
+
+  private final AuthorityConfig config;
+  private final Progress progress;
+
+  /**
+   * What was created.
+   *
+   * @param directory contains one {@link MachineDirectory} for each machine
+   * @param isRepeat whether an earlier run had already committed the cluster
+   */
+  public record Created(Path directory, ClusterFile cluster, boolean isRepeat) {
+    public MachineDirectory machine(int index) {
+      return new MachineDirectory(directory.resolve(cluster.machines().get(index).name()));
+    }
+  }
+
+  /**
+   * @param config the configuration of the authority, which must not be running
+   */
+  public ClusterCreator(AuthorityConfig config, Progress progress) {
+    this.config = config;
+    this.progress = progress;
+  }
+
+  /** Returns the default directory for the machines: a sibling of the authority's directory. */
+  public static Path defaultDirectory(Path configFile) {
+    Path folder = configFile.toAbsolutePath().normalize().resolveSibling("");
+    return folder.resolveSibling(folder.getFileName() + "-cluster");
+  }
+
+  /** Returns the member's endpoint, after checking that a cluster supports its settings. */
+  public Endpoint endpoint() throws OperatorException {
+    ClusterSection.requireCompatible(config, config.name());
+    return EpochStore.read(config).newest().members().stream()
+        .filter(member -> member.name().equals(config.name()))
+        .map(AuthorityMember::endpoint)
+        .findFirst()
+        .orElseThrow(
+            () ->
+                OperatorException.configuration(
+                    ("committee file %s has no authority named %s. A new member joins on a single"
+                            + " machine, and can become a cluster after the change")
+                        .formatted(config.committee(), config.name())));
+  }
+
+  /**
+   * Creates the cluster, or completes an interrupted creation.
+   *
+   * @param passphrase the key file's passphrase, or null; not retained
+   */
+  public Created create(ClusterPlan plan, Path directory, char @Nullable [] passphrase)
+      throws OperatorException, IOException {
+    if (config.cluster() != null) {
+      throw OperatorException.configuration(
+          config.name()
+              + " is already a cluster. To change its shard count, use `meshpay committee change"
+              + " approve --shards`; to rebuild a machine, use `meshpay cluster replace`");
+    }
+    try (KeyRing keys = new KeyRing(config.key(), passphrase)) {
+      boolean isRepeat = Files.exists(record());
+      if (!isRepeat) {
+        convert(plan, directory.toAbsolutePath().normalize(), keys);
+      }
+      return publish(keys, isRepeat);
+    } finally {
+      progress.clear();
+    }
+  }
+
+  private Path record() {
+    return config.data().resolve(RECORD);
+  }
+
+  static Path draftOf(Path directory) {
+    return directory.resolveSibling("." + directory.getFileName() + DurableFiles.DRAFT_SUFFIX);
+  }
+
+  private void convert(ClusterPlan plan, Path directory, KeyRing keys)
+      throws OperatorException, IOException {
+    ClusterSection.requireCompatible(config, config.name());
+    ClusterFile cluster;
+    try {
+      cluster = plan.toFile(config.name());
+    } catch (IllegalArgumentException e) {
+      throw OperatorException.configuration(String.valueOf(e.getMessage()));
+    }
+    FileTrees.requireFree(directory);
+    if (directory.startsWith(config.data().toAbsolutePath().normalize())) {
+      throw OperatorException.configuration(
+          "%s is inside the authority's data directory; choose another --dir".formatted(directory));
+    }
+    Membership membership = Membership.read(config, keys);
+    MemberData data =
+        new MemberData(membership.directories(config), membership.committee().epoch());
+    requireStopped(data);
+    requireSettledMember(membership);
+    AuthorityFiles files =
+        AuthorityFiles.of(config, membership.committee(), keys.load(membership.key()));
+    if (!data.isConversionStarted()) {
+      progress.start();
+      progress.update("checking the data");
+      var _ = StorageComponent.preflight(membership.inEpoch(config), files, _ -> {});
+    }
+    // An authority locks the data directory in every epoch.
+    try (var _ = DataDirectory.lockRoot(config.data())) {
+      if (Files.exists(record())) {
+        return; // Another run of this command finished in the meantime.
+      }
+      requireConvertible(data, plan);
+      requireRoom(data, plan, directory);
+      data.fence();
+      writeMachines(plan, cluster, files, data, draftOf(directory));
+      DurableFiles.replace(
+          record(),
+          """
+          # This authority is now a cluster. The data here is from before that, and never runs again.
+          directory = %s
+          """
+              .formatted(TomlText.quoted(directory.toString())));
+    }
+  }
+
+  private void requireStopped(MemberData data) throws OperatorException {
+    for (Path folder : List.of(config.data(), data.folder())) {
+      String holder = DataDirectory.lockHolder(folder);
+      if (holder != null) {
+        throw OperatorException.refused(
+            "%s is running (process %s). Stop it, then run this command again"
+                .formatted(config.name(), holder));
+      }
+    }
+  }
+
+  private void requireSettledMember(Membership membership) throws OperatorException, IOException {
+    if (membership.role() != Membership.Role.MEMBER) {
+      throw OperatorException.refused(
+          ("%s is not a member of the current committee. A new member joins on a single machine,"
+                  + " and can become a cluster after the change")
+              .formatted(config.name()));
+    }
+    if (membership.isSuperseded() || EpochStore.isStopped(config, membership)) {
+      throw OperatorException.refused(
+          ("a committee change is in progress. Run %s until it has moved to the new epoch, stop"
+                  + " it, then run this command again")
+              .formatted(config.name()));
+    }
+  }
+
+  private void requireConvertible(MemberData data, ClusterPlan plan) throws OperatorException {
+    if (DataDirectory.isBackup(config.data()) || DataDirectory.isBackup(data.folder())) {
+      throw OperatorException.configuration(
+          ("data directory %s is a backup or is known to lack votes, so it must never vote. See"
+                  + " docs/recovery.md")
+              .formatted(config.data()));
+    }
+    if (!data.isUsed()) {
+      return;
+    }
+    if (plan.shards() != 1) {
+      throw OperatorException.configuration(
+          ("%s has already run in epoch %d, and the shard count is fixed for an epoch. Use --shards"
+                  + " 1 now, and `meshpay committee change approve --shards %d` at the next change")
+              .formatted(config.name(), data.epoch(), plan.shards()));
+    }
+    if (!data.isConversionStarted()
+        && !Files.exists(data.folder().resolve(DataDirectory.CLEAN_STOP))) {
+      throw OperatorException.refused(
+          ("%s did not stop cleanly, so the end of its journal is unconfirmed. Start it, stop it"
+                  + " with SIGTERM, then run this command again")
+              .formatted(config.name()));
+    }
+  }
+
+  private static void requireRoom(MemberData data, ClusterPlan plan, Path directory)
+      throws OperatorException, IOException {
+    Path parent = directory.resolveSibling("");
+    DurableFiles.createFolders(parent);
+    FileTrees.delete(draftOf(directory));
+    long needed = plan.replicas() * data.replicaBytes();
+    long free = Files.getFileStore(parent).getUsableSpace();
+    if (needed > free || !Files.isWritable(parent)) {
+      throw OperatorException.refused(
+          "cannot write %,d MB for %d replicas to %s, which %s. Choose another --dir"
+              .formatted(
+                  needed >> 20,
+                  plan.replicas(),
+                  parent,
+                  needed > free ? "has %,d MB free".formatted(free >> 20) : "is not writable"));
+    }
+  }
+
+  private void writeMachines(
+      ClusterPlan plan, ClusterFile cluster, AuthorityFiles files, MemberData data, Path draft)
+      throws IOException {
+    Committee committee = files.committee().withMachines(files.index(), clients(cluster));
+    ClusterTls tls = ClusterTls.create();
+    Path marker = markerOf(config.key());
+    DurableFiles.createFolders(draft);
+    progress.start();
+    for (int i = 0; i < plan.places().size(); i++) {
+      progress.update("writing machine directories", i, plan.places().size());
+      String name = cluster.machines().get(i).name();
+      MachineDirectory machine = new MachineDirectory(draft.resolve(name));
+      machine.write(config, committee, cluster, tls, plan.places().get(i));
+      boolean hasReplica = cluster.placement(plan.shards()).hosts(i, 0);
+      data.copyTo(machine.data(), plan.shards(), hasReplica);
+      if (hasReplica && data.isUsed()) {
+        FileTrees.copyIfExists(marker, markerOf(machine.key()));
+      }
+      MachineIdentity.founder(cluster.id(), name).write(ClusterLayout.identity(machine.data()));
+    }
+    DurableFiles.replace(draft.resolve(ClusterFile.NAME), cluster.toToml());
+  }
+
+  /** Returns the file in which {@link DataLossGuard} records the data that a key has voted with. */
+  static Path markerOf(Path key) {
+    Path target = DurableFiles.target(key);
+    return target.resolveSibling(target.getFileName() + ".used");
+  }
+
+  private static List<Endpoint> clients(ClusterFile cluster) {
+    return cluster.machines().stream().map(Machine::client).toList();
+  }
+
+  private Created publish(KeyRing keys, boolean isRepeat) throws OperatorException, IOException {
+    Path directory = TomlTable.read(record()).path("directory", config.data());
+    if (Files.exists(draftOf(directory))) {
+      DurableFiles.move(draftOf(directory), directory);
+      DurableFiles.forceFolderOf(directory);
+    }
+    Path file = directory.resolve(ClusterFile.NAME);
+    if (!Files.exists(file)) {
+      throw OperatorException.refused(
+          ("%s has already become a cluster, in %s. Its machines are never written twice, because"
+                  + " two copies could vote differently. To rebuild a lost machine, use `meshpay"
+                  + " cluster replace`")
+              .formatted(config.name(), directory));
+    }
+    ClusterFile cluster = ClusterFile.read(file);
+    if (Files.exists(config.key())) {
+      listMachines(cluster);
+      keys.keepOnly(null, Long.MAX_VALUE);
+    }
+    return new Created(directory, cluster, isRepeat);
+  }
+
+  /** Adds the machines to the member's entry in the committee file. */
+  private void listMachines(ClusterFile cluster) throws OperatorException, IOException {
+    Committee committee = CommitteeFiles.readCommittee(config.committee());
+    int index =
+        committee.members().stream().map(AuthorityMember::name).toList().indexOf(config.name());
+    if (index >= 0) {
+      DurableFiles.replace(
+          config.committee(), CommitteeJson.write(committee.withMachines(index, clients(cluster))));
+    }
+  }
+}

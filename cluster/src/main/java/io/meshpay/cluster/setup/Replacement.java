@@ -1,0 +1,132 @@
+package io.meshpay.cluster.setup;
+
+import io.meshpay.authority.config.AuthorityConfig;
+import io.meshpay.authority.data.DataDirectory;
+import io.meshpay.authority.epoch.EpochStore;
+import io.meshpay.cluster.config.ClusterFile;
+import io.meshpay.cluster.config.ClusterLayout;
+import io.meshpay.cluster.config.Machine;
+import io.meshpay.cluster.config.MachineConfig;
+import io.meshpay.cluster.config.MachineIdentity;
+import io.meshpay.cluster.tls.ClusterTls;
+import io.meshpay.node.file.DirectoryLock;
+import io.meshpay.node.run.OperatorException;
+import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.committee.Endpoint;
+import io.meshpay.protocol.file.DurableFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * Prepares an empty machine under a new identity. At its first start it copies its shards from the
+ * other machines, and their leaders then put it in the place of the lost replicas.
+ */
+public final class Replacement {
+  /** What a mounted, empty disk or an interrupted or repeated preparation leaves. */
+  private static final Set<String> HARMLESS =
+      Set.of(
+          "lost+found",
+          DirectoryLock.FILE,
+          DirectoryLock.SECOND,
+          DataDirectory.JOURNAL,
+          "journal.draft",
+          "machine.toml",
+          "machine.toml.draft");
+
+  private Replacement() {}
+
+  /**
+   * Prepares a machine that has lost its data but still has its configuration and key.
+   *
+   * @param epoch the epoch in which the other machines run
+   */
+  public static MachineIdentity inPlace(MachineConfig machine, long epoch)
+      throws OperatorException, IOException {
+    AuthorityConfig config = machine.authority();
+    requireEmpty(config.data());
+    var _ = committee(machine, epoch);
+    try (var _ = DataDirectory.lockRoot(config.data())) {
+      requireEmpty(config.data());
+      // The marker describes the lost data. The new identity has never stored anything.
+      Path marker = ClusterCreator.markerOf(config.key());
+      if (Files.deleteIfExists(marker)) {
+        DurableFiles.forceFolderOf(marker);
+      }
+      return prepare(machine.cluster(), machine.self(), config.data(), epoch);
+    }
+  }
+
+  private static void requireEmpty(Path data) throws OperatorException, IOException {
+    if (!Files.exists(data)) {
+      return;
+    }
+    try (Stream<Path> files = Files.list(data)) {
+      if (Files.isDirectory(data.resolve(DataDirectory.JOURNAL))
+          || !files.allMatch(file -> HARMLESS.contains(String.valueOf(file.getFileName())))) {
+        throw OperatorException.configuration(
+            ("data directory %s is not empty, and this command never deletes data. If the data is"
+                    + " damaged or restored from a copy, move it away and run the command again")
+                .formatted(data));
+      }
+    }
+  }
+
+  /**
+   * Writes a complete directory for a lost machine, from the files of one that works.
+   *
+   * @param index the lost machine's index in the cluster file
+   * @param epoch the epoch in which the other machines run
+   */
+  public static MachineIdentity into(Path directory, MachineConfig source, int index, long epoch)
+      throws OperatorException, IOException {
+    FileTrees.requireFree(directory);
+    Committee committee = committee(source, epoch);
+    Machine lost = source.cluster().machines().get(index);
+    Path target = directory.toAbsolutePath().normalize();
+    MachineDirectory draft = new MachineDirectory(ClusterCreator.draftOf(target));
+    DurableFiles.createFolders(target.resolveSibling(""));
+    FileTrees.delete(draft.folder());
+    ClusterTls tls = ClusterTls.read(source.section().tls());
+    draft.write(source.authority(), committee, source.cluster(), tls, place(source, lost));
+    MachineIdentity identity = prepare(source.cluster(), lost, draft.data(), epoch);
+    DurableFiles.move(draft.folder(), target);
+    DurableFiles.forceFolderOf(target);
+    return identity;
+  }
+
+  /** Binds as the source does, with the lost machine's host in place of the source's own. */
+  private static ClusterPlan.Place place(MachineConfig source, Machine lost) {
+    String own = source.self().client().host();
+    UnaryOperator<String> moved = host -> host.equals(own) ? lost.client().host() : host;
+    String clusterHost = source.section().host();
+    return new ClusterPlan.Place(
+        lost,
+        moved.apply(source.authority().mesh().host()),
+        clusterHost == null ? null : moved.apply(clusterHost),
+        new Endpoint(moved.apply(source.authority().http().host()), lost.client().port() + 1));
+  }
+
+  private static Committee committee(MachineConfig machine, long epoch) throws OperatorException {
+    Committee committee = EpochStore.read(machine.authority()).newest();
+    if (committee.epoch() != epoch) {
+      throw OperatorException.refused(
+          ("the cluster is in epoch %d, but the files of %s are from epoch %d. When no committee"
+                  + " change is in progress, run this command on a working machine, with --machine"
+                  + " and --dir")
+              .formatted(epoch, machine.self().name(), committee.epoch()));
+    }
+    return committee;
+  }
+
+  private static MachineIdentity prepare(
+      ClusterFile cluster, Machine machine, Path data, long epoch) throws IOException {
+    MachineIdentity identity = MachineIdentity.replacement(cluster.id(), machine.name(), epoch);
+    ClusterLayout.fence(data);
+    identity.write(ClusterLayout.identity(data));
+    return identity;
+  }
+}

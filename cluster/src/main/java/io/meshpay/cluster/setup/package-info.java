@@ -1,0 +1,5 @@
+/** Writes the directories of a cluster's machines, for a new cluster or for a replacement. */
+@NullMarked
+package io.meshpay.cluster.setup;
+
+import org.jspecify.annotations.NullMarked;
