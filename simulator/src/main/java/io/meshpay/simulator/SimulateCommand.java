@@ -69,7 +69,7 @@ public final class SimulateCommand implements Callable<Integer> {
       paramLabel = "NAME|FILE",
       defaultValue = "all",
       description =
-          "Set of faults to inject: all, attacks, calm, crashes, disks, epochs, gateways,"
+          "Set of faults to inject: all, attacks, calm, cluster, crashes, disks, epochs, gateways,"
               + " network or overload. Alternatively, a TOML file with the keys authorities,"
               + " wallets, payments, real_signatures and troubles (the faults, such as"
               + " \"loss, kill\").")
@@ -98,7 +98,9 @@ public final class SimulateCommand implements Callable<Integer> {
               + " equivocating-gateway, pruned-segments, isolated-authorities, member-flood,"
               + " client-flood, full-account-map, committee-change, two-operators,"
               + " coordinator-kill, two-openings, change-crash, disk-loss, hidden-certificates,"
-              + " sleeping-wallet, leaked-keys, forged-links and two-devices. See docs/simulator.md.")
+              + " sleeping-wallet, leaked-keys, forged-links and two-devices. A cluster also"
+              + " has failover, deposed-leader, failed-proposal, late-commit, handover and"
+              + " replica-copy. See docs/simulator.md.")
   private @Nullable String faults;
 
   @Option(

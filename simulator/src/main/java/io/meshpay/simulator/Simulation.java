@@ -3,6 +3,8 @@ package io.meshpay.simulator;
 import io.meshpay.client.wallet.WalletException;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.value.Digest;
+import io.meshpay.simulator.cluster.ClusterSimulation;
+import io.meshpay.simulator.engine.EventScheduler;
 import io.meshpay.simulator.invariant.Invariant;
 import io.meshpay.simulator.replica.SimulatedGenesis;
 import io.meshpay.simulator.world.ChangeCounts;
@@ -58,6 +60,19 @@ final class Simulation {
     this.trace = trace;
   }
 
+  private Outcome runCluster() throws IOException {
+    ClusterSimulation cluster = new ClusterSimulation(scenario, genesis, seed, trace);
+    Digest state = cluster.run();
+    EventScheduler scheduler = cluster.scheduler();
+    return new Outcome(
+        scheduler.digest(),
+        scheduler.eventCount(),
+        cluster.payments(),
+        scheduler.nowMicros(),
+        state,
+        ChangeCounts.NONE);
+  }
+
   private static int payments(SimulatedWorld world) {
     return (int)
         world.checker().certificates().stream()
@@ -77,6 +92,9 @@ final class Simulation {
    */
   Outcome run() {
     try {
+      if (scenario.kind() == Scenario.Kind.CLUSTER) {
+        return runCluster();
+      }
       SimulatedWorld world = new SimulatedWorld(scenario, genesis, seed, trace);
       try {
         world.start();

@@ -6,6 +6,7 @@ import io.meshpay.simulator.world.EventTrace;
 import io.meshpay.simulator.world.Fault;
 import io.meshpay.simulator.world.Scenario;
 import java.util.EnumSet;
+import java.util.Set;
 
 /**
  * Runs simulations until an invariant is violated. Must be public because {@link
@@ -39,6 +40,8 @@ public final class InjectedBugSearch {
 
   /** Changes make runs longer, and only the bugs that name them need them. */
   private static Scenario withoutChanges() {
-    return Scenario.ALL.with(EnumSet.complementOf(EnumSet.of(Fault.COMMITTEE_CHANGE)));
+    Set<Fault> faults = EnumSet.copyOf(Scenario.ALL.troubles());
+    faults.remove(Fault.COMMITTEE_CHANGE);
+    return Scenario.ALL.with(faults);
   }
 }

@@ -30,6 +30,9 @@ public enum Invariant {
   CARRIED_OVER("balances, sequence numbers and withdrawals carry over to the next epoch"),
   REVOKED("a revoked gateway can neither issue money nor end a withdrawal"),
   CHANGE_COMPLETES("after the faults stop, every change and every covered thaw completes"),
+  SAME_JOURNAL("the replicas of a shard have identical journals and ledgers"),
+  CREDIT_BEFORE_ACKNOWLEDGEMENT("a cluster acknowledges a payment only after it has credited it"),
+  FRESH_READ("a read shows everything that the cluster signed before the request arrived"),
   NO_EXCEPTION("no external input causes an unexpected exception");
 
   private final String text;

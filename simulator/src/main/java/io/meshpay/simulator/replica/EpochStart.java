@@ -9,6 +9,7 @@ import io.meshpay.state.rules.AccountKeyCheck;
 import io.meshpay.state.rules.Issuers;
 import io.meshpay.state.rules.Ledger;
 import io.meshpay.state.rules.TokenSet;
+import io.meshpay.state.shard.Shard;
 import io.meshpay.state.store.AccountStore;
 import io.meshpay.state.store.HeapAccountStore;
 import java.util.List;
@@ -29,7 +30,8 @@ public record EpochStart(
     int entriesMax,
     List<Order> carried,
     @Nullable EpochState state,
-    Consumer<AccountStore> funding) {
+    Consumer<AccountStore> funding,
+    Shard shard) {
   /**
    * Skips key validation, which would dominate the run time; the simulator generates the keys
    * itself.
@@ -38,6 +40,11 @@ public record EpochStart(
 
   /** Returns the start of the genesis epoch. */
   public static EpochStart of(SimulatedGenesis genesis) {
+    return of(genesis, Shard.WHOLE);
+  }
+
+  /** Returns the start of the genesis epoch for one replica of a shard. */
+  public static EpochStart of(SimulatedGenesis genesis, Shard shard) {
     Committee committee = genesis.committee();
     return new EpochStart(
         committee,
@@ -46,7 +53,10 @@ public record EpochStart(
         null,
         store -> {
           Ledger ledger =
-              new Ledger(store, TokenSet.of(committee), Issuers.of(committee.issuers()), ANY_KEY);
+              shard.isWhole()
+                  ? new Ledger(
+                      store, TokenSet.of(committee), Issuers.of(committee.issuers()), ANY_KEY)
+                  : Ledger.open(store, committee, List.of(), ANY_KEY, () -> 1, shard);
           for (OpeningBalance balance : genesis.genesis().balances()) {
             ledger.credit(
                 SimulatedAuthorityStorage.bytes(balance.account()),
@@ -54,13 +64,19 @@ public record EpochStart(
                 balance.token(),
                 balance.amount());
           }
-        });
+        },
+        shard);
   }
 
   /** Returns the start of the next epoch. */
   public EpochStart next(Committee next, EpochState state, List<Order> nextCarried) {
     return new EpochStart(
-        next, entriesMax, nextCarried, state, store -> state.importInto(store, next, nextCarried));
+        next,
+        entriesMax,
+        nextCarried,
+        state,
+        store -> state.importInto(store, next, nextCarried, shard),
+        shard);
   }
 
   /** Returns an account's next sequence number at the start of the epoch. */
@@ -73,7 +89,7 @@ public record EpochStart(
   }
 
   Ledger ledger(AccountStore store, LongSupplier salt) {
-    return Ledger.open(store, committee, carried, ANY_KEY, salt);
+    return Ledger.open(store, committee, carried, ANY_KEY, salt, shard);
   }
 
   /** Returns a ledger with the epoch's first state. */

@@ -66,9 +66,10 @@ public final class SimulatedAuthorityStorage {
     this.snapshots = snapshots;
     identity =
         new JournalIdentity(
-            start.committee().epoch(),
-            start.committee().id(),
-            start.committee().members().get(authority).key());
+                start.committee().epoch(),
+                start.committee().id(),
+                start.committee().members().get(authority).key())
+            .ofShard(start.shard());
     tokens = TokenSet.of(start.committee());
   }
 
@@ -136,7 +137,7 @@ public final class SimulatedAuthorityStorage {
   }
 
   /** Opens a journal reader, which tolerates concurrent appends. */
-  JournalReader openReader() throws IOException {
+  public JournalReader openReader() throws IOException {
     return JournalReader.open(journal, identity);
   }
 

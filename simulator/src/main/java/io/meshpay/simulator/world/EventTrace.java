@@ -29,17 +29,17 @@ public final class EventTrace {
   }
 
   /** Attaches the trace to a run's clock. */
-  void attach(EventScheduler clock) {
+  public void attach(EventScheduler clock) {
     if (sink != null) {
       timeline = clock;
     }
   }
 
-  boolean isEnabled() {
+  public boolean isEnabled() {
     return sink != null;
   }
 
-  void log(String who, String what) {
+  public void log(String who, String what) {
     EventScheduler clock = timeline;
     if (sink == null || clock == null) {
       return;

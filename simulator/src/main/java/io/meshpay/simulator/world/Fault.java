@@ -379,7 +379,22 @@ public enum Fault {
         new SharedAccount(world, random).start();
       }
     }
-  };
+  },
+
+  // The remaining faults exist only in a cluster.
+
+  /** A shard holds an election, which its leader may win again. */
+  FAILOVER,
+  /** A leader is replaced without noticing, and keeps serving. */
+  DEPOSED_LEADER,
+  /** A proposal is reported as failed, and may be committed all the same. */
+  FAILED_PROPOSAL,
+  /** A lost proposal is committed during a later leadership. */
+  LATE_COMMIT,
+  /** A leader drains its pipeline and hands over. */
+  HANDOVER,
+  /** A replica's data is replaced with a copy of another's. */
+  REPLICA_COPY;
 
   /** The rarity of faults that make a run somewhat longer, or hide the effect of other faults. */
   private static final int OCCASIONAL = 3;

@@ -5,6 +5,7 @@ import io.meshpay.node.run.OperatorException;
 import io.meshpay.simulator.engine.SeededRandom;
 import io.meshpay.simulator.engine.SignatureMode;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
@@ -22,7 +23,6 @@ import java.util.stream.Collectors;
  * @param payments the number of payments per wallet
  * @param troubles the possible faults. Each run injects about half of them; if there is only one,
  *     every run injects it
- * @param alwaysChanges whether every run changes the committee
  */
 public record Scenario(
     int authorities,
@@ -30,7 +30,36 @@ public record Scenario(
     int payments,
     Set<Fault> troubles,
     SignatureMode signatures,
-    boolean alwaysChanges) {
+    Kind kind) {
+  /** What a run simulates. */
+  public enum Kind {
+    /** A committee of single machines, in which a change is a fault like any other. */
+    COMMITTEE,
+    /** A committee that changes in every run. */
+    EPOCHS,
+    /** One authority with shards and replicas. */
+    CLUSTER;
+
+    /** Returns the faults that such a run can inject. */
+    Set<Fault> faults() {
+      if (this != CLUSTER) {
+        return EnumSet.range(Fault.LOSS, Fault.TWO_DEVICES);
+      }
+      Set<Fault> faults = EnumSet.range(Fault.FAILOVER, Fault.REPLICA_COPY);
+      Collections.addAll(
+          faults,
+          Fault.LOSS,
+          Fault.REPETITION,
+          Fault.DELAY,
+          Fault.POWER_CUT,
+          Fault.KILL,
+          Fault.DISK_FAILURE,
+          Fault.EQUIVOCATING_GATEWAY,
+          Fault.FULL_ACCOUNT_MAP);
+      return faults;
+    }
+  }
+
   static final int AUTHORITIES_MAX = 40;
   static final int WALLETS_MAX = 1000;
   static final int PAYMENTS_MAX = 1000;
@@ -39,11 +68,16 @@ public record Scenario(
       new Scenario(4, 3, 2, EnumSet.noneOf(Fault.class), SignatureMode.QUICK);
 
   /** The scenario that enables all faults. */
-  public static final Scenario ALL = CALM.with(EnumSet.allOf(Fault.class));
+  public static final Scenario ALL = CALM.with(Kind.COMMITTEE.faults());
 
   /** The scenario that enables all faults, and changes the committee in every run. */
   public static final Scenario EPOCHS =
-      new Scenario(ALL.authorities, ALL.wallets, ALL.payments, ALL.troubles, ALL.signatures, true);
+      new Scenario(
+          ALL.authorities, ALL.wallets, ALL.payments, ALL.troubles, ALL.signatures, Kind.EPOCHS);
+
+  /** The scenario of one authority that runs as a cluster, with all of its faults. */
+  public static final Scenario CLUSTER =
+      new Scenario(4, 4, 3, Kind.CLUSTER.faults(), SignatureMode.QUICK, Kind.CLUSTER);
 
   private static final Map<String, Scenario> NAMED =
       new TreeMap<>(
@@ -52,6 +86,8 @@ public record Scenario(
               ALL,
               "calm",
               CALM,
+              "cluster",
+              CLUSTER,
               "epochs",
               EPOCHS,
               "network",
@@ -91,12 +127,24 @@ public record Scenario(
     requireIn("authorities", authorities, 1, AUTHORITIES_MAX);
     requireIn("wallets", wallets, 1, WALLETS_MAX);
     requireIn("payments", payments, 0, PAYMENTS_MAX);
+    Set<Fault> possible = kind.faults();
+    for (Fault fault : troubles) {
+      if (!possible.contains(fault)) {
+        throw new IllegalArgumentException(
+            "the fault "
+                + fault.option()
+                + (kind == Kind.CLUSTER
+                    ? " does not apply to a cluster; expected one of "
+                        + possible.stream().map(Fault::option).collect(Collectors.joining(", "))
+                    : " requires --scenario cluster"));
+      }
+    }
   }
 
   /** Creates a scenario in which a change of the committee is a fault like any other. */
   public Scenario(
       int authorities, int wallets, int payments, Set<Fault> troubles, SignatureMode signatures) {
-    this(authorities, wallets, payments, troubles, signatures, false);
+    this(authorities, wallets, payments, troubles, signatures, Kind.COMMITTEE);
   }
 
   private static void requireIn(String name, int value, int min, int max) {
@@ -165,23 +213,22 @@ public record Scenario(
         faults.put(fault, random);
       }
     }
-    if (alwaysChanges) {
+    if (kind == Kind.EPOCHS) {
       faults.put(Fault.COMMITTEE_CHANGE, seededRandom.streamFor("changes"));
     }
     return faults;
   }
 
   public Scenario with(Set<Fault> others) {
-    return new Scenario(authorities, wallets, payments, others, signatures, alwaysChanges);
+    return new Scenario(authorities, wallets, payments, others, signatures, kind);
   }
 
   public Scenario with(int otherAuthorities, int otherWallets, int otherPayments) {
-    return new Scenario(
-        otherAuthorities, otherWallets, otherPayments, troubles, signatures, alwaysChanges);
+    return new Scenario(otherAuthorities, otherWallets, otherPayments, troubles, signatures, kind);
   }
 
   public Scenario with(SignatureMode other) {
-    return new Scenario(authorities, wallets, payments, troubles, other, alwaysChanges);
+    return new Scenario(authorities, wallets, payments, troubles, other, kind);
   }
 
   /** Returns the command-line options that select this scenario. */
@@ -190,11 +237,11 @@ public record Scenario(
     return String.format(
         Locale.ROOT,
         "%s--authorities %d --wallets %d --payments %d%s%s",
-        alwaysChanges ? "--scenario epochs " : "",
+        kind == Kind.COMMITTEE ? "" : "--scenario " + kind.name().toLowerCase(Locale.ROOT) + " ",
         authorities,
         wallets,
         payments,
-        troubles.equals(ALL.troubles) ? "" : " --faults " + (names.isEmpty() ? "none" : names),
+        troubles.equals(kind.faults()) ? "" : " --faults " + (names.isEmpty() ? "none" : names),
         signatures == SignatureMode.REAL ? " --real-signatures" : "");
   }
 }

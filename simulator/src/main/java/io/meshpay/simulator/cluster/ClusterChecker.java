@@ -1,0 +1,209 @@
+package io.meshpay.simulator.cluster;
+
+import io.meshpay.protocol.certificate.SignedLeaf;
+import io.meshpay.protocol.committee.OpeningBalance;
+import io.meshpay.protocol.committee.ShardMap;
+import io.meshpay.protocol.message.AccountInfo;
+import io.meshpay.protocol.message.AccountInfoResponse;
+import io.meshpay.protocol.message.ConfirmationRequest;
+import io.meshpay.protocol.message.ErrorMessage;
+import io.meshpay.protocol.message.Message;
+import io.meshpay.protocol.message.Settlement;
+import io.meshpay.protocol.order.Order;
+import io.meshpay.protocol.order.ThawOrder;
+import io.meshpay.protocol.order.TransferOrder;
+import io.meshpay.protocol.sbe.Outcome;
+import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.simulator.cluster.CommittedJournal.Change;
+import io.meshpay.simulator.cluster.CommittedJournal.Location;
+import io.meshpay.simulator.engine.SimulatorMessages;
+import io.meshpay.simulator.invariant.Invariant;
+import io.meshpay.simulator.invariant.InvariantChecker.OrderNumber;
+import io.meshpay.simulator.replica.SimulatedGenesis;
+import io.meshpay.state.journal.format.ChangeKind;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Checks every response of the cluster when it is sent, whether or not it arrives. */
+final class ClusterChecker {
+  /** Checks the response to one request. */
+  interface ResponseCheck {
+    void accept(String who, Message.Response response);
+  }
+
+  private final SimulatedGenesis genesis;
+  private final ShardMap map;
+  private final List<CommittedJournal> journals = new ArrayList<>();
+  private final List<LeadershipCounter> leaderships = new ArrayList<>();
+  private final Map<OrderNumber, Order> votes = new HashMap<>();
+
+  /** The transfers and withdrawals whose execution was requested. */
+  private final Set<Order> certified = new LinkedHashSet<>();
+
+  /** The transfers whose payment was acknowledged. */
+  private final Set<TransferOrder> paid = new LinkedHashSet<>();
+
+  private final Map<PublicKey, Long> nextSequenceNumbers = new HashMap<>();
+
+  ClusterChecker(SimulatedGenesis genesis, ShardMap map) {
+    this.genesis = genesis;
+    this.map = map;
+    for (int shard = 0; shard < map.shards(); shard++) {
+      journals.add(new CommittedJournal(shard));
+      leaderships.add(new LeadershipCounter());
+    }
+  }
+
+  CommittedJournal journal(int shard) {
+    return journals.get(shard);
+  }
+
+  LeadershipCounter leaderships(int shard) {
+    return leaderships.get(shard);
+  }
+
+  int payments() {
+    return paid.size();
+  }
+
+  /** Returns whether the destinations have committed every credit of a shard. */
+  boolean areCreditsDelivered(int source) {
+    return journal(source).locations().stream()
+        .allMatch(location -> findUncredited(source, location, 0) < 0);
+  }
+
+  /** Returns a shard that lacks its credit from a change, or -1. */
+  private int findUncredited(int source, Location location, long recipients) {
+    long destinations = (location.destinations() | recipients) & ~(1L << source);
+    for (int shard = 0; shard < map.shards(); shard++) {
+      if ((destinations & (1L << shard)) != 0
+          && journal(shard).find(Change.credit(source, location.position())) == null) {
+        return shard;
+      }
+    }
+    return -1;
+  }
+
+  /** Notes the arrival of a request at a leader. */
+  ResponseCheck onRequest(ClientRequest request) {
+    Order order = request.order();
+    if (order == null) {
+      return expectRead(request.account());
+    }
+    if (request.message() instanceof ConfirmationRequest) {
+      certified.addAll(order instanceof ThawOrder thaw ? thaw.orders() : List.of(order));
+    }
+    return (who, response) -> {
+      if (response instanceof ErrorMessage) {
+        return;
+      }
+      if (request.message() instanceof Settlement receipt) {
+        requireCredited(
+            who, Change.of(receipt), order, receipt.outcome() == Outcome.SETTLED ? 1 : 0);
+      } else if (request.isExecution()) {
+        onAcknowledgement(who, order);
+      } else {
+        onVote(who, order);
+      }
+    };
+  }
+
+  private void onVote(String who, Order order) {
+    Order other = votes.putIfAbsent(OrderNumber.of(order), order);
+    if (other != null && !other.equals(order)) {
+      throw Invariant.ONE_VOTE.violation(
+          "%s votes for %s after a vote for %s"
+              .formatted(
+                  who, SimulatorMessages.describe(order), SimulatorMessages.describe(other)));
+    }
+    CommittedJournal journal = journal(map.shardOf(order.payer()));
+    // An open withdrawal gets votes after its execution.
+    if (journal.find(new Change(ChangeKind.VOTE, order.digest())) == null
+        && journal.find(new Change(ChangeKind.EXECUTION, order.digest())) == null) {
+      throw Invariant.DURABLE_VOTE.violation(
+          who + " signs an uncommitted vote for " + SimulatorMessages.describe(order));
+    }
+  }
+
+  private void onAcknowledgement(String who, Order order) {
+    long recipients =
+        order instanceof TransferOrder transfer ? 1L << map.shardOf(transfer.recipient()) : 0;
+    requireCredited(who, new Change(ChangeKind.EXECUTION, order.digest()), order, recipients);
+    switch (order) {
+      case TransferOrder transfer -> paid.add(transfer);
+      case ThawOrder thaw -> paid.addAll(thaw.orders());
+      default -> {}
+    }
+    nextSequenceNumbers.merge(order.payer(), order.sequenceNumber() + 1, Math::max);
+  }
+
+  /**
+   * Requires an acknowledged change and its credits to be committed.
+   *
+   * @param recipients the shards that must be credited, whatever the journal says
+   */
+  private void requireCredited(String who, Change change, Order order, long recipients) {
+    int source = map.shardOf(order.payer());
+    Location location = journal(source).find(change);
+    if (location == null) {
+      throw Invariant.NOTHING_FORGOTTEN.violation(
+          "%s acknowledges an uncommitted %s of %s"
+              .formatted(who, change.kind(), SimulatorMessages.describe(order)));
+    }
+    int shard = findUncredited(source, location, recipients);
+    if (shard >= 0) {
+      throw Invariant.CREDIT_BEFORE_ACKNOWLEDGEMENT.violation(
+          "%s acknowledges the %s of %s before shard %d has its credit"
+              .formatted(who, change.kind(), SimulatorMessages.describe(order), shard));
+    }
+  }
+
+  /** A read must show everything that was signed before its request arrived. */
+  private ResponseCheck expectRead(PublicKey account) {
+    long nextMin = nextSequenceNumbers.getOrDefault(account, 0L);
+    Order voted = votes.get(new OrderNumber(account, nextMin));
+    List<TransferOrder> received =
+        paid.stream().filter(transfer -> transfer.recipient().equals(account)).toList();
+    return (who, response) -> {
+      if (response instanceof AccountInfoResponse(SignedLeaf _, AccountInfo info)) {
+        String missed = null;
+        if (info.nextSequenceNumber() < nextMin) {
+          missed = "an acknowledged execution";
+        } else if (info.nextSequenceNumber() == nextMin
+            && voted != null
+            && !voted.equals(info.pendingOrder())) {
+          missed = "a signed vote";
+        } else if (!covers(info, received)) {
+          missed = "an acknowledged credit";
+        }
+        if (missed != null) {
+          throw Invariant.FRESH_READ.violation(
+              "%s reports %s without %s"
+                  .formatted(who, SimulatorMessages.shortHex(account), missed));
+        }
+      }
+    };
+  }
+
+  private boolean covers(AccountInfo info, List<TransferOrder> received) {
+    Map<Integer, Long> surplus = new HashMap<>();
+    info.balances().forEach(each -> surplus.put(each.token(), each.balance().longValueExact()));
+    for (OpeningBalance opening : genesis.genesis().balances()) {
+      if (opening.account().equals(info.account())) {
+        surplus.merge(opening.token(), -opening.amount(), Long::sum);
+      }
+    }
+    received.forEach(transfer -> surplus.merge(transfer.token(), -transfer.amount(), Long::sum));
+    for (Order order : certified) {
+      if (order.payer().equals(info.account())
+          && order.sequenceNumber() < info.nextSequenceNumber()) {
+        surplus.merge(order.token(), order.amount(), Long::sum);
+      }
+    }
+    return surplus.values().stream().allMatch(amount -> amount >= 0);
+  }
+}

@@ -1,0 +1,112 @@
+package io.meshpay.simulator.cluster;
+
+import io.meshpay.pipeline.commit.Role;
+import io.meshpay.protocol.value.Digest;
+import io.meshpay.simulator.engine.EventScheduler;
+import io.meshpay.simulator.engine.SeededRandom;
+import io.meshpay.simulator.invariant.Invariant;
+import io.meshpay.simulator.replica.SimulatedGenesis;
+import io.meshpay.simulator.replica.SteppedPipeline;
+import io.meshpay.simulator.world.EventTrace;
+import io.meshpay.simulator.world.Fault;
+import io.meshpay.simulator.world.Scenario;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** One deterministic run of a cluster, fully determined by its scenario and seed. */
+public final class ClusterSimulation {
+  private static final long FINISH_MICROS_MAX = TimeUnit.SECONDS.toMicros(20);
+  private static final long MICROS_PER_PAYMENT_MAX = TimeUnit.SECONDS.toMicros(1);
+  private static final long CHECK_MICROS = 5_000;
+
+  private final SimulatedCluster cluster;
+  private final ClusterFaults faults;
+  private final long finishMicrosMax;
+  private final List<ClusterClient> clients = new ArrayList<>();
+  private final List<ClientRequest> executions = new ArrayList<>();
+
+  /** Prepares a run. */
+  public ClusterSimulation(
+      Scenario scenario, SimulatedGenesis accounts, long seed, EventTrace trace) {
+    SeededRandom random = new SeededRandom(seed);
+    Map<Fault, SplittableRandom> injected = scenario.faults(random);
+    boolean isCrowded = injected.containsKey(Fault.FULL_ACCOUNT_MAP);
+    SimulatedGenesis genesis = (isCrowded ? accounts.crowded() : accounts).withEpochs();
+    cluster = new SimulatedCluster(genesis, isCrowded, scenario.signatures(), random, trace);
+    finishMicrosMax =
+        FINISH_MICROS_MAX + MICROS_PER_PAYMENT_MAX * scenario.payments() * scenario.wallets();
+    for (int wallet = 0; wallet < scenario.wallets(); wallet++) {
+      String name = "wallet-" + (wallet + 1);
+      SplittableRandom own = random.streamFor(name);
+      List<List<ClientRequest>> rounds =
+          PayerScript.plan(genesis, scenario, injected.keySet(), wallet, own);
+      rounds.stream()
+          .flatMap(List::stream)
+          .filter(ClientRequest::isExecution)
+          .forEach(executions::add);
+      clients.add(new ClusterClient(cluster, name, rounds, own));
+    }
+    faults = new ClusterFaults(cluster);
+    injected.forEach(faults::inject);
+  }
+
+  public EventScheduler scheduler() {
+    return cluster.scheduler();
+  }
+
+  /** Returns the number of transfers that the cluster has acknowledged. */
+  public int payments() {
+    return cluster.checker().payments();
+  }
+
+  /**
+   * Runs until the clients are done and the cluster is idle.
+   *
+   * @return the sum of the shards' state digests
+   * @throws Invariant.ViolationException if an invariant is violated
+   */
+  public Digest run() throws IOException {
+    cluster.replicas().forEach(SimulatedReplica::start);
+    clients.forEach(ClusterClient::startNextRound);
+    EventScheduler scheduler = cluster.scheduler();
+    long checkAtMicros = ClusterFaults.PHASE_MICROS;
+    while (scheduler.next()) {
+      if (scheduler.nowMicros() >= checkAtMicros && faults.isOver()) {
+        checkAtMicros = scheduler.nowMicros() + CHECK_MICROS;
+        if (clients.stream().allMatch(ClusterClient::isDone) && findBusy() == null) {
+          return new ClusterFinalState(cluster).check(executions);
+        }
+        if (scheduler.nowMicros() > finishMicrosMax) {
+          break;
+        }
+      }
+    }
+    throw Invariant.LIVENESS.violation(
+        clients.stream()
+            .filter(client -> !client.isDone())
+            .map(ClusterClient::describeWait)
+            .findFirst()
+            .orElseGet(() -> findBusy() + " does not become idle"));
+  }
+
+  /** Returns the name of a replica that still has work to do, or null. */
+  private @Nullable String findBusy() {
+    for (SimulatedReplica replica : cluster.replicas()) {
+      SteppedPipeline opened = replica.opened();
+      if (opened == null
+          || opened.pipeline().depth() > 0
+          || opened.pipeline().role() == Role.DIVERGED
+          || opened.journal().position() < cluster.checker().journal(replica.shard()).position()
+          || !cluster.groups().get(replica.shard()).isIdle()
+          || !cluster.checker().areCreditsDelivered(replica.shard())) {
+        return replica.name();
+      }
+    }
+    return null;
+  }
+}

@@ -1,0 +1,309 @@
+package io.meshpay.simulator.cluster;
+
+import io.meshpay.cluster.log.Checkpoint;
+import io.meshpay.cluster.log.ReplicaStateMachine;
+import io.meshpay.cluster.log.ReplicatedCommit;
+import io.meshpay.cluster.log.ReplicatedFiles;
+import io.meshpay.cluster.log.ReplicatedLog;
+import io.meshpay.pipeline.FailureListeners;
+import io.meshpay.pipeline.commit.Role;
+import io.meshpay.simulator.invariant.Invariant;
+import io.meshpay.simulator.replica.SteppedPipeline;
+import io.meshpay.state.journal.read.JournalReader;
+import io.meshpay.state.journal.write.Journal;
+import java.io.IOException;
+import java.util.Objects;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One run of a replica, from its start to its crash. It stands in for a machine's assembly: it
+ * steps the pipeline's stages in random order, and replaces a pipeline that has diverged.
+ */
+final class ReplicaProcess implements ReplicatedLog.Listener, ReplicaStateMachine.Observer {
+  private static final long STEP_MICROS_MAX = 300;
+  private static final long REBUILD_MICROS_MAX = 20_000;
+  private static final long PUMP_MICROS = 50_000;
+
+  /** An action that may hit a disk failure. */
+  interface DiskAction {
+    void run() throws IOException;
+  }
+
+  private final SimulatedCluster cluster;
+  private final SimulatedReplica replica;
+  private final SplittableRandom random;
+  private final ReplicaStateMachine machine;
+  private final Executor lifecycle = new SerialThread();
+  private @Nullable SteppedPipeline opened;
+  private @Nullable ReplicatedCommit port;
+  private @Nullable JournalReader reader;
+  private @Nullable SimulatedLeader leader;
+  private boolean isAlive = true;
+  private boolean isStepScheduled;
+  private boolean isDiskFailing;
+
+  ReplicaProcess(
+      SimulatedCluster cluster,
+      SimulatedReplica replica,
+      Checkpoint start,
+      SplittableRandom random) {
+    this.cluster = cluster;
+    this.replica = replica;
+    this.random = random;
+    machine =
+        new ReplicaStateMachine(start, replica.files(), this, new SerialThread(), random::nextLong);
+    machine.connect(
+        (entry, onFailure) -> replica.member().propose(entry, () -> run(onFailure::run)));
+    after(random.nextLong(PUMP_MICROS), this::pump);
+  }
+
+  /** Returns the pipeline, or null while it is being replaced. */
+  @Nullable SteppedPipeline opened() {
+    return opened;
+  }
+
+  /** Returns the leadership that this process believes to have, if any. */
+  @Nullable SimulatedLeader leader() {
+    return leader;
+  }
+
+  boolean isDiskFailing() {
+    return isDiskFailing;
+  }
+
+  /** Runs an action in this process later, unless it has crashed by then. */
+  void after(long micros, DiskAction action) {
+    cluster.scheduler().after(micros, () -> run(action));
+  }
+
+  /** Runs an action in this process, and then lets the pipeline work on what it has enqueued. */
+  void run(DiskAction action) {
+    if (!isAlive) {
+      return;
+    }
+    try {
+      action.run();
+    } catch (IOException failure) {
+      onDiskFailure(failure);
+    }
+    scheduleStep();
+  }
+
+  private void onDiskFailure(Exception failure) {
+    if (!isDiskFailing) {
+      throw Invariant.NO_EXCEPTION.violation(replica.name() + ": " + failure, failure);
+    }
+    replica.crash(random.nextBoolean());
+  }
+
+  void kill() {
+    isAlive = false;
+  }
+
+  /** Has the journal's disk fail during one of its next operations. */
+  void failDisk(int operations) {
+    isDiskFailing = true;
+    replica.storage().journalDisk().failAfter(operations);
+  }
+
+  /** Recovers the state from the disk, and attaches a new pipeline. */
+  void open() {
+    run(
+        () -> {
+          SteppedPipeline started =
+              SteppedPipeline.open(
+                  replica.storage(),
+                  cluster.identity(),
+                  cluster.signatures().verifier(),
+                  cluster.pipelineLimits(),
+                  cluster.scheduler().new Clock()::epochMicros,
+                  new FailureListeners(broken -> after(0, () -> onDiskFailure(broken)), _ -> {}),
+                  journal -> port = machine.newPort(journal));
+          opened = started;
+          machine.attach(started.pipeline());
+        });
+  }
+
+  private void close() throws IOException {
+    SteppedPipeline closing = Objects.requireNonNull(opened);
+    machine.detach();
+    endLeadership();
+    opened = null;
+    reader = null;
+    closing.pipeline().close();
+    closing.journal().close();
+  }
+
+  private void pump() throws IOException {
+    machine.pump();
+    if (random.nextBoolean()) {
+      replica.saveCheckpoint(machine.checkpoint());
+    }
+    if (opened != null && random.nextInt(16) == 0) {
+      replica.storage().writeSnapshot(opened.journal().durablePosition());
+    }
+    after(PUMP_MICROS, this::pump);
+  }
+
+  private void scheduleStep() {
+    if (!isStepScheduled && readyStage(0) >= 0) {
+      isStepScheduled = true;
+      after(random.nextLong(STEP_MICROS_MAX), this::step);
+    }
+  }
+
+  /** Returns a stage group that can run without blocking, or -1. */
+  private int readyStage(int first) {
+    if (opened == null) {
+      return -1;
+    }
+    int groups = opened.driver().groups();
+    for (int i = 0; i < groups; i++) {
+      int group = (first + i) % groups;
+      if (opened.driver().hasWork(group)
+          && (group < groups - 1 || Objects.requireNonNull(port).isSettled())) {
+        return group;
+      }
+    }
+    return -1;
+  }
+
+  private void step() throws IOException {
+    isStepScheduled = false;
+    int group = readyStage(random.nextInt(12));
+    if (group >= 0) {
+      Objects.requireNonNull(opened).driver().step(group);
+      showJournal();
+    }
+  }
+
+  /** Shows the checker what this replica has made durable. */
+  void showJournal() throws IOException {
+    Journal journal = Objects.requireNonNull(opened).journal();
+    CommittedJournal committed = cluster.checker().journal(replica.shard());
+    if (journal.durablePosition() > committed.position()) {
+      reader = reader == null ? replica.storage().openReader() : reader;
+      committed.extend(reader, journal.durablePosition());
+    }
+    committed.requireSameTree(replica.name(), journal);
+  }
+
+  /** Drains the leadership, and hands it to another replica or takes it back. */
+  void handOver(SimulatedGroup group, SimulatedGroup.Member successor) {
+    cluster.trace().log(replica.name(), "hands over to replica " + successor.number());
+    DiskAction transfer =
+        () -> {
+          if (replica.member().equals(group.leader())
+              && successor.isRunning()
+              && random.nextInt(4) != 0) {
+            group.transferTo(successor);
+          } else {
+            machine.resume();
+          }
+        };
+    run(
+        () -> {
+          var _ = machine.resign().thenRun(() -> after(random.nextLong(STEP_MICROS_MAX), transfer));
+        });
+  }
+
+  /** Replaces the data while the process runs, as for a replica that is too far behind. */
+  void installCopyOf(SimulatedReplica donor) {
+    ReplicaProcess source = donor.process();
+    if (opened == null || source == null || isDiskFailing) {
+      return;
+    }
+    Checkpoint copied = source.machine.checkpoint();
+    if (copied.index() > replica.member().deliveredIndex()
+        && machine.checkpoint().index() == replica.member().deliveredIndex()) {
+      run(
+          () -> {
+            close();
+            replica.copy(donor, copied);
+            machine.reset(copied);
+            replica.member().skipTo(copied.index());
+            after(random.nextLong(REBUILD_MICROS_MAX), this::open);
+          });
+    }
+  }
+
+  @Override
+  public CompletableFuture<Void> onCommitted(long index, byte[] entry) {
+    CompletableFuture<Void> durable = machine.onCommitted(index, entry);
+    scheduleStep();
+    return durable;
+  }
+
+  @Override
+  public void onElected() {
+    run(machine::onElected);
+  }
+
+  @Override
+  public void onDeposed() {
+    run(machine::onDeposed);
+  }
+
+  @Override
+  public void onLeading(ReplicatedFiles files) {
+    cluster.trace().log(replica.name(), "leads");
+    SteppedPipeline leading = Objects.requireNonNull(opened);
+    LeadershipCounter counter = cluster.checker().leaderships(replica.shard());
+    long committedCount = counter.committed();
+    lifecycle.execute(
+        () -> {
+          if (leading.equals(opened)) {
+            counter.increment(replica.name(), files, committedCount);
+            leader = new SimulatedLeader(cluster, replica, this, leading, random);
+          }
+        });
+  }
+
+  @Override
+  public void onFollowing() {
+    cluster.trace().log(replica.name(), "follows");
+    lifecycle.execute(() -> run(this::endLeadership));
+  }
+
+  private void endLeadership() throws IOException {
+    SimulatedLeader ended = leader;
+    leader = null;
+    if (ended != null) {
+      ended.close();
+    }
+  }
+
+  @Override
+  public void onDiverged() {
+    cluster.trace().log(replica.name(), "has diverged");
+    lifecycle.execute(() -> run(this::rebuild));
+  }
+
+  private void rebuild() throws IOException {
+    if (opened != null && opened.pipeline().role() == Role.DIVERGED) {
+      close();
+      after(random.nextLong(REBUILD_MICROS_MAX), this::open);
+    }
+  }
+
+  @Override
+  public void onFailure(Throwable failure) {
+    // Thrown from an event of its own, so that no future swallows it.
+    cluster.fail(Invariant.NO_EXCEPTION.violation(replica.name() + ": " + failure, failure));
+  }
+
+  /** Runs tasks in order, each after a random delay. */
+  private final class SerialThread implements Executor {
+    private long busyUntilMicros;
+
+    @Override
+    public void execute(Runnable task) {
+      long nowMicros = cluster.scheduler().nowMicros();
+      busyUntilMicros = Math.max(busyUntilMicros, nowMicros) + random.nextLong(4 * STEP_MICROS_MAX);
+      after(busyUntilMicros - nowMicros, task::run);
+    }
+  }
+}

@@ -1,0 +1,123 @@
+package io.meshpay.simulator.cluster;
+
+import io.meshpay.cluster.log.Checkpoint;
+import io.meshpay.simulator.replica.EpochStart;
+import io.meshpay.simulator.replica.SimulatedAuthorityStorage;
+import io.meshpay.simulator.replica.SteppedPipeline;
+import io.meshpay.state.disk.SimulatedDisk;
+import io.meshpay.state.shard.Shard;
+import java.util.SplittableRandom;
+import org.jspecify.annotations.Nullable;
+
+/** One replica of a shard: its disks, and the process that currently runs on them. */
+final class SimulatedReplica {
+  private static final long RESTART_MICROS_MAX = 40_000;
+
+  private final SimulatedCluster cluster;
+  private final int shard;
+  private final String name;
+  private final SimulatedGroup.Member member;
+  private final SplittableRandom random;
+  private final SimulatedAuthorityStorage storage;
+  private final SimulatedDisk files;
+
+  /** The checkpoint on disk, from which the next process starts. */
+  private Checkpoint checkpoint = Checkpoint.initial(0);
+
+  private @Nullable ReplicaProcess process;
+
+  SimulatedReplica(SimulatedCluster cluster, int shard, SimulatedGroup.Member member) {
+    this.cluster = cluster;
+    this.shard = shard;
+    this.member = member;
+    name = "shard-" + shard + "/" + member.number();
+    random = cluster.random().streamFor(name);
+    storage =
+        new SimulatedAuthorityStorage(
+            EpochStart.of(cluster.genesis(), Shard.of(cluster.map(), shard)), 0, random);
+    files = new SimulatedDisk(random.split());
+  }
+
+  int shard() {
+    return shard;
+  }
+
+  String name() {
+    return name;
+  }
+
+  SimulatedGroup.Member member() {
+    return member;
+  }
+
+  SimulatedAuthorityStorage storage() {
+    return storage;
+  }
+
+  SimulatedDisk files() {
+    return files;
+  }
+
+  /** Returns the running process, or null while the replica is down. */
+  @Nullable ReplicaProcess process() {
+    return process;
+  }
+
+  /** Returns the pipeline, or null while the replica is down or rebuilds its state. */
+  @Nullable SteppedPipeline opened() {
+    return process == null ? null : process.opened();
+  }
+
+  /** Starts a process. The log may deliver entries from before the checkpoint again. */
+  void start() {
+    if (process == null) {
+      cluster.trace().log(name, "starts from " + checkpoint);
+      ReplicaProcess started = new ReplicaProcess(cluster, this, checkpoint, random.split());
+      process = started;
+      member.start(started, checkpoint.index() - random.nextInt(4));
+      started.open();
+    }
+  }
+
+  void saveCheckpoint(Checkpoint durable) {
+    checkpoint = durable;
+  }
+
+  /** Ends the process abruptly, and starts another one soon. */
+  void crash(boolean losesPower) {
+    crash(losesPower, random.nextLong(RESTART_MICROS_MAX));
+  }
+
+  void crash(boolean losesPower, long downMicros) {
+    ReplicaProcess crashed = process;
+    if (crashed == null) {
+      return;
+    }
+    cluster.trace().log(name, losesPower ? "loses power" : "is killed");
+    process = null;
+    crashed.kill();
+    member.stop();
+    if (losesPower) {
+      storage.crash();
+      files.crash();
+    } else {
+      storage.kill();
+      files.kill();
+    }
+    cluster.scheduler().after(downMicros, this::start);
+  }
+
+  /** Loses the disks, and restarts from a copy whose checkpoint is older than its data. */
+  void replaceWithCopyOf(SimulatedReplica donor) {
+    crash(true);
+    copy(donor, donor.checkpoint);
+  }
+
+  /** Replaces the data, which must not be open. */
+  void copy(SimulatedReplica donor, Checkpoint copied) {
+    cluster.trace().log(name, "becomes a copy of " + donor.name + " at " + copied);
+    checkpoint = copied;
+    storage.restore(donor.storage);
+    files.restore(donor.files);
+  }
+}
