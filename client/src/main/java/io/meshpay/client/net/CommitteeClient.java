@@ -9,6 +9,7 @@ import io.meshpay.client.flow.ReceiptConfirmation;
 import io.meshpay.client.flow.ReceiptLookup;
 import io.meshpay.mesh.MeshLimits;
 import io.meshpay.mesh.link.AuthorityLink;
+import io.meshpay.mesh.link.ClusterConnector;
 import io.meshpay.mesh.link.CommitteeLinks;
 import io.meshpay.mesh.link.LinkConnector;
 import io.meshpay.protocol.certificate.Certificate;
@@ -173,7 +174,14 @@ public final class CommitteeClient implements CommitteeFlows, AutoCloseable {
             committee,
             loop.discovery(committee),
             isUdp,
-            customConnector == null ? loop.ways(committee, limits) : customConnector,
+            customConnector == null
+                ? new ClusterConnector(
+                    loop.ways(committee, limits),
+                    committee,
+                    ClusterConnector.Routing.BY_ACCOUNT,
+                    context,
+                    jitter)
+                : customConnector,
             jitter,
             context,
             new LinkEvents(committee.epoch()));

@@ -9,6 +9,7 @@ import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.layout.Layout;
 import io.meshpay.protocol.sbe.ConfirmationResponseDecoder;
 import io.meshpay.protocol.sbe.ErrorDecoder;
+import io.meshpay.protocol.sbe.TransferOrderDecoder;
 import io.meshpay.protocol.sbe.TransferResponseDecoder;
 import java.nio.ByteOrder;
 import java.util.Arrays;
@@ -26,7 +27,8 @@ import org.agrona.MutableDirectBuffer;
  *
  * <p>After an OVERLOADED response, the payment is retried with exponential backoff, as a wallet
  * would do. The retry sends the order again, and a correct authority returns the same vote. Any
- * other refusal fails the payment, and its account is not used again.
+ * other refusal fails the payment, and its account is not used again. On a cluster, NOT_VOTING and
+ * a lost connection are retried too, because another machine takes over.
  */
 final class CorpusWorkload implements Workload {
   /** The recorder's latency indexes; 0 is the whole payment. */
@@ -48,6 +50,7 @@ final class CorpusWorkload implements Workload {
   private static final long NOT_SENT = Long.MIN_VALUE;
 
   private static final int CODE_OFFSET = Layout.HEADER_BYTES + ErrorDecoder.codeEncodingOffset();
+  private static final int PAYER_OFFSET = TransferOrderDecoder.senderEncodingOffset();
   private static final int READY_QUEUE = 0;
 
   /** With at least this many connections, each payment uses the next one. */
@@ -245,12 +248,15 @@ final class CorpusWorkload implements Workload {
   }
 
   private void sendOrder(int slot, long nowNanos) {
+    long order = orders[slot];
+    cursor.moveTo(order);
+    connections[slot] =
+        outbox.connectionFor(
+            connections[slot], cursor.buffer(), cursor.orderOffset() + PAYER_OFFSET);
     if (outbox.isLost(connections[slot])) {
       fail(slot, LoadOutcomeCodes.CONNECTION_LOST, nowNanos);
       return;
     }
-    long order = orders[slot];
-    cursor.moveTo(order);
     writer.putOrder(
         outbox.reserve(connections[slot], RequestWriter.ORDER_FRAME_BYTES),
         LoadRequestId.of(order, slot, false),
@@ -343,14 +349,9 @@ final class CorpusWorkload implements Workload {
   }
 
   private void onRefusal(int slot, int code, long nowNanos) {
-    if (code == ErrorCode.OVERLOADED.number()) {
-      recorder.count(LoadOutcomeCodes.REPEATED);
-      int pause = Math.min(refusals[slot], BACKOFF_STEPS - 1);
-      refusals[slot] = (byte) (pause + 1);
-      sentNanos[slot] = NOT_SENT;
-      retryNanos[slot] = nowNanos + (RETRY_NANOS << pause);
-      retries.add(pause, slot);
-      firstRetryNanos = Math.min(firstRetryNanos, retryNanos[slot]);
+    if (code == ErrorCode.OVERLOADED.number()
+        || (code == ErrorCode.NOT_VOTING.number() && outbox.failsOver())) {
+      retryLater(slot, nowNanos);
     } else if (code == ErrorCode.SEQUENCE_ALREADY_USED.number() && hasCertificate[slot]) {
       // The certificate reached the target by another path while it was too busy for this request.
       // No other order can have a certificate with this sequence number.
@@ -359,6 +360,16 @@ final class CorpusWorkload implements Workload {
     } else {
       fail(slot, LoadOutcomeCodes.ofErrorCode(code), nowNanos);
     }
+  }
+
+  private void retryLater(int slot, long nowNanos) {
+    recorder.count(LoadOutcomeCodes.REPEATED);
+    int pause = Math.min(refusals[slot], BACKOFF_STEPS - 1);
+    refusals[slot] = (byte) (pause + 1);
+    sentNanos[slot] = NOT_SENT;
+    retryNanos[slot] = nowNanos + (RETRY_NANOS << pause);
+    retries.add(pause, slot);
+    firstRetryNanos = Math.min(firstRetryNanos, retryNanos[slot]);
   }
 
   private void fail(int slot, int outcome, long nowNanos) {
@@ -427,11 +438,15 @@ final class CorpusWorkload implements Workload {
     }
   }
 
-  /** Fails all payments in flight on a closed connection. */
+  /** Fails all payments in flight on a closed connection, or retries them on a cluster. */
   void onConnectionLost(int connection, long nowNanos) {
     for (int slot = 0; slot < sentNanos.length; slot++) {
       if (sentNanos[slot] != NOT_SENT && connections[slot] == connection) {
-        fail(slot, LoadOutcomeCodes.CONNECTION_LOST, nowNanos);
+        if (outbox.failsOver()) {
+          retryLater(slot, nowNanos);
+        } else {
+          fail(slot, LoadOutcomeCodes.CONNECTION_LOST, nowNanos);
+        }
       }
     }
   }

@@ -1,6 +1,7 @@
 package io.meshpay.load.target;
 
 import io.meshpay.load.engine.LoadEngine;
+import io.meshpay.protocol.committee.Committee;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -53,6 +54,7 @@ final class LoadLoop implements RequestOutbox, AutoCloseable {
   private final List<LoadConnection> withOutput = new ArrayList<>();
   private final Runnable turn = this::turn;
   private final Runnable onTime = this::onTime;
+  private @Nullable ClusterRoutes routes;
   private @Nullable CorpusWorkload payments;
   private SideTraffic sideTraffic = SideTraffic.NONE;
   private @Nullable CompletableFuture<@Nullable Void> completion;
@@ -72,11 +74,12 @@ final class LoadLoop implements RequestOutbox, AutoCloseable {
   /**
    * Starts a thread and connects it to the target.
    *
+   * @param targets the machines, to which the connections lead in turn
    * @param sideConnections extra connections for side traffic
    */
   static LoadLoop open(
       LoadTransport transport,
-      InetSocketAddress target,
+      List<InetSocketAddress> targets,
       int connections,
       int sideConnections,
       int number,
@@ -88,7 +91,7 @@ final class LoadLoop implements RequestOutbox, AutoCloseable {
     LoadLoop loop = new LoadLoop(group, sideConnections, nanoClock);
     boolean isOpen = false;
     try {
-      loop.connect(transport, target, connections + sideConnections);
+      loop.connect(transport, targets, connections + sideConnections);
       isOpen = true;
       return loop;
     } finally {
@@ -98,7 +101,7 @@ final class LoadLoop implements RequestOutbox, AutoCloseable {
     }
   }
 
-  private void connect(LoadTransport transport, InetSocketAddress target, int count)
+  private void connect(LoadTransport transport, List<InetSocketAddress> targets, int count)
       throws IOException, InterruptedException {
     Bootstrap bootstrap =
         new Bootstrap()
@@ -122,15 +125,26 @@ final class LoadLoop implements RequestOutbox, AutoCloseable {
     for (int from = 0; from < count; from += CONNECTS_AT_ONCE) {
       List<ChannelFuture> connecting = new ArrayList<>();
       for (int i = from; i < Math.min(count, from + CONNECTS_AT_ONCE); i++) {
-        connecting.add(bootstrap.connect(target));
+        connecting.add(bootstrap.connect(targets.get(i % targets.size())));
       }
-      for (ChannelFuture future : connecting) {
-        future.await();
+      for (int i = 0; i < connecting.size(); i++) {
+        ChannelFuture future = connecting.get(i).await();
         if (!future.isSuccess()) {
+          InetSocketAddress target = targets.get((from + i) % targets.size());
           throw new IOException("cannot connect to " + target, future.cause());
         }
       }
     }
+  }
+
+  /** Sends each payment to the leader of its shard from now on. */
+  void routeWithin(Committee committee, int authority) {
+    eventLoop.execute(
+        () -> {
+          routes = new ClusterRoutes(this, committee, authority);
+          routes.refresh();
+          turn();
+        });
   }
 
   /** Runs a load phase; the future completes when nothing is in flight any more. */
@@ -165,6 +179,9 @@ final class LoadLoop implements RequestOutbox, AutoCloseable {
   }
 
   void onResponse(int connection, DirectBuffer response, int length) {
+    if (routes != null && routes.onResponse(connection, response, length)) {
+      return;
+    }
     if (connection >= connections()) {
       sideTraffic.onResponse(response, length);
     } else if (payments != null) {
@@ -206,6 +223,9 @@ final class LoadLoop implements RequestOutbox, AutoCloseable {
     if (now - housekeepingNanos > HOUSEKEEPING_NANOS) {
       housekeepingNanos = now;
       current.expireTimedOut(now);
+      if (routes != null) {
+        routes.refresh();
+      }
     }
     if (current.engine().isOver(now) && isSideTrafficDone(now)) {
       end(null);
@@ -283,6 +303,16 @@ final class LoadLoop implements RequestOutbox, AutoCloseable {
   @Override
   public int connections() {
     return connections.size() - sideConnections;
+  }
+
+  @Override
+  public int connectionFor(int proposed, DirectBuffer account, int offset) {
+    return routes == null ? proposed : routes.connectionFor(proposed, account, offset);
+  }
+
+  @Override
+  public boolean failsOver() {
+    return routes != null;
   }
 
   @Override

@@ -7,6 +7,8 @@ import io.meshpay.load.engine.LoadPhaseMonitor;
 import io.meshpay.load.engine.LoadPhaseResult;
 import io.meshpay.load.engine.LoadRecorder;
 import io.meshpay.load.engine.LoadSampleListener;
+import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.committee.Endpoint;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -23,17 +25,13 @@ public final class LoadThreads implements AutoCloseable {
 
   private final List<LoadLoop> loops = new ArrayList<>();
   private final LoadTransport transport;
-  private final int connections;
   private final SampledSignatureVerifier samples;
   private final LongSupplier nanoClock;
+  private int connections;
 
   private LoadThreads(
-      LoadTransport transport,
-      int connections,
-      SampledSignatureVerifier samples,
-      LongSupplier nanoClock) {
+      LoadTransport transport, SampledSignatureVerifier samples, LongSupplier nanoClock) {
     this.transport = transport;
-    this.connections = connections;
     this.samples = samples;
     this.nanoClock = nanoClock;
   }
@@ -53,12 +51,55 @@ public final class LoadThreads implements AutoCloseable {
       SampledSignatureVerifier samples,
       LongSupplier nanoClock)
       throws IOException, InterruptedException {
-    LoadThreads opened = new LoadThreads(transport, connections, samples, nanoClock);
+    return open(
+        transport, List.of(target), threads, connections, sideConnections, samples, nanoClock);
+  }
+
+  /**
+   * Starts the threads and connects them to an authority of a committee. If the committee lists its
+   * machines, each payment goes to the leader of its shard, and each thread's share of the
+   * connections is rounded up to a multiple of the machines.
+   */
+  public static LoadThreads open(
+      LoadTransport transport,
+      Committee committee,
+      int authority,
+      int threads,
+      int connections,
+      int sideConnections,
+      SampledSignatureVerifier samples,
+      LongSupplier nanoClock)
+      throws IOException, InterruptedException {
+    List<Endpoint> machines = committee.machines(authority);
+    List<Endpoint> endpoints =
+        machines.isEmpty() ? List.of(committee.members().get(authority).endpoint()) : machines;
+    List<InetSocketAddress> targets =
+        endpoints.stream().map(each -> new InetSocketAddress(each.host(), each.port())).toList();
+    LoadThreads opened =
+        open(transport, targets, threads, connections, sideConnections, samples, nanoClock);
+    if (!machines.isEmpty()) {
+      opened.loops.forEach(loop -> loop.routeWithin(committee, authority));
+    }
+    return opened;
+  }
+
+  private static LoadThreads open(
+      LoadTransport transport,
+      List<InetSocketAddress> targets,
+      int threads,
+      int connections,
+      int sideConnections,
+      SampledSignatureVerifier samples,
+      LongSupplier nanoClock)
+      throws IOException, InterruptedException {
+    LoadThreads opened = new LoadThreads(transport, samples, nanoClock);
     boolean isOpen = false;
     try {
       for (int i = 0; i < threads; i++) {
         int share = connections / threads + (i < connections % threads ? 1 : 0);
-        opened.loops.add(LoadLoop.open(transport, target, share, sideConnections, i, nanoClock));
+        int rounded = Math.ceilDiv(share, targets.size()) * targets.size();
+        opened.loops.add(LoadLoop.open(transport, targets, rounded, sideConnections, i, nanoClock));
+        opened.connections += rounded;
       }
       isOpen = true;
       return opened;

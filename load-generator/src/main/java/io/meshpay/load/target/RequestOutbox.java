@@ -1,5 +1,6 @@
 package io.meshpay.load.target;
 
+import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
@@ -12,6 +13,16 @@ public interface RequestOutbox {
 
   /** Whether a connection has closed, so that nothing written to it is delivered. */
   boolean isLost(int connection);
+
+  /** Returns the connection for an account's payment, which is the proposed one unless sharded. */
+  default int connectionFor(int proposed, DirectBuffer account, int offset) {
+    return proposed;
+  }
+
+  /** Whether another machine can take over a payment whose connection or leader is lost. */
+  default boolean failsOver() {
+    return false;
+  }
 
   /**
    * Reserves space for a frame.

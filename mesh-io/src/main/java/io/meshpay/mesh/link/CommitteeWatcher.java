@@ -194,8 +194,10 @@ public final class CommitteeWatcher implements AutoCloseable {
       LinkConnector connector =
           new NodeConnector(network, MeshLimits.DEFAULT, security.forInterface(interfaceName));
       discovery = MeshDiscovery.of(security, interfaceName);
-      links =
-          new CommitteeLinks(nodes, discovery, false, connector.toAnyNode(), random, context, this);
+      LinkConnector failover =
+          new ClusterConnector(
+              connector.toAnyNode(), nodes, ClusterConnector.Routing.TO_PRIMARY, context, random);
+      links = new CommitteeLinks(nodes, discovery, false, failover, random, context, this);
       poller = new LinkPoller(nodes, SignatureVerifiers.ready(), random.nextLong(), this::send);
       discovery.onLaterEpoch(() -> execute(this::addLaterEpochNodes));
       discovery.start(null, node -> execute(() -> links.onAddressChanged(node)));

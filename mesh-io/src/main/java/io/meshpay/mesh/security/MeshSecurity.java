@@ -194,9 +194,13 @@ public final class MeshSecurity {
     return mesh == null ? null : new GroupCipher(mesh, random.nextLong(), refusals);
   }
 
-  /** Returns the cached public key of a node, or null if there is none. */
+  /**
+   * Returns the cached public key of a node, or null if there is none. Each machine of a cluster
+   * has its own key, so a link to one always requests it.
+   */
   @Nullable SignedPrekey keyOf(int node) {
-    return node == ANY_NODE ? null : nodeKeys.get(node);
+    boolean isCluster = committee.member(node) != null && !committee.machines(node).isEmpty();
+    return node == ANY_NODE || isCluster ? null : nodeKeys.get(node);
   }
 
   void learn(int node, SignedPrekey key) {

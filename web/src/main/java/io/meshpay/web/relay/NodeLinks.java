@@ -4,7 +4,9 @@ import io.meshpay.mesh.MeshLimits;
 import io.meshpay.mesh.MeshNetwork;
 import io.meshpay.mesh.discovery.MeshDiscovery;
 import io.meshpay.mesh.link.AuthorityLink;
+import io.meshpay.mesh.link.ClusterConnector;
 import io.meshpay.mesh.link.CommitteeWatcher;
+import io.meshpay.mesh.link.LinkConnector;
 import io.meshpay.mesh.link.NodeConnector;
 import io.meshpay.mesh.security.MeshKeys;
 import io.meshpay.mesh.security.MeshSecurity;
@@ -47,7 +49,7 @@ final class NodeLinks implements Upstream.Links {
 
   private final Map<Integer, Connection> connections = new HashMap<>();
   private @Nullable CommitteeWatcher watcher;
-  private NodeConnector connector;
+  private LinkConnector connector;
   private MeshDiscovery discovery;
   private @Nullable RelayRouter router;
   private boolean isFlushQueued;
@@ -71,7 +73,13 @@ final class NodeLinks implements Upstream.Links {
         MeshLimits.DEFAULT
             .withFrameBytesMax(Math.max(MeshLimits.DEFAULT.frameBytesMax(), messageBytesMax))
             .withOutboundBytesMax(OUTBOUND_BYTES_MAX);
-    connector = new NodeConnector(network, limits, security.forInterface(interfaceName));
+    connector =
+        new ClusterConnector(
+            new NodeConnector(network, limits, security.forInterface(interfaceName)),
+            committee,
+            ClusterConnector.Routing.BY_ACCOUNT,
+            context,
+            new SplittableRandom());
     discovery = MeshDiscovery.of(security, interfaceName);
     names.clear();
     endpoints.clear();

@@ -10,6 +10,7 @@ import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -99,7 +100,9 @@ final class SiteRoutes {
     JsonMapper mapper = JsonMapper.shared();
     JsonNode members = mapper.readTree(CommitteeJson.write(committee));
     // Phones reach the nodes only through the relay, and need not learn their addresses.
-    members.findParents("endpoint").forEach(member -> ((ObjectNode) member).remove("endpoint"));
+    members
+        .findParents("endpoint")
+        .forEach(member -> ((ObjectNode) member).remove(List.of("endpoint", "machines")));
     return mapper.writeValueAsBytes(
         mapper
             .createObjectNode()
