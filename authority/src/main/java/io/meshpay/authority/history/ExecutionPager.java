@@ -15,6 +15,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -88,11 +89,33 @@ public final class ExecutionPager implements Closeable {
     return new ExecutionsResponse(request.requestId(), next, executions);
   }
 
+  /** Lists the executed orders in a range of durable positions, each with its position. */
+  public void forEach(long first, long last, ObjLongConsumer<Execution> visitor)
+      throws IOException {
+    JournalReader reader = take(first);
+    try {
+      reader.forEach(
+          first,
+          last,
+          record -> {
+            Execution execution = execution(record);
+            if (execution != null) {
+              visitor.accept(execution, record.position());
+            }
+          });
+    } catch (IOException | RuntimeException failure) {
+      try (reader) {
+        throw failure;
+      }
+    }
+    keep(last + 1, reader);
+  }
+
   /**
    * Returns the entry for a record, or null for a vote and for a credit, which the payer's shard
    * lists. A withdrawal is listed twice: when executed and when settled.
    */
-  public static @Nullable Execution execution(JournalRecord record) {
+  private static @Nullable Execution execution(JournalRecord record) {
     return switch (record.kind()) {
       case VOTE, CREDIT -> null;
       case EXECUTION -> {

@@ -1,5 +1,6 @@
 package io.meshpay.cluster.change;
 
+import io.meshpay.authority.change.member.EpochEnd;
 import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.authority.data.EpochDirectories;

@@ -4,6 +4,7 @@ import io.meshpay.authority.change.InvalidChangeException;
 import io.meshpay.authority.change.codec.FieldReader;
 import io.meshpay.authority.change.member.ChangeLedger;
 import io.meshpay.authority.change.member.ChangeStorage;
+import io.meshpay.authority.change.member.ShardHeads;
 import io.meshpay.cluster.change.ShardRequest.Kind;
 import io.meshpay.cluster.net.MachineCalls;
 import io.meshpay.cluster.shard.Shards;

@@ -3,6 +3,7 @@ package io.meshpay.cluster.change;
 import io.meshpay.authority.change.InvalidChangeException;
 import io.meshpay.authority.change.codec.FieldWriter;
 import io.meshpay.authority.change.member.ChangeFiles;
+import io.meshpay.authority.change.member.EpochEnd;
 import io.meshpay.authority.change.opening.Opening;
 import io.meshpay.authority.data.EpochDirectories;
 import io.meshpay.cluster.change.EpochRequest.Kind;

@@ -1,6 +1,7 @@
 package io.meshpay.cluster.change;
 
 import io.meshpay.authority.change.member.ChangeStorage;
+import io.meshpay.authority.change.member.EpochEnd;
 import io.meshpay.authority.change.member.OpeningBlobs;
 import io.meshpay.authority.change.opening.Opening;
 import io.meshpay.authority.config.AuthorityConfig;

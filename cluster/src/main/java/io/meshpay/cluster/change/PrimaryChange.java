@@ -7,6 +7,8 @@ import io.meshpay.authority.change.member.ChangeHost;
 import io.meshpay.authority.change.member.ChangeParticipant;
 import io.meshpay.authority.change.member.ChangePorts;
 import io.meshpay.authority.change.member.ChangeStorage;
+import io.meshpay.authority.change.member.EpochEnd;
+import io.meshpay.authority.change.member.ShardHeads;
 import io.meshpay.authority.change.message.MemberHealth;
 import io.meshpay.authority.change.message.MemberPhase;
 import io.meshpay.authority.change.opening.Opening;

@@ -4,6 +4,7 @@ import io.meshpay.authority.change.InvalidChangeException;
 import io.meshpay.authority.change.codec.FieldReader;
 import io.meshpay.authority.change.codec.FieldWriter;
 import io.meshpay.authority.change.member.ChangeLedger;
+import io.meshpay.authority.change.member.ShardHeads;
 import io.meshpay.authority.change.opening.PendingList;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.treehead.TreeHead;

@@ -127,7 +127,8 @@ public final class MemberServices implements LeaderService, AutoCloseable {
     }
     LeaderPipeline target = new LeaderPipeline(leader.pipeline());
     lease.add(target);
-    leaders.put(leader.shard(), newQueries(leader));
+    ShardQueries queries = newQueries(leader);
+    leaders.put(leader.shard(), queries);
     var _ =
         informed.completeOnTimeout(
             null, settings.firstVoteMicros() + leaseMicros(), TimeUnit.MICROSECONDS);
@@ -138,6 +139,7 @@ public final class MemberServices implements LeaderService, AutoCloseable {
       leaders.remove(leader.shard());
       lease.remove(target);
       alarm.remove(leader.files());
+      queries.close();
     };
   }
 

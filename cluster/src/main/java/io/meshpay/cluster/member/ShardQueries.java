@@ -14,8 +14,8 @@ import io.meshpay.protocol.message.ConfirmationResponse;
 import io.meshpay.protocol.message.ExecutionsResponse.Execution;
 import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.order.Order;
-import io.meshpay.state.journal.read.JournalReader;
 import io.meshpay.state.rules.Ledger;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -29,7 +29,7 @@ import java.util.function.Consumer;
  * Answers the primary's queries during one leadership of a shard. Every read of the ledger is
  * linearizable, so a deposed leader fails instead of answering from stale state. Thread-safe.
  */
-final class ShardQueries {
+final class ShardQueries implements Closeable {
   /** Passes a request to the leader of its account's shard. */
   interface Submitter {
     CompletableFuture<Message.Response> submit(RequestOrigin origin, Message.Request request);
@@ -44,9 +44,10 @@ final class ShardQueries {
   private final LedgerQueries queries;
   private final int self;
   private final Submitter submitter;
-  private final ExecutionPager.ReaderFactory journal;
+  private final ExecutionPager journal;
   private final Executor diskReader;
   private final Consumer<String> onDataLoss;
+  private boolean isClosed;
 
   /**
    * @param self this member's index in the committee
@@ -63,7 +64,7 @@ final class ShardQueries {
     queries = new LedgerQueries(leader.storage().tokens());
     this.self = self;
     this.submitter = submitter;
-    this.journal = journal;
+    this.journal = new ExecutionPager(journal);
     this.diskReader = diskReader;
     this.onDataLoss = onDataLoss;
   }
@@ -152,21 +153,25 @@ final class ShardQueries {
     return CompletableFuture.supplyAsync(() -> list(range), diskReader);
   }
 
-  private List<Listed> list(Range range) {
+  private synchronized List<Listed> list(Range range) {
+    if (isClosed) {
+      throw new IllegalStateException("the leadership has ended");
+    }
     List<Listed> listed = new ArrayList<>();
-    try (JournalReader reader = journal.open()) {
-      reader.forEach(
+    try {
+      journal.forEach(
           range.first(),
           range.last(),
-          record -> {
-            Execution execution = ExecutionPager.execution(record);
-            if (execution != null) {
-              listed.add(new Listed(record.position(), execution));
-            }
-          });
+          (order, position) -> listed.add(new Listed(position, order)));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
     return listed;
+  }
+
+  @Override
+  public synchronized void close() throws IOException {
+    isClosed = true;
+    journal.close();
   }
 }

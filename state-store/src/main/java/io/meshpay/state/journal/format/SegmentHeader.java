@@ -101,6 +101,20 @@ public record SegmentHeader(
    */
   public static SegmentHeader read(ReadableFile file, String name, JournalIdentity identity)
       throws IOException {
+    UnsafeBuffer buffer = readChecked(file, name);
+    int version = buffer.getInt(JournalFormat.HEADER_VERSION_AT, JournalFormat.ORDER);
+    requireIdentity(name, identity, readIdentity(version, buffer, name));
+    return readRemainingFields(version, buffer, file, name, identity);
+  }
+
+  /** Returns the journal to which a segment belongs. It fails like {@link #read}. */
+  public static JournalIdentity identityOf(ReadableFile file, String name) throws IOException {
+    UnsafeBuffer buffer = readChecked(file, name);
+    return readIdentity(
+        buffer.getInt(JournalFormat.HEADER_VERSION_AT, JournalFormat.ORDER), buffer, name);
+  }
+
+  private static UnsafeBuffer readChecked(ReadableFile file, String name) throws IOException {
     ByteBuffer bytes = ByteBuffer.allocateDirect(JournalFormat.HEADER_BYTES);
     if (file.readFully(bytes, 0) < JournalFormat.HEADER_BYTES) {
       throw new JournalCorruptException(name, 0, "the file is shorter than a segment header");
@@ -118,8 +132,7 @@ public record SegmentHeader(
     if (version < JournalFormat.VERSION_OF_TRANSFERS) {
       throw new JournalCorruptException(name, 0, "invalid format version " + version);
     }
-    requireIdentity(name, identity, readIdentity(version, buffer, name));
-    return readRemainingFields(version, buffer, file, name, identity);
+    return buffer;
   }
 
   private static JournalIdentity readIdentity(int version, UnsafeBuffer buffer, String name)

@@ -1,9 +1,7 @@
-package io.meshpay.cluster.change;
+package io.meshpay.authority.change.member;
 
 import io.meshpay.authority.change.codec.FieldReader;
 import io.meshpay.authority.change.codec.FieldWriter;
-import io.meshpay.authority.change.member.ChangeFiles;
-import io.meshpay.authority.change.member.ChangeStorage;
 import io.meshpay.protocol.committee.ShardMap;
 import io.meshpay.protocol.treehead.TreeHead;
 import io.meshpay.state.disk.FileDisk;
@@ -25,7 +23,7 @@ public record EpochEnd(List<Long> positions) {
     positions = List.copyOf(positions);
   }
 
-  static EpochEnd of(ShardHeads heads) {
+  public static EpochEnd of(ShardHeads heads) {
     return new EpochEnd(heads.heads().stream().map(TreeHead::treeSize).toList());
   }
 
@@ -34,17 +32,17 @@ public record EpochEnd(List<Long> positions) {
     return ChangeFiles.readDocument(FileDisk.forInspection(epochFolder), FILE, EpochEnd::parse);
   }
 
-  void save(Path epochFolder) throws IOException {
+  public void save(Path epochFolder) throws IOException {
     FieldWriter out = new FieldWriter();
     write(out);
     ChangeFiles.writeDocument(ChangeStorage.of(FileDisk.existing(epochFolder)), FILE, out);
   }
 
-  static EpochEnd parse(FieldReader in) {
+  public static EpochEnd parse(FieldReader in) {
     return new EpochEnd(in.list(ShardMap.SHARDS_MAX, FieldReader::i64));
   }
 
-  void write(FieldWriter out) {
+  public void write(FieldWriter out) {
     out.list(positions, (position, to) -> to.i64(position));
   }
 }

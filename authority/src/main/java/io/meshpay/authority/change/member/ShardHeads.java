@@ -1,10 +1,8 @@
-package io.meshpay.cluster.change;
+package io.meshpay.authority.change.member;
 
 import io.meshpay.authority.change.codec.BlobId;
 import io.meshpay.authority.change.codec.FieldReader;
 import io.meshpay.authority.change.codec.FieldWriter;
-import io.meshpay.authority.change.member.ChangeFiles;
-import io.meshpay.authority.change.member.ChangeStorage;
 import io.meshpay.protocol.committee.ShardMap;
 import io.meshpay.protocol.treehead.TreeHead;
 import io.meshpay.state.disk.ReadableDisk;
@@ -72,11 +70,11 @@ public record ShardHeads(List<TreeHead> heads) {
     return ChangeFiles.name(epoch, "heads-" + combined.root().toHex());
   }
 
-  static ShardHeads read(FieldReader in) {
+  public static ShardHeads read(FieldReader in) {
     return new ShardHeads(in.list(ShardMap.SHARDS_MAX, ShardHeads::readHead));
   }
 
-  static TreeHead readHead(FieldReader in) {
+  public static TreeHead readHead(FieldReader in) {
     return new TreeHead(in.i64(), in.i64(), in.digest());
   }
 }
