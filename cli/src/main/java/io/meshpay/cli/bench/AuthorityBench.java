@@ -131,7 +131,8 @@ final class AuthorityBench {
         LoadThreads threads =
             LoadThreads.open(
                 LoadTransport.best(),
-                target.address(),
+                target.committee(),
+                0,
                 plan.threads(),
                 plan.connections(),
                 plan.hostility().isNone() ? 0 : HOSTILE_CONNECTIONS,

@@ -6,6 +6,7 @@ import io.meshpay.cli.cluster.ClusterShape;
 import io.meshpay.cli.cluster.LocalAuthority;
 import io.meshpay.cli.cluster.LocalCluster;
 import io.meshpay.cli.committee.AuthorityPorts;
+import io.meshpay.cli.committee.CommitteeLayout;
 import io.meshpay.cli.committee.StagedDirectory;
 import io.meshpay.load.corpus.SeededKeys;
 import io.meshpay.load.corpus.TestAccountKeys;
@@ -13,6 +14,7 @@ import io.meshpay.load.target.ThrowawayCommittee;
 import io.meshpay.mesh.FreePorts;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.console.Progress;
+import io.meshpay.protocol.file.CommitteeReader;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -96,14 +98,17 @@ public final class TargetAuthority implements AutoCloseable {
     Files.createDirectories(folder);
     LocalAuthority member = TargetAuthorityFiles.write(throwaway, folder, ports, settings.tuning());
     ClusterShape shape = settings.cluster();
+    List<LocalAuthority> processes =
+        shape == null ? List.of(member) : shape.convert(member, progress);
+    Committee committee = CommitteeReader.readCommittee(new CommitteeLayout(folder).committee());
     LocalCluster cluster =
         LocalCluster.start(
-            shape == null ? List.of(member) : shape.convert(member, progress),
+            processes,
             folder.resolve("logs"),
             jvmOptions(settings),
             READY_MILLIS + READY_MILLIS_PER_ACCOUNT * settings.accounts(),
             progress);
-    return new TargetAuthority(throwaway, throwaway.committee(ports.mesh()), cluster, ports.mesh());
+    return new TargetAuthority(throwaway, committee, cluster, ports.mesh());
   }
 
   /**

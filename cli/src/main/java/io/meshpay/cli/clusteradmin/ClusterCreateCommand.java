@@ -40,8 +40,6 @@ import tools.jackson.databind.node.ObjectNode;
     mixinStandardHelpOptions = true,
     footer = {"", "Exit codes: 0 success, 1 the authority is running or not ready, 2 usage error."})
 final class ClusterCreateCommand extends ClusterSubcommand {
-  private static final String ANY_ADDRESS = "::";
-
   @Option(
       names = "--config",
       required = true,
@@ -122,11 +120,15 @@ final class ClusterCreateCommand extends ClusterSubcommand {
           ClusterPlan.place(
               places.size() + 1,
               each.endpoint(),
-              isFloating ? ANY_ADDRESS : each.host(),
+              isFloating ? anyAddress(each.endpoint()) : each.host(),
               each.host(),
               new Endpoint(each.httpHost(), each.httpPort())));
     }
     return places;
+  }
+
+  private static String anyAddress(Endpoint endpoint) {
+    return endpoint.host().contains(":") ? "::" : "0.0.0.0";
   }
 
   private ClusterPlan plan(AuthorityConfig config, Endpoint endpoint) throws CommandFailure {

@@ -4,6 +4,7 @@ import io.meshpay.cli.bench.BenchException;
 import io.meshpay.cli.bench.CommitteeBench;
 import io.meshpay.cli.cluster.ClusterAudit;
 import io.meshpay.cli.cluster.ClusterException;
+import io.meshpay.cli.cluster.ClusterShape;
 import io.meshpay.cli.cluster.GatewayProcess;
 import io.meshpay.cli.cluster.LocalCommittee;
 import io.meshpay.cli.committee.AuthorityTuning;
@@ -79,6 +80,13 @@ public final class DemoCommand implements Callable<Integer> {
   private boolean isKept;
 
   @Option(
+      names = "--cluster",
+      description =
+          "Run the first authority as a cluster of three machines with two shards, and kill and"
+              + " restart a leader.")
+  private boolean isCluster;
+
+  @Option(
       names = "--web",
       description =
           "Instead, keep running with a web node, and print links to a funded wallet, a till and the cash desk for your browser.")
@@ -138,6 +146,9 @@ public final class DemoCommand implements Callable<Integer> {
     if (isGiven("--json") || isGiven("--duration")) {
       throw usageError("--json and --duration cannot be combined with --web");
     }
+    if (isCluster) {
+      throw usageError("--cluster cannot be combined with --web");
+    }
     if (InetAddress.getByName(host).isAnyLocalAddress()) {
       throw usageError("--host must be an address that browsers can open, not " + host);
     }
@@ -157,7 +168,7 @@ public final class DemoCommand implements Callable<Integer> {
     return spec.commandLine().getParseResult().hasMatchedOption(option);
   }
 
-  private static DemoResult run(Path folder, long durationMillis, PrintWriter out)
+  private DemoResult run(Path folder, long durationMillis, PrintWriter out)
       throws IOException,
           ClusterException,
           BenchException,
@@ -165,15 +176,23 @@ public final class DemoCommand implements Callable<Integer> {
           NoTransportException,
           InterruptedException {
     Progress progress = Progress.onStderr();
-    out.printf("Starting %d authorities on this machine ...%n%n", SIZE.authorities());
+    LocalCommittee.Size size = SIZE.withCluster(isCluster ? ClusterShape.DEMO : null);
+    out.printf(
+        "Starting %d authorities on this machine%s ...%n%n",
+        SIZE.authorities(), isCluster ? ", the first as a cluster" : "");
     out.flush();
-    try (LocalCommittee demo = LocalCommittee.start(folder.resolve("committee"), SIZE, progress)) {
+    try (LocalCommittee demo = LocalCommittee.start(folder.resolve("committee"), size, progress)) {
       DemoSteps steps = new DemoSteps(demo.files(), out);
       boolean isCredited = steps.creditAll(WALLETS, LocalCommittee.TOKEN.format(OPENING_CENTS));
       GatewayProcess gateway = demo.startGateway();
       steps.showGateway();
       String amount = LocalCommittee.TOKEN.format(AMOUNT_CENTS);
+      DemoFailover failover = isCluster ? new DemoFailover(demo, out) : null;
+      if (failover != null) {
+        failover.killLeader();
+      }
       boolean isReceiptValid = isCredited && steps.pay(amount);
+      Boolean hasFailedOver = failover == null ? null : failover.restart();
       out.printf("Running a payment load with %d wallets ...%n%n", WALLETS);
       out.flush();
       LoadResult load =
@@ -192,7 +211,13 @@ public final class DemoCommand implements Callable<Integer> {
       int people = DemoSteps.PEOPLE.size();
       long supply = (WALLETS + people) * OPENING_CENTS - people * AMOUNT_CENTS;
       return new DemoResult(
-          isReceiptValid, load, isPaidOut, audit, isLedgerReconciled, BigInteger.valueOf(supply));
+          isReceiptValid,
+          load,
+          isPaidOut,
+          audit,
+          isLedgerReconciled,
+          BigInteger.valueOf(supply),
+          hasFailedOver);
     } finally {
       progress.clear();
     }

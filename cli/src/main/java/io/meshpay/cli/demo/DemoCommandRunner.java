@@ -1,10 +1,13 @@
 package io.meshpay.cli.demo;
 
+import io.meshpay.cli.clusteradmin.ClusterCommand;
 import io.meshpay.cli.committee.CommitteeLayout;
 import io.meshpay.client.command.Launcher;
 import io.meshpay.client.command.WalletCommand;
 import io.meshpay.gateway.command.GatewayCommand;
+import io.meshpay.protocol.error.ExitCode;
 import java.io.PrintWriter;
+import java.io.Writer;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.stream.Stream;
@@ -31,16 +34,30 @@ final class DemoCommandRunner {
 
   /** Runs a command that needs no wallet. */
   boolean runWithoutWallet(Object... words) {
+    return exitCodeOf(words) == ExitCode.DONE;
+  }
+
+  /** Runs a command and returns its exit code. */
+  int exitCodeOf(Object... words) {
     show(words, "");
-    int code =
-        new CommandLine(CommandSpec.create())
-            .addSubcommand(new WalletCommand())
-            .addSubcommand(new GatewayCommand())
-            .setOut(out)
-            .execute(Arrays.stream(words).map(Object::toString).toArray(String[]::new));
+    int code = execute(words, out);
     out.println();
     out.flush();
-    return code == 0;
+    return code;
+  }
+
+  /** Runs a command without showing it or its result, and returns its exit code. */
+  static int runSilently(Object... words) {
+    return execute(words, new PrintWriter(Writer.nullWriter()));
+  }
+
+  private static int execute(Object[] words, PrintWriter out) {
+    return new CommandLine(CommandSpec.create())
+        .addSubcommand(new WalletCommand())
+        .addSubcommand(new GatewayCommand())
+        .addSubcommand(new ClusterCommand())
+        .setOut(out)
+        .execute(Arrays.stream(words).map(Object::toString).toArray(String[]::new));
   }
 
   /** Echoes a command that another process runs in the background. */

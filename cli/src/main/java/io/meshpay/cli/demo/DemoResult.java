@@ -7,6 +7,7 @@ import java.math.BigInteger;
 import java.util.Formatter;
 import java.util.Locale;
 import org.HdrHistogram.Histogram;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -19,6 +20,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param isLedgerReconciled whether the gateway's ledger matches the authorities' state
  * @param supply the expected total of all wallets: the gateway's credits minus its settled
  *     withdrawals
+ * @param hasFailedOver whether the cluster survived the loss of a leader; null without a cluster
  */
 record DemoResult(
     boolean isReceiptValid,
@@ -26,7 +28,8 @@ record DemoResult(
     boolean areWithdrawalsSettled,
     ClusterAudit audit,
     boolean isLedgerReconciled,
-    BigInteger supply) {
+    BigInteger supply,
+    @Nullable Boolean hasFailedOver) {
   private static final int DIGEST_DIGITS = 16;
 
   boolean allChecksPassed() {
@@ -36,7 +39,8 @@ record DemoResult(
         && isNothingLocked()
         && isLedgerReconciled
         && audit.areDigestsEqual()
-        && isConserved();
+        && isConserved()
+        && (hasFailedOver == null || hasFailedOver);
   }
 
   private boolean isNothingLocked() {
@@ -75,6 +79,9 @@ record DemoResult(
     root.put("receiptValid", isReceiptValid);
     root.put("withdrawalsEnded", areWithdrawalsSettled && isNothingLocked());
     root.put("booksRight", isLedgerReconciled);
+    if (hasFailedOver != null) {
+      root.put("failedOver", hasFailedOver);
+    }
     ObjectNode errors = root.putObject("errors");
     load.failures().forEach(errors::put);
     return json.writerWithDefaultPrettyPrinter().writeValueAsString(root) + "\n";
@@ -112,6 +119,12 @@ record DemoResult(
     }
     text.format("%n");
     check(text, isReceiptValid, "a wallet paid another, and the receipt was verified offline");
+    if (hasFailedOver != null) {
+      check(
+          text,
+          hasFailedOver,
+          "the cluster elected a new leader, and the killed machine caught up");
+    }
     check(
         text,
         load.hasAcceptableFailureRate(),

@@ -70,7 +70,7 @@ public record PrometheusDirectory(Path root) {
         authorities.stream()
             .map(
                 each ->
-                    target(committee, "authority", each.name(), each.httpHost(), each.httpPort()))
+                    target(committee, "authority", each.member(), each.httpHost(), each.httpPort()))
             .collect(Collectors.joining()));
     writeTargets(root, committee, "gateway", gateways);
   }

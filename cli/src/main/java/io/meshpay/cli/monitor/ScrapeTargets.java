@@ -3,9 +3,11 @@ package io.meshpay.cli.monitor;
 import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.cli.cluster.LocalAuthority;
 import io.meshpay.cli.committee.CommitteeLayout;
+import io.meshpay.cluster.config.MachineConfig;
 import io.meshpay.gateway.config.GatewayConfig;
 import io.meshpay.node.config.CommitteeFiles;
 import io.meshpay.node.run.OperatorException;
+import io.meshpay.protocol.committee.AuthorityMember;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.web.config.WebConfig;
 import java.io.File;
@@ -19,20 +21,21 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * Reads the Prometheus scrape targets from a directory written by {@code meshpay committee create},
  * including the members that plans in its subdirectories have added.
  */
 final class ScrapeTargets {
-  /** Reaches {@code CHANGE/NAME/authority.toml}. */
+  /** Reaches {@code CHANGE/NAME/authority.toml} and {@code NAME-cluster/MACHINE/authority.toml}. */
   private static final int DEPTH_MAX = 3;
 
   private ScrapeTargets() {}
 
   /**
    * Returns the current epoch's authorities that are configured in the directory, whether or not
-   * they are running.
+   * they are running. A cluster is represented by its machines.
    *
    * @throws NoSuchFileException if there are none
    * @throws OperatorException if a configuration cannot be read
@@ -40,8 +43,18 @@ final class ScrapeTargets {
   static List<LocalAuthority> authoritiesIn(Path folder) throws IOException, OperatorException {
     Committee committee = newestCommittee(folder);
     Map<String, LocalAuthority> byName = new HashMap<>();
+    Map<String, List<LocalAuthority>> machinesByName = new HashMap<>();
     for (Path file : find(folder, "authority.toml")) {
       AuthorityConfig config = AuthorityConfig.read(file);
+      if (config.cluster() != null) {
+        String name = config.name() + "." + MachineConfig.read(config).self().name();
+        machinesByName
+            .computeIfAbsent(config.name(), _ -> new ArrayList<>())
+            .add(
+                new LocalAuthority(
+                    name, file, config.http().host(), config.http().port(), config.name()));
+        continue;
+      }
       boolean isCurrent = Files.isDirectory(config.data().resolve("epochs/" + committee.epoch()));
       // A replaced authority and its replacement have the same name.
       if (isCurrent || !byName.containsKey(config.name())) {
@@ -51,8 +64,12 @@ final class ScrapeTargets {
       }
     }
     return committee.members().stream()
-        .map(member -> byName.get(member.name()))
-        .filter(Objects::nonNull)
+        .map(AuthorityMember::name)
+        .flatMap(
+            name ->
+                machinesByName.containsKey(name)
+                    ? machinesByName.get(name).stream()
+                    : Stream.ofNullable(byName.get(name)))
         .toList();
   }
 
