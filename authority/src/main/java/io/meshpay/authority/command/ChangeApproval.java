@@ -35,6 +35,8 @@ public final class ChangeApproval {
   /** Signs and stores the approval of a plan that has passed all checks. */
   public interface Recorder<T> {
     /**
+     * Records the approval.
+     *
      * @param disk the change directory
      */
     T record(Membership membership, SigningKey key, KeyRing keys, Disk disk)

@@ -200,7 +200,9 @@ public final class ClusterChange implements LeaderService {
 
     @Override
     public void onStopped() {
-      leaders.values().forEach(ClosingShard::stop);
+      for (ClosingShard shard : leaders.values()) {
+        var _ = shard.stop();
+      }
       ClusterChange.this.onStopped();
       if (context.changeProgress().phase() == ChangeProgress.Phase.NONE) {
         context.changeProgress().set(ChangeProgress.Phase.STOPPED);

@@ -5,6 +5,7 @@ import io.meshpay.authority.EpochContext;
 import io.meshpay.authority.NonMemberAssembly;
 import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.authority.epoch.Membership;
+import io.meshpay.cluster.config.MachineConfig;
 import io.meshpay.cluster.net.MachineCalls;
 import io.meshpay.mesh.MeshNetwork;
 import io.meshpay.node.run.OperatorException;
@@ -60,6 +61,7 @@ public final class IdleAssembly implements Assembly {
 
   @Override
   public void open() throws OperatorException, InterruptedException {
+    var _ = MachineConfig.read(context.config()).readIdentity(context.config().data());
     base.open();
     if (isReadOnly) {
       return;
