@@ -1,6 +1,7 @@
 package io.meshpay.cluster.ratis;
 
 import java.io.IOException;
+import java.util.Set;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
@@ -20,7 +21,7 @@ import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds two checks that Raft's safety needs to the requests between Ratis servers.
+ * Adds three checks to the requests between Ratis servers.
  *
  * <ul>
  *   <li><b>A request must be addressed to this peer.</b> {@code ServerImplUtils.assertGroup} checks
@@ -29,6 +30,9 @@ import org.jspecify.annotations.Nullable;
  *       name, without knowing the terms in which the predecessor voted.
  *   <li><b>A vote is durable before it is sent.</b> {@code AtomicFileOutputStream.close} fsyncs and
  *       renames the file with the term and vote, but does not fsync its directory.
+ *   <li><b>A group gets requests only once it has started.</b> {@code
+ *       RaftServerProxy.groupAddAsync} publishes it earlier, and a snapshot notification then makes
+ *       {@code RaftServerImpl.start} fail.
  * </ul>
  */
 final class PeerRequestGuard implements ServerInterceptor {
@@ -38,9 +42,11 @@ final class PeerRequestGuard implements ServerInterceptor {
   }
 
   private final RaftPeerId self;
+  private final Set<RaftGroupId> started;
   private final StorageSync storage;
 
-  PeerRequestGuard(RaftPeerId self, StorageSync storage) {
+  PeerRequestGuard(RaftPeerId self, Set<RaftGroupId> started, StorageSync storage) {
+    this.started = started;
     this.self = self;
     this.storage = storage;
   }
@@ -48,17 +54,8 @@ final class PeerRequestGuard implements ServerInterceptor {
   @Override
   public <Q, R> ServerCall.Listener<Q> interceptCall(
       ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
-    ServerCall<Q, R> syncing =
-        new SimpleForwardingServerCall<>(call) {
-          @Override
-          public void sendMessage(R reply) {
-            if (reply instanceof RequestVoteReplyProto vote && vote.getServerReply().getSuccess()) {
-              sync(ProtoUtils.toRaftGroupId(vote.getServerReply().getRaftGroupId()));
-            }
-            super.sendMessage(reply);
-          }
-        };
-    return new SimpleForwardingServerCallListener<>(next.startCall(syncing, headers)) {
+    GuardedCall<Q, R> guarded = new GuardedCall<>(call);
+    return new SimpleForwardingServerCallListener<>(next.startCall(guarded, headers)) {
       private boolean refused;
 
       @Override
@@ -66,15 +63,12 @@ final class PeerRequestGuard implements ServerInterceptor {
         if (refused) {
           return;
         }
-        RaftRpcRequestProto header = headerOf(request);
-        if (header != null && header.getReplyId().equals(self.toByteString())) {
+        Status verdict = check(headerOf(request));
+        if (verdict.isOk()) {
           super.onMessage(request);
         } else {
           refused = true;
-          call.close(
-              Status.FAILED_PRECONDITION.withDescription(
-                  "this is the Raft peer " + self + ", and the request is not addressed to it"),
-              new Metadata());
+          guarded.close(verdict, new Metadata());
         }
       }
 
@@ -85,6 +79,50 @@ final class PeerRequestGuard implements ServerInterceptor {
         }
       }
     };
+  }
+
+  /** A call that both this class and Ratis's threads may close. */
+  private final class GuardedCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
+    private boolean closed;
+
+    GuardedCall(ServerCall<Q, R> call) {
+      super(call);
+    }
+
+    @Override
+    public synchronized void sendHeaders(Metadata headers) {
+      if (!closed) {
+        super.sendHeaders(headers);
+      }
+    }
+
+    @Override
+    public synchronized void sendMessage(R reply) {
+      if (reply instanceof RequestVoteReplyProto vote && vote.getServerReply().getSuccess()) {
+        sync(ProtoUtils.toRaftGroupId(vote.getServerReply().getRaftGroupId()));
+      }
+      if (!closed) {
+        super.sendMessage(reply);
+      }
+    }
+
+    @Override
+    public synchronized void close(Status status, Metadata trailers) {
+      if (!closed) {
+        closed = true;
+        super.close(status, trailers);
+      }
+    }
+  }
+
+  private Status check(@Nullable RaftRpcRequestProto header) {
+    if (header == null || !header.getReplyId().equals(self.toByteString())) {
+      return Status.FAILED_PRECONDITION.withDescription(
+          "this is the Raft peer " + self + ", and the request is not addressed to it");
+    }
+    return started.contains(ProtoUtils.toRaftGroupId(header.getRaftGroupId()))
+        ? Status.OK
+        : Status.UNAVAILABLE.withDescription("this replica is not running");
   }
 
   private void sync(RaftGroupId group) {

@@ -8,14 +8,19 @@ import io.meshpay.protocol.file.DurableFiles;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.logging.Level;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;
@@ -38,6 +43,12 @@ import org.slf4j.LoggerFactory;
 public final class RaftNode implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RaftNode.class);
 
+  /**
+   * gRPC logs through java.util.logging, which forgets the level of a logger without a reference.
+   */
+  private static final java.util.logging.Logger GRPC_LOG =
+      java.util.logging.Logger.getLogger("org.apache.ratis.thirdparty");
+
   private static final long MAINTENANCE_MILLIS = 2_000;
 
   /** How long a follower may be silent before the leader opens new connections to it. */
@@ -49,6 +60,11 @@ public final class RaftNode implements AutoCloseable {
   private final RaftServer server;
   private final Map<Integer, RaftReplica> replicas = new ConcurrentHashMap<>();
   private final Map<RaftGroupId, ListenerAdapter> adapters = new ConcurrentHashMap<>();
+  private final Set<RaftGroupId> startedGroups = ConcurrentHashMap.newKeySet();
+
+  /** The peers of stopped groups, to which connections may still be open. */
+  private final Set<String> formerPeers = ConcurrentHashMap.newKeySet();
+
   private final ScheduledExecutorService maintenance =
       Executors.newScheduledThreadPool(
           2, Thread.ofPlatform().daemon().name("raft-maintenance-", 0).factory());
@@ -69,7 +85,8 @@ public final class RaftNode implements AutoCloseable {
             .setProtocols(ClusterTls.PROTOCOL)
             .build());
     PeerRequestGuard guard =
-        new PeerRequestGuard(self, group -> DurableFiles.forceFolder(storageOf(group)));
+        new PeerRequestGuard(
+            self, startedGroups, group -> DurableFiles.forceFolder(storageOf(group)));
     GrpcConfigKeys.Server.setServicesCustomizer(
         parameters, (builder, _) -> builder.intercept(guard));
     // RaftServerProxy.initGroups would start every group that it finds on disk at once, and without
@@ -125,6 +142,7 @@ public final class RaftNode implements AutoCloseable {
       throws IOException {
     // Otherwise GrpcServicesImpl.startImpl calls System.exit if it cannot bind the port.
     ExitUtils.disableSystemExit();
+    GRPC_LOG.setLevel(Level.SEVERE);
     DurableFiles.createFolders(directory);
     RaftNode node = new RaftNode(directory, peerId, properties, tls, groupPrefix);
     try {
@@ -180,12 +198,19 @@ public final class RaftNode implements AutoCloseable {
     DurableFiles.forceFolder(storage);
     DurableFiles.forceFolderOf(storage);
     DurableFiles.forceFolder(directory);
+    startedGroups.add(group.getGroupId());
     return server.getDivision(group.getGroupId());
   }
 
   void removeGroup(RaftGroupId group) throws IOException {
+    startedGroups.remove(group);
     adapters.remove(group);
     if (isHosted(group)) {
+      server
+          .getDivision(group)
+          .getRaftConf()
+          .getAllPeers()
+          .forEach(peer -> formerPeers.add(peer.getId().toString()));
       manage(GroupManagementRequest.newRemove(ClientId.randomId(), self, 0, group, false, false));
     }
   }
@@ -228,13 +253,30 @@ public final class RaftNode implements AutoCloseable {
       silence.forEach(
           (id, millis) -> {
             if (millis >= RECONNECT_MILLIS) {
-              server
-                  .getServerRpc()
-                  .handleException(RaftPeerId.valueOf(id), new IOException("silent"), true);
+              disconnect(id);
             }
           });
     } catch (RuntimeException e) {
       LOG.debug("Cannot reconnect to a silent follower", e);
+    }
+  }
+
+  /**
+   * Drops the connections to a peer (PeerProxyMap.resetProxy). GrpcUtil.shutdownManagedChannel
+   * first waits 3 s per connection for a peer that does not answer, unless the thread is
+   * interrupted.
+   */
+  private void disconnect(String peerId) {
+    boolean interrupted = Thread.interrupted();
+    Thread.currentThread().interrupt();
+    try {
+      server
+          .getServerRpc()
+          .handleException(RaftPeerId.valueOf(peerId), new IOException("reset"), true);
+    } finally {
+      if (!interrupted) {
+        Thread.interrupted();
+      }
     }
   }
 
@@ -246,13 +288,26 @@ public final class RaftNode implements AutoCloseable {
   @Override
   public void close() throws IOException {
     maintenance.shutdown();
-    try {
-      // RaftServerProxy.close does not wait for its groups to close.
+    // RaftServerProxy.close does not wait for its groups. Each takes up to a second to close, the
+    // polling interval of SegmentedRaftLogWorker.run, so they are stopped in parallel.
+    List<Future<Boolean>> stops = new ArrayList<>();
+    try (ExecutorService threads = Executors.newCachedThreadPool()) {
       for (RaftReplica replica : replicas.values()) {
-        replica.stop();
+        stops.add(
+            threads.submit(
+                () -> {
+                  replica.stop();
+                  return true;
+                }));
       }
-    } finally {
-      server.close();
+    }
+    formerPeers.forEach(this::disconnect);
+    server.close();
+    for (Future<Boolean> stop : stops) {
+      if (stop.state() == Future.State.FAILED) {
+        throw new IOException(
+            "cannot stop a replica: " + stop.exceptionNow().getMessage(), stop.exceptionNow());
+      }
     }
   }
 }

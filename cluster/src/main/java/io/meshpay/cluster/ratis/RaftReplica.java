@@ -12,7 +12,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Function;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftGroup;
@@ -89,7 +88,10 @@ public final class RaftReplica implements ReplicatedLog {
     adapter.onStarted();
   }
 
-  /** Leaves the group until the next start, and keeps the log. Afterwards, nothing is delivered. */
+  /**
+   * Leaves the group until the next start, and keeps the log. It takes up to a second. Afterwards,
+   * nothing is delivered.
+   */
   public synchronized void stop() throws IOException {
     Run stopping = run;
     if (stopping != null) {
@@ -242,17 +244,18 @@ public final class RaftReplica implements ReplicatedLog {
             division ->
                 JavaUtils.callAsUnchecked(() -> request.apply(division), CompletionException::new),
             Thread.ofPlatform().daemon().name("raft-admin")::start)
-        .handle((reply, thrown) -> outcome(action, thrown == null ? reply.getException() : thrown))
-        .thenCompose(Function.identity());
-  }
-
-  private static CompletableFuture<Void> outcome(String action, @Nullable Throwable failure) {
-    if (failure == null) {
-      return CompletableFuture.completedFuture(null);
-    }
-    Throwable cause = JavaUtils.unwrapCompletionException(failure);
-    return CompletableFuture.failedFuture(
-        new IOException("cannot " + action + ": " + cause.getMessage(), cause));
+        .handle(
+            (reply, thrown) -> {
+              Throwable failure =
+                  thrown == null
+                      ? reply.getException()
+                      : JavaUtils.unwrapCompletionException(thrown);
+              if (failure != null) {
+                throw new CompletionException(
+                    new IOException("cannot " + action + ": " + failure.getMessage(), failure));
+              }
+              return null;
+            });
   }
 
   /**

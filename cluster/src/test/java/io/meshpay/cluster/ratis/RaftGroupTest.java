@@ -51,10 +51,8 @@ final class RaftGroupTest {
   }
 
   @AfterEach
-  void close() throws IOException {
-    for (TestMachine machine : machines) {
-      machine.close();
-    }
+  void close() throws Exception {
+    TestMachine.closeAll(machines);
   }
 
   private TestMachine add(Peer peer, ClusterTls tls) throws IOException {

@@ -44,9 +44,7 @@ final class RatisContractTest extends ReplicatedLogContract {
   }
 
   @AfterEach
-  void close() throws IOException {
-    for (TestMachine machine : machines) {
-      machine.close();
-    }
+  void close() throws Exception {
+    TestMachine.closeAll(machines);
   }
 }

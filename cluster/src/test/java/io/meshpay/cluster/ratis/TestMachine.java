@@ -15,6 +15,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.apache.ratis.conf.RaftProperties;
@@ -77,6 +80,24 @@ final class TestMachine implements ReplicaOwner, AutoCloseable {
         }
       }
       Await.until(() -> machines.stream().anyMatch(machine -> machine.listener.isLeading()));
+    }
+  }
+
+  /** Closes machines in parallel, because each takes a second. */
+  static void closeAll(List<TestMachine> machines) throws Exception {
+    try (ExecutorService threads = Executors.newCachedThreadPool()) {
+      List<Future<Boolean>> closed = new ArrayList<>();
+      for (TestMachine machine : machines) {
+        closed.add(
+            threads.submit(
+                () -> {
+                  machine.close();
+                  return true;
+                }));
+      }
+      for (Future<Boolean> each : closed) {
+        each.get();
+      }
     }
   }
 

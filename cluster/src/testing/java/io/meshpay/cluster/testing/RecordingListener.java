@@ -19,7 +19,7 @@ public final class RecordingListener implements ReplicatedLog.Listener {
   public static byte[] entry(int number, int length) {
     byte[] bytes = new byte[length];
     for (int i = 0; i < length; i++) {
-      bytes[i] = (byte) (number >>> 8 * (i % Integer.BYTES));
+      bytes[i] = (byte) (number >>> (8 * (i % Integer.BYTES)));
     }
     return bytes;
   }
@@ -33,7 +33,7 @@ public final class RecordingListener implements ReplicatedLog.Listener {
   public synchronized CompletableFuture<Void> onCommitted(long index, byte[] entry) {
     int number = 0;
     for (int i = 0; i < Math.min(entry.length, Integer.BYTES); i++) {
-      number |= (entry[i] & 0xff) << 8 * i;
+      number |= (entry[i] & 0xff) << (8 * i);
     }
     boolean intact = Arrays.equals(entry, entry(number, entry.length));
     entries.add(new Entry(index, entry.length, intact ? number : -1));
