@@ -3,6 +3,7 @@ package io.meshpay.authority;
 import io.meshpay.authority.EpochContext.StartKind;
 import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.authority.config.KeyRing;
+import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.authority.epoch.Membership;
 import io.meshpay.authority.state.AuthorityState;
 import io.meshpay.authority.state.ChangeProgress;
@@ -68,7 +69,8 @@ public final class Authority {
   }
 
   /**
-   * Starts an authority, which is serving requests when this method returns.
+   * Starts an authority, which is serving requests when this method returns. A machine of a cluster
+   * is then only listening: it votes once enough other machines run; see {@link #state}.
    *
    * @param passphrase the key file's passphrase, or null; the caller must wipe it afterwards
    * @param isReadOnly whether to serve reads only, for example from data that may be missing
@@ -97,6 +99,9 @@ public final class Authority {
   private void open(AuthorityConfig settings, StartKind kind)
       throws OperatorException, InterruptedException {
     synchronized (lifecycle) {
+      if (settings.cluster() == null) {
+        DataDirectory.requireStandalone(settings.data());
+      }
       Membership membership = Membership.read(settings, keys);
       if (verifier == null) {
         verifier = new VerifierSelector(config.name(), config.verifier(), verifierWorkers);
@@ -114,16 +119,23 @@ public final class Authority {
               shutdownSteps,
               this::fail,
               this::onEpochStored);
-      Assembly opening =
-          membership.role() == Membership.Role.MEMBER
-              ? new AuthorityAssembly(context, membership, kind, isReadOnly)
-              : new NonMemberAssembly(context, membership, isReadOnly);
+      Assembly opening = assemble(context, membership, kind);
       assembly = opening;
       epoch = membership.committee().epoch();
       opening.open();
       meshPort = opening.meshPort();
       httpPort = opening.httpPort();
     }
+  }
+
+  private Assembly assemble(EpochContext context, Membership membership, StartKind kind)
+      throws OperatorException {
+    if (config.cluster() != null) {
+      return AssemblyProvider.load().create(context, membership, kind, isReadOnly);
+    }
+    return membership.role() == Membership.Role.MEMBER
+        ? new AuthorityAssembly(context, membership, kind, isReadOnly)
+        : new NonMemberAssembly(context, membership, isReadOnly);
   }
 
   private void onEpochStored(StartKind kind) {

@@ -22,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -174,6 +175,9 @@ public final class AuthorityCheck {
       throws InterruptedException {
     String user;
     try {
+      if (config.cluster() == null) {
+        DataDirectory.requireStandalone(config.data());
+      }
       user = DataDirectory.lockHolder(config.data());
     } catch (OperatorException e) {
       findings.error("data", String.valueOf(e.getMessage()));
@@ -194,9 +198,11 @@ public final class AuthorityCheck {
 
   private String checkMemberData(Membership membership, AuthorityFiles files)
       throws OperatorException {
-    String text =
-        StorageComponent.preflight(
-            membership.inEpoch(config), files, doubt -> findings.warning("data", doubt));
+    Consumer<String> warnings = doubt -> findings.warning("data", doubt);
+    if (config.cluster() != null) {
+      return AssemblyProvider.load().preflight(config, membership, files, warnings);
+    }
+    String text = StorageComponent.preflight(membership.inEpoch(config), files, warnings);
     return ChangeComponent.isStopped(config, membership)
         ? text + "; a committee change has stopped its epoch"
         : text;

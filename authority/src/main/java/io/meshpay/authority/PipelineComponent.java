@@ -55,11 +55,24 @@ public final class PipelineComponent {
 
   /** Creates a pipeline over the state. The caller starts it. */
   public Pipeline open(AuthorityFiles files, SignatureVerifier verifier, OpenedStorage state) {
+    return open(
+        files,
+        verifier,
+        new PipelineState(state.ledger(), state.journal(), new AccountView(state.tokens())),
+        this::stopVoting);
+  }
+
+  /** Creates a pipeline with any commit port. The caller starts it. */
+  public Pipeline open(
+      AuthorityFiles files,
+      SignatureVerifier verifier,
+      PipelineState state,
+      Consumer<JournalFailedException> onDiskFailure) {
     AuthorityConfig.Limits limits = config.limits();
     return new Pipeline(
         new AuthorityIdentity(files.committee(), files.index(), files.key()),
         verifier,
-        new PipelineState(state.ledger(), state.journal(), new AccountView(state.tokens())),
+        state,
         new PipelineLimits(
             limits.ringSlots(),
             MessageLimits.of(files.committee()).messageBytesMax(),
@@ -69,7 +82,7 @@ public final class PipelineComponent {
             PipelineThreads.ledgerHelpers(cores)),
         new PipelineRuntime(
             clockMicros, new PipelineTimings(System::nanoTime, config.http().timings()), threads),
-        new FailureListeners(this::stopVoting, onFailure));
+        new FailureListeners(onDiskFailure, onFailure));
   }
 
   /** Handles a disk failure; see {@link AuthorityState#READ_ONLY}. */

@@ -77,7 +77,7 @@ public final class StorageComponent {
         : storagePreflight.checkExistingData(identity(config, files), dataLossGuard);
   }
 
-  private static DataIdentity identity(AuthorityConfig config, AuthorityFiles files) {
+  public static DataIdentity identity(AuthorityConfig config, AuthorityFiles files) {
     return new DataIdentity(files.committee().id(), config.name(), files.key().publicKey());
   }
 
@@ -183,10 +183,22 @@ public final class StorageComponent {
   public HistoryService openHistory(
       OpenedStorage state, Pipeline pipeline, EarlierEpochs earlier, int messageBytesMax)
       throws OperatorException {
+    return openHistory(config, directory, state, pipeline, earlier, messageBytesMax);
+  }
+
+  /** Creates the history service of any opened data directory. The caller starts it. */
+  public static HistoryService openHistory(
+      AuthorityConfig config,
+      DataDirectory directory,
+      OpenedStorage state,
+      Pipeline pipeline,
+      EarlierEpochs earlier,
+      int messageBytesMax)
+      throws OperatorException {
     try {
       return new HistoryService(
           config.name(),
-          () -> openHistory(state),
+          () -> openReader(config, directory, state),
           earlier,
           pipeline::read,
           pipeline::isStopped,
@@ -198,7 +210,8 @@ public final class StorageComponent {
     }
   }
 
-  private HistoryReader openHistory(OpenedStorage state) throws IOException {
+  private static HistoryReader openReader(
+      AuthorityConfig config, DataDirectory directory, OpenedStorage state) throws IOException {
     return HistoryReader.open(
         directory.history(),
         state.rebuild().journal(),

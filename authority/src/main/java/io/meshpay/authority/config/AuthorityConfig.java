@@ -233,6 +233,26 @@ public record AuthorityConfig(
         cluster);
   }
 
+  /**
+   * Returns the configuration of one replica on a cluster's machine. The replicas share the memory
+   * for cached accounts.
+   *
+   * @param replicas the number of replicas on the machine
+   */
+  public AuthorityConfig forReplica(Path folder, int replicas) {
+    Limits shared =
+        new Limits(
+            limits.accountsMax(),
+            Integer.highestOneBit(Math.max(1, limits.accountsCached() / replicas)),
+            limits.clockSkewMillis(),
+            limits.ringSlots(),
+            limits.leavesMax(),
+            limits.shutdownMillis(),
+            limits.accountsOnDisk());
+    return new AuthorityConfig(
+        name, committee, genesis, key, folder, mesh, http, journal, shared, verifier, cluster);
+  }
+
   /** Returns this configuration with other ports. */
   public AuthorityConfig withPorts(int meshPort, int httpPort) {
     return new AuthorityConfig(

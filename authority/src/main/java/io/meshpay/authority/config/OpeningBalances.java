@@ -6,12 +6,16 @@ import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Genesis;
 import io.meshpay.protocol.committee.OpeningBalance;
 import io.meshpay.state.recovery.StateRebuilder;
+import io.meshpay.state.rules.AccountKeyCheck;
 import io.meshpay.state.rules.Issuers;
 import io.meshpay.state.rules.Ledger;
 import io.meshpay.state.rules.TokenSet;
+import io.meshpay.state.shard.Shard;
 import io.meshpay.state.store.AccountStore;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -25,12 +29,19 @@ import org.slf4j.LoggerFactory;
  *
  * @param file the genesis file
  * @param accountsMax the capacity of the store, in entries
+ * @param shard the part of the accounts that the store holds
  */
-public record OpeningBalances(Path file, Committee committee, TokenSet tokens, long accountsMax)
+public record OpeningBalances(
+    Path file, Committee committee, TokenSet tokens, long accountsMax, Shard shard)
     implements StateRebuilder.Genesis {
   private static final Logger LOG = LoggerFactory.getLogger(OpeningBalances.class);
   private static final int BALANCES_PER_CLOCK_CHECK = 4096;
   private static final long PROGRESS_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+  /** Creates the opening balances of an unsharded store. */
+  public OpeningBalances(Path file, Committee committee, TokenSet tokens, long accountsMax) {
+    this(file, committee, tokens, accountsMax, Shard.WHOLE);
+  }
 
   /**
    * {@inheritDoc}
@@ -62,8 +73,11 @@ public record OpeningBalances(Path file, Committee committee, TokenSet tokens, l
 
   private void credit(AccountStore store, Genesis genesis) {
     // Skip key validation, the slowest step: reading the genesis file has already done it.
+    AccountKeyCheck anyKey = (key, offset) -> true;
     Ledger ledger =
-        new Ledger(store, tokens, Issuers.of(committee.issuers()), (key, offset) -> true);
+        shard.equals(Shard.WHOLE)
+            ? new Ledger(store, tokens, Issuers.of(committee.issuers()), anyKey)
+            : Ledger.open(store, committee, List.of(), anyKey, new SecureRandom()::nextLong, shard);
     int done = 0;
     int count = genesis.balances().size();
     long nextProgressNanos = System.nanoTime() + PROGRESS_NANOS;

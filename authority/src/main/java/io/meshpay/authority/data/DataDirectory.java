@@ -55,19 +55,23 @@ public final class DataDirectory implements AutoCloseable {
   static final String ACCOUNTS = "accounts.map";
   private static final String SNAPSHOT_MAP = "snapshot.map";
   public static final String JOURNAL = "journal";
-  static final String SNAPSHOTS = "snapshots";
+  public static final String SNAPSHOTS = "snapshots";
   public static final String IDENTITY = "identity.toml";
   public static final String HISTORY = "history";
   public static final String CLEAN_STOP = "clean-stop.toml";
 
   public static final String BACKUP = "backup";
+
+  /** Marks one replica's directory in the data of a cluster's machine. */
+  public static final String REPLICA = "replica";
+
   public static final String READ_ONLY = "read-only";
 
   /** Refers to the recovery procedure for lost data. */
   static final String SEE_RECOVERY_DOC =
       "see \"When an authority's data is lost\" in docs/recovery.md";
 
-  static final String DATA_LOSS_ADVICE =
+  public static final String DATA_LOSS_ADVICE =
       "If the newest data is lost, a backup can still serve reads: " + SEE_RECOVERY_DOC;
 
   private final Path folder;
@@ -100,6 +104,20 @@ public final class DataDirectory implements AutoCloseable {
   public static boolean isUninitialised(Path wanted) {
     return Stream.of(IDENTITY, ACCOUNTS, JOURNAL)
         .noneMatch(name -> Files.exists(wanted.resolve(name)));
+  }
+
+  /**
+   * Refuses to run a cluster's data on a single machine, which could vote against the other
+   * replicas.
+   */
+  public static void requireStandalone(Path wanted) throws OperatorException {
+    if (Files.isRegularFile(wanted.resolve(JOURNAL)) || Files.exists(wanted.resolve(REPLICA))) {
+      throw OperatorException.configuration(
+          ("data directory %s belongs to a cluster and must never run alone, because it could vote"
+                  + " against the other replicas. Start the machine with the authority.toml that"
+                  + " has its [cluster] section; see docs/cluster.md")
+              .formatted(wanted));
+    }
   }
 
   /**
@@ -156,7 +174,7 @@ public final class DataDirectory implements AutoCloseable {
    *
    * @throws OperatorException if {@link #open} would reject it
    */
-  static DataDirectory inspect(Path wanted, DataIdentity identity) throws OperatorException {
+  public static DataDirectory inspect(Path wanted, DataIdentity identity) throws OperatorException {
     try {
       Path folder = wanted.toRealPath();
       return DirectoryLock.shared(folder, "data directory")
@@ -287,6 +305,11 @@ public final class DataDirectory implements AutoCloseable {
   /** Returns whether voting has never been enabled with this data. */
   public boolean isNew() {
     return markers.isNew();
+  }
+
+  /** Returns {@link #isNew()} for a directory that is not open. */
+  public static boolean isNew(Path folder) {
+    return DataMarkerFiles.readOnly(folder).isNew();
   }
 
   /** Durably records that voting is enabled, so the directory is no longer new. */

@@ -47,6 +47,10 @@ import org.slf4j.LoggerFactory;
  */
 public final class DataLossGuard implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(DataLossGuard.class);
+
+  /** The file with the ids, in the data directory. */
+  public static final String IDS = "ids";
+
   private static final String SUFFIX = ".used";
   private static final String ID = " [0-9a-f-]{36}";
   private static final int ID_LENGTH = 1 + 36;
@@ -109,7 +113,7 @@ public final class DataLossGuard implements AutoCloseable {
   }
 
   /** Performs the check of {@link #lock} without keeping the lock. */
-  void requireUnlocked() throws OperatorException {
+  public void requireUnlocked() throws OperatorException {
     if (!Files.exists(file)) {
       return;
     }
@@ -158,10 +162,11 @@ public final class DataLossGuard implements AutoCloseable {
   }
 
   /** Rejects existing data unless it is the copy with which the key last voted. */
-  void requireNewest(DataDirectory directory, Path data) throws OperatorException, IOException {
-    requireIntactMarker(directory, data);
+  public void requireNewest(Path data) throws OperatorException, IOException {
+    List<String> ids = DataMarkerFiles.readOnly(data).ids();
+    requireIntactMarker(ids, data);
     String last = lastId();
-    if (last != null && !directory.markers().ids().contains(last)) {
+    if (last != null && !ids.contains(last)) {
       throw OperatorException.configuration(
           ("data directory %s is an older copy: this key has voted since, according to"
                   + " %s. Restore the newest data. %s")
@@ -170,9 +175,7 @@ public final class DataLossGuard implements AutoCloseable {
   }
 
   /** Rejects a corrupt or missing marker, so that it is not misreported as outdated data. */
-  private void requireIntactMarker(DataDirectory directory, Path data)
-      throws OperatorException, IOException {
-    List<String> ids = directory.markers().ids();
+  private void requireIntactMarker(List<String> ids, Path data) throws OperatorException {
     if (ids.isEmpty()) {
       return; // No marker was written at the last vote: the version had none, or the file was not
       // writable.
@@ -211,14 +214,23 @@ public final class DataLossGuard implements AutoCloseable {
    *     preserved
    */
   public void recordNextId(DataDirectory directory) throws OperatorException {
+    recordNextId(directory.markers(), directory.folder());
+  }
+
+  /** Does the same for the data of a cluster's machine, which the caller has locked. */
+  public void recordNextId(Path folder) throws OperatorException {
+    recordNextId(DataMarkerFiles.writable(folder), folder);
+  }
+
+  private void recordNextId(DataMarkerFiles markers, Path folder) throws OperatorException {
     try {
       FileChannel channel = open();
       String last = lastId();
-      if (last != null && !directory.markers().ids().contains(last)) {
+      if (last != null && !markers.ids().contains(last)) {
         throw OperatorException.configuration(
             ("this key has voted with other data in the meantime, according to %s: votes"
                     + " are missing from %s; %s")
-                .formatted(file, directory.folder(), DataDirectory.SEE_RECOVERY_DOC));
+                .formatted(file, folder, DataDirectory.SEE_RECOVERY_DOC));
       }
       write(channel, effectiveMarker().text());
       if (lines().isEmpty()) {
@@ -226,7 +238,7 @@ public final class DataLossGuard implements AutoCloseable {
         append(channel, line);
       }
       String next = UUID.randomUUID().toString();
-      directory.markers().writeIds(last == null ? List.of(next) : List.of(last, next));
+      markers.writeIds(last == null ? List.of(next) : List.of(last, next));
       append(channel, line + " " + next);
     } catch (IOException e) {
       LOG.warn(

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 final class DataMarkerFiles {
   private static final Logger LOG = LoggerFactory.getLogger(DataMarkerFiles.class);
   static final String NEW = "new";
-  private static final String IDS = "ids";
+  private static final String IDS = DataLossGuard.IDS;
 
   private final Path folder;
   private final boolean isWritable;

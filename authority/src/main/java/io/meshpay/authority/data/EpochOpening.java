@@ -9,6 +9,7 @@ import io.meshpay.protocol.order.Order;
 import io.meshpay.state.epoch.EpochState;
 import io.meshpay.state.epoch.MalformedStateException;
 import io.meshpay.state.recovery.StateRebuilder;
+import io.meshpay.state.shard.Shard;
 import io.meshpay.state.store.AccountStore;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,8 +26,10 @@ public final class EpochOpening implements StateRebuilder.Genesis {
   private final Path folder;
   private final Committee committee;
   private final Opening opening;
+  private final Shard shard;
 
-  private EpochOpening(Path folder, Committee committee, Opening opening) {
+  private EpochOpening(Path folder, Committee committee, Opening opening, Shard shard) {
+    this.shard = shard;
     this.folder = folder;
     this.committee = committee;
     this.opening = opening;
@@ -38,13 +41,19 @@ public final class EpochOpening implements StateRebuilder.Genesis {
    * @throws OperatorException if the file is missing or is not the committee's opening
    */
   public static EpochOpening read(Path folder, Committee committee) throws OperatorException {
+    return read(folder, committee, Shard.WHOLE);
+  }
+
+  /** Does the same for a store that holds one shard's part of the accounts. */
+  public static EpochOpening read(Path folder, Committee committee, Shard shard)
+      throws OperatorException {
     Path file = folder.resolve(EpochDirectories.OPENING);
     try {
       Opening opening = Opening.parse(Files.readAllBytes(file));
       if (!opening.digest().equals(committee.genesisDigest())) {
         throw corrupt(file, committee);
       }
-      return new EpochOpening(folder, committee, opening);
+      return new EpochOpening(folder, committee, opening, shard);
     } catch (InvalidChangeException e) {
       throw corrupt(file, committee);
     } catch (IOException e) {
@@ -66,7 +75,7 @@ public final class EpochOpening implements StateRebuilder.Genesis {
   public Consumer<AccountStore> read() throws IOException {
     try {
       EpochState state = readState();
-      return store -> state.importInto(store, committee, opening.carried());
+      return store -> state.importInto(store, committee, opening.carried(), shard);
     } catch (OperatorException e) {
       throw new IOException(e.getMessage(), e);
     }

@@ -24,10 +24,12 @@ import io.meshpay.state.recovery.StateRebuilder;
 import io.meshpay.state.recovery.StoreTooSmallException;
 import io.meshpay.state.rules.Ledger;
 import io.meshpay.state.rules.TokenSet;
+import io.meshpay.state.shard.Shard;
 import io.meshpay.state.snapshot.SnapshotStore;
 import io.meshpay.state.store.AccountStore;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.OptionalLong;
@@ -47,7 +49,11 @@ public final class StateLoader {
   private final DataDirectory directory;
   private final AuthorityFiles files;
   private final AuthorityConfig config;
-  private final DataLossGuard dataLossGuard;
+  private final Shard shard;
+
+  /** Null for a replica, whose machine guards the data of all its replicas together. */
+  private final @Nullable DataLossGuard dataLossGuard;
+
   private final TokenSet tokens;
   private final JournalIdentity identity;
   private final int certificateBytesMax;
@@ -64,7 +70,19 @@ public final class StateLoader {
       AuthorityConfig config,
       DataLossGuard dataLossGuard)
       throws OperatorException {
-    opening = files.isGenesis() ? null : EpochOpening.read(config.data(), files.committee());
+    this(directory, files, config, dataLossGuard, Shard.WHOLE, config.data());
+  }
+
+  private StateLoader(
+      DataDirectory directory,
+      AuthorityFiles files,
+      AuthorityConfig config,
+      @Nullable DataLossGuard dataLossGuard,
+      Shard shard,
+      Path epochFolder)
+      throws OperatorException {
+    opening = files.isGenesis() ? null : EpochOpening.read(epochFolder, files.committee(), shard);
+    this.shard = shard;
     this.directory = directory;
     this.files = files;
     this.config = config;
@@ -72,7 +90,8 @@ public final class StateLoader {
     tokens = TokenSet.of(files.committee().tokens().stream().mapToInt(Token::id).toArray());
     identity =
         new JournalIdentity(
-            files.committee().epoch(), files.committee().id(), files.key().publicKey());
+                files.committee().epoch(), files.committee().id(), files.key().publicKey())
+            .ofShard(shard);
     certificateBytesMax = MessageLimits.of(files.committee()).certificateBytesMax();
     segments =
         new DeferredExecutor(
@@ -109,6 +128,35 @@ public final class StateLoader {
       DataLossGuard dataLossGuard)
       throws OperatorException {
     return new StateLoader(directory, files, config, dataLossGuard)
+        .runReportingErrors(StateLoader::preflight);
+  }
+
+  /**
+   * Opens the state of one replica of a cluster's machine.
+   *
+   * @param config the configuration with the replica's directory
+   * @param epochFolder the machine's directory of the epoch, which has the opening
+   */
+  public static OpenedStorage openReplica(
+      DataDirectory directory,
+      AuthorityFiles files,
+      AuthorityConfig config,
+      Shard shard,
+      Path epochFolder)
+      throws OperatorException {
+    return new StateLoader(directory, files, config, null, shard, epochFolder)
+        .runReportingErrors(StateLoader::open);
+  }
+
+  /** Runs the checks of {@link #openReplica}, and returns the journal's last position. */
+  public static long preflightReplica(
+      DataDirectory directory,
+      AuthorityFiles files,
+      AuthorityConfig config,
+      Shard shard,
+      Path epochFolder)
+      throws OperatorException {
+    return new StateLoader(directory, files, config, null, shard, epochFolder)
         .runReportingErrors(StateLoader::preflight);
   }
 
@@ -162,7 +210,8 @@ public final class StateLoader {
             this::ledger,
             opening != null
                 ? opening
-                : new OpeningBalances(config.genesis(), files.committee(), tokens, accountsMax()));
+                : new OpeningBalances(
+                    config.genesis(), files.committee(), tokens, accountsMax(), shard));
     return directory.isReadOnly() ? openToRead(checks, rebuild) : openToVote(checks, rebuild);
   }
 
@@ -185,9 +234,12 @@ public final class StateLoader {
 
   /** Requires the data to be the copy with which the key last voted. */
   private void requireNewestData() throws OperatorException, IOException {
+    if (dataLossGuard == null) {
+      return;
+    }
     dataLossGuard.requireDataIfVoted(directory.isNew(), config.data());
     if (!directory.isNew()) {
-      dataLossGuard.requireNewest(directory, config.data());
+      dataLossGuard.requireNewest(config.data());
     }
   }
 
@@ -407,6 +459,7 @@ public final class StateLoader {
         files.committee(),
         opening == null ? List.of() : opening.carried(),
         AccountKeys::isAcceptable,
-        new SecureRandom()::nextLong);
+        new SecureRandom()::nextLong,
+        shard);
   }
 }

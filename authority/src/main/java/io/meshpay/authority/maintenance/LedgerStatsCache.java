@@ -4,6 +4,7 @@ import io.meshpay.authority.data.LedgerStats;
 import io.meshpay.pipeline.Pipeline;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class LedgerStatsCache {
   private static final long TIMEOUT_MILLIS = 1_000;
 
-  private final Pipeline pipeline;
+  private final Supplier<CompletableFuture<LedgerStats>> source;
   private volatile LedgerStats last;
   private @Nullable CompletableFuture<LedgerStats> inFlight;
 
@@ -22,7 +23,14 @@ public final class LedgerStatsCache {
    * @param first the statistics from before the pipeline took over the ledger
    */
   public LedgerStatsCache(Pipeline pipeline, LedgerStats first) {
-    this.pipeline = pipeline;
+    this(() -> pipeline.read(LedgerStats::of), first);
+  }
+
+  /**
+   * @param source starts one read
+   */
+  public LedgerStatsCache(Supplier<CompletableFuture<LedgerStats>> source, LedgerStats first) {
+    this.source = source;
     last = first;
   }
 
@@ -41,8 +49,8 @@ public final class LedgerStatsCache {
     CompletableFuture<LedgerStats> current = inFlight;
     if (current == null || current.isDone()) {
       current =
-          pipeline
-              .read(LedgerStats::of)
+          source
+              .get()
               .orTimeout(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
               .handle((stats, failure) -> stats == null ? last : store(stats));
       inFlight = current;

@@ -14,12 +14,14 @@ import io.meshpay.state.journal.format.JournalIdentity;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,7 +48,7 @@ public final class SegmentRetention {
   private final DataIdentity owner;
   private final SegmentStats stats;
   private final Source source;
-  private final PruneGuard guard;
+  private final @Nullable PruneGuard guard;
   private final RetrySchedule retry;
 
   /** The position up to which segments may be removed, or 0 if none remain to be removed. */
@@ -58,13 +60,16 @@ public final class SegmentRetention {
   /** Where the newest such segment ends. */
   private long wantedPosition;
 
+  /**
+   * @param guard may be null unless the policy deletes segments
+   */
   public SegmentRetention(
       SegmentPolicy policy,
       DataDirectory directory,
       DataIdentity owner,
       SegmentStats stats,
       Source source,
-      PruneGuard guard,
+      @Nullable PruneGuard guard,
       LongSupplier nanoClock) {
     this.policy = policy;
     this.directory = directory;
@@ -191,8 +196,9 @@ public final class SegmentRetention {
   }
 
   private long deletablePosition() throws IOException {
-    long position = guard.deletablePosition(wantedPosition);
-    stats.setHeldBy(guard.heldBy());
+    PruneGuard required = Objects.requireNonNull(guard);
+    long position = required.deletablePosition(wantedPosition);
+    stats.setHeldBy(required.heldBy());
     return position;
   }
 

@@ -55,6 +55,11 @@ public final class SegmentStats {
     usage = new DiskUsage(segments.size(), bytes, first);
   }
 
+  /** Sets the usage of a machine that has several journals. */
+  public void setUsage(DiskUsage sum) {
+    usage = sum;
+  }
+
   public DiskUsage usage() {
     return usage;
   }

@@ -24,5 +24,7 @@ public enum AuthorityState {
   /** Not voting, because its epoch is ending. It continues when the next epoch starts. */
   CHANGING,
   /** No longer a member. It serves links and openings, so that others can follow the change. */
-  RETIRED
+  RETIRED,
+  /** A machine of a cluster that reaches no leader for some shard, whose accounts cannot pay. */
+  NO_LEADER
 }

@@ -50,6 +50,14 @@ final class HistogramMetrics implements MultiCollector {
         .add(new Series(Labels.of(labels), distribution));
   }
 
+  /** Removes all series that have a label with the given value. */
+  synchronized void remove(String label, String value) {
+    families
+        .values()
+        .forEach(
+            family -> family.series().removeIf(series -> value.equals(series.labels().get(label))));
+  }
+
   @Override
   public synchronized MetricSnapshots collect() {
     MetricSnapshot[] snapshots =

@@ -55,8 +55,30 @@ public final class Telemetry implements AutoCloseable {
   private volatile Supplier<EquivocationView> equivocators = () -> EquivocationView.NONE;
   private volatile String endpoint;
 
-  private record Parts(
-      Pipeline pipeline, MeshNetwork network, LedgerStatsCache ledger, TreeHeadSigner treeHeads) {}
+  private record Parts(Pipelines pipelines, MeshNetwork network, LedgerStatsCache ledger) {}
+
+  /** What the status reports about the pipeline, or about all pipelines of a cluster's machine. */
+  public interface Pipelines {
+    /** Returns the number of requests in flight. */
+    long depth();
+
+    long durablePosition();
+
+    /** Returns the signer of the journal's tree heads, or null if there is no single journal. */
+    @Nullable TreeHeadSigner treeHeads();
+  }
+
+  private record OnePipeline(Pipeline pipeline, TreeHeadSigner treeHeads) implements Pipelines {
+    @Override
+    public long depth() {
+      return pipeline.depth();
+    }
+
+    @Override
+    public long durablePosition() {
+      return pipeline.durablePosition();
+    }
+  }
 
   /**
    * @param endpoint the configured address and port
@@ -93,12 +115,22 @@ public final class Telemetry implements AutoCloseable {
       MeshNetwork network,
       LedgerStatsCache ledger,
       TreeHeadSigner treeHeads) {
-    metrics.addLedger(ledger);
     metrics.addPipeline(pipeline, ringSlots);
-    metrics.addNetwork(network);
     TimingMetrics.add(pipeline.timings(), histograms);
+    add(new OnePipeline(pipeline, treeHeads), network, ledger);
+  }
+
+  /** Registers the network and the ledger, without the metrics of the pipelines. */
+  public void add(Pipelines pipelines, MeshNetwork network, LedgerStatsCache ledger) {
+    metrics.addLedger(ledger);
+    metrics.addNetwork(network);
     watch(network.loops());
-    parts = new Parts(pipeline, network, ledger, treeHeads);
+    parts = new Parts(pipelines, network, ledger);
+  }
+
+  /** Returns the metrics of one opening of a shard's replica, which the caller must close. */
+  public ReplicaMetrics replica(int shard) {
+    return new ReplicaMetrics(registry, histograms, shard);
   }
 
   private void watch(List<Context> loops) {
@@ -204,27 +236,33 @@ public final class Telemetry implements AutoCloseable {
   }
 
   private Future<?> refreshTreeHead() {
-    Parts now = parts;
-    return now == null
+    TreeHeadSigner treeHeads = treeHeads();
+    return treeHeads == null
         ? Future.succeededFuture()
-        : Future.fromCompletionStage(now.treeHeads().refresh(), vertx.getOrCreateContext());
+        : Future.fromCompletionStage(treeHeads.refresh(), vertx.getOrCreateContext());
+  }
+
+  private @Nullable TreeHeadSigner treeHeads() {
+    Parts now = parts;
+    return now == null ? null : now.pipelines().treeHeads();
   }
 
   private JsonObject report(LedgerStats reading) {
     Parts now = parts;
-    long depth = now == null ? 0 : now.pipeline().depth();
+    long depth = now == null ? 0 : now.pipelines().depth();
+    TreeHeadSigner treeHeads = treeHeads();
     long connections = now == null ? 0 : now.network().tcpCounters().connectionsOpen();
     return new StatusReport(
             info,
             serviceState.now(),
             reading,
-            now == null ? null : now.treeHeads().latestWithShard(),
+            treeHeads == null ? null : treeHeads.latestWithShard(),
             new StatusReport.RuntimeStats(
                 endpoint,
                 connections,
                 depth,
                 uptimeSeconds.getAsLong(),
-                now == null ? 0 : now.pipeline().durablePosition()),
+                now == null ? 0 : now.pipelines().durablePosition()),
             segments,
             warnings(),
             committee(),

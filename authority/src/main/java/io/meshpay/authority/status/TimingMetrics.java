@@ -6,12 +6,16 @@ import io.meshpay.pipeline.metrics.PipelineTimings.Stage;
 import io.meshpay.pipeline.metrics.PipelineTimings.Step;
 import io.meshpay.pipeline.request.RequestKind;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /** Registers the latency and batch-size histograms of the request pipeline. */
 final class TimingMetrics {
   private TimingMetrics() {}
 
-  static void add(PipelineTimings timings, HistogramMetrics histograms) {
+  /**
+   * @param common labels for every series, as alternating names and values
+   */
+  static void add(PipelineTimings timings, HistogramMetrics histograms, String... common) {
     for (RequestKind request : RequestKind.values()) {
       for (Outcome outcome : Outcome.values()) {
         histograms.add(
@@ -19,10 +23,7 @@ final class TimingMetrics {
             "Time from receiving a request to passing its response to the socket, by"
                 + " request type and outcome.",
             timings.requests(request, outcome),
-            "request",
-            label(request),
-            "outcome",
-            label(outcome));
+            labels(common, "request", label(request), "outcome", label(outcome)));
       }
     }
     for (Stage stage : Stage.values()) {
@@ -30,14 +31,12 @@ final class TimingMetrics {
           "meshpay_stage_wait_seconds",
           "Time that a message waited for a stage's thread.",
           timings.waits(stage),
-          "stage",
-          label(stage));
+          labels(common, "stage", label(stage)));
       histograms.add(
           "meshpay_batch_size",
           "Messages per batch in a stage.",
           timings.batches(stage),
-          "stage",
-          label(stage));
+          labels(common, "stage", label(stage)));
     }
     for (Step step : Step.values()) {
       histograms.add(
@@ -45,9 +44,12 @@ final class TimingMetrics {
           "Time per batch in each step: verify signatures, apply to the ledger, journal"
               + " (write and fsync), sign and send responses.",
           timings.steps(step),
-          "step",
-          label(step));
+          labels(common, "step", label(step)));
     }
+  }
+
+  private static String[] labels(String[] common, String... own) {
+    return Stream.concat(Stream.of(common), Stream.of(own)).toArray(String[]::new);
   }
 
   private static String label(Enum<?> value) {

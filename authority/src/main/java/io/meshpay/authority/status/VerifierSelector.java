@@ -7,7 +7,11 @@ import io.meshpay.pipeline.lanes.VerifierChoice;
 import io.meshpay.pipeline.lanes.WorkSharingPool;
 import io.meshpay.protocol.crypto.SignatureVerifier;
 import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,6 +35,16 @@ public final class VerifierSelector {
   private final WorkSharingPool workers;
   private final String threadName;
   private final SignatureVerifier verifier;
+  private final AtomicBoolean isBenchmarkStarted = new AtomicBoolean();
+
+  /** The verifiers of further pipelines. This object guards the list and {@link #selected}. */
+  private final List<Further> further = new ArrayList<>();
+
+  /** Null until a verifier has been selected by name or by the benchmark. */
+  private @Nullable VerifierChoice selected;
+
+  private record Further(SwitchableVerifier verifier, long tableBytesMax) {}
+
   private volatile String trials = "";
   private volatile Consumer<String> listener = name -> {};
 
@@ -55,6 +69,7 @@ public final class VerifierSelector {
     try {
       VerifierChoice choice = choose();
       trials = choice.trialsText();
+      select(choice);
       return choice.verifier();
     } catch (IllegalArgumentException e) {
       throw OperatorException.refused(String.valueOf(e.getMessage()));
@@ -75,6 +90,45 @@ public final class VerifierSelector {
   /** Returns the verifier, for use by the verification thread. */
   public SignatureVerifier verifier() {
     return verifier;
+  }
+
+  /**
+   * Returns the verifier of one of a process's pipelines. The first is {@link #verifier()}. The
+   * others share one more allowance of table memory, and the result of the one benchmark.
+   *
+   * @param index from 0 to {@code pipelines - 1}
+   */
+  public synchronized SignatureVerifier verifier(int index, int pipelines) {
+    while (further.size() < index) {
+      long tableBytesMax =
+          Math.max(AuthorityConfig.Verifier.TABLE_BYTES_LOW, config.tableBytesMax() / pipelines);
+      Further added =
+          new Further(
+              new SwitchableVerifier(
+                  VerifierChoice.library(WorkSharingPool.NONE),
+                  BUSY_SIGNATURES,
+                  this::startBenchmark),
+              tableBytesMax);
+      further.add(added);
+      if (selected != null) {
+        switchTo(selected, added);
+      }
+    }
+    return index == 0 ? verifier : further.get(index - 1).verifier();
+  }
+
+  private synchronized void select(VerifierChoice choice) {
+    selected = choice;
+    further.forEach(each -> switchTo(choice, each));
+  }
+
+  private static void switchTo(VerifierChoice choice, Further each) {
+    try {
+      each.verifier()
+          .switchTo(choice.forThreads(2, each.tableBytesMax(), new SecureRandom()).getLast());
+    } catch (OutOfMemoryError e) {
+      LOG.warn("a pipeline keeps the library verifier: {}{}", e.getMessage(), OUT_OF_MEMORY_ADVICE);
+    }
   }
 
   /**
@@ -106,8 +160,10 @@ public final class VerifierSelector {
   }
 
   private void startBenchmark() {
-    // The benchmark finishes within seconds and is never joined.
-    Thread.ofPlatform().name(threadName).daemon().start(this::runBenchmark);
+    if (config.name().equals(VerifierChoice.FASTEST) && !isBenchmarkStarted.getAndSet(true)) {
+      // The benchmark finishes within seconds and is never joined.
+      Thread.ofPlatform().name(threadName).daemon().start(this::runBenchmark);
+    }
   }
 
   private void runBenchmark() {
@@ -126,6 +182,7 @@ public final class VerifierSelector {
     }
     if (verifier instanceof SwitchableVerifier changing) {
       changing.switchTo(choice.verifier());
+      select(choice);
       listener.accept(choice.verifier().name());
       LOG.info("switched to signature verifier {}: {}", choice.verifier().name(), trials);
     }

@@ -24,7 +24,9 @@ public interface MachineCalls {
     /**
      * The files of later epochs, approvals and next keys. It is served whatever the caller's epoch.
      */
-    EPOCHS
+    EPOCHS,
+    /** The figures of a shard's ledger, for status and metrics. */
+    STATISTICS
   }
 
   /** Handles requests. It must not block. A failure reaches the caller with its message. */

@@ -1,0 +1,47 @@
+package io.meshpay.cluster.admin;
+
+import io.meshpay.authority.change.InvalidChangeException;
+import io.meshpay.authority.change.codec.FieldReader;
+import io.meshpay.authority.change.codec.FieldWriter;
+
+/**
+ * A machine's request to the STATUS service, which says what data it is running on. The response is
+ * a {@link Verdict} byte and the {@link MachineStatus}.
+ *
+ * @param incarnation from the machine's identity file
+ * @param run a random number that identifies this opening of the data
+ * @param firstCount the count that the data had when it was opened
+ * @param count the count that is durable now
+ */
+public record RunClaim(int machine, String incarnation, long run, long firstCount, long count) {
+  /** What another machine knows about a claim. The ordinal is sent on the wire. */
+  public enum Verdict {
+    ACCEPTED,
+    /** Another run of the same machine had got further than this one's data. */
+    OLDER_COPY,
+    /** The machine has been replaced since. */
+    REPLACED
+  }
+
+  public byte[] toBytes() {
+    return new FieldWriter()
+        .i32(machine)
+        .text(incarnation)
+        .i64(run)
+        .i64(firstCount)
+        .i64(count)
+        .toBytes();
+  }
+
+  public static RunClaim parse(byte[] bytes) throws InvalidChangeException {
+    return FieldReader.parse(
+        bytes,
+        "run claim",
+        in -> {
+          RunClaim claim = new RunClaim(in.i32(), in.text(), in.i64(), in.i64(), in.i64());
+          FieldReader.require(
+              claim.incarnation.matches("[0-9a-f]{0,16}"), "its incarnation is invalid");
+          return claim;
+        });
+  }
+}

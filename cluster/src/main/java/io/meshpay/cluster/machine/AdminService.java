@@ -1,0 +1,190 @@
+package io.meshpay.cluster.machine;
+
+import io.meshpay.authority.change.InvalidChangeException;
+import io.meshpay.authority.state.AuthorityState;
+import io.meshpay.cluster.admin.AdminRequest;
+import io.meshpay.cluster.admin.AdminRequest.Handover;
+import io.meshpay.cluster.admin.AdminRequest.Join;
+import io.meshpay.cluster.admin.MachineStatus;
+import io.meshpay.cluster.admin.ReplicaRole;
+import io.meshpay.cluster.admin.ReplicaStatus;
+import io.meshpay.cluster.config.ClusterFile;
+import io.meshpay.cluster.net.MachineCalls;
+import io.meshpay.cluster.ratis.Peer;
+import io.meshpay.cluster.ratis.ReplicaStatus.PeerStatus;
+import io.meshpay.cluster.replica.Replica;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Moves leaderships off this machine, and puts replaced machines into the groups that it leads. */
+final class AdminService implements MachineCalls.Handler {
+  /** Payments pause while the target catches up, so it must lack few entries of up to 1 MB. */
+  private static final long TARGET_LAG_ENTRIES_MAX = 256;
+
+  private final ClusterFile cluster;
+  private final MachineShards shards;
+  private final PeerMonitor peers;
+
+  AdminService(ClusterFile cluster, MachineShards shards, PeerMonitor peers) {
+    this.cluster = cluster;
+    this.shards = shards;
+    this.peers = peers;
+  }
+
+  @Override
+  public CompletableFuture<byte[]> handle(byte[] request) {
+    CompletableFuture<String> done;
+    try {
+      done =
+          switch (AdminRequest.parse(request)) {
+            case Handover handover -> handOver(handover);
+            case Join join -> swapIn(join);
+          };
+    } catch (InvalidChangeException e) {
+      done = CompletableFuture.failedFuture(e);
+    }
+    return done.thenApply(text -> text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Hands leaderships over, based on a fresh status of the other machines. */
+  CompletableFuture<String> handOver(Handover request) {
+    return peers.poll().thenCompose(_ -> handOverNow(request));
+  }
+
+  /** Hands leaderships over, based on the latest status of the other machines. */
+  CompletableFuture<String> handOverNow(Handover request) {
+    List<Replica> led =
+        shards.replicas().stream()
+            .filter(
+                each -> request.shard() == Handover.ALL_SHARDS || each.shard() == request.shard())
+            .filter(each -> each.electedMachine() == shards.self())
+            .toList();
+    if (led.isEmpty()) {
+      return request.shard() == Handover.ALL_SHARDS
+          ? CompletableFuture.completedFuture(name(shards.self()) + " leads no shard.")
+          : refuse("%s does not lead shard %d".formatted(name(shards.self()), request.shard()));
+    }
+    if (request.target() >= cluster.machines().size()) {
+      return refuse("the cluster has no machine " + request.target());
+    }
+    int[] added = new int[cluster.machines().size()];
+    List<CompletableFuture<String>> moves = new ArrayList<>();
+    for (Replica replica : led) {
+      moves.add(move(replica, request.target(), added));
+    }
+    return CompletableFuture.allOf(moves.toArray(CompletableFuture<?>[]::new))
+        .thenApply(
+            _ -> moves.stream().map(CompletableFuture::join).collect(Collectors.joining(" ")));
+  }
+
+  /**
+   * @param added the number of shards that this request has already given to each machine
+   */
+  private CompletableFuture<String> move(Replica replica, int wanted, int[] added) {
+    int shard = replica.shard();
+    if (wanted == shards.self()) {
+      return CompletableFuture.completedFuture(
+          "%s already leads shard %d.".formatted(name(wanted), shard));
+    }
+    List<Integer> candidates =
+        wanted != Handover.ANY_MACHINE
+            ? List.of(wanted)
+            : shards.placement().machinesOf(shard).stream()
+                .filter(machine -> machine != shards.self())
+                .sorted(
+                    Comparator.<Integer, Boolean>comparing(
+                            machine -> machine != shards.placement().preferredLeader(shard))
+                        .thenComparingLong(machine -> shardsLedBy(machine) + added[machine]))
+                .toList();
+    List<String> obstacles = new ArrayList<>();
+    for (int target : candidates) {
+      MachineStatus status = peers.status(target);
+      String obstacle = obstacle(replica, target, status);
+      if (obstacle == null) {
+        added[target]++;
+        return replica
+            .handOver(Objects.requireNonNull(status).peerId())
+            .thenApply(_ -> "%s now leads shard %d.".formatted(name(target), shard));
+      }
+      obstacles.add(name(target) + " " + obstacle);
+    }
+    return refuse(
+        "cannot hand shard %d over: %s"
+            .formatted(
+                shard,
+                obstacles.isEmpty() ? "it has no other replica" : String.join("; ", obstacles)));
+  }
+
+  private long shardsLedBy(int machine) {
+    MachineStatus status = peers.status(machine);
+    return status == null
+        ? 0
+        : status.replicas().stream().filter(each -> each.role() == ReplicaRole.LEADER).count();
+  }
+
+  /** Returns why a machine cannot take a shard over, or null if it can. */
+  private @Nullable String obstacle(Replica replica, int machine, @Nullable MachineStatus status) {
+    if (!shards.placement().hosts(machine, replica.shard())) {
+      return "has no replica of it";
+    }
+    ReplicaStatus target = status == null ? null : status.replica(replica.shard());
+    if (status == null || target == null) {
+      return "does not respond";
+    }
+    if (status.state().equals(AuthorityState.STOPPING.name())) {
+      return "is stopping";
+    }
+    if (!target.role().isInService()) {
+      return "has a replica that is " + target.role();
+    }
+    if (!target.problem().isEmpty()) {
+      return "has a problem: " + target.problem();
+    }
+    boolean isCurrent =
+        replica.raft().status().peers().stream()
+            .anyMatch(
+                peer ->
+                    peer.id().equals(status.peerId())
+                        && peer.lagEntries() <= TARGET_LAG_ENTRIES_MAX);
+    return isCurrent ? null : "is still catching up";
+  }
+
+  private CompletableFuture<String> swapIn(Join join) {
+    Replica replica = shards.replica(join.shard());
+    if (replica == null || replica.leader() == null) {
+      return refuse("%s does not lead shard %d".formatted(name(shards.self()), join.shard()));
+    }
+    List<String> previous =
+        replica.raft().status().peers().stream()
+            .map(PeerStatus::id)
+            .filter(id -> cluster.indexOfPeer(id) == join.machine())
+            .toList();
+    if (previous.isEmpty() || cluster.indexOfPeer(join.peerId()) != join.machine()) {
+      return refuse("%s replaces no replica of shard %d".formatted(join.peerId(), join.shard()));
+    }
+    String done = "%s is a replica of shard %d.".formatted(join.peerId(), join.shard());
+    if (previous.contains(join.peerId())) {
+      return CompletableFuture.completedFuture(done);
+    }
+    String address = cluster.machines().get(join.machine()).raft().toString();
+    return replica
+        .raft()
+        .replacePeer(previous.getFirst(), new Peer(join.peerId(), address))
+        .thenApply(_ -> done);
+  }
+
+  private String name(int machine) {
+    return cluster.machines().get(machine).name();
+  }
+
+  private static CompletableFuture<String> refuse(String reason) {
+    return CompletableFuture.failedFuture(new IOException(reason));
+  }
+}

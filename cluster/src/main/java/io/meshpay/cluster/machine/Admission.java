@@ -1,0 +1,83 @@
+package io.meshpay.cluster.machine;
+
+import io.meshpay.cluster.admin.RunClaim.Verdict;
+import io.meshpay.cluster.config.Placement;
+import io.meshpay.cluster.machine.PeerMonitor.Report;
+import io.meshpay.cluster.transfer.ReplicaDirectory;
+import io.meshpay.node.run.OperatorException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides from the other machines' reports whether this machine may take part in Raft. Every
+ * machine must have responded or failed to, and each local shard needs another replica that accepts
+ * this machine's data. That delays nothing, because a group cannot commit without a second replica.
+ */
+record Admission(
+    List<String> machines,
+    int self,
+    Placement placement,
+    Path data,
+    IntFunction<@Nullable Report> reports) {
+  /** Fails if any machine knows that this one's data is outdated. That can be found out late. */
+  void requireAccepted() throws OperatorException {
+    for (int machine = 0; machine < machines.size(); machine++) {
+      Report report = reports.apply(machine);
+      if (report != null && report.verdict() != Verdict.ACCEPTED) {
+        String evidence =
+            report.verdict() == Verdict.REPLACED
+                ? "is from before machine %s was replaced, according to machine %s"
+                : "is empty, restored or copied: machine %s has run on newer data, according to"
+                    + " machine %s";
+        throw OperatorException.configuration(
+            "data directory %s %s. %s"
+                .formatted(
+                    data,
+                    evidence.formatted(machines.get(self), machines.get(machine)),
+                    ReplicaDirectory.REPLACE_ADVICE));
+      }
+    }
+  }
+
+  /**
+   * Returns what this machine is waiting for, or null if it may start.
+   *
+   * @throws OperatorException if it never may
+   */
+  @Nullable String obstacle() throws OperatorException {
+    List<String> problems = new ArrayList<>();
+    List<String> mismatches = new ArrayList<>();
+    boolean[] accepts = new boolean[machines.size()];
+    boolean isComplete = true;
+    for (int machine = 0; machine < machines.size(); machine++) {
+      Report report = reports.apply(machine);
+      if (report == null) {
+        isComplete &= machine == self;
+      } else if (report.status() != null) {
+        accepts[machine] = true;
+      } else {
+        (report.isMismatch() ? mismatches : problems).add(report.problem());
+      }
+    }
+    requireAccepted(); // After the loop, so that it covers every report that was counted.
+    // A machine that disagrees with only a few others may be the one that is right.
+    if (mismatches.size() > machines.size() / 2) {
+      throw OperatorException.configuration(
+          "machine %s does not match the rest of its cluster: %s"
+              .formatted(machines.get(self), mismatches.getFirst()));
+    }
+    boolean isWitnessed =
+        placement.replicas() == 1
+            || placement.shardsOf(self).stream()
+                .allMatch(shard -> placement.machinesOf(shard).stream().anyMatch(m -> accepts[m]));
+    if (isComplete && isWitnessed) {
+      return null;
+    }
+    problems.addAll(0, mismatches);
+    return "it is waiting for the other machines"
+        + (problems.isEmpty() ? "" : ": " + problems.getFirst());
+  }
+}

@@ -1,0 +1,396 @@
+package io.meshpay.cluster.machine;
+
+import io.meshpay.authority.Assembly;
+import io.meshpay.authority.Authority;
+import io.meshpay.authority.EpochContext;
+import io.meshpay.authority.EpochContext.StartKind;
+import io.meshpay.authority.HttpComponent;
+import io.meshpay.authority.MaintenanceComponent;
+import io.meshpay.authority.NetworkComponent;
+import io.meshpay.authority.StorageComponent;
+import io.meshpay.authority.config.AuthorityConfig;
+import io.meshpay.authority.config.AuthorityFiles;
+import io.meshpay.authority.data.DataDirectory;
+import io.meshpay.authority.data.LedgerStats;
+import io.meshpay.authority.epoch.EpochStore;
+import io.meshpay.authority.epoch.Membership;
+import io.meshpay.authority.maintenance.LedgerStatsCache;
+import io.meshpay.authority.state.AuthorityState;
+import io.meshpay.authority.state.ServiceState;
+import io.meshpay.authority.status.ClockSkewMonitor;
+import io.meshpay.authority.status.Telemetry;
+import io.meshpay.cluster.admin.AdminRequest.Handover;
+import io.meshpay.cluster.admin.MachineStatus;
+import io.meshpay.cluster.change.ClusterEpochs;
+import io.meshpay.cluster.config.ClusterLayout;
+import io.meshpay.cluster.config.Machine;
+import io.meshpay.cluster.config.MachineConfig;
+import io.meshpay.cluster.net.Handshake;
+import io.meshpay.cluster.net.MachineCalls.Service;
+import io.meshpay.cluster.net.MachineNetwork;
+import io.meshpay.cluster.ratis.Peer;
+import io.meshpay.cluster.ratis.RaftNode;
+import io.meshpay.cluster.replica.Replica;
+import io.meshpay.cluster.replica.ReplicaHost;
+import io.meshpay.cluster.shard.MachineContext;
+import io.meshpay.cluster.shard.ShardLeader;
+import io.meshpay.cluster.transfer.TransferService;
+import io.meshpay.mesh.MeshNetwork;
+import io.meshpay.mesh.MeshServer;
+import io.meshpay.mesh.security.MeshSecurity;
+import io.meshpay.mesh.transport.MeshVertx;
+import io.meshpay.node.file.DirectoryLock;
+import io.meshpay.node.http.NodeHttpServer;
+import io.meshpay.node.run.BuildVersion;
+import io.meshpay.node.run.OperatorException;
+import io.meshpay.node.run.ShutdownSteps;
+import io.meshpay.node.run.VertxFutures;
+import io.meshpay.node.run.VertxSettings;
+import io.meshpay.pipeline.apply.SigningTime;
+import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.committee.ShardMap;
+import io.meshpay.protocol.file.FailureText;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Wires a machine's components together for one epoch, in dependency order: data directory, HTTP,
+ * networks, services, replicas, ports. They are closed in reverse order, after the machine has
+ * handed its leaderships over. Opening waits for no other machine; {@link MachineSupervisor} does.
+ */
+final class ClusterAssembly implements Assembly {
+  private static final Logger LOG = LoggerFactory.getLogger(Authority.class);
+  private static final long HANDOVER_MILLIS_MAX = 4_000;
+
+  /** An election takes up to two timeouts, and a split vote as many again. */
+  private static final int ELECTION_TIMEOUTS = 4;
+
+  private final int cores = Runtime.getRuntime().availableProcessors();
+  private final EpochContext process;
+  private final MachineConfig machine;
+  private final Membership membership;
+  private final StartKind startKind;
+  private final ShutdownSteps steps;
+  private final List<String> names;
+  private volatile int httpPort;
+  private volatile int meshPort;
+  private volatile @Nullable MeshNetwork network;
+  private volatile @Nullable ReplicaGuard guard;
+
+  ClusterAssembly(
+      EpochContext process, MachineConfig machine, Membership membership, StartKind startKind) {
+    this.process = process;
+    this.machine = machine;
+    this.membership = membership;
+    this.startKind = startKind;
+    steps = process.shutdownSteps();
+    names = machine.cluster().machines().stream().map(Machine::name).toList();
+  }
+
+  @Override
+  public int meshPort() {
+    return meshPort;
+  }
+
+  @Override
+  public int httpPort() {
+    return httpPort;
+  }
+
+  @Override
+  public @Nullable MeshNetwork network() {
+    return network;
+  }
+
+  @Override
+  public void halt() {
+    ReplicaGuard opened = guard;
+    if (opened != null) {
+      opened.halt();
+    }
+  }
+
+  @Override
+  public void open() throws OperatorException, InterruptedException {
+    try {
+      AuthorityFiles files =
+          AuthorityFiles.of(
+              process.config(), membership.committee(), process.keys().load(membership.key()));
+      open(files, new MachinePorts(machine, MachinePorts.readTls(machine), steps));
+    } catch (IOException e) {
+      throw StorageComponent.unusable(e);
+    }
+  }
+
+  private void open(AuthorityFiles files, MachinePorts ports)
+      throws OperatorException, IOException, InterruptedException {
+    MachineStorage storage = openStorage(files);
+    AuthorityConfig config = storage.config();
+    Committee committee = files.committee();
+    int self = machine.index();
+    ShardMap map = ShardMap.of(committee, storage.placement().shards());
+    boolean isFirstStart = storage.isFirstStart();
+    long writtenMicros = storage.writtenMicros();
+    RunLog runs = RunLog.read(process.config().data(), self, storage.identity().incarnation());
+
+    PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    MeshVertx mesh = NetworkComponent.openVertx(config.mesh(), registry, cores);
+    steps.add("Vert.x", millis -> VertxFutures.await(mesh.close(), millis));
+    Telemetry telemetry =
+        HttpComponent.telemetry(
+            process, committee, files.index(), files.key().publicKey(), mesh, registry);
+    steps.add("metrics", _ -> telemetry.close());
+    MeshNetwork clients = new MeshNetwork(mesh, VertxSettings.meshLoops(cores));
+    network = clients;
+    steps.add("network", millis -> VertxFutures.await(clients.close(), millis));
+    MeshSecurity security = NetworkComponent.security(config, committee);
+    security.expireKeysOn(clients);
+    MachineNetwork calls =
+        ports.network(
+            mesh.vertx(),
+            new Handshake.Epoch(committee.epoch(), map.shards(), files.key().publicKey()));
+
+    PeerMonitor peers = new PeerMonitor(names, self, committee, map.shards(), calls, runs);
+    MachineShards shards = new MachineShards(map, storage.placement(), self, peers);
+    MemberLedger ledger = new MemberLedger(shards, calls, config.limits().accountsMax());
+    MachinePages pages =
+        new MachinePages(mesh.vertx(), telemetry, machine, storage.peerId(), shards, ledger);
+    // The HTTP server is closed with Vert.x.
+    httpPort =
+        NodeHttpServer.forStatus(mesh.vertx(), pages.pages())
+            .route("/status"::equals, pages::serveStatus)
+            .listen(config.http().host(), config.http().port());
+
+    ReplicaGuard voting = new ReplicaGuard(storage, shards);
+    guard = voting;
+    MachineContext context =
+        new MachineContext(
+            process,
+            membership,
+            startKind,
+            config,
+            files,
+            names,
+            calls,
+            shards,
+            voting,
+            mesh.vertx(),
+            clients,
+            security,
+            registry);
+    MachineServices services = new MachineServices(context, calls, shards, ledger);
+    if (startKind == StartKind.WITNESSED) {
+      voting.onInformed();
+    } else {
+      var _ = services.member().informed().thenRun(voting::onInformed);
+    }
+    RaftNode raft =
+        ports.raft(ClusterLayout.raft(config.data()), storage.peerId(), committee.epoch());
+    loadReplicas(
+        new ReplicaHost(
+            context,
+            machine.cluster(),
+            storage.peerId(),
+            telemetry,
+            services.leaderServices(),
+            shard -> new ClusterEpochs(membership, process.config(), shard, map.shards()),
+            voting::mayVote,
+            services.change()::hasEnded),
+        raft,
+        shards);
+
+    AdminService admin = new AdminService(machine.cluster(), shards, peers);
+    TransferService transfer = new TransferService(config.name() + "-transfer", shards::replica);
+    steps.add("copies", _ -> transfer.close());
+    calls.serve(
+        Service.STATUS, PeerMonitor.handler(runs, names.size(), () -> status(storage, shards)));
+    calls.serve(Service.ADMIN, admin);
+    calls.serve(Service.TRANSFER, transfer);
+    calls.serve(Service.STATISTICS, ledger);
+    ports.listen(calls);
+    listen(context, services, telemetry);
+
+    telemetry.add(pages, clients, new LedgerStatsCache(ledger::read, LedgerStats.NONE));
+    telemetry.add(services.member()::view, services.member()::equivocators);
+    ClusterMetrics metrics = new ClusterMetrics(registry, shards, services);
+    metrics.register(machine, storage.peerId(), peers);
+    steps.add("cluster metrics", _ -> metrics.close());
+    watchClock(context, shards, writtenMicros, telemetry);
+    MaintenanceComponent.watchCommitteeFile(
+        mesh.vertx(), process, committee, services.member()::moveTo, services.change()::adopt);
+
+    // Done last, so that a start that fails earlier does not count as a run.
+    storage.beginRun();
+    runs.advance();
+    long electionNanos = TimeUnit.MILLISECONDS.toNanos(machine.cluster().electionTimeoutMillis());
+    MachineSupervisor supervisor =
+        new MachineSupervisor(
+            process,
+            new MachineSupervisor.Parts(
+                storage,
+                runs,
+                peers,
+                shards,
+                new Admission(
+                    names, self, storage.placement(), process.config().data(), peers::report),
+                new LeaderPlacement(shards, calls, storage.peerId(), isFirstStart),
+                new MachineHealth(
+                    shards,
+                    voting,
+                    services.change()::isStopped,
+                    ELECTION_TIMEOUTS * electionNanos)));
+    steps.add("supervisor", supervisor::close);
+    supervisor.start();
+    steps.add("leaderships", millis -> handOverAll(admin, shards, millis));
+    log(storage, mesh, files);
+  }
+
+  /** Locks and checks the data and the key, and completes an interrupted move to this epoch. */
+  private MachineStorage openStorage(AuthorityFiles files) throws OperatorException, IOException {
+    DirectoryLock root = DataDirectory.lockRoot(process.config().data());
+    steps.add("data directory", _ -> root.close());
+    MachineStorage storage = new MachineStorage(machine, membership, files);
+    storage.dataLossGuard().lock();
+    steps.add("key", _ -> storage.dataLossGuard().close());
+    storage.check();
+    EpochStore.finish(process.config(), membership, process.keys());
+    steps.add(
+        "data id",
+        _ -> {
+          if (isStopping()) {
+            storage.renewDataId(); // Copies from this run must not start.
+          }
+        });
+    return storage;
+  }
+
+  /** Returns whether the process is ending normally, rather than failing or changing its epoch. */
+  private boolean isStopping() {
+    return process.serviceState().now().state() == AuthorityState.STOPPING;
+  }
+
+  /** Loads the replicas in parallel. They join their groups when the supervisor admits them. */
+  private void loadReplicas(ReplicaHost host, RaftNode raft, MachineShards shards)
+      throws OperatorException, InterruptedException {
+    for (int shard : shards.placement().shardsOf(shards.self())) {
+      List<Peer> founders =
+          shards.placement().machinesOf(shard).stream()
+              .map(machine.cluster().machines()::get)
+              .map(each -> new Peer(each.name(), each.raft().toString()))
+              .toList();
+      Replica replica = new Replica(host, shard, raft.replica(shard, founders));
+      shards.add(replica);
+      steps.add("shard " + shard, replica::close);
+    }
+    steps.add("replicas", _ -> shards.replicas().forEach(Replica::beginClose));
+    try {
+      CompletableFuture.allOf(
+              shards.replicas().stream().map(Replica::load).toArray(CompletableFuture<?>[]::new))
+          .get();
+    } catch (ExecutionException e) {
+      if (e.getCause() instanceof OperatorException refusal) {
+        throw refusal;
+      }
+      throw new IllegalStateException("a replica cannot be loaded", e.getCause());
+    }
+  }
+
+  private void listen(MachineContext context, MachineServices services, Telemetry telemetry)
+      throws OperatorException, InterruptedException {
+    AuthorityFiles files = context.files();
+    MeshServer tcp =
+        NetworkComponent.listen(
+            context.network(),
+            context.config().mesh(),
+            context.security().serve(files.index(), files.key(), services.receiver()),
+            context.messageBytesMax());
+    steps.add(
+        "TCP server",
+        millis -> VertxFutures.await(isStopping() ? tcp.close() : tcp.abort(), millis));
+    meshPort = tcp.port();
+    telemetry.setBoundEndpoint(NetworkComponent.text(context.config().mesh(), meshPort));
+  }
+
+  private void watchClock(
+      MachineContext context, MachineShards shards, long writtenMicros, Telemetry telemetry) {
+    ClockSkewMonitor clock =
+        MaintenanceComponent.clockWatch(
+            context.config(), process.clockMicros(), writtenMicros, () -> signingTime(shards));
+    context.vertx().setPeriodic(0, ClockSkewMonitor.PERIOD_MILLIS, _ -> clock.check());
+    telemetry.add(clock);
+  }
+
+  private static @Nullable SigningTime signingTime(MachineShards shards) {
+    for (Replica replica : shards.replicas()) {
+      ShardLeader leader = replica.leader();
+      SigningTime time = leader == null ? null : leader.pipeline().takeSigningTime();
+      if (time != null) {
+        return time;
+      }
+    }
+    return null;
+  }
+
+  private MachineStatus status(MachineStorage storage, MachineShards shards) {
+    ServiceState.Current now = process.serviceState().now();
+    return new MachineStatus(
+        machine.self().name(),
+        storage.peerId(),
+        BuildVersion.number(),
+        membership.committee().epoch(),
+        membership.committee().id(),
+        shards.map().shards(),
+        now.state().name(),
+        now.reason(),
+        shards.replicas().stream().map(Replica::status).toList());
+  }
+
+  /** Spares the clients an election. If it fails, the others elect a leader as after a crash. */
+  private void handOverAll(AdminService admin, MachineShards shards, long millis)
+      throws InterruptedException {
+    if (!isStopping() || shards.placement().replicas() == 1) {
+      return;
+    }
+    try {
+      LOG.info(
+          "{}",
+          admin
+              .handOverNow(new Handover(Handover.ALL_SHARDS, Handover.ANY_MACHINE))
+              .get(Math.min(HANDOVER_MILLIS_MAX, millis / 2), TimeUnit.MILLISECONDS));
+    } catch (ExecutionException | TimeoutException e) {
+      LOG.info(
+          "stopping without a handover: {}",
+          FailureText.describe(e.getCause() == null ? e : e.getCause()));
+    }
+  }
+
+  private void log(MachineStorage storage, MeshVertx mesh, AuthorityFiles files) {
+    AuthorityConfig config = storage.config();
+    LOG.info(
+        "machine {} of {} has replicas of the shards {} of {}: MeshPay {}, epoch {}, committee {}",
+        storage.peerId(),
+        config.name(),
+        storage.placement().shardsOf(machine.index()),
+        storage.placement().shards(),
+        BuildVersion.number(),
+        files.committee().epoch(),
+        files.committee().id().toHex());
+    LOG.info(
+        "serving TCP and UDP on {} using {}, HTTP on {}:{}, Raft on {}, other machines on {}",
+        NetworkComponent.text(config.mesh(), meshPort),
+        mesh.transport().describe(),
+        config.http().host(),
+        httpPort,
+        machine.raftBind(),
+        machine.internalBind());
+  }
+}

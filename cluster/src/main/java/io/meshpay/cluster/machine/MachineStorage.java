@@ -1,0 +1,238 @@
+package io.meshpay.cluster.machine;
+
+import io.meshpay.authority.StorageComponent;
+import io.meshpay.authority.config.AuthorityConfig;
+import io.meshpay.authority.config.AuthorityFiles;
+import io.meshpay.authority.data.DataDirectory;
+import io.meshpay.authority.data.DataLossGuard;
+import io.meshpay.authority.data.StateLoader;
+import io.meshpay.authority.data.StoragePreflight;
+import io.meshpay.authority.epoch.Membership;
+import io.meshpay.authority.status.ClockSkewMonitor;
+import io.meshpay.cluster.config.ClusterLayout;
+import io.meshpay.cluster.config.MachineConfig;
+import io.meshpay.cluster.config.MachineIdentity;
+import io.meshpay.cluster.config.Placement;
+import io.meshpay.cluster.log.Checkpoint;
+import io.meshpay.cluster.transfer.ReplicaDirectory;
+import io.meshpay.node.run.OperatorException;
+import io.meshpay.protocol.committee.ShardMap;
+import io.meshpay.protocol.file.DurableFiles;
+import io.meshpay.state.shard.Shard;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * A machine's data in one epoch, and the checks that it may run on it. Reading it changes nothing.
+ * Besides the files of {@link ClusterLayout}, {@link ReplicaDirectory} and {@link RunLog}:
+ *
+ * <ul>
+ *   <li>{@code joined}, in the data directory: a replacement has taken its place in all its groups;
+ *   <li>{@code ids}, in the epoch's folder: see {@link DataLossGuard};
+ *   <li>{@code revoked}, in the epoch's folder: why the member must never vote with this data.
+ * </ul>
+ */
+final class MachineStorage {
+  private static final String JOINED = "joined";
+  private static final String REVOKED = "revoked";
+
+  private final Path data;
+  private final AuthorityConfig config;
+  private final AuthorityFiles files;
+  private final MachineIdentity stored;
+  private final MachineIdentity identity;
+  private final Placement placement;
+  private final List<ReplicaDirectory> replicas;
+  private final DataLossGuard dataLossGuard;
+
+  MachineStorage(MachineConfig machine, Membership membership, AuthorityFiles files)
+      throws OperatorException, IOException {
+    this.files = files;
+    data = machine.authority().data();
+    config = membership.inEpoch(machine.authority());
+    stored = machine.readIdentity(data);
+    // The lost machine may have founded this epoch's groups, whichever epoch was current when its
+    // replacement was prepared. Only a machine that has been a full member may found groups.
+    boolean isJoining = !stored.incarnation().isEmpty() && !Files.exists(data.resolve(JOINED));
+    long epoch = files.committee().epoch();
+    identity = isJoining ? stored.withJoinEpoch(Math.max(epoch, stored.joinEpoch())) : stored;
+    placement = machine.cluster().placement(ClusterLayout.readShards(config.data()));
+    replicas =
+        placement.shardsOf(machine.index()).stream()
+            .map(shard -> new ReplicaDirectory(config.data(), shard))
+            .toList();
+    dataLossGuard = new DataLossGuard(config.key(), files.key().publicKey());
+  }
+
+  /** Returns the configuration with the epoch's folder. */
+  AuthorityConfig config() {
+    return config;
+  }
+
+  MachineIdentity identity() {
+    return identity;
+  }
+
+  String peerId() {
+    return identity.peerId(files.committee().epoch());
+  }
+
+  Placement placement() {
+    return placement;
+  }
+
+  DataLossGuard dataLossGuard() {
+    return dataLossGuard;
+  }
+
+  /** Returns whether this machine has never been in any of the epoch's groups. */
+  boolean isFirstStart() {
+    return replicas.stream().noneMatch(ReplicaDirectory::hasStarted);
+  }
+
+  /** Returns the time of the latest write to a journal; see {@link ClockSkewMonitor}. */
+  long writtenMicros() {
+    return replicas.stream()
+        .map(ReplicaDirectory::journal)
+        .mapToLong(ClockSkewMonitor::writtenMicros)
+        .max()
+        .orElse(0);
+  }
+
+  /** Refuses data that is a backup, incomplete, or older than the key's last use. */
+  void check() throws OperatorException, IOException {
+    List<Path> folders = new ArrayList<>(List.of(data, config.data()));
+    replicas.forEach(replica -> folders.add(replica.folder()));
+    for (Path folder : folders) {
+      if (DataDirectory.isBackup(folder)) {
+        throw unusable(folder + " is a backup, which lacks this replica's later votes");
+      }
+    }
+    long started = 0;
+    for (ReplicaDirectory replica : replicas) {
+      if (replica.hasStarted() && !replica.hasData()) {
+        throw unusable("the replica in " + replica.folder() + " has run, but its data is missing");
+      }
+      started += replica.hasStarted() ? 1 : 0;
+    }
+    Path raft = ClusterLayout.raft(config.data());
+    if (started > 0 && (!Files.isDirectory(raft) || countEntries(raft) < started)) {
+      throw unusable("a Raft log is missing from " + raft + ", so this machine has lost votes");
+    }
+    Path ids = idsFolder();
+    boolean isNew = !hasIds(ids) && replicas.stream().noneMatch(ReplicaDirectory::hasData);
+    try {
+      dataLossGuard.requireDataIfVoted(isNew, config.data());
+      if (!isNew) {
+        dataLossGuard.requireNewest(ids);
+      }
+    } catch (OperatorException e) {
+      // The usual advice about backups is for a single machine.
+      throw unusable(
+          String.valueOf(e.getMessage()).replace(". " + DataDirectory.DATA_LOSS_ADVICE, ""));
+    }
+  }
+
+  private static long countEntries(Path folder) throws IOException {
+    try (Stream<Path> entries = Files.list(folder)) {
+      return entries.count();
+    }
+  }
+
+  private static OperatorException unusable(String reason) {
+    return OperatorException.configuration(reason + ". " + ReplicaDirectory.REPLACE_ADVICE);
+  }
+
+  /** Until its first start, a converted authority has its ids in the replica that it became. */
+  private Path idsFolder() {
+    Path converted = ClusterLayout.shard(config.data(), 0);
+    return !hasIds(config.data()) && hasIds(converted) ? converted : config.data();
+  }
+
+  private static boolean hasIds(Path folder) {
+    return Files.exists(folder.resolve(DataLossGuard.IDS));
+  }
+
+  /** Durably records that this data is about to be used. Call it after {@link #check}. */
+  void beginRun() throws OperatorException, IOException {
+    if (!identity.equals(stored)) {
+      identity.write(ClusterLayout.identity(data));
+    }
+    if (!idsFolder().equals(config.data())) {
+      DurableFiles.replace(
+          config.data().resolve(DataLossGuard.IDS),
+          Files.readAllBytes(idsFolder().resolve(DataLossGuard.IDS)));
+    }
+    renewDataId();
+  }
+
+  synchronized void renewDataId() throws OperatorException {
+    dataLossGuard.recordNextId(config.data());
+  }
+
+  /** Records that a replacement is a full member, and may found the groups of later epochs. */
+  void markJoined() throws IOException {
+    if (!identity.incarnation().isEmpty() && !Files.exists(data.resolve(JOINED))) {
+      DurableFiles.replace(data.resolve(JOINED), "This machine has joined all its groups.\n");
+    }
+  }
+
+  /** Returns why voting is disabled for good, or an empty string. */
+  String readRevocation() throws IOException {
+    Path file = config.data().resolve(REVOKED);
+    return Files.exists(file) ? "voting is disabled: " + Files.readString(file).strip() : "";
+  }
+
+  void writeRevocation(String reason) throws IOException {
+    DurableFiles.replace(config.data().resolve(REVOKED), reason + "\n");
+  }
+
+  /** Runs the checks of a start, and describes the data. */
+  String preflight(Consumer<String> warnings) throws OperatorException, IOException {
+    check();
+    dataLossGuard.requireUnlocked();
+    if (!readRevocation().isEmpty()) {
+      warnings.accept(readRevocation());
+    }
+    ShardMap map = ShardMap.of(files.committee(), placement.shards());
+    List<String> parts = new ArrayList<>();
+    for (ReplicaDirectory replica : replicas) {
+      parts.add("shard " + replica.shard() + " " + preflight(replica, map, warnings));
+    }
+    return "%s is the data of machine %s: %s"
+        .formatted(
+            data, peerId(), parts.isEmpty() ? "it has no replica" : String.join(", ", parts));
+  }
+
+  private String preflight(ReplicaDirectory replica, ShardMap map, Consumer<String> warnings)
+      throws OperatorException, IOException {
+    AuthorityConfig own = config.forReplica(replica.folder(), replicas.size());
+    if (replica.hasPendingCopy()) {
+      return "has been copied";
+    }
+    if (!replica.hasData()) {
+      if (!identity.isFounder(files.committee().epoch())) {
+        StoragePreflight.checkRoom(own);
+        return "will be copied from its leader";
+      }
+      var _ = new StoragePreflight(config, files, warnings).checkFirstStart();
+      return "will be created";
+    }
+    try (DataDirectory directory =
+        DataDirectory.inspect(replica.folder(), StorageComponent.identity(own, files))) {
+      long position =
+          StateLoader.preflightReplica(
+              directory, files, own, Shard.of(map, replica.shard()), config.data());
+      Checkpoint checkpoint = replica.readCheckpoint();
+      if (checkpoint != null) {
+        replica.requireReached(checkpoint, position);
+      }
+      return "is valid up to position " + position;
+    }
+  }
+}

@@ -1,0 +1,166 @@
+package io.meshpay.cluster.machine;
+
+import io.meshpay.authority.Authority;
+import io.meshpay.authority.EpochContext;
+import io.meshpay.authority.state.AuthorityState;
+import io.meshpay.authority.state.ServiceState.Current;
+import io.meshpay.cluster.replica.Replica;
+import io.meshpay.node.run.OperatorException;
+import io.meshpay.protocol.file.FailureText;
+import java.io.IOException;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The periodic work of a machine: it polls the others, lets the replicas start once they accept its
+ * data, tracks the leaders, and publishes its state.
+ */
+final class MachineSupervisor {
+  private static final Logger LOG = LoggerFactory.getLogger(Authority.class);
+  private static final long STEP_MILLIS = 25;
+  private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+  private static final long COUNT_NANOS = TimeUnit.SECONDS.toNanos(2);
+  private static final long REMINDER_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+  /** The objects that the supervisor drives. */
+  record Parts(
+      MachineStorage storage,
+      RunLog runs,
+      PeerMonitor peers,
+      MachineShards shards,
+      Admission admission,
+      LeaderPlacement placement,
+      MachineHealth health) {}
+
+  private final EpochContext context;
+  private final Parts parts;
+  private final CountDownLatch closing = new CountDownLatch(1);
+  private final Thread thread;
+  private final Thread counter;
+  private long polledNanos = System.nanoTime() - POLL_NANOS;
+  private long remindedNanos = System.nanoTime();
+  private boolean isAdmitted;
+  private boolean hasJoined;
+
+  MachineSupervisor(EpochContext context, Parts parts) {
+    this.context = context;
+    this.parts = parts;
+    String name = context.config().name();
+    thread = Thread.ofPlatform().name(name + "-supervisor").unstarted(this::supervise);
+    // A separate thread, so that a slow disk cannot delay the routing to a new leader.
+    counter = Thread.ofPlatform().name(name + "-runs").unstarted(this::count);
+  }
+
+  void start() {
+    thread.start();
+    counter.start();
+  }
+
+  private void supervise() {
+    try {
+      do {
+        step(System.nanoTime());
+      } while (!closing.await(STEP_MILLIS, TimeUnit.MILLISECONDS));
+    } catch (OperatorException | InterruptedException | RuntimeException | Error failure) {
+      context.onFailure().accept(failure);
+    }
+  }
+
+  private void step(long nowNanos) throws OperatorException {
+    boolean isPollDue = nowNanos - polledNanos >= POLL_NANOS;
+    if (isPollDue) {
+      polledNanos = nowNanos;
+      var _ = parts.peers().poll();
+    }
+    parts.shards().refresh();
+    if (!isPollDue && context.serviceState().now().isReady()) {
+      return;
+    }
+    parts.admission().requireAccepted();
+    String waitReason = isAdmitted ? null : parts.admission().obstacle();
+    if (waitReason == null && !isAdmitted) {
+      isAdmitted = true;
+      parts.shards().replicas().forEach(Replica::admit);
+    }
+    parts.placement().step(nowNanos);
+    Current state = parts.health().evaluate(waitReason, nowNanos, parts.placement().isClaiming());
+    if (parts.health().hasStarted() && !hasJoined) {
+      markJoined();
+    }
+    publish(state, nowNanos);
+  }
+
+  private void markJoined() {
+    try {
+      parts.storage().markJoined();
+      hasJoined = true;
+    } catch (IOException e) {
+      LOG.debug("cannot record the completed join yet", e);
+    }
+  }
+
+  private void publish(Current next, long nowNanos) {
+    AuthorityState before = context.serviceState().now().state();
+    if (before == AuthorityState.STOPPING
+        || before == AuthorityState.FAILED
+        || !context.serviceState().change(before, next.state(), next.reason())) {
+      return;
+    }
+    boolean isReminderDue =
+        next.state() == AuthorityState.STARTING && nowNanos - remindedNanos >= REMINDER_NANOS;
+    if (next.state() != before || isReminderDue) {
+      remindedNanos = nowNanos;
+      LOG.info(
+          "machine {} of {} is {}{}",
+          parts.storage().peerId(),
+          context.config().name(),
+          next.state(),
+          next.reason().isEmpty() ? "" : ": " + next.reason());
+    }
+  }
+
+  private void count() {
+    long countedNanos = System.nanoTime();
+    boolean hasFailed = false;
+    try {
+      boolean isClosing = false;
+      while (!isClosing) {
+        isClosing = closing.await(POLL_NANOS, TimeUnit.NANOSECONDS);
+        long nowNanos = System.nanoTime();
+        if (isClosing || parts.runs().hasNews() || nowNanos - countedNanos >= COUNT_NANOS) {
+          countedNanos = nowNanos;
+          hasFailed = !advanceCount(hasFailed);
+        }
+      }
+    } catch (InterruptedException | RuntimeException | Error failure) {
+      context.onFailure().accept(failure);
+    }
+  }
+
+  private boolean advanceCount(boolean hasFailedBefore) {
+    try {
+      parts.runs().advance();
+      return true;
+    } catch (IOException e) {
+      if (!hasFailedBefore) {
+        LOG.warn(
+            "cannot update the file \"{}\", so a restored replica could go undetected: {}",
+            RunLog.FILE,
+            FailureText.describe(e));
+      }
+      return false;
+    }
+  }
+
+  void close(long millis) throws InterruptedException, TimeoutException {
+    closing.countDown();
+    thread.join(millis);
+    counter.join(millis);
+    if (thread.isAlive() || counter.isAlive()) {
+      throw new TimeoutException("a file is still being written");
+    }
+  }
+}

@@ -1,0 +1,133 @@
+package io.meshpay.cluster.machine;
+
+import io.meshpay.cluster.admin.RunClaim;
+import io.meshpay.cluster.admin.RunClaim.Verdict;
+import io.meshpay.cluster.transfer.ReplicaDirectory;
+import io.meshpay.node.run.OperatorException;
+import io.meshpay.protocol.file.DurableFiles;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Lets the machines recognise each other's restored or copied data. Raft is safe only if no peer
+ * forgets a vote or an entry, and the data cannot show by itself that it is old.
+ *
+ * <p>Each machine keeps a count in {@code DATA/runs}, which it increases at every start and every
+ * few seconds, and announces once it is durable. The others store what they last heard in their own
+ * file. So data that starts below a count that was announced is an older copy. Like the key's
+ * marker, this is a safety net: it needs a running machine that has heard the higher count.
+ *
+ * <p>Thread-safe, but {@link #advance} must not be called concurrently.
+ */
+final class RunLog {
+  static final String FILE = "runs";
+  private static final String NUMBER = "[0-9]{1,18}";
+  private static final String MACHINE = "[0-9]{1,2} #[0-9a-f]{0,16}";
+
+  /** Bounds the file. A machine's first incarnation is always recognised, because it is empty. */
+  private static final int REPLACED_MAX = 256;
+
+  private record Heard(String incarnation, long run, long count) {}
+
+  private final Path file;
+  private final int self;
+  private final String incarnation;
+  private final long run = new SecureRandom().nextLong(1_000_000_000_000_000_000L);
+  private final Map<Integer, Heard> heard = new TreeMap<>();
+  private final Set<String> replaced = new LinkedHashSet<>();
+  private long firstCount;
+  private long count;
+  private boolean hasNews;
+
+  private RunLog(Path file, int self, String incarnation) {
+    this.file = file;
+    this.self = self;
+    this.incarnation = incarnation;
+  }
+
+  static RunLog read(Path data, int self, String incarnation)
+      throws OperatorException, IOException {
+    RunLog log = new RunLog(data.resolve(FILE), self, incarnation);
+    if (Files.exists(log.file)) {
+      for (String line : Files.readAllLines(log.file, StandardCharsets.ISO_8859_1)) {
+        log.parse(line);
+      }
+    }
+    log.firstCount = log.count;
+    return log;
+  }
+
+  private void parse(String line) throws OperatorException {
+    String[] words = line.split(" ", -1);
+    if (line.matches("count " + NUMBER)) {
+      count = Long.parseLong(words[1]);
+    } else if (line.matches("heard " + MACHINE + " " + NUMBER + " " + NUMBER)) {
+      heard.put(
+          Integer.valueOf(words[1]),
+          new Heard(words[2].substring(1), Long.parseLong(words[3]), Long.parseLong(words[4])));
+    } else if (line.matches("replaced " + MACHINE)) {
+      replaced.add(words[1] + " " + words[2]);
+    } else {
+      throw OperatorException.configuration(
+          file + " is corrupt. " + ReplicaDirectory.REPLACE_ADVICE);
+    }
+  }
+
+  /** Returns what this machine tells the others. */
+  synchronized RunClaim claim() {
+    return new RunClaim(self, incarnation, run, firstCount, count);
+  }
+
+  /** Judges another machine's claim, and remembers it if it is accepted. */
+  synchronized Verdict judge(RunClaim claim) {
+    Heard known = heard.get(claim.machine());
+    long newest = claim.count();
+    if (known != null && !known.incarnation().equals(claim.incarnation())) {
+      if (claim.incarnation().isEmpty()
+          || replaced.contains(claim.machine() + " #" + claim.incarnation())) {
+        return Verdict.REPLACED;
+      }
+      if (replaced.size() == REPLACED_MAX) {
+        replaced.remove(replaced.iterator().next());
+      }
+      replaced.add(claim.machine() + " #" + known.incarnation());
+    } else if (known != null && known.run() == claim.run()) {
+      newest = Math.max(newest, known.count());
+    } else if (known != null && known.count() > claim.firstCount()) {
+      return Verdict.OLDER_COPY;
+    }
+    hasNews |= known == null || known.run() != claim.run();
+    heard.put(claim.machine(), new Heard(claim.incarnation(), claim.run(), newest));
+    return Verdict.ACCEPTED;
+  }
+
+  /** Returns whether another machine has started since the file was written. */
+  synchronized boolean hasNews() {
+    return hasNews;
+  }
+
+  /** Durably increases this machine's count, and stores what it has heard. */
+  void advance() throws IOException {
+    StringBuilder text = new StringBuilder();
+    synchronized (this) {
+      hasNews = false;
+      text.append("count ").append(count + 1).append('\n');
+      heard.forEach(
+          (machine, last) ->
+              text.append("heard " + machine + " #" + last.incarnation())
+                  .append(" " + last.run() + " " + last.count() + "\n"));
+      replaced.forEach(each -> text.append("replaced ").append(each).append('\n'));
+    }
+    DurableFiles.replace(file, text.toString());
+    synchronized (this) {
+      count++;
+    }
+  }
+}

@@ -1,0 +1,164 @@
+package io.meshpay.cluster.replica;
+
+import io.meshpay.cluster.log.Checkpoint;
+import io.meshpay.cluster.log.ReplicaStateMachine;
+import io.meshpay.cluster.log.ReplicatedFiles;
+import io.meshpay.cluster.ratis.RaftReplica;
+import io.meshpay.cluster.ratis.ReplicaOwner;
+import io.meshpay.cluster.transfer.ReplicaDirectory;
+import io.meshpay.node.run.OperatorException;
+import io.meshpay.state.disk.FileDisk;
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A replica's state machine and its part in the Raft group, from one checkpoint on. It outlives a
+ * rebuild of the pipeline, but not a replacement of the data. It turns their callbacks into state
+ * that the replica's thread polls.
+ */
+final class GroupMember implements ReplicaStateMachine.Observer, ReplicaOwner {
+  private final ReplicaDirectory directory;
+  private final RaftReplica raft;
+  private final Runnable onChange;
+  private final ExecutorService fileWriter;
+  private final ReplicaStateMachine stateMachine;
+  private final AtomicBoolean hasDiverged = new AtomicBoolean();
+  private volatile @Nullable ReplicatedFiles leadership;
+  private volatile @Nullable Throwable failure;
+  private volatile boolean isTooFarBehind;
+  private volatile boolean isStarted;
+
+  /** The checkpoint on disk; guarded by this object. */
+  private Checkpoint stored;
+
+  /**
+   * @param position the end of the journal, which is the first checkpoint of a new group
+   * @param onChange wakes the replica's thread
+   */
+  GroupMember(ReplicaDirectory directory, long position, RaftReplica raft, Runnable onChange)
+      throws OperatorException, IOException {
+    this.directory = directory;
+    this.raft = raft;
+    this.onChange = onChange;
+    Checkpoint found = directory.readCheckpoint();
+    stored = found == null ? Checkpoint.initial(position) : found;
+    if (found == null) {
+      directory.writeCheckpoint(stored);
+    }
+    directory.requireReached(stored, position);
+    FileDisk files = FileDisk.open(directory.files());
+    fileWriter =
+        Executors.newSingleThreadExecutor(
+            Thread.ofPlatform().daemon().name("shard-" + directory.shard() + "-files").factory());
+    stateMachine =
+        new ReplicaStateMachine(stored, files, this, fileWriter, new SecureRandom()::nextLong);
+    stateMachine.connect(raft);
+  }
+
+  /** Takes part in the group. */
+  void start() throws IOException {
+    raft.start(stateMachine.checkpoint(), stateMachine, this);
+    isStarted = true;
+    directory.markStarted();
+  }
+
+  boolean isStarted() {
+    return isStarted;
+  }
+
+  ReplicaStateMachine stateMachine() {
+    return stateMachine;
+  }
+
+  /** Returns the files of the current leadership, or null while following. */
+  @Nullable ReplicatedFiles leadership() {
+    return leadership;
+  }
+
+  /** Returns whether the pipeline has diverged since the last call. */
+  boolean takeDivergence() {
+    return hasDiverged.getAndSet(false);
+  }
+
+  @Nullable Throwable failure() {
+    return failure;
+  }
+
+  boolean isTooFarBehind() {
+    return isTooFarBehind;
+  }
+
+  /** Commits the accepted requests and makes another peer the leader, or else leads on. */
+  CompletableFuture<Void> handOver(String peerId, long timeoutMillis) {
+    return stateMachine
+        .resign()
+        .thenCompose(_ -> raft.transferLeadership(peerId))
+        .orTimeout(timeoutMillis, TimeUnit.MILLISECONDS)
+        .whenComplete(
+            (_, failed) -> {
+              if (failed != null) {
+                stateMachine.resume();
+              }
+            });
+  }
+
+  /** Leaves the group until the next start, and waits until nothing writes the replica's files. */
+  void close(long millis) throws IOException, InterruptedException, TimeoutException {
+    try {
+      raft.stop();
+    } finally {
+      isStarted = false;
+      fileWriter.shutdown();
+    }
+    if (!fileWriter.awaitTermination(millis, TimeUnit.MILLISECONDS)) {
+      throw new TimeoutException("a replicated file is still being written");
+    }
+  }
+
+  @Override
+  public synchronized Checkpoint saveCheckpoint() throws IOException {
+    Checkpoint latest = stateMachine.checkpoint();
+    if (!latest.equals(stored)) {
+      directory.writeCheckpoint(latest);
+      stored = latest;
+    }
+    return latest;
+  }
+
+  @Override
+  public void onLeading(ReplicatedFiles files) {
+    leadership = files;
+    onChange.run();
+  }
+
+  @Override
+  public void onFollowing() {
+    leadership = null;
+    onChange.run();
+  }
+
+  @Override
+  public void onDiverged() {
+    hasDiverged.set(true);
+    onChange.run();
+  }
+
+  @Override
+  public void onTooFarBehind() {
+    isTooFarBehind = true;
+    onChange.run();
+  }
+
+  @Override
+  public void onFailure(Throwable cause) {
+    failure = cause;
+    onChange.run();
+  }
+}

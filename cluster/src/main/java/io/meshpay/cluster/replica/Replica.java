@@ -1,0 +1,430 @@
+package io.meshpay.cluster.replica;
+
+import io.meshpay.authority.StorageComponent;
+import io.meshpay.cluster.admin.ReplicaRole;
+import io.meshpay.cluster.admin.ReplicaStatus;
+import io.meshpay.cluster.log.Checkpoint;
+import io.meshpay.cluster.log.ReplicatedFiles;
+import io.meshpay.cluster.ratis.RaftReplica;
+import io.meshpay.cluster.ratis.ReplicaStatus.PeerStatus;
+import io.meshpay.cluster.ratis.ReplicaStatus.Role;
+import io.meshpay.cluster.shard.MachineContext;
+import io.meshpay.cluster.shard.ShardLeader;
+import io.meshpay.cluster.shard.Shards;
+import io.meshpay.cluster.transfer.ReplicaDirectory;
+import io.meshpay.cluster.transfer.TransferService;
+import io.meshpay.node.run.OperatorException;
+import io.meshpay.node.run.RetrySchedule;
+import io.meshpay.node.run.ShutdownSteps;
+import io.meshpay.protocol.file.FailureText;
+import io.meshpay.state.journal.format.JournalIdentity;
+import io.meshpay.state.shard.Shard;
+import java.io.IOException;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * This machine's replica of one shard. One thread takes every step of its lifecycle: it loads or
+ * copies the data, starts and stops the leader's services, and rebuilds a diverged ledger.
+ * Callbacks only change state and wake that thread, so steps never overlap. Other methods are
+ * thread-safe.
+ *
+ * <p>A replica whose disk fails leaves its group, and the machine goes on routing. As on a single
+ * machine, a failed disk is not retried, but a full one is.
+ */
+public final class Replica implements TransferService.Source {
+  private static final Logger LOG = LoggerFactory.getLogger(Replica.class);
+  private static final long STEP_MILLIS = 50;
+  private static final long HANDOVER_MILLIS = 10_000;
+
+  /** Covers the rest of a copy, and the rebuild of the ledger from it. */
+  private static final long RETAIN_LOG_MILLIS = 120_000;
+
+  private final ReplicaHost host;
+  private final MachineContext context;
+  private final ReplicaDirectory directory;
+  private final RaftReplica raft;
+  private final Shard part;
+  private final JournalIdentity identity;
+  private final ReplicaFetcher fetcher;
+  private final DiskWatch disk;
+  private final RetrySchedule copyRetry = new RetrySchedule(System::nanoTime);
+  private final Semaphore wakeUps = new Semaphore(0);
+  private final CompletableFuture<Void> loaded = new CompletableFuture<>();
+  private final AtomicLong rebuilds = new AtomicLong();
+  private final AtomicLong copies = new AtomicLong();
+  private final Thread thread;
+
+  private ShutdownSteps pipelineSteps = new ShutdownSteps();
+  private volatile @Nullable ReplicaPipeline opened;
+  private volatile @Nullable GroupMember group;
+  private volatile @Nullable ServedLeadership serving;
+
+  /** FOLLOWER stands for every role of a replica whose pipeline is open. */
+  private volatile ReplicaRole phase = ReplicaRole.STARTING;
+
+  private volatile String problem = "";
+  private volatile boolean isAdmitted;
+  private volatile boolean isClosing;
+  private volatile boolean isClean = true;
+
+  public Replica(ReplicaHost host, int shard, RaftReplica raft) {
+    this.host = host;
+    this.raft = raft;
+    context = host.context();
+    directory = new ReplicaDirectory(context.config().data(), shard);
+    part = Shard.of(context.shards().map(), shard);
+    identity =
+        new JournalIdentity(
+                context.files().committee().epoch(),
+                context.files().committee().id(),
+                context.files().key().publicKey())
+            .ofShard(part);
+    fetcher = new ReplicaFetcher(context, directory, identity, () -> isClosing);
+    disk = new DiskWatch(context.config(), context.process().onFailure());
+    thread =
+        Thread.ofPlatform().name(context.config().name() + "-shard-" + shard).unstarted(this::run);
+  }
+
+  /**
+   * Starts loading the data.
+   *
+   * @return completes when it is loaded, or when it is clear that it must be copied; fails with the
+   *     reason why it is unusable
+   */
+  public CompletableFuture<Void> load() {
+    thread.start();
+    return loaded;
+  }
+
+  /** Lets the replica take part in its group, once the other machines have accepted this data. */
+  public void admit() {
+    isAdmitted = true;
+    wake();
+  }
+
+  /** Makes the replica notice a change at once, such as of {@link ReplicaHost#mayVote}. */
+  public void wake() {
+    wakeUps.release();
+  }
+
+  private void run() {
+    try {
+      directory.installCopy();
+      if (directory.hasData() || host.isFounder()) {
+        open();
+      } else {
+        phase = ReplicaRole.COPYING;
+      }
+      loaded.complete(null);
+      while (!isClosing) {
+        stepOrWithdraw();
+        var _ = wakeUps.tryAcquire(STEP_MILLIS, TimeUnit.MILLISECONDS);
+        wakeUps.drainPermits();
+      }
+    } catch (OperatorException | IOException | InterruptedException | RuntimeException | Error e) {
+      Throwable failure = e instanceof IOException io ? StorageComponent.unusable(io) : e;
+      if (!loaded.completeExceptionally(failure)) {
+        context.process().onFailure().accept(failure);
+      }
+    } finally {
+      phase = ReplicaRole.FAILED;
+      problem = "the replica has stopped";
+      isClean = closeAll();
+    }
+  }
+
+  private void stepOrWithdraw() throws OperatorException, InterruptedException {
+    try {
+      switch (phase) {
+        case COPYING -> copy();
+        case FAILED -> {
+          if (disk.hasRecovered()) {
+            LOG.info("disk space is available again: restarting the replica of shard {}", shard());
+            phase = ReplicaRole.STARTING;
+            open();
+          }
+        }
+        default -> serve(Objects.requireNonNull(group), Objects.requireNonNull(opened));
+      }
+    } catch (IOException failure) {
+      withdraw(failure);
+    } catch (OperatorException failure) {
+      if (failure.isConfiguration()) {
+        throw failure;
+      }
+      withdraw(failure);
+    }
+  }
+
+  private void open() throws OperatorException, IOException {
+    pipelineSteps = new ShutdownSteps();
+    opened =
+        new ReplicaPipeline(
+            host,
+            directory,
+            part,
+            position -> {
+              GroupMember member = group;
+              if (member == null) {
+                member = new GroupMember(directory, position, raft, this::wake);
+                group = member;
+              }
+              return member.stateMachine();
+            },
+            pipelineSteps);
+    problem = "";
+    phase = ReplicaRole.FOLLOWER;
+  }
+
+  private void serve(GroupMember member, ReplicaPipeline current)
+      throws OperatorException, IOException, InterruptedException {
+    Throwable failure = member.failure();
+    if (failure != null) {
+      withdraw(failure);
+    } else if (current.storage().journal().isBroken()) {
+      withdraw(new IOException("its journal cannot be written"));
+    } else if (member.isTooFarBehind()) {
+      LOG.warn("shard {} is behind its leader's log, so this machine copies it", shard());
+      phase = ReplicaRole.COPYING;
+      requireClosed(closeAll());
+    } else if (member.takeDivergence()) {
+      LOG.info("rebuilding shard {}: its last changes as the leader were not committed", shard());
+      phase = ReplicaRole.REBUILDING;
+      rebuilds.incrementAndGet();
+      requireClosed(closePipeline());
+      open();
+    } else {
+      if (isAdmitted && !member.isStarted()) {
+        member.start();
+      }
+      member.stateMachine().pump();
+      followLeadership(member, current);
+      problem = disk.check(current);
+    }
+  }
+
+  @SuppressWarnings("ReferenceEquality") // Each leadership has its own instance.
+  private void followLeadership(GroupMember member, ReplicaPipeline current)
+      throws OperatorException, InterruptedException {
+    ReplicatedFiles wanted = member.leadership();
+    ServedLeadership served = serving;
+    if (served != null && served.leader().files() != wanted) {
+      stopServing();
+      served = null;
+    }
+    if (served == null && wanted != null) {
+      try {
+        served = ServedLeadership.start(current.asLeader(wanted), host.services());
+      } catch (OperatorException | RuntimeException failure) {
+        if (member.leadership() == wanted) {
+          throw failure;
+        }
+        LOG.debug("the leadership of shard {} ended while it was starting", shard(), failure);
+        return;
+      }
+      LOG.info("{} now leads shard {}", host.peerId(), shard());
+    }
+    synchronized (this) {
+      current.pipeline().setVoting(served != null && host.mayVote().getAsBoolean());
+    }
+    serving = served;
+  }
+
+  /** Stops voting before it returns. Call it after {@link ReplicaHost#mayVote} has become false. */
+  public synchronized void stopVoting() {
+    ReplicaPipeline current = opened;
+    if (current != null) {
+      current.pipeline().setVoting(false);
+    }
+  }
+
+  private void stopServing() {
+    ServedLeadership served = serving;
+    if (served != null) {
+      serving = null;
+      served.stop();
+      LOG.info("{} no longer leads shard {}", host.peerId(), shard());
+    }
+  }
+
+  private void copy() throws OperatorException, IOException, InterruptedException {
+    int source = fetcher.source();
+    if (!isAdmitted || source == Shards.NO_LEADER || !copyRetry.isDue()) {
+      return;
+    }
+    String name = context.machines().get(source);
+    Checkpoint copied;
+    try {
+      copied = fetcher.copyFrom(source);
+    } catch (IOException e) {
+      problem = "cannot copy the shard from %s: %s".formatted(name, FailureText.describe(e));
+      LOG.warn("shard {}: {}. Retrying in {} s", shard(), problem, copyRetry.failed());
+      return;
+    }
+    copyRetry.succeeded();
+    copies.incrementAndGet();
+    LOG.info("copied shard {} from {}, up to position {}", shard(), name, copied.position());
+    open();
+  }
+
+  /** Takes the replica out of its group, so that the others elect a leader without it. */
+  private void withdraw(Throwable failure) {
+    problem = disk.onFailure(opened, failure);
+    phase = ReplicaRole.FAILED;
+    LOG.error("the replica of shard {} is out of service: {}", shard(), problem, failure);
+    if (!closeAll()) {
+      disk.forbidRecovery();
+    }
+  }
+
+  private void requireClosed(boolean isClosed) {
+    if (!isClosed) {
+      throw new IllegalStateException("the replica of shard " + shard() + " did not close");
+    }
+  }
+
+  private boolean closePipeline() {
+    stopServing();
+    opened = null;
+    return pipelineSteps.close(context.config().limits().shutdownMillis());
+  }
+
+  private boolean closeAll() {
+    stopServing();
+    GroupMember member = group;
+    group = null;
+    ShutdownSteps steps = new ShutdownSteps();
+    if (member != null && member.failure() == null) {
+      steps.add("checkpoint of shard " + shard(), _ -> saveIfPossible(member));
+    }
+    steps.add("replica of shard " + shard(), _ -> requireClosed(closePipeline()));
+    if (member != null) {
+      steps.add("Raft group of shard " + shard(), member::close);
+    }
+    return steps.close(context.config().limits().shutdownMillis());
+  }
+
+  private void saveIfPossible(GroupMember member) {
+    try {
+      var _ = member.saveCheckpoint();
+    } catch (IOException e) {
+      // The next start continues from the previous checkpoint.
+      LOG.warn("cannot store the checkpoint of shard {}: {}", shard(), FailureText.describe(e));
+    }
+  }
+
+  /** Makes the replica close without waiting for it. */
+  public void beginClose() {
+    isClosing = true;
+    wake();
+  }
+
+  /** Closes the replica and waits for it. */
+  public void close(long millis) throws InterruptedException, TimeoutException, IOException {
+    beginClose();
+    thread.join(millis);
+    if (thread.isAlive()) {
+      throw new TimeoutException("the replica is still loading or closing");
+    }
+    if (!isClean) {
+      throw new IOException("the replica did not close cleanly");
+    }
+  }
+
+  /** Makes another peer the leader. If that fails, this replica goes on leading. */
+  public CompletableFuture<Void> handOver(String peerId) {
+    GroupMember member = group;
+    return member == null
+        ? CompletableFuture.failedFuture(new IOException("the replica is not running"))
+        : member.handOver(peerId, HANDOVER_MILLIS);
+  }
+
+  public int shard() {
+    return directory.shard();
+  }
+
+  public RaftReplica raft() {
+    return raft;
+  }
+
+  /** Returns the leadership that this replica is serving, or null. */
+  public @Nullable ShardLeader leader() {
+    ServedLeadership served = serving;
+    return served == null ? null : served.leader();
+  }
+
+  /** Returns the open data, or null while it is being loaded or replaced. */
+  public @Nullable ReplicaPipeline opened() {
+    return opened;
+  }
+
+  /** Returns the machine that Raft has elected as far as this replica knows, or -1. */
+  public int electedMachine() {
+    return raft.leader().map(host.cluster()::indexOfPeer).orElse(Shards.NO_LEADER);
+  }
+
+  public ReplicaStatus status() {
+    io.meshpay.cluster.ratis.ReplicaStatus inGroup = raft.status();
+    ReplicaRole role = phase;
+    if (role == ReplicaRole.FOLLOWER && inGroup.role() == Role.STOPPED) {
+      role = ReplicaRole.STARTING;
+    } else if (role == ReplicaRole.FOLLOWER && inGroup.role() == Role.JOINING) {
+      role = ReplicaRole.JOINING;
+    } else if (role == ReplicaRole.FOLLOWER && serving != null) {
+      role = ReplicaRole.LEADER;
+    }
+    ReplicaPipeline current = opened;
+    return new ReplicaStatus(
+        shard(),
+        role,
+        electedMachine(),
+        inGroup.term(),
+        current == null ? 0 : current.pipeline().durablePosition(),
+        inGroup.peers().stream().map(PeerStatus::id).toList(),
+        problem);
+  }
+
+  /** Returns whether the replica is short of disk space, in service or not. */
+  public boolean isDiskFull() {
+    return disk.isFull();
+  }
+
+  public long rebuilds() {
+    return rebuilds.get();
+  }
+
+  public long copies() {
+    return copies.get();
+  }
+
+  @Override
+  public ReplicaDirectory directory() {
+    return directory;
+  }
+
+  @Override
+  public JournalIdentity identity() {
+    return identity;
+  }
+
+  @Override
+  public @Nullable Checkpoint durableCheckpoint() {
+    GroupMember member = group;
+    return member == null || phase == ReplicaRole.FAILED
+        ? null
+        : member.stateMachine().checkpoint();
+  }
+
+  @Override
+  public void retainLog() {
+    raft.retainLog(RETAIN_LOG_MILLIS);
+  }
+}

@@ -1,0 +1,82 @@
+package io.meshpay.cluster.replica;
+
+import io.meshpay.authority.StorageComponent;
+import io.meshpay.cluster.log.Checkpoint;
+import io.meshpay.cluster.net.MachineCalls.Service;
+import io.meshpay.cluster.shard.MachineContext;
+import io.meshpay.cluster.shard.Shards;
+import io.meshpay.cluster.transfer.ReplicaCopier;
+import io.meshpay.cluster.transfer.ReplicaDirectory;
+import io.meshpay.node.run.OperatorException;
+import io.meshpay.protocol.file.FailureText;
+import io.meshpay.state.journal.format.JournalIdentity;
+import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
+
+/** Replaces a replica's data by a copy of its shard's leader. */
+final class ReplicaFetcher {
+  /** The source scans a whole segment before it responds, and serves one request at a time. */
+  private static final long CALL_TIMEOUT_MILLIS = 60_000;
+
+  private static final long CLOSING_POLL_MILLIS = 50;
+
+  private final MachineContext context;
+  private final ReplicaDirectory directory;
+  private final JournalIdentity identity;
+  private final BooleanSupplier isClosing;
+
+  ReplicaFetcher(
+      MachineContext context,
+      ReplicaDirectory directory,
+      JournalIdentity identity,
+      BooleanSupplier isClosing) {
+    this.context = context;
+    this.directory = directory;
+    this.identity = identity;
+    this.isClosing = isClosing;
+  }
+
+  /** Returns the machine to copy from, or {@link Shards#NO_LEADER}. */
+  int source() {
+    int leader = context.shards().leaderOf(directory.shard());
+    return leader == context.shards().self() ? Shards.NO_LEADER : leader;
+  }
+
+  /**
+   * Makes one attempt. The replica's data must be closed.
+   *
+   * @return the checkpoint of the copy
+   */
+  Checkpoint copyFrom(int machine) throws OperatorException, IOException, InterruptedException {
+    directory.installCopy();
+    Checkpoint own = directory.hasData() ? directory.readCheckpoint() : null;
+    Checkpoint copied =
+        new ReplicaCopier(
+                directory,
+                StorageComponent.identity(context.config(), context.files()),
+                identity,
+                request -> call(machine, request))
+            .copy(own == null ? -1 : own.index());
+    directory.installCopy();
+    return copied;
+  }
+
+  private byte[] call(int machine, byte[] request) throws IOException, InterruptedException {
+    CompletableFuture<byte[]> response =
+        context.calls().call(machine, Service.TRANSFER, request, CALL_TIMEOUT_MILLIS);
+    while (!isClosing.getAsBoolean()) {
+      try {
+        return response.get(CLOSING_POLL_MILLIS, TimeUnit.MILLISECONDS);
+      } catch (ExecutionException e) {
+        throw new IOException(FailureText.describe(e.getCause() == null ? e : e.getCause()), e);
+      } catch (TimeoutException stillWaiting) {
+        // The call has its own timeout.
+      }
+    }
+    throw new IOException("this machine is stopping");
+  }
+}

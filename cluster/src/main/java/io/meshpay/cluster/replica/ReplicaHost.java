@@ -1,0 +1,44 @@
+package io.meshpay.cluster.replica;
+
+import io.meshpay.authority.history.EarlierEpochs;
+import io.meshpay.authority.status.Telemetry;
+import io.meshpay.cluster.config.ClusterFile;
+import io.meshpay.cluster.config.Placement;
+import io.meshpay.cluster.shard.LeaderService;
+import io.meshpay.cluster.shard.MachineContext;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntFunction;
+
+/**
+ * What the replicas of a machine share during one epoch.
+ *
+ * @param peerId the machine's Raft peer id
+ * @param services started in this order for each leadership, and stopped in reverse
+ * @param earlierEpochs creates a shard's view of the history before this epoch
+ * @param mayVote whether leaders may vote now
+ * @param hasEnded whether the next epoch is stored, so that this one is being closed for good
+ */
+public record ReplicaHost(
+    MachineContext context,
+    ClusterFile cluster,
+    String peerId,
+    Telemetry telemetry,
+    List<LeaderService> services,
+    IntFunction<EarlierEpochs> earlierEpochs,
+    BooleanSupplier mayVote,
+    BooleanSupplier hasEnded) {
+  Placement placement() {
+    return cluster.placement(context.shards().map().shards());
+  }
+
+  /** Returns the shards of which the machine has a replica. */
+  List<Integer> localShards() {
+    return placement().shardsOf(context.shards().self());
+  }
+
+  /** Returns whether the machine was among the first peers of the epoch's groups. */
+  boolean isFounder() {
+    return peerId.equals(context.machines().get(context.shards().self()));
+  }
+}

@@ -1,0 +1,240 @@
+package io.meshpay.cluster.replica;
+
+import io.meshpay.authority.PipelineComponent;
+import io.meshpay.authority.StorageComponent;
+import io.meshpay.authority.config.AuthorityConfig;
+import io.meshpay.authority.data.CleanStop;
+import io.meshpay.authority.data.DataDirectory;
+import io.meshpay.authority.data.DataIdentity;
+import io.meshpay.authority.data.OpenedStorage;
+import io.meshpay.authority.data.StateLoader;
+import io.meshpay.authority.history.HistoryService;
+import io.meshpay.authority.history.TreeHeadSigner;
+import io.meshpay.authority.maintenance.JournalScrubber;
+import io.meshpay.authority.maintenance.SegmentRetention;
+import io.meshpay.authority.maintenance.SegmentStats;
+import io.meshpay.authority.maintenance.SnapshotBuilder;
+import io.meshpay.authority.maintenance.SnapshotScheduler;
+import io.meshpay.authority.status.ReplicaMetrics;
+import io.meshpay.cluster.log.ReplicaStateMachine;
+import io.meshpay.cluster.log.ReplicatedFiles;
+import io.meshpay.cluster.shard.MachineContext;
+import io.meshpay.cluster.shard.ShardLeader;
+import io.meshpay.cluster.transfer.ReplicaDirectory;
+import io.meshpay.node.run.OperatorException;
+import io.meshpay.node.run.ShutdownSteps;
+import io.meshpay.pipeline.Pipeline;
+import io.meshpay.pipeline.PipelineState;
+import io.meshpay.pipeline.commit.Role;
+import io.meshpay.pipeline.request.AuxiliaryService;
+import io.meshpay.protocol.transport.FrameReceiver;
+import io.meshpay.state.rules.AccountView;
+import io.meshpay.state.shard.Shard;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * One opening of a replica's data: its ledger, journal, pipeline, history and maintenance. A
+ * replica that has diverged closes it and opens another.
+ */
+public final class ReplicaPipeline {
+  /** Returns the state machine for a journal that ends at the given position. */
+  interface StateMachineSource {
+    ReplicaStateMachine get(long position) throws OperatorException, IOException;
+  }
+
+  private final ReplicaHost host;
+  private final int shard;
+  private final DataDirectory directory;
+  private final OpenedStorage storage;
+  private final Pipeline pipeline;
+  private final HistoryService history;
+  private final FrameReceiver receiver;
+  private final JournalScrubber scrubber;
+  private final TreeHeadSigner treeHeads;
+  private final SegmentStats segments = new SegmentStats();
+
+  /** Whether the account map may differ from the journal, whatever their positions say. */
+  private volatile boolean isSuspect = true;
+
+  /**
+   * Opens the data and starts the pipeline.
+   *
+   * @param steps receives the steps that close it, also if this constructor fails
+   */
+  ReplicaPipeline(
+      ReplicaHost host,
+      ReplicaDirectory files,
+      Shard part,
+      StateMachineSource stateMachines,
+      ShutdownSteps steps)
+      throws OperatorException, IOException {
+    this.host = host;
+    shard = files.shard();
+    MachineContext context = host.context();
+    List<Integer> local = host.localShards();
+    AuthorityConfig config = context.config().forReplica(files.folder(), local.size());
+    DataIdentity owner = StorageComponent.identity(config, context.files());
+    DataDirectory locked = DataDirectory.open(files.folder(), owner);
+    directory = locked;
+    steps.add("data directory of shard " + shard, _ -> locked.close());
+    files.markReplica();
+
+    PipelineComponent stages =
+        new PipelineComponent(
+            config,
+            context.process().clockMicros(),
+            context.process().serviceState(),
+            context.process().onFailure(),
+            Math.max(1, Runtime.getRuntime().availableProcessors() / local.size()));
+    storage =
+        StateLoader.openReplica(directory, context.files(), config, part, files.epochFolder());
+    steps.add(
+        "state of shard " + shard,
+        _ -> {
+          stages.requireStopped();
+          closeState();
+        });
+    directory.beginVoting();
+    ReplicaStateMachine stateMachine = stateMachines.get(storage.journal().position());
+    pipeline =
+        stages.open(
+            context.files(),
+            context.process().verifier().verifier(local.indexOf(shard), local.size()),
+            new PipelineState(
+                storage.ledger(),
+                storage.journal(),
+                new AccountView(storage.tokens()),
+                stateMachine.newPort(storage.journal())),
+            _ -> {}); // The state machine reports a failed journal as a divergence.
+    Pipeline started = pipeline;
+    steps.add(
+        "pipeline of shard " + shard,
+        millis -> {
+          stateMachine.detach();
+          stages.drain(started, millis);
+          isSuspect |= started.role() == Role.DIVERGED;
+        });
+    pipeline.start();
+
+    history =
+        StorageComponent.openHistory(
+            config,
+            directory,
+            storage,
+            pipeline,
+            host.earlierEpochs().apply(shard),
+            context.messageBytesMax());
+    steps.add("history of shard " + shard, history::close);
+    history.start();
+    receiver = pipeline.receiver(Map.of(AuxiliaryService.HISTORY, history));
+    treeHeads =
+        new TreeHeadSigner(
+            pipeline::treeHead,
+            context.files().key(),
+            context.files().committee(),
+            shard,
+            context.shards().map().shards(),
+            System::nanoTime);
+    scrubber =
+        new JournalScrubber(
+            config.name(),
+            storage.rebuild().journal(),
+            storage.rebuild().identity(),
+            storage.journal().durablePosition(),
+            System::nanoTime);
+    steps.add("journal check of shard " + shard, scrubber::close);
+    scrubber.start();
+    SnapshotScheduler snapshots = startSnapshots(config, owner, steps);
+
+    ReplicaMetrics metrics = host.telemetry().replica(shard);
+    steps.add("metrics of shard " + shard, _ -> metrics.close());
+    metrics.addPipeline(pipeline, config.limits().ringSlots());
+    metrics.addStorage(storage.journal(), directory, history, scrubber, snapshots);
+    stateMachine.attach(pipeline);
+    isSuspect = false;
+  }
+
+  private SnapshotScheduler startSnapshots(
+      AuthorityConfig config, DataIdentity owner, ShutdownSteps steps) throws IOException {
+    SegmentRetention retention =
+        new SegmentRetention(
+            config.journal().segments(),
+            directory,
+            owner,
+            segments,
+            new SegmentRetention.Source(
+                storage.rebuild().journal(), storage.rebuild().identity(), history::flush),
+            null,
+            System::nanoTime);
+    SnapshotScheduler snapshots =
+        new SnapshotScheduler(
+            config,
+            storage.journal(),
+            storage.rebuild().journal(),
+            new SnapshotBuilder(storage.rebuild(), directory, config.limits()),
+            pipeline::rotateJournal,
+            retention,
+            System::nanoTime);
+    snapshots.open();
+    steps.add("snapshots of shard " + shard, snapshots::close);
+    snapshots.start();
+    return snapshots;
+  }
+
+  private void closeState() throws IOException {
+    boolean hasEnded = host.hasEnded().getAsBoolean();
+    boolean isConsistent =
+        !isSuspect
+            && host.context().process().serviceState().now().health().isHealthy()
+            && storage.isConsistent();
+    CleanStop stop =
+        hasEnded
+            ? CleanStop.withoutMap(storage.ledger())
+            : CleanStop.of(storage.ledger(), storage.store());
+    try {
+      storage.journal().close();
+    } finally {
+      storage.store().close();
+    }
+    if (hasEnded) {
+      directory.deleteMap(directory.accounts());
+    }
+    if (isConsistent) {
+      directory.markCleanStop(stop);
+    }
+  }
+
+  ShardLeader asLeader(ReplicatedFiles files) {
+    return new ShardLeader(shard, pipeline, storage, history, files, receiver);
+  }
+
+  OpenedStorage storage() {
+    return storage;
+  }
+
+  DataDirectory directory() {
+    return directory;
+  }
+
+  public Pipeline pipeline() {
+    return pipeline;
+  }
+
+  public HistoryService history() {
+    return history;
+  }
+
+  public TreeHeadSigner treeHeads() {
+    return treeHeads;
+  }
+
+  public JournalScrubber scrubber() {
+    return scrubber;
+  }
+
+  public SegmentStats segments() {
+    return segments;
+  }
+}

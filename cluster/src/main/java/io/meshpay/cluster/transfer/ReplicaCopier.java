@@ -1,0 +1,191 @@
+package io.meshpay.cluster.transfer;
+
+import io.meshpay.authority.change.InvalidChangeException;
+import io.meshpay.authority.change.codec.FieldReader;
+import io.meshpay.authority.data.DataDirectory;
+import io.meshpay.authority.data.DataIdentity;
+import io.meshpay.cluster.log.Checkpoint;
+import io.meshpay.cluster.transfer.TransferRequest.Area;
+import io.meshpay.cluster.transfer.TransferRequest.Kind;
+import io.meshpay.protocol.file.DurableFiles;
+import io.meshpay.state.disk.DiskFile;
+import io.meshpay.state.disk.FileDisk;
+import io.meshpay.state.journal.format.JournalIdentity;
+import io.meshpay.state.journal.format.SegmentName;
+import io.meshpay.state.journal.format.SegmentPageCache;
+import io.meshpay.state.journal.write.GroupCommitBuffer;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+
+/**
+ * Copies a running replica from another machine into a staging directory, and verifies every
+ * journal record of the copy. The replica's present data stays untouched until {@link
+ * ReplicaDirectory#installCopy}.
+ */
+public final class ReplicaCopier {
+  /** Calls the source's TRANSFER service and waits for the response. */
+  public interface Connection {
+    byte[] call(byte[] request) throws IOException, InterruptedException;
+  }
+
+  private record SegmentEnd(long offset, int segmentBytes) {}
+
+  private final ReplicaDirectory directory;
+  private final DataIdentity owner;
+  private final JournalIdentity identity;
+  private final Connection source;
+  private final SegmentPageCache pages = new SegmentPageCache();
+
+  public ReplicaCopier(
+      ReplicaDirectory directory, DataIdentity owner, JournalIdentity identity, Connection source) {
+    this.directory = directory;
+    this.owner = owner;
+    this.identity = identity;
+    this.source = source;
+  }
+
+  /**
+   * Makes a complete and durable copy.
+   *
+   * @param indexMin the index of the replica's present checkpoint, up to which its log may have
+   *     been purged; an older copy is refused
+   * @return the copy's checkpoint
+   * @throws IOException if the copy fails; it can then be repeated, also from another source
+   */
+  public Checkpoint copy(long indexMin) throws IOException, InterruptedException {
+    try {
+      Manifest manifest =
+          Manifest.parse(source.call(TransferRequest.manifest(directory.shard()).toBytes()));
+      if (manifest.checkpoint().index() < indexMin) {
+        throw new IOException("the source is behind this replica");
+      }
+      Path staging = directory.beginCopy();
+      copyFiles(manifest, staging);
+      long position = copyJournal(manifest.segments(), staging);
+      if (position < manifest.checkpoint().position()) {
+        throw new IOException(
+            "the source's journal ends at position %d, before its checkpoint at %d"
+                .formatted(position, manifest.checkpoint().position()));
+      }
+      DurableFiles.replace(staging.resolve(DataDirectory.IDENTITY), owner.toToml());
+      DurableFiles.replace(
+          staging.resolve(directory.folder().relativize(directory.checkpointFile())),
+          CheckpointCodec.encode(manifest.checkpoint()));
+      directory.commitCopy();
+      return manifest.checkpoint();
+    } catch (InvalidChangeException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+  }
+
+  private void copyFiles(Manifest manifest, Path staging) throws IOException, InterruptedException {
+    FileDisk files = FileDisk.open(Area.FILES.in(staging));
+    for (String name : manifest.files()) {
+      if (!copyFile(Area.FILES, name, files)) {
+        files.delete(name); // An entry after the checkpoint has deleted it.
+      }
+    }
+    FileDisk snapshots = FileDisk.open(Area.SNAPSHOTS.in(staging));
+    for (String name : manifest.snapshots()) {
+      if (!copyFile(Area.SNAPSHOTS, name, snapshots)) {
+        throw new IOException("the source has replaced its snapshot " + name);
+      }
+    }
+  }
+
+  private boolean copyFile(Area area, String name, FileDisk to)
+      throws IOException, InterruptedException {
+    try (DiskFile file = to.create(name, 0)) {
+      boolean exists = download(area, name, file, Long.MAX_VALUE);
+      file.force();
+      return exists;
+    }
+  }
+
+  /** Downloads the start of a file, and returns whether the source still has it. */
+  private boolean download(Area area, String name, DiskFile to, long bytesMax)
+      throws IOException, InterruptedException {
+    long offset = 0;
+    while (offset < bytesMax) {
+      byte[] chunk =
+          source.call(
+              new TransferRequest(Kind.CHUNK, directory.shard(), area, name, offset).toBytes());
+      if (chunk.length == 0 || chunk[0] == 0) {
+        return false;
+      }
+      int length = (int) Math.min(chunk.length - 1, bytesMax - offset);
+      to.writeFully(ByteBuffer.wrap(chunk, 1, length), offset);
+      offset += length;
+      if (length < TransferRequest.CHUNK_BYTES) {
+        break;
+      }
+    }
+    return true;
+  }
+
+  /** Returns the last position of the copied journal. */
+  private long copyJournal(List<Long> segments, Path staging)
+      throws IOException, InterruptedException, InvalidChangeException {
+    if (segments.isEmpty()) {
+      throw new IOException("the source has no journal");
+    }
+    Path journal = Area.JOURNAL.in(staging);
+    FileDisk to = FileDisk.open(journal);
+    List<Long> own = directory.hasData() ? TransferService.segments(directory.folder()) : List.of();
+    for (int i = 0; i + 1 < segments.size(); i++) {
+      long first = segments.get(i);
+      long next = segments.get(i + 1);
+      String name = SegmentName.of(first);
+      // Sharing the segments of an earlier copy makes a repeated one short, so that a replica
+      // cannot fall behind the log again and again. The segment before the last may lack its END.
+      int index = Collections.binarySearch(own, first);
+      if (index >= 0 && index + 2 < own.size() && own.get(index + 1) == next) {
+        Files.createLink(journal.resolve(name), Area.JOURNAL.in(directory.folder()).resolve(name));
+      } else {
+        copySegment(to, name, next);
+      }
+    }
+    return copySegment(to, SegmentName.of(segments.getLast()), 0);
+  }
+
+  /**
+   * Copies the valid records of a segment, and returns their last position.
+   *
+   * @param next the first position of the next segment, or 0 for the last segment
+   */
+  private long copySegment(FileDisk to, String name, long next)
+      throws IOException, InterruptedException, InvalidChangeException {
+    TransferRequest request =
+        new TransferRequest(Kind.SEGMENT_END, directory.shard(), Area.JOURNAL, name, 0);
+    SegmentEnd end =
+        FieldReader.parse(
+            source.call(request.toBytes()),
+            "segment end",
+            in -> new SegmentEnd(in.i64(), in.i32()));
+    // The journal goes on writing to the last segment, so only that one needs its space reserved.
+    try (DiskFile file = to.create(name, next == 0 ? end.segmentBytes() : 0)) {
+      file.writeFully(ByteBuffer.allocate(1), end.segmentBytes() - 1L);
+      boolean exists = download(Area.JOURNAL, name, file, end.offset());
+      SegmentScan scan = SegmentScan.of(file, name, identity, pages);
+      if (!exists
+          || scan.endOffset() != end.offset()
+          || (next > 0 && scan.position() + 1 != next)) {
+        throw new IOException("segment " + name + " is damaged, here or at the source");
+      }
+      if (next > 0 && !scan.isEnded()) {
+        // The source writes the END record only after it has started the next segment.
+        GroupCommitBuffer.writeEnd(
+            file, scan.header().salt(), (int) scan.endOffset(), scan.position());
+      }
+      file.force();
+      // If the source has rotated since the manifest, the next segment follows the END record.
+      return next == 0 && scan.isEnded()
+          ? copySegment(to, SegmentName.of(scan.position() + 1), 0)
+          : scan.position();
+    }
+  }
+}

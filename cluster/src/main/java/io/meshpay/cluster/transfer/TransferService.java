@@ -1,0 +1,144 @@
+package io.meshpay.cluster.transfer;
+
+import io.meshpay.authority.change.InvalidChangeException;
+import io.meshpay.authority.change.codec.FieldWriter;
+import io.meshpay.cluster.log.Checkpoint;
+import io.meshpay.cluster.net.MachineCalls;
+import io.meshpay.cluster.transfer.TransferRequest.Area;
+import io.meshpay.state.disk.FileDisk;
+import io.meshpay.state.disk.ReadableFile;
+import io.meshpay.state.journal.format.JournalIdentity;
+import io.meshpay.state.journal.format.SegmentName;
+import io.meshpay.state.journal.format.SegmentPageCache;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
+
+/** Serves the files of running replicas to {@link ReplicaCopier}s. It keeps no state per copy. */
+public final class TransferService implements MachineCalls.Handler, AutoCloseable {
+  /** A copier has one request in flight, and a machine copies at most 64 shards. */
+  private static final int QUEUED_REQUESTS_MAX = 256;
+
+  /** A replica that can be copied. Thread-safe. */
+  public interface Source {
+    ReplicaDirectory directory();
+
+    JournalIdentity identity();
+
+    /** Returns a checkpoint whose effects are durable, or null if the replica is not in service. */
+    @Nullable Checkpoint durableCheckpoint();
+
+    /** Keeps the log's entries for a while, because a copy will need them. */
+    void retainLog();
+  }
+
+  private final IntFunction<? extends @Nullable Source> sources;
+  private final ExecutorService reader;
+  private final SegmentPageCache pages = new SegmentPageCache();
+
+  /**
+   * @param sources returns this machine's replica of a shard, or null
+   */
+  public TransferService(String threadName, IntFunction<? extends @Nullable Source> sources) {
+    this.sources = sources;
+    reader =
+        new ThreadPoolExecutor(
+            0,
+            1,
+            1,
+            TimeUnit.MINUTES,
+            new ArrayBlockingQueue<>(QUEUED_REQUESTS_MAX),
+            Thread.ofPlatform().daemon().name(threadName).factory());
+  }
+
+  @Override
+  public CompletableFuture<byte[]> handle(byte[] request) {
+    CompletableFuture<byte[]> response = new CompletableFuture<>();
+    try {
+      reader.execute(
+          () -> {
+            try {
+              response.complete(respond(TransferRequest.parse(request)));
+            } catch (IOException | InvalidChangeException | RuntimeException failure) {
+              response.completeExceptionally(failure);
+            }
+          });
+    } catch (RejectedExecutionException e) {
+      response.completeExceptionally(new IOException("the machine is busy or stopping"));
+    }
+    return response;
+  }
+
+  private byte[] respond(TransferRequest request) throws IOException {
+    Source source = sources.apply(request.shard());
+    Checkpoint checkpoint = source == null ? null : source.durableCheckpoint();
+    if (source == null || checkpoint == null) {
+      throw new IOException("it has no replica of shard %d in service".formatted(request.shard()));
+    }
+    source.retainLog();
+    Path folder = source.directory().folder();
+    FileDisk disk = FileDisk.forInspection(request.area().in(folder));
+    return switch (request.kind()) {
+      case MANIFEST -> manifest(checkpoint, folder).toBytes();
+      case SEGMENT_END -> segmentEnd(disk, request.name(), source.identity());
+      case CHUNK -> chunk(disk, request.name(), request.offset());
+    };
+  }
+
+  /** Lists the journal last, so that it reaches the snapshot. */
+  private static Manifest manifest(Checkpoint checkpoint, Path folder) throws IOException {
+    List<String> files = list(Area.FILES, folder);
+    List<String> snapshots =
+        list(Area.SNAPSHOTS, folder).reversed().stream()
+            .filter(name -> name.endsWith(".snapshot"))
+            .limit(1)
+            .toList();
+    return new Manifest(checkpoint, files, snapshots, segments(folder));
+  }
+
+  /** Returns the first position of each segment of a replica's journal. */
+  static List<Long> segments(Path folder) throws IOException {
+    return list(Area.JOURNAL, folder).stream()
+        .map(SegmentName::firstPosition)
+        .filter(first -> first > 0)
+        .toList();
+  }
+
+  private static List<String> list(Area area, Path folder) throws IOException {
+    return FileDisk.forInspection(area.in(folder)).list();
+  }
+
+  private byte[] segmentEnd(FileDisk disk, String name, JournalIdentity identity)
+      throws IOException {
+    try (ReadableFile file = disk.openToRead(name)) {
+      SegmentScan scan = SegmentScan.of(file, name, identity, pages);
+      return new FieldWriter().i64(scan.endOffset()).i32(scan.header().segmentBytes()).toBytes();
+    }
+  }
+
+  private static byte[] chunk(FileDisk disk, String name, long offset) throws IOException {
+    try (ReadableFile file = disk.openToRead(name)) {
+      ByteBuffer chunk = ByteBuffer.allocate(1 + TransferRequest.CHUNK_BYTES).put((byte) 1);
+      file.readFully(chunk, offset);
+      return Arrays.copyOf(chunk.array(), chunk.position());
+    } catch (NoSuchFileException deleted) {
+      return new byte[] {0};
+    }
+  }
+
+  @Override
+  public void close() {
+    reader.shutdown();
+  }
+}
