@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("deprecation") // InternetProtocolFamily is part of Vert.x's interface
 final class MeshVertxTransport implements Transport {
-  /** Marks a mesh client. Every server other than an HTTP server is a mesh server. */
+  /** Marks a mesh client. Every server without HTTP or TLS is a mesh server. */
   static final String CLIENT_METRICS_NAME = "mesh";
 
   private final Transport delegate;
@@ -41,7 +41,7 @@ final class MeshVertxTransport implements Transport {
   @Override
   public void configure(NetServerOptions options, boolean domainSocket, ServerBootstrap bootstrap) {
     delegate.configure(options, domainSocket, bootstrap);
-    if (!(options instanceof HttpServerOptions)) {
+    if (!(options instanceof HttpServerOptions) && !options.isSsl()) {
       bootstrap.childOption(ChannelOption.AUTO_READ, false);
       if (interfaceName != null) {
         bootstrap.option(InterfaceBinding.OPTION, InterfaceBinding.value(interfaceName));
