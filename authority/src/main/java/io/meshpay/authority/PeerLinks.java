@@ -4,6 +4,8 @@ import io.meshpay.mesh.MeshLimits;
 import io.meshpay.mesh.MeshNetwork;
 import io.meshpay.mesh.discovery.MeshDiscovery;
 import io.meshpay.mesh.link.AuthorityLink;
+import io.meshpay.mesh.link.ClusterConnector;
+import io.meshpay.mesh.link.LinkConnector;
 import io.meshpay.mesh.link.NodeConnector;
 import io.meshpay.mesh.security.MeshSecurity;
 import io.meshpay.protocol.committee.Committee;
@@ -39,7 +41,8 @@ final class PeerLinks {
 
   private Committee committee;
   private final int self;
-  private final NodeConnector connector;
+  private final NodeConnector nodes;
+  private LinkConnector connector;
   private final MeshDiscovery discovery;
   private final Context context;
   private final Events events;
@@ -81,7 +84,13 @@ final class PeerLinks {
     MeshLimits limits =
         MeshLimits.DEFAULT.withFrameBytesMax(
             Math.max(MeshLimits.DEFAULT.frameBytesMax(), messageBytesMax));
-    connector = new NodeConnector(network, limits, security);
+    nodes = new NodeConnector(network, limits, security);
+    connector = connectorFor(committee);
+  }
+
+  private LinkConnector connectorFor(Committee members) {
+    return new ClusterConnector(
+        nodes, members, ClusterConnector.Routing.TO_PRIMARY, context, new SplittableRandom());
   }
 
   void open() {
@@ -133,14 +142,18 @@ final class PeerLinks {
     }
   }
 
-  /** Reconnects to the members whose endpoint differs in a reloaded committee file. */
+  /** Reconnects to the members whose endpoints differ in a reloaded committee file. */
   void moveTo(Committee reloaded) {
     Committee before = committee;
     committee = reloaded;
+    connector = connectorFor(reloaded);
     for (int authority = 0; authority < links.size(); authority++) {
       AuthorityLink stale = links.get(authority);
       Endpoint endpoint = reloaded.members().get(authority).endpoint();
-      if (stale != null && !endpoint.equals(before.members().get(authority).endpoint())) {
+      boolean hasMoved =
+          !endpoint.equals(before.members().get(authority).endpoint())
+              || !reloaded.machines(authority).equals(before.machines(authority));
+      if (stale != null && hasMoved) {
         var _ = end(stale);
         links.set(authority, open(authority, false, new ConnectionEvents()));
       }

@@ -1,5 +1,6 @@
 package io.meshpay.authority.audit;
 
+import io.meshpay.authority.data.JournalCopy;
 import io.meshpay.authority.data.OfflineDataDirectory;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.certificate.Certificate;
@@ -19,7 +20,10 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
 import java.util.concurrent.Callable;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
@@ -59,7 +63,10 @@ public final class AuditExportCommand implements Callable<Integer> {
 
   private long payments;
 
-  /** The summary for {@code --json}. Its positions are those of the last exported epoch. */
+  /** The journals to export, oldest epoch first. */
+  private final SequencedMap<AuditedEpoch, List<JournalCopy>> copies = new LinkedHashMap<>();
+
+  /** The summary for {@code --json}. Its positions are those of the last exported journal. */
   private final JsonObject summary = new JsonObject().put("status", "exported");
 
   @Mixin private JsonOption json;
@@ -80,17 +87,20 @@ public final class AuditExportCommand implements Callable<Integer> {
     Committee newest = source.readCommittee();
     List<AuditedEpoch> epochs = source.epochs(newest);
     for (AuditedEpoch epoch : epochs) {
-      try (OfflineDataDirectory data = epoch.open()) {
-        var _ = data.journal(); // Reports unusable data before any output is written.
+      for (JournalCopy copy : epoch.copies()) {
+        try (OfflineDataDirectory data = epoch.open(copy)) {
+          var _ = data.journal(); // Reports unusable data before any output is written.
+        }
       }
+      copies.put(epoch, epoch.longestCopies());
     }
     Path file = output;
     if (file == null) {
       Writer out = spec.commandLine().getOut();
-      write(newest, epochs, out);
+      write(newest, out);
       out.flush();
     } else {
-      writeFile(file, out -> write(newest, epochs, out));
+      writeFile(file, out -> write(newest, out));
       console.result(
           "", summary.put("payments", Long.toString(payments)).put("file", file.toString()));
     }
@@ -102,6 +112,11 @@ public final class AuditExportCommand implements Callable<Integer> {
     long number = epoch.committee().epoch();
     if (isFirst && !epoch.isGenesis()) {
       spec.commandLine().getErr().printf("meshpay: the export starts in epoch %d%n", number);
+    }
+    if (!epoch.missingShards().isEmpty()) {
+      warn(
+          "there is no copy of shards %s in epoch %d; add --data for a machine that has them"
+              .formatted(epoch.missingShards(), number));
     }
     if (epoch.next() != null && !epoch.isMarkedComplete()) {
       spec.commandLine()
@@ -151,30 +166,44 @@ public final class AuditExportCommand implements Callable<Integer> {
     }
   }
 
-  private void write(Committee newest, List<AuditedEpoch> epochs, Writer out)
-      throws OperatorException, IOException {
-    List<String> names = ExportedExecution.names(newest);
-    for (AuditedEpoch epoch : epochs) {
-      boolean isFirst = epoch.equals(epochs.getFirst());
-      try (OfflineDataDirectory data = epoch.open();
-          JournalReader reader = JournalReader.open(data.journal(), data.journalIdentity())) {
-        long end = reader.findEnd(0).position();
-        warnOfGaps(epoch, isFirst);
-        warnIfIncomplete(reader.firstPosition());
-        if (isFirst) {
-          out.write(format.header(names));
+  private void write(Committee newest, Writer out) throws OperatorException, IOException {
+    List<String> names =
+        ExportedExecution.names(
+            newest, copies.keySet().stream().anyMatch(each -> each.shards() > 1));
+    boolean isFirst = true;
+    for (Map.Entry<AuditedEpoch, List<JournalCopy>> each : copies.entrySet()) {
+      AuditedEpoch epoch = each.getKey();
+      warnOfGaps(epoch, isFirst);
+      for (JournalCopy copy : each.getValue()) {
+        try (OfflineDataDirectory data = epoch.open(copy);
+            JournalReader reader = JournalReader.open(data.journal(), data.journalIdentity())) {
+          long end = reader.findEnd(0).position();
+          warnIfIncomplete(reader.firstPosition());
+          if (end < epoch.finalPosition(copy.shard())) {
+            warn(
+                "%s ends before its epoch did; add --data for another machine"
+                    .formatted(copy.folder()));
+          }
+          if (isFirst) {
+            out.write(format.header(names));
+          }
+          isFirst = false;
+          writeJournal(epoch, copy.shard(), reader, end, names, out);
+          summary
+              .put("authority", data.name())
+              .put("firstPosition", Long.toString(reader.firstPosition()))
+              .put("journalPosition", Long.toString(end));
         }
-        writeEpoch(epoch, reader, end, names, out);
-        summary
-            .put("authority", data.name())
-            .put("firstPosition", Long.toString(reader.firstPosition()))
-            .put("journalPosition", Long.toString(end));
       }
     }
   }
 
-  private void writeEpoch(
-      AuditedEpoch epoch, JournalReader reader, long end, List<String> names, Writer out)
+  private void warn(String gap) {
+    spec.commandLine().getErr().println("meshpay: payments may be missing: " + gap);
+  }
+
+  private void writeJournal(
+      AuditedEpoch epoch, int shard, JournalReader reader, long end, List<String> names, Writer out)
       throws IOException {
     PaymentSelection selection = new PaymentSelection(epoch, reader, end);
     reader.forEach(
@@ -189,7 +218,7 @@ public final class AuditExportCommand implements Callable<Integer> {
                   format.line(
                       names,
                       new ExportedExecution(
-                          epoch.committee(), record.position(), certificate, order)));
+                          epoch.committee(), shard, record.position(), certificate, order)));
             }
           }
         });

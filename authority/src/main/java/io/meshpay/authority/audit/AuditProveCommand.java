@@ -1,5 +1,7 @@
 package io.meshpay.authority.audit;
 
+import io.meshpay.authority.change.member.ShardHeads;
+import io.meshpay.authority.data.JournalCopy;
 import io.meshpay.authority.data.OfflineDataDirectory;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Committee;
@@ -50,6 +52,13 @@ public final class AuditProveCommand implements Callable<Integer> {
   private long position;
 
   @Option(
+      names = "--shard",
+      paramLabel = "K",
+      description =
+          "For a cluster, the shard whose journal has the position (default: that of --head, or the only one).")
+  private @Nullable Integer shard;
+
+  @Option(
       names = "--head",
       paramLabel = "FILE",
       description =
@@ -89,10 +98,17 @@ public final class AuditProveCommand implements Callable<Integer> {
             : head != null ? List.of(SavedTreeHead.read(head)) : List.of();
     AuditedEpoch epoch =
         heads.isEmpty() ? epochs.getLast() : heads.getFirst().epochAmong(epochs, newest);
-    try (OfflineDataDirectory data = epoch.open();
+    JournalCopy copy = select(epoch.longestCopies(), heads);
+    try (OfflineDataDirectory data = epoch.open(copy);
         JournalReader reader = JournalReader.open(data.journal(), data.journalIdentity())) {
       JournalEnd end = reader.findEnd(0);
-      TreeHead tree = tree(data, epoch.committee(), heads, end);
+      SavedTreeHead saved = heads.isEmpty() ? null : headOf(data, epoch.committee(), heads);
+      ShardHeads reported = null;
+      if (saved != null && opening != null && copy.isSharded()) {
+        reported = reportedShards(epoch, saved);
+        saved = saved.ofShard(reported, copy.shard());
+      }
+      TreeHead tree = tree(saved, end);
       if (position < 1 || position > tree.treeSize()) {
         throw OperatorException.configuration(
             "position %d is out of range: %s covers positions 1 to %d"
@@ -109,18 +125,38 @@ public final class AuditProveCommand implements Callable<Integer> {
       if (!proof.isProofOf(tree.root())) {
         throw rootMismatch(reader, tree);
       }
-      console.result("", new ProofDocument(order(reader), proof).toJson(tree.root()));
+      console.result("", new ProofDocument(order(reader), proof, reported).toJson(tree.root()));
       return ExitCode.DONE;
     }
   }
 
-  /** Returns the head of the tree to which the proof refers. */
-  private TreeHead tree(
-      OfflineDataDirectory data, Committee committee, List<SavedTreeHead> heads, JournalEnd end)
-      throws OperatorException, IOException {
-    if (heads.isEmpty()) {
-      return new TreeHead(end.position(), 0, end.treeRoot());
+  private JournalCopy select(List<JournalCopy> copies, List<SavedTreeHead> heads)
+      throws OperatorException {
+    List<JournalCopy> candidates =
+        head == null ? copies : List.of(heads.getFirst().shardAmong(copies));
+    List<JournalCopy> wanted =
+        candidates.stream().filter(copy -> shard == null || copy.shard() == shard).toList();
+    if (wanted.size() != 1) {
+      throw OperatorException.configuration(
+          "specify --shard with one of %s; \"audit export\" lists each payment's shard"
+              .formatted(candidates.stream().map(JournalCopy::shard).toList()));
     }
+    return wanted.getFirst();
+  }
+
+  private static ShardHeads reportedShards(AuditedEpoch epoch, SavedTreeHead reported)
+      throws OperatorException, IOException {
+    ShardHeads shards = epoch.shardHeads(reported.head());
+    if (shards == null) {
+      throw OperatorException.configuration(
+          "the shards' heads behind the opening's head are in shard 0: add --data for a machine that has that shard");
+    }
+    return shards;
+  }
+
+  private SavedTreeHead headOf(
+      OfflineDataDirectory data, Committee committee, List<SavedTreeHead> heads)
+      throws OperatorException {
     if (opening == null) {
       heads.getFirst().requireOwner(data, committee);
     }
@@ -130,6 +166,14 @@ public final class AuditProveCommand implements Callable<Integer> {
           "%s has no tree head of %s: use the data of one of %s"
               .formatted(
                   opening, data.name(), heads.stream().map(SavedTreeHead::authority).toList()));
+    }
+    return saved;
+  }
+
+  /** Returns the head of the tree to which the proof refers. */
+  private static TreeHead tree(@Nullable SavedTreeHead saved, JournalEnd end) throws IOException {
+    if (saved == null) {
+      return new TreeHead(end.position(), 0, end.treeRoot());
     }
     if (saved.head().treeSize() > end.position()) {
       throw new ViolationException(
@@ -153,14 +197,23 @@ public final class AuditProveCommand implements Callable<Integer> {
 
   private Order order(JournalReader reader) throws OperatorException, IOException {
     List<Order> found = new ArrayList<>();
+    List<String> debit = new ArrayList<>();
     reader.forEach(
         position,
         position,
         record -> {
-          if (record.kind() != ChangeKind.SETTLEMENT) {
+          if (record.kind() == ChangeKind.CREDIT) {
+            debit.add(
+                "--shard %d --position %d".formatted(record.source(), record.sourcePosition()));
+          } else if (record.kind() != ChangeKind.SETTLEMENT) {
             found.add(ProofDocument.order(record));
           }
         });
+    if (!debit.isEmpty()) {
+      throw OperatorException.configuration(
+          "position %d is a credit from another shard: prove its debit with %s"
+              .formatted(position, debit.getFirst()));
+    }
     if (found.isEmpty()) {
       throw OperatorException.configuration(
           ("position %d is a withdrawal's settlement receipt, which needs no proof:"

@@ -5,6 +5,7 @@ import io.meshpay.authority.data.OfflineDataDirectory;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.value.Digest;
+import io.meshpay.state.journal.format.JournalIdentity;
 import io.meshpay.state.journal.read.JournalEnd;
 import io.meshpay.state.recovery.StateRebuilder;
 import io.vertx.core.json.JsonArray;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 record AuditReport(
     String authority,
+    JournalIdentity journal,
     Epoch epoch,
     Start start,
     JournalEnd end,
@@ -36,7 +38,8 @@ record AuditReport(
     Digest stateDigest,
     boolean isCleanStop,
     int heads,
-    List<Total> totals) {
+    List<Total> totals)
+    implements EpochReport {
   /**
    * The audited epoch.
    *
@@ -55,7 +58,14 @@ record AuditReport(
   }
 
   /** The sum of all balances in one token. */
-  record Total(Token token, BigInteger units) {}
+  record Total(Token token, BigInteger units) {
+    JsonObject toJson() {
+      return new JsonObject()
+          .put("token", token.symbol())
+          .put("amount", token.format(units))
+          .put("units", units.toString());
+    }
+  }
 
   /**
    * Where an audit started.
@@ -80,6 +90,7 @@ record AuditReport(
     }
     return new AuditReport(
         data.name(),
+        data.journalIdentity(),
         epoch,
         start,
         end,
@@ -95,8 +106,12 @@ record AuditReport(
   }
 
   /** Returns whether the journal shows no sign of truncation. */
-  private boolean isComplete() {
+  boolean isComplete() {
     return end.tornBytes() == 0 && !end.lacksNext();
+  }
+
+  private String owner() {
+    return journal.isSharded() ? "shard " + journal.shard() + " of " + authority : authority;
   }
 
   private String changes() {
@@ -115,8 +130,8 @@ record AuditReport(
                 start.trustedPosition());
   }
 
-  /** Returns a human-readable summary. */
-  String describe() {
+  @Override
+  public String describe() {
     StringBuilder text = new StringBuilder();
     text.append(
         """
@@ -128,7 +143,7 @@ record AuditReport(
         """
             .formatted(
                 isComplete() ? "sound" : "sound but incomplete",
-                epoch.isOnly() ? authority : authority + " in epoch " + epoch.committee().epoch(),
+                epoch.isOnly() ? owner() : owner() + " in epoch " + epoch.committee().epoch(),
                 changes(),
                 votes,
                 executions,
@@ -145,7 +160,7 @@ record AuditReport(
       text.append(
           "  started from the sealed opening, carried orders %d\n".formatted(epoch.carried()));
     }
-    if (epoch.ending() != EpochEndCheck.Result.OPEN) {
+    if (epoch.ending() != EpochEndCheck.Result.OPEN && !journal.isSharded()) {
       text.append("  ").append(epoch.ending().text).append('\n');
     }
     if (heads > 0) {
@@ -156,7 +171,10 @@ record AuditReport(
           .append(total.token().format(total.units()))
           .append(' ')
           .append(total.token().symbol())
-          .append(" in all accounts, as in " + epoch.supplySource() + "\n");
+          .append(
+              journal.isSharded()
+                  ? " in the accounts of this shard\n"
+                  : " in all accounts, as in " + epoch.supplySource() + "\n");
     }
     if (end.tornBytes() > 0) {
       text.append(
@@ -175,36 +193,36 @@ record AuditReport(
     return text.toString();
   }
 
-  JsonObject toJson() {
+  @Override
+  public JsonObject toJson() {
     JsonArray tokens = new JsonArray();
-    for (Total total : totals) {
-      tokens.add(
-          new JsonObject()
-              .put("token", total.token().symbol())
-              .put("amount", total.token().format(total.units()))
-              .put("units", total.units().toString()));
+    totals.forEach(total -> tokens.add(total.toJson()));
+    JsonObject json =
+        new JsonObject()
+            .put("status", "sound")
+            .put("authority", authority)
+            .put("committeeId", epoch.committee().id().toHex())
+            .put("epoch", Long.toString(epoch.committee().epoch()))
+            .put("carried", Integer.toString(epoch.carried()))
+            .put("ending", epoch.ending().code)
+            .put("firstPosition", Long.toString(start.firstPosition()))
+            .put("trustedPosition", Long.toString(start.trustedPosition()))
+            .put("journalPosition", Long.toString(end.position()))
+            .put("votes", Long.toString(votes))
+            .put("executions", Long.toString(executions))
+            .put("conflicts", Long.toString(conflicts))
+            .put("signatures", Long.toString(signatures))
+            .put("accounts", Long.toString(accounts))
+            .put("stateDigest", stateDigest.toHex())
+            .put("cleanStop", isCleanStop)
+            .put("heads", Integer.toString(heads))
+            .put("treeRoot", end.treeRoot().toHex())
+            .put("tornBytes", Long.toString(end.tornBytes()))
+            .put("lacksNext", end.lacksNext())
+            .put("totals", tokens);
+    if (journal.isSharded()) {
+      json.put("shard", Integer.toString(journal.shard())).remove("ending");
     }
-    return new JsonObject()
-        .put("status", "sound")
-        .put("authority", authority)
-        .put("committeeId", epoch.committee().id().toHex())
-        .put("epoch", Long.toString(epoch.committee().epoch()))
-        .put("carried", Integer.toString(epoch.carried()))
-        .put("ending", epoch.ending().code)
-        .put("firstPosition", Long.toString(start.firstPosition()))
-        .put("trustedPosition", Long.toString(start.trustedPosition()))
-        .put("journalPosition", Long.toString(end.position()))
-        .put("votes", Long.toString(votes))
-        .put("executions", Long.toString(executions))
-        .put("conflicts", Long.toString(conflicts))
-        .put("signatures", Long.toString(signatures))
-        .put("accounts", Long.toString(accounts))
-        .put("stateDigest", stateDigest.toHex())
-        .put("cleanStop", isCleanStop)
-        .put("heads", Integer.toString(heads))
-        .put("treeRoot", end.treeRoot().toHex())
-        .put("tornBytes", Long.toString(end.tornBytes()))
-        .put("lacksNext", end.lacksNext())
-        .put("totals", tokens);
+    return json;
   }
 }

@@ -1,6 +1,8 @@
 package io.meshpay.authority.audit;
 
 import io.meshpay.authority.data.EpochDirectories;
+import io.meshpay.authority.data.JournalCopy;
+import io.meshpay.authority.data.OfflineDataDirectory;
 import io.meshpay.node.config.CommitteeFiles;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Committee;
@@ -9,7 +11,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -20,8 +25,10 @@ final class AuditSource {
       names = "--data",
       required = true,
       paramLabel = "DIR",
-      description = "Data directory of a stopped authority, or a copy of it.")
-  private Path data = Path.of("");
+      description =
+          "Data directory of a stopped authority, or a copy of it. For a cluster: that of a machine, or one"
+              + " replica in it. Repeat it to cover all shards.")
+  private List<Path> data = new ArrayList<>();
 
   @Mixin private CommitteeFileOption committee;
 
@@ -37,11 +44,19 @@ final class AuditSource {
       description = "Use only this epoch (default: all epochs; for a proof, the newest).")
   private @Nullable Long epoch;
 
-  /** Returns the newest committee that the committee file or the directory's links lead to. */
+  /** Returns the newest committee that the committee file or the directories' links lead to. */
   Committee readCommittee() throws OperatorException, IOException {
-    Committee given = committee.read();
-    EpochDirectories directories = new EpochDirectories(data, given.genesisEpoch());
-    for (long later : EpochDirectories.laterEpochs(data).reversed()) {
+    Committee newest = committee.read();
+    for (Path given : data) {
+      newest = follow(newest, rootOf(given));
+    }
+    return newest;
+  }
+
+  private static Committee follow(Committee given, Path root)
+      throws OperatorException, IOException {
+    EpochDirectories directories = new EpochDirectories(root, given.genesisEpoch());
+    for (long later : EpochDirectories.laterEpochs(root).reversed()) {
       Path file = directories.folder(later).resolve(EpochDirectories.COMMITTEE);
       if (later > given.epoch() && Files.exists(file)) {
         try {
@@ -54,23 +69,49 @@ final class AuditSource {
     return given;
   }
 
+  /** Returns the data directory that contains a replica, or else the directory itself. */
+  private static Path rootOf(Path given) {
+    if (!JournalCopy.isReplica(given)) {
+      return given;
+    }
+    Path epochFolder = given.toAbsolutePath().resolve("../..").normalize();
+    return epochFolder.resolve("..").normalize().endsWith(EpochDirectories.EPOCHS)
+            && Files.exists(epochFolder.resolve(EpochDirectories.OPENING))
+        ? epochFolder.resolve("../..").normalize()
+        : epochFolder;
+  }
+
   /** Returns the genesis file that {@code committee create} writes next to the committee file. */
   Path genesisBesideCommittee() {
     return committee.genesisBeside();
   }
 
   /** Returns the selected epochs, oldest first. There is at least one. */
-  List<AuditedEpoch> epochs(Committee newest) throws OperatorException {
-    EpochDirectories directories = new EpochDirectories(data, newest.genesisEpoch());
+  List<AuditedEpoch> epochs(Committee newest) throws OperatorException, IOException {
     List<AuditedEpoch> found = new ArrayList<>();
+    Set<Path> unused = new LinkedHashSet<>(data);
     for (Committee each : newest.chain().committees()) {
-      if (directories.hasData(each.epoch())) {
-        found.add(locate(directories, each, newest));
+      List<Path> folders = new ArrayList<>();
+      List<JournalCopy> copies = new ArrayList<>();
+      for (Path given : new LinkedHashSet<>(data)) {
+        EpochDirectories directories = new EpochDirectories(rootOf(given), newest.genesisEpoch());
+        if (copies.addAll(copiesIn(given, directories, each.epoch()))) {
+          folders.add(directories.folder(each.epoch()));
+          unused.remove(given);
+        }
+      }
+      if (!copies.isEmpty()) {
+        found.add(locate(each, newest, folders, copies));
       }
     }
-    if (found.isEmpty()) {
-      // Opening this one reports what is wrong with the directory.
-      return List.of(locate(directories, newest.chain().genesis(), newest));
+    for (Path empty : unused) {
+      if (JournalCopy.isCluster(empty) || JournalCopy.isReplica(empty)) {
+        throw OperatorException.configuration(
+            "%s has no replica with a journal of this committee: use the data of another machine"
+                .formatted(empty));
+      }
+      // Opening it reports what is wrong with the directory.
+      OfflineDataDirectory.open(empty, newest.chain().genesis()).close();
     }
     Long wanted = epoch;
     List<AuditedEpoch> selected =
@@ -81,14 +122,34 @@ final class AuditSource {
       throw OperatorException.configuration(
           "data directory %s has no journal of epoch %d, only of %s"
               .formatted(
-                  data, wanted, found.stream().map(each -> each.committee().epoch()).toList()));
+                  data.stream().map(Path::toString).collect(Collectors.joining(", ")),
+                  wanted,
+                  found.stream().map(each -> each.committee().epoch()).toList()));
     }
     return selected;
   }
 
-  private AuditedEpoch locate(EpochDirectories directories, Committee each, Committee newest) {
+  private static List<JournalCopy> copiesIn(Path given, EpochDirectories directories, long epoch)
+      throws IOException {
+    if (!directories.hasData(epoch)) {
+      return List.of();
+    }
+    List<JournalCopy> copies = JournalCopy.in(directories.folder(epoch));
+    return JournalCopy.isReplica(given)
+        ? copies.stream()
+            .filter(copy -> copy.folder().equals(given.toAbsolutePath().normalize()))
+            .toList()
+        : copies;
+  }
+
+  private AuditedEpoch locate(
+      Committee each, Committee newest, List<Path> folders, List<JournalCopy> copies) {
     long number = each.epoch();
-    Path archived = archive == null ? null : directories.archive(archive, number);
+    List<EpochDirectories> roots =
+        data.stream()
+            .map(given -> new EpochDirectories(rootOf(given), newest.genesisEpoch()))
+            .toList();
+    Path archived = archive == null ? null : roots.getFirst().archive(archive, number);
     // An existing archive has no directory for an epoch in which nothing was archived.
     if (archive != null
         && archived != null
@@ -98,9 +159,14 @@ final class AuditSource {
     }
     return new AuditedEpoch(
         each,
-        directories.folder(number),
+        folders,
+        copies,
         archived,
         newest.chain().of(number + 1),
-        Files.exists(directories.opening(number + 1)) ? directories.folder(number + 1) : null);
+        roots.stream()
+            .filter(root -> Files.exists(root.opening(number + 1)))
+            .map(root -> root.folder(number + 1))
+            .findFirst()
+            .orElse(null));
   }
 }

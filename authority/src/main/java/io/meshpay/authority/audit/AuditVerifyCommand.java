@@ -1,6 +1,6 @@
 package io.meshpay.authority.audit;
 
-import io.meshpay.authority.data.OfflineDataDirectory;
+import io.meshpay.authority.data.JournalCopy;
 import io.meshpay.node.config.CommitteeFiles;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Committee;
@@ -30,7 +30,8 @@ import picocli.CommandLine.Spec;
       "Checks every signature, certificate, sequence number and balance, the"
           + " conservation of money,",
       "the Merkle tree, the final state digest, any saved signed tree heads, and each epoch",
-      "against the opening that follows it."
+      "against the opening that follows it. For a cluster, it also matches each credit between",
+      "shards with its debit."
     },
     mixinStandardHelpOptions = true,
     footer = {
@@ -76,37 +77,23 @@ public final class AuditVerifyCommand implements Callable<Integer> {
       saved.add(SavedTreeHead.read(file));
       var _ = saved.getLast().epochAmong(epochs, newest);
     }
-    epochs.getLast().open().close(); // Fails early if the authority is running.
-    List<AuditReport> reports = new ArrayList<>();
+    for (JournalCopy copy : epochs.getLast().copies()) {
+      epochs.getLast().open(copy).close(); // Fails early if the authority is running.
+    }
+    List<EpochReport> reports = new ArrayList<>();
     for (AuditedEpoch epoch : epochs) {
       long number = epoch.committee().epoch();
-      reports.add(audit(epoch, balances, saved.stream().filter(h -> h.epoch() == number).toList()));
+      List<SavedTreeHead> ofEpoch = saved.stream().filter(h -> h.epoch() == number).toList();
+      Progress line = Progress.on(spec.commandLine().getErr());
+      reports.add(new EpochAudit(epoch, balances, ofEpoch, line).run());
     }
     JsonObject result = reports.getLast().toJson();
     if (newest.epoch() > newest.genesisEpoch()) {
-      result.put("epochs", reports.stream().map(AuditReport::toJson).toList());
+      result.put("epochs", reports.stream().map(EpochReport::toJson).toList());
     }
     console.result(
-        reports.stream().map(AuditReport::describe).collect(Collectors.joining()), result);
+        reports.stream().map(EpochReport::describe).collect(Collectors.joining()), result);
     return ExitCode.DONE;
-  }
-
-  private AuditReport audit(
-      AuditedEpoch epoch, @Nullable Genesis balances, List<SavedTreeHead> saved)
-      throws OperatorException, IOException {
-    Progress line = Progress.on(spec.commandLine().getErr());
-    try (OfflineDataDirectory data = epoch.open()) {
-      for (SavedTreeHead head : saved) {
-        head.requireOwner(data, epoch.committee());
-      }
-      return new JournalAudit(
-              data, epoch, balances, saved, new AuditProgress(line, System::nanoTime))
-          .run(Runtime.getRuntime().availableProcessors());
-    } catch (ViolationException e) {
-      throw new ViolationException(e.violation().inEpoch(epoch.committee()));
-    } finally {
-      line.clear();
-    }
   }
 
   /** Returns null if there is no genesis file, which a member that joined later does not need. */

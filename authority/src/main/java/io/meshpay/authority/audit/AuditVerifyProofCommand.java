@@ -75,7 +75,7 @@ public final class AuditVerifyProofCommand implements Callable<Integer> {
     }
     Committee committee =
         committeeFile == null ? null : CommitteeFiles.readCommittee(committeeFile);
-    TrustAnchor trust = options.read(committee, document.proof());
+    TrustAnchor trust = options.read(committee, document);
     String defect = defect(document, trust, committee);
     OrderFormatter order = new OrderFormatter(committee, document.order());
     console.result(
@@ -128,8 +128,12 @@ public final class AuditVerifyProofCommand implements Callable<Integer> {
     String basis =
         head == null
             ? "under the root " + trust.root().toHex()
-            : "of %d in the journal that %s signed on %s"
-                .formatted(proof.treeSize(), head.authority(), head.time());
+            : "of %d in the journal%s that %s signed on %s"
+                .formatted(
+                    proof.treeSize(),
+                    head.shards() == 1 ? "" : " of shard " + head.shard(),
+                    head.authority(),
+                    head.time());
     StringBuilder result = new StringBuilder("valid: %s %s\n".formatted(claim, basis));
     for (Order payment : order instanceof ThawOrder thaw ? thaw.orders() : List.of(order)) {
       result.append(payment(new OrderFormatter(text.committee(), payment)));
@@ -167,6 +171,9 @@ public final class AuditVerifyProofCommand implements Callable<Integer> {
           .put("epoch", Long.toString(head.epoch()))
           .put("authority", head.authority())
           .put("timestampMicros", Long.toString(head.head().timestampMicros()));
+      if (head.shards() > 1) {
+        json.put("shard", Integer.toString(head.shard()));
+      }
     }
     if (text.order() instanceof ThawOrder thaw) {
       json.put("listed", thaw.orders().stream().map(each -> each.digest().toHex()).toList());

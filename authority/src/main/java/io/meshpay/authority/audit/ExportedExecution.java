@@ -14,7 +14,8 @@ import java.util.Locale;
  *
  * @param order the certified order, or a transfer that the certified thaw pays
  */
-record ExportedExecution(Committee committee, long position, Certificate certificate, Order order) {
+record ExportedExecution(
+    Committee committee, int shard, long position, Certificate certificate, Order order) {
   private static final List<String> NAMES =
       List.of(
           "position",
@@ -28,11 +29,12 @@ record ExportedExecution(Committee committee, long position, Certificate certifi
           "orderId",
           "orderDigest",
           "voters",
-          "epoch");
+          "epoch",
+          "shard");
 
-  /** Returns the field names. Only a committee that requires epochs has the last. */
-  static List<String> names(Committee newest) {
-    return newest.requiresEpochs() ? NAMES : NAMES.subList(0, NAMES.size() - 1);
+  /** Returns the field names. The last two are present only if they can vary. */
+  static List<String> names(Committee newest, boolean isSharded) {
+    return isSharded ? NAMES : NAMES.subList(0, NAMES.size() - (newest.requiresEpochs() ? 1 : 2));
   }
 
   /**
@@ -54,7 +56,8 @@ record ExportedExecution(Committee committee, long position, Certificate certifi
         order.orderId().toString(),
         order.digest().toHex(),
         certificate.votes().stream().map(this::voter).toList(),
-        Long.toString(committee.epoch()));
+        Long.toString(committee.epoch()),
+        Integer.toString(shard));
   }
 
   private String voter(SignedLeaf vote) {

@@ -2,10 +2,12 @@ package io.meshpay.authority.audit;
 
 import io.meshpay.authority.data.CleanStop;
 import io.meshpay.authority.data.EpochDirectories;
+import io.meshpay.authority.data.JournalCopy;
 import io.meshpay.authority.data.OfflineDataDirectory;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Genesis;
+import io.meshpay.protocol.committee.ShardMap;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.value.Digest;
@@ -15,24 +17,27 @@ import io.meshpay.state.journal.read.JournalMerkleVerifier;
 import io.meshpay.state.journal.read.JournalReader;
 import io.meshpay.state.journal.read.JournalRecord;
 import io.meshpay.state.recovery.StateRebuilder;
+import io.meshpay.state.shard.Shard;
 import io.meshpay.state.snapshot.SnapshotCorruptException;
 import io.meshpay.state.snapshot.SnapshotStore;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Audits one epoch of an authority's journal in one pass. If early segments are missing, the audit
- * starts from the oldest valid snapshot that covers them. Checks that must run sequentially (Merkle
- * tree, sequence numbers, balances) use the calling thread; signature checks run in parallel. The
- * audit stops at the earliest violation in the journal. If one position has several violations, an
- * invalid signature takes precedence.
+ * Audits one epoch of an authority's or a shard's journal in one pass. If early segments are
+ * missing, the audit starts from the oldest valid snapshot that covers them. Checks that must run
+ * sequentially (Merkle tree, sequence numbers, balances) use the calling thread; signature checks
+ * run in parallel. The audit stops at the earliest violation in the journal. If one position has
+ * several violations, an invalid signature takes precedence.
  */
 final class JournalAudit {
   /** Receives progress updates. */
@@ -47,12 +52,15 @@ final class JournalAudit {
   }
 
   private final OfflineDataDirectory data;
+  private final JournalCopy copy;
   private final Committee committee;
-  private final AuditedEpoch epoch;
   private final List<Order> carried;
   private final EpochEndCheck endCheck;
 
-  /** Each token's supply, from the genesis file if there is one, or else from the opening. */
+  /**
+   * Each token's supply, from the genesis file if there is one, or else from the opening. For a
+   * shard, it is the shard's part at the start.
+   */
   private final Map<Integer, BigInteger> supplies = new HashMap<>();
 
   private final String supplySource;
@@ -78,41 +86,48 @@ final class JournalAudit {
    */
   JournalAudit(
       OfflineDataDirectory data,
+      JournalCopy copy,
       AuditedEpoch epoch,
       @Nullable Genesis genesis,
       List<SavedTreeHead> heads,
+      EpochEndCheck endCheck,
       Progress progress)
       throws IOException {
     this.data = data;
-    this.epoch = epoch;
+    this.copy = copy;
+    this.endCheck = endCheck;
     this.progress = progress;
     committee = epoch.committee();
+    Shard shard = Shard.of(ShardMap.of(committee, copy.shards()), copy.shard());
     SealedOpening opening = epoch.readOpening();
     carried = opening == null ? List.of() : opening.opening().carried();
     rules =
         opening == null
-            ? LedgerReplayCheck.atGenesis(committee, Objects.requireNonNull(genesis))
-            : atOpening(committee, opening);
+            ? LedgerReplayCheck.atGenesis(committee, Objects.requireNonNull(genesis), shard)
+            : atOpening(committee, opening, shard);
     for (Token token : committee.tokens()) {
       int id = token.id();
-      supplies.put(id, genesis == null ? rules.total(id) : BigInteger.valueOf(genesis.supply(id)));
+      supplies.put(
+          id,
+          genesis == null || copy.isSharded()
+              ? rules.total(id)
+              : BigInteger.valueOf(genesis.supply(id)));
     }
     supplySource = genesis == null ? "the opening" : "genesis";
-    endCheck = new EpochEndCheck(epoch, SavedTreeHead.ownerOf(data, committee));
     this.heads =
-        Stream.concat(heads.stream(), Stream.ofNullable(endCheck.reportedHead()))
+        Stream.concat(heads.stream(), Stream.ofNullable(endCheck.reportedHead(copy.shard())))
             .sorted(Comparator.comparingLong(saved -> saved.head().treeSize()))
-            .toList();
+            .collect(Collectors.toCollection(ArrayList::new));
   }
 
-  private static LedgerReplayCheck atOpening(Committee committee, SealedOpening opening)
-      throws ViolationException {
+  private static LedgerReplayCheck atOpening(
+      Committee committee, SealedOpening opening, Shard shard) throws ViolationException {
     String defect =
         opening.defect(Objects.requireNonNull(committee.chain().of(committee.epoch() - 1)));
     if (defect != null) {
       throw new ViolationException(new Violation(0, EpochDirectories.OPENING, 0, defect));
     }
-    return LedgerReplayCheck.atOpening(committee, opening);
+    return LedgerReplayCheck.atOpening(committee, opening, shard);
   }
 
   /**
@@ -135,12 +150,19 @@ final class JournalAudit {
       endPosition = end.position();
       checkInitialState(end);
       visitAll(reader, end.position(), signatures);
+      boolean isBehind = endCheck.isBehind(copy, endPosition);
+      if (isBehind) {
+        // A follower need not reach the head that its leader reported.
+        heads.removeIf(head -> head.signed() == null && head.head().treeSize() > endPosition);
+      }
       checkEnd(end, cleanStop);
-      EpochEndCheck.Result ending = endCheck.compare(rules.ledger());
-      if (ending == EpochEndCheck.Result.DIFFERENT && epoch.isMarkedComplete()) {
-        throw atEnd(
-            end,
-            "the epoch is marked as complete, but its accounts differ from the next opening's");
+      if (!isBehind) {
+        endCheck.addFinalState(rules.ledger());
+      }
+      EpochEndCheck.Result ending = endCheck.compare();
+      String contradiction = copy.isSharded() ? null : endCheck.checkClaim(ending);
+      if (contradiction != null) {
+        throw atEnd(end, contradiction);
       }
       return AuditReport.of(
           data,
@@ -156,11 +178,21 @@ final class JournalAudit {
     }
   }
 
+  /** Returns the sum of the balances with which the journal started, by token. */
+  Map<Integer, BigInteger> supplies() {
+    return supplies;
+  }
+
   /** Positions the audit at the first change, trusting a snapshot if early segments are missing. */
   private void startAtFirstPosition(JournalReader reader) throws OperatorException, IOException {
     firstPosition = reader.firstPosition();
     visited = firstPosition - 1;
     tree.startAt(reader);
+    if (firstPosition > 1 && copy.isSharded()) {
+      throw OperatorException.configuration(
+          "positions 1 to %d of shard %d are missing, although a cluster keeps them: use another replica"
+              .formatted(firstPosition - 1, copy.shard()));
+    }
     if (firstPosition > 1) {
       startAtSnapshot(data.snapshots());
     }
@@ -321,7 +353,7 @@ final class JournalAudit {
     }
     for (Token token : committee.tokens()) {
       BigInteger supply = supplies.getOrDefault(token.id(), BigInteger.ZERO);
-      BigInteger total = rules.total(token.id());
+      BigInteger total = rules.total(token.id()).add(rules.sentToOtherShards(token.id()));
       if (!total.equals(supply)) {
         throw atEnd(
             end,

@@ -14,10 +14,13 @@ import io.meshpay.protocol.sbe.SettlementDecoder;
 import io.meshpay.protocol.sbe.TransferOrderDecoder;
 import io.meshpay.protocol.sbe.WithdrawalOrderDecoder;
 import io.meshpay.protocol.value.Digest;
+import io.meshpay.state.journal.format.ChangeKind;
 import io.meshpay.state.journal.read.JournalRecord;
 import io.meshpay.state.recovery.StateRebuilder;
 import io.meshpay.state.rules.Ledger;
 import io.meshpay.state.rules.LedgerVerdict;
+import io.meshpay.state.shard.Postings;
+import io.meshpay.state.shard.Shard;
 import io.meshpay.state.snapshot.Snapshot;
 import io.meshpay.state.snapshot.SnapshotCorruptException;
 import io.meshpay.state.snapshot.SnapshotStore;
@@ -29,7 +32,9 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.ByteOrder;
 import java.security.SecureRandom;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +46,7 @@ import org.jspecify.annotations.Nullable;
 final class LedgerReplayCheck {
   private final Committee committee;
   private final List<Order> carried;
+  private final Shard shard;
   private final Ledger ledger;
   private final AccountStore store;
   private final LedgerVerdict verdict = new LedgerVerdict();
@@ -50,10 +56,13 @@ final class LedgerReplayCheck {
   private final SettlementDecoder receipt = new SettlementDecoder();
   private final OrderDigest orderDigest = new OrderDigest();
   private final UnsafeBuffer digest = new UnsafeBuffer(new byte[Digest.BYTES]);
+  private final Map<Integer, BigInteger> sent = new HashMap<>();
   private long votes;
   private long executions;
 
-  private LedgerReplayCheck(Committee committee, List<Order> carried, AccountStore store) {
+  private LedgerReplayCheck(
+      Committee committee, List<Order> carried, AccountStore store, Shard shard) {
+    this.shard = shard;
     this.carried = carried;
     this.committee = committee;
     this.store = store;
@@ -62,13 +71,18 @@ final class LedgerReplayCheck {
 
   private Ledger open(AccountStore accounts) {
     return Ledger.open(
-        accounts, committee, carried, AccountKeys::isAcceptable, new SecureRandom()::nextLong);
+        accounts,
+        committee,
+        carried,
+        AccountKeys::isAcceptable,
+        new SecureRandom()::nextLong,
+        shard);
   }
 
   /** Starts with the opening balances. */
-  static LedgerReplayCheck atGenesis(Committee committee, Genesis genesis) {
+  static LedgerReplayCheck atGenesis(Committee committee, Genesis genesis, Shard shard) {
     LedgerReplayCheck rules =
-        new LedgerReplayCheck(committee, List.of(), new HeapAccountStore(Long.MAX_VALUE));
+        new LedgerReplayCheck(committee, List.of(), new HeapAccountStore(Long.MAX_VALUE), shard);
     for (OpeningBalance balance : genesis.balances()) {
       UnsafeBuffer account = new UnsafeBuffer(balance.account().toBytes());
       rules.ledger.credit(account, 0, balance.token(), balance.amount());
@@ -77,10 +91,10 @@ final class LedgerReplayCheck {
   }
 
   /** Starts a later epoch from its opening. */
-  static LedgerReplayCheck atOpening(Committee committee, SealedOpening sealed) {
+  static LedgerReplayCheck atOpening(Committee committee, SealedOpening sealed, Shard shard) {
     AccountStore store = new HeapAccountStore(Integer.MAX_VALUE);
-    sealed.state().importInto(store, committee, sealed.opening().carried());
-    return new LedgerReplayCheck(committee, sealed.opening().carried(), store);
+    sealed.state().importInto(store, committee, sealed.opening().carried(), shard);
+    return new LedgerReplayCheck(committee, sealed.opening().carried(), store, shard);
   }
 
   /** Starts from a trusted snapshot. Returns null if the snapshot is corrupt. */
@@ -90,7 +104,7 @@ final class LedgerReplayCheck {
     AccountStore store = new HeapAccountStore(Long.MAX_VALUE);
     try {
       Snapshot snapshot = snapshots.load(position, store, loaded -> {});
-      LedgerReplayCheck rules = new LedgerReplayCheck(committee, carried, store);
+      LedgerReplayCheck rules = new LedgerReplayCheck(committee, carried, store, Shard.WHOLE);
       boolean isValid =
           StateRebuilder.digestOf(rules.ledger).equals(snapshot.stateDigest())
               && rules.ledger.journalPosition() == position;
@@ -132,6 +146,23 @@ final class LedgerReplayCheck {
 
   /** Applies the next change. Returns a short description of the rule that it violates, or null. */
   @Nullable String apply(JournalRecord record) {
+    String broken = replay(record);
+    if (broken != null) {
+      return broken;
+    }
+    boolean isCredit = record.kind() == ChangeKind.CREDIT;
+    Postings postings = record.postings();
+    if (!isCredit && !ledger.credits().outgoing().matches(postings)) {
+      return subject(record) + ": its postings for other shards do not follow from it";
+    }
+    for (int i = 0; i < postings.count(); i++) {
+      BigInteger amount = BigInteger.valueOf(postings.amount(i));
+      sent.merge(postings.token(i), isCredit ? amount.negate() : amount, BigInteger::add);
+    }
+    return null;
+  }
+
+  private @Nullable String replay(JournalRecord record) {
     if (record.orderKind() == OrderKind.DEPOSIT) {
       return "a " + record.orderKind() + " order, which no authority of this version votes for";
     }
@@ -149,6 +180,10 @@ final class LedgerReplayCheck {
           ledger.withdrawals().recertify(withdrawal.wrap(bytes, 0), verdict);
         }
         votes++;
+        if (verdict.error() == ErrorCode.OVERLOADED) {
+          restoreVote(record);
+          return null;
+        }
       }
       case EXECUTION -> {
         if (isTransfer) {
@@ -186,6 +221,15 @@ final class LedgerReplayCheck {
       return subject(record) + ": " + reason(record, refusal);
     }
     return verdict.hasChanged() ? null : subject(record) + ": " + duplicateReason(record);
+  }
+
+  /** Applies a vote that passed every rule, but waits for another shard to report its capacity. */
+  private void restoreVote(JournalRecord record) {
+    if (record.orderKind() == OrderKind.THAW) {
+      ledger.thaws().restoreVote(ThawOrder.read(bytes, 0));
+    } else {
+      ledger.restoreVote(order);
+    }
   }
 
   private String subject(JournalRecord record) {
@@ -237,6 +281,7 @@ final class LedgerReplayCheck {
               ? duplicateReason(record)
               : "another order was executed with that sequence number";
       case INVALID_ACCOUNT_KEY -> "the recipient's key is not acceptable";
+      case NOT_VOTING -> "the payer's account belongs to another shard";
       default -> refusal.toString();
     };
   }
@@ -246,6 +291,11 @@ final class LedgerReplayCheck {
     Int128 total = new Int128();
     ledger.readTotal(token, total);
     return total.toBigInteger();
+  }
+
+  /** Returns the amount debited for other shards, minus the amount credited from them. */
+  BigInteger sentToOtherShards(int token) {
+    return sent.getOrDefault(token, BigInteger.ZERO);
   }
 
   Ledger ledger() {

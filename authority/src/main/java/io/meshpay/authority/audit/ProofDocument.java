@@ -1,9 +1,12 @@
 package io.meshpay.authority.audit;
 
+import io.meshpay.authority.change.member.ShardHeads;
+import io.meshpay.protocol.committee.ShardMap;
 import io.meshpay.protocol.json.StrictJson;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.order.OrderDigest;
 import io.meshpay.protocol.sbe.OrderKind;
+import io.meshpay.protocol.treehead.TreeHead;
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.state.journal.format.ChangeKind;
 import io.meshpay.state.journal.read.InclusionProof;
@@ -16,14 +19,17 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The JSON form of a Merkle inclusion proof and the order that it proves. Parsing ignores the root
  * in the document: a verifier must obtain the root from a trusted source.
  *
  * @param order the order that was voted for or executed
+ * @param shardHeads in a shard's proof for an opening, the heads to which the opening's head
+ *     commits
  */
-record ProofDocument(Order order, InclusionProof proof) {
+record ProofDocument(Order order, InclusionProof proof, @Nullable ShardHeads shardHeads) {
   private static final HexFormat HEX = HexFormat.of();
 
   /** Returns a copy of the order in a journal record. */
@@ -34,32 +40,45 @@ record ProofDocument(Order order, InclusionProof proof) {
   JsonObject toJson(Digest treeRoot) {
     JsonArray path = new JsonArray();
     proof.path().forEach(node -> path.add(node.toHex()));
+    JsonObject json =
+        new JsonObject()
+            .put("change", proof.kind().name())
+            .put("position", Long.toString(proof.position()))
+            .put("orderKind", order.kind().name())
+            .put("order", HEX.formatHex(order.toBytes()))
+            .put("orderDigest", proof.orderDigest().toHex())
+            .put("treeSize", Long.toString(proof.treeSize()))
+            .put("treeRoot", treeRoot.toHex())
+            .put("path", path);
+    if (shardHeads != null) {
+      json.put("shardHeads", shardHeads.heads().stream().map(ProofDocument::toJson).toList());
+    }
+    return json;
+  }
+
+  private static JsonObject toJson(TreeHead head) {
     return new JsonObject()
-        .put("change", proof.kind().name())
-        .put("position", Long.toString(proof.position()))
-        .put("orderKind", order.kind().name())
-        .put("order", HEX.formatHex(order.toBytes()))
-        .put("orderDigest", proof.orderDigest().toHex())
-        .put("treeSize", Long.toString(proof.treeSize()))
-        .put("treeRoot", treeRoot.toHex())
-        .put("path", path);
+        .put("treeSize", Long.toString(head.treeSize()))
+        .put("root", head.root().toHex());
   }
 
   /**
-   * Parses a document. Every field must occur exactly once, and 64-bit numbers are decimal strings.
+   * Parses a document. Every field but {@code shardHeads} is required, and 64-bit numbers are
+   * decimal strings.
    *
    * @throws IllegalArgumentException if the document is invalid; the message gives the reason and
    *     location
    */
   static ProofDocument parse(String text) {
     Parser parser = new Parser();
-    StrictJson.read(new StringReader(text), parser::fields);
+    StrictJson.read(new StringReader(text), parser::fields, parser::optionalFields);
     return parser.document();
   }
 
   /** Collects the fields during parsing. The initial values are always overwritten. */
   private static final class Parser {
     private final List<Digest> path = new ArrayList<>();
+    private final List<TreeHead> shardHeads = new ArrayList<>();
     private ChangeKind change = ChangeKind.VOTE;
     private OrderKind orderKind = OrderKind.NULL_VAL;
     private byte[] order = {};
@@ -79,6 +98,25 @@ record ProofDocument(Order order, InclusionProof proof) {
           "path", () -> json.array(() -> path.add(json.text(Digest::fromHex))));
     }
 
+    Map<String, Runnable> optionalFields(StrictJson json) {
+      return Map.of("shardHeads", () -> json.array(() -> readShardHead(json)));
+    }
+
+    private void readShardHead(StrictJson json) {
+      long[] size = new long[1];
+      Digest[] root = new Digest[1];
+      json.object(
+          Map.of(
+              "treeSize", () -> size[0] = json.decimal(),
+              "root", () -> root[0] = json.text(Digest::fromHex)));
+      // The limits keep the sum of the sizes from overflowing.
+      if (shardHeads.size() == ShardMap.SHARDS_MAX
+          || size[0] > Long.MAX_VALUE / ShardMap.SHARDS_MAX) {
+        throw json.wrong("too many shards or changes");
+      }
+      shardHeads.add(new TreeHead(size[0], 0, root[0]));
+    }
+
     private static <E extends Enum<E>> E named(Class<E> names, String text) {
       try {
         return Enum.valueOf(names, text);
@@ -96,7 +134,9 @@ record ProofDocument(Order order, InclusionProof proof) {
       // order.
       Digest orderDigest = new OrderDigest().of(read);
       return new ProofDocument(
-          read, new InclusionProof(change, position, orderDigest, treeSize, path));
+          read,
+          new InclusionProof(change, position, orderDigest, treeSize, path),
+          shardHeads.isEmpty() ? null : new ShardHeads(shardHeads));
     }
   }
 }

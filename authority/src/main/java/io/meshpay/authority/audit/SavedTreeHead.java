@@ -1,13 +1,16 @@
 package io.meshpay.authority.audit;
 
 import io.meshpay.authority.change.InvalidChangeException;
+import io.meshpay.authority.change.member.ShardHeads;
 import io.meshpay.authority.change.opening.Opening;
+import io.meshpay.authority.data.JournalCopy;
 import io.meshpay.authority.data.OfflineDataDirectory;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.AuthorityMember;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.SignatureVerifiers;
 import io.meshpay.protocol.file.InputFile;
+import io.meshpay.protocol.treehead.ShardTreeHead;
 import io.meshpay.protocol.treehead.SignedTreeHead;
 import io.meshpay.protocol.treehead.TreeHead;
 import io.meshpay.protocol.treehead.TreeHeadJson;
@@ -29,14 +32,28 @@ import org.jspecify.annotations.Nullable;
  * @param signed null for a head from an opening, which the quorum's seals vouch for
  */
 record SavedTreeHead(
-    Path file, String authority, long epoch, TreeHead head, @Nullable SignedTreeHead signed) {
+    Path file,
+    String authority,
+    long epoch,
+    int shard,
+    int shards,
+    TreeHead head,
+    @Nullable ShardTreeHead signed) {
   private static final int OPENING_BYTES_MAX = 1 << 28;
 
   /** Reads a tree head, either on its own or from a saved {@code /status} response. */
   static SavedTreeHead read(Path file) throws OperatorException {
     try {
-      SignedTreeHead signed = TreeHeadJson.parse(SmallFileReader.read(file, "tree head"));
-      return new SavedTreeHead(file, signed.authority(), signed.epoch(), signed.head(), signed);
+      ShardTreeHead read = TreeHeadJson.parseWithShard(SmallFileReader.read(file, "tree head"));
+      SignedTreeHead signed = read.signed();
+      return new SavedTreeHead(
+          file,
+          signed.authority(),
+          signed.epoch(),
+          read.shard(),
+          read.shards(),
+          signed.head(),
+          read);
     } catch (IllegalArgumentException e) {
       throw OperatorException.configuration(
           "%s is not a tree head: %s".formatted(file, e.getMessage()));
@@ -69,7 +86,8 @@ record SavedTreeHead(
     for (Opening.Head head : opening.heads()) {
       AuthorityMember member = previous.member(head.authority());
       if (member != null) {
-        heads.add(new SavedTreeHead(file, member.name(), previous.epoch(), head.head(), null));
+        heads.add(
+            new SavedTreeHead(file, member.name(), previous.epoch(), 0, 1, head.head(), null));
       }
     }
     return heads;
@@ -89,7 +107,7 @@ record SavedTreeHead(
       case GENUINE -> null;
       case OTHER_COMMITTEE ->
           "the tree head is for epoch %d of committee %s, not for this committee"
-              .formatted(epoch, signed.committeeId().toHex());
+              .formatted(epoch, signed.signed().committeeId().toHex());
       case UNKNOWN_AUTHORITY ->
           "the tree head names %s, which is not a member of the committee".formatted(authority);
       case BAD_SIGNATURE ->
@@ -111,6 +129,26 @@ record SavedTreeHead(
     throw OperatorException.configuration(
         "%s: the tree head is for epoch %d, whose journal is missing or not selected"
             .formatted(file, epoch));
+  }
+
+  /** Returns one of the shards' heads to which this head from an opening commits. */
+  SavedTreeHead ofShard(ShardHeads all, int index) {
+    TreeHead part = all.heads().get(index);
+    // Only the combined head's time is covered by the opening.
+    TreeHead sealed = new TreeHead(part.treeSize(), head.timestampMicros(), part.root());
+    return new SavedTreeHead(file, authority, epoch, index, all.heads().size(), sealed, null);
+  }
+
+  /** Returns the copy of the journal that this head describes, and rejects it if there is none. */
+  JournalCopy shardAmong(List<JournalCopy> copies) throws OperatorException {
+    for (JournalCopy copy : copies) {
+      if (copy.shard() == shard && copy.shards() == shards) {
+        return copy;
+      }
+    }
+    throw OperatorException.configuration(
+        "%s: the tree head is for shard %d of %d, whose journal is not in the data"
+            .formatted(file, shard, shards));
   }
 
   /** Rejects the head unless it is that of the authority that owns this data. */

@@ -1,11 +1,14 @@
 package io.meshpay.authority.audit;
 
+import io.meshpay.authority.change.member.ShardHeads;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.state.journal.read.InclusionProof;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -54,7 +57,7 @@ final class TrustOptions {
    * @param committee required unless the root is given
    * @param proof selects one of an opening's tree heads
    */
-  TrustAnchor read(@Nullable Committee committee, InclusionProof proof)
+  TrustAnchor read(@Nullable Committee committee, ProofDocument proof)
       throws OperatorException, IOException {
     if (opening != null) {
       return fromOpening(opening, committee, proof);
@@ -72,20 +75,36 @@ final class TrustOptions {
   }
 
   private static TrustAnchor fromOpening(
-      Path file, @Nullable Committee committee, InclusionProof proof)
+      Path file, @Nullable Committee committee, ProofDocument document)
       throws OperatorException, IOException {
     if (committee == null) {
       throw OperatorException.configuration("--opening requires --committee to verify the opening");
     }
-    for (SavedTreeHead saved : SavedTreeHead.readOpening(file, committee)) {
-      if (saved.head().treeSize() == proof.treeSize() && proof.isProofOf(saved.head().root())) {
-        return new TrustAnchor(saved.head().root(), saved, null);
+    InclusionProof proof = document.proof();
+    for (SavedTreeHead reported : SavedTreeHead.readOpening(file, committee)) {
+      for (SavedTreeHead saved : headsBehind(reported, document.shardHeads())) {
+        if (saved.head().treeSize() == proof.treeSize() && proof.isProofOf(saved.head().root())) {
+          return new TrustAnchor(saved.head().root(), saved, null);
+        }
       }
     }
     return new TrustAnchor(
         Digest.of(new byte[Digest.BYTES]),
         null,
         "the Merkle path leads to no tree head of the opening");
+  }
+
+  /** Returns the shards' heads if the reported head commits to them, or else that head. */
+  private static List<SavedTreeHead> headsBehind(
+      SavedTreeHead reported, @Nullable ShardHeads claimed) {
+    if (claimed == null
+        || claimed.combined().treeSize() != reported.head().treeSize()
+        || !claimed.combined().root().equals(reported.head().root())) {
+      return List.of(reported);
+    }
+    return IntStream.range(0, claimed.heads().size())
+        .mapToObj(shard -> reported.ofShard(claimed, shard))
+        .toList();
   }
 
   private Digest parseRoot() throws OperatorException {

@@ -1,9 +1,12 @@
 package io.meshpay.authority.audit;
 
+import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.authority.data.EpochDirectories;
+import io.meshpay.authority.data.JournalCopy;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.state.journal.format.JournalCorruptException;
 import io.meshpay.state.journal.read.JournalRecord;
+import java.nio.file.Path;
 
 /**
  * An audit finding: what is wrong with a journal, and where.
@@ -49,12 +52,36 @@ record Violation(Code code, long position, String file, long offset, String what
         damage.detail() + CORRUPTION_ADVICE);
   }
 
+  /** Creates a violation that only the shards together show. */
+  static Violation ofAllShards(String what) {
+    return new Violation(0, JournalCopy.SHARDS, 0, what);
+  }
+
+  /** Names the file relative to the epoch's directory, if it belongs to a replica. */
+  Violation inShard(JournalCopy copy) {
+    return copy.isReplica() || copy.isSharded()
+        ? withFile(JournalCopy.SHARDS + "/" + copy.shard() + "/" + file)
+        : this;
+  }
+
+  /** Names a segment by its absolute path, where several copies of it are audited. */
+  Violation in(Path folder) {
+    return withFile(
+        folder.toAbsolutePath().resolve(DataDirectory.JOURNAL).resolve(file).toString());
+  }
+
+  private Violation withFile(String name) {
+    return new Violation(code, position, name, offset, what);
+  }
+
   /** Names the file relative to the data directory, if it belongs to a later epoch. */
   Violation inEpoch(Committee committee) {
     String prefix = EpochDirectories.EPOCHS + "/";
-    return committee.epoch() == committee.genesisEpoch() || file.startsWith(prefix)
+    return committee.epoch() == committee.genesisEpoch()
+            || file.startsWith(prefix)
+            || Path.of(file).isAbsolute()
         ? this
-        : new Violation(code, position, prefix + committee.epoch() + "/" + file, offset, what);
+        : withFile(prefix + committee.epoch() + "/" + file);
   }
 
   /** Describes corruption at an unknown position. */

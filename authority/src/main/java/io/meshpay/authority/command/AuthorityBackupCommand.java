@@ -8,6 +8,7 @@ import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.protocol.file.FailureText;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,7 @@ import picocli.CommandLine.Spec;
     description = {
       "Back up an authority's votes, payments and balances, even while it is running.",
       "",
+      "On a machine of a cluster, it backs up that machine's replicas.",
       "A repeated backup to the same directory is incremental. An authority started on"
           + " a backup serves reads and never votes."
     },
@@ -64,6 +66,11 @@ public final class AuthorityBackupCommand implements Callable<Integer> {
       EpochStore store = EpochStore.read(parsed);
       DataBackup backup = DataBackup.update(parsed.data(), folder, store.newest());
       boolean isGenesis = backup.epoch() == store.newest().genesisEpoch();
+      String ofEpoch = isGenesis ? "" : " of epoch " + backup.epoch();
+      if (backup.positions().firstEntry().getKey().isReplica()) {
+        printReplicas(backup, parsed.name(), ofEpoch);
+        return ExitCode.DONE;
+      }
       spec.commandLine()
           .getOut()
           .printf(
@@ -73,12 +80,28 @@ public final class AuthorityBackupCommand implements Callable<Integer> {
               backup.folder(),
               parsed.name(),
               backup.journalPosition(),
-              isGenesis ? "" : " of epoch " + backup.epoch());
+              ofEpoch);
       return ExitCode.DONE;
     } catch (OperatorException e) {
       return failed(e, e.isConfiguration() ? ExitCode.USAGE : ExitCode.REFUSED);
     } catch (IOException e) {
       return failed(e, ExitCode.REFUSED);
+    }
+  }
+
+  private void printReplicas(DataBackup backup, String authority, String ofEpoch) {
+    PrintWriter out = spec.commandLine().getOut();
+    int shards = backup.positions().firstEntry().getKey().shards();
+    out.printf(
+        "%s is a backup of %d of the %d shards of %s%n",
+        backup.folder(), backup.positions().size(), shards, authority);
+    backup
+        .positions()
+        .forEach(
+            (replica, position) ->
+                out.printf("  shard %d up to position %d%s%n", replica.shard(), position, ofEpoch));
+    if (backup.positions().size() < shards) {
+      out.println("Also back up machines that have the other shards, each to its own directory.");
     }
   }
 

@@ -3,6 +3,7 @@ package io.meshpay.authority.command;
 import io.meshpay.authority.audit.OrderFormatter;
 import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.authority.data.EquivocationFile;
+import io.meshpay.authority.data.JournalCopy;
 import io.meshpay.authority.epoch.EpochStore;
 import io.meshpay.authority.peer.equivocation.Equivocation;
 import io.meshpay.node.run.OperatorException;
@@ -18,8 +19,10 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -84,8 +87,7 @@ public final class AuthorityEquivocationsCommand implements Callable<Integer> {
     CertificateCheck check = new CertificateCheck(store.newest(), SignatureVerifiers.best());
     Map<PublicKey, Equivocation> newest = new LinkedHashMap<>();
     for (Committee each : store.newest().chain().committees()) {
-      for (Equivocation proof :
-          new EquivocationFile(store.directories().folder(each.epoch())).read()) {
+      for (Equivocation proof : stored(store.directories().folder(each.epoch()))) {
         if (proof.orders().isProof(check)) {
           newest.remove(proof.payer());
           newest.put(proof.payer(), proof);
@@ -93,6 +95,16 @@ public final class AuthorityEquivocationsCommand implements Callable<Integer> {
       }
     }
     return List.copyOf(newest.values());
+  }
+
+  /** A cluster replicates the proofs with shard 0, which may also have those from before it. */
+  private static List<Equivocation> stored(Path epochFolder) throws IOException {
+    Path primary = epochFolder.resolve(JournalCopy.SHARDS).resolve("0");
+    List<Equivocation> proofs = new ArrayList<>();
+    for (Path folder : List.of(epochFolder, primary, primary.resolve(JournalCopy.FILES))) {
+      proofs.addAll(new EquivocationFile(folder).read());
+    }
+    return proofs;
   }
 
   private int failed(String code, Exception failure) {

@@ -32,11 +32,14 @@ import org.slf4j.LoggerFactory;
  *
  * @param folder the backup directory
  * @param epoch the newest epoch in the backup
- * @param journalPosition the journal position of the last change in that epoch
+ * @param positions for each journal of that epoch, the position of its last change. A cluster's
+ *     machine has one journal per replica.
  */
-public record DataBackup(Path folder, long epoch, long journalPosition) {
+public record DataBackup(Path folder, long epoch, SequencedMap<JournalCopy, Long> positions) {
   private static final Logger LOG = LoggerFactory.getLogger(DataBackup.class);
   private static final int SNAPSHOTS_KEPT = 2;
+  private static final String SHARD_COUNT = "shards.toml";
+  private static final String EPOCH_END = "end";
   private static final String MARKER_TEXT =
       """
       This directory is a backup, or was restored from one, so later votes are missing. The
@@ -49,6 +52,11 @@ public record DataBackup(Path folder, long epoch, long journalPosition) {
           DirectoryLock.FILE,
           DirectoryLock.SECOND,
           DataDirectory.BACKUP + DurableFiles.DRAFT_SUFFIX);
+
+  /** Returns the number of changes in the newest epoch. */
+  public long journalPosition() {
+    return positions.values().stream().mapToLong(Long::longValue).sum();
+  }
 
   /**
    * Creates or updates a backup of all epochs.
@@ -72,10 +80,10 @@ public record DataBackup(Path folder, long epoch, long journalPosition) {
     try (DirectoryLock _ = DirectoryLock.exclusive(folder, "backup")) {
       mark(folder);
       EpochDirectories target = new EpochDirectories(folder, committee.genesisEpoch());
-      long position = 0;
+      SequencedMap<JournalCopy, Long> positions = new LinkedHashMap<>();
       for (Map.Entry<Committee, DataIdentity> each : owners.entrySet()) {
         long epoch = each.getKey().epoch();
-        position = updateEpoch(source.folder(epoch), target.folder(epoch), epoch, each.getValue());
+        positions = updateEpoch(source.folder(epoch), target.folder(epoch), epoch, each.getValue());
       }
       long last = owners.lastEntry().getKey().epoch();
       for (long epoch : EpochDirectories.laterEpochs(data)) {
@@ -86,7 +94,7 @@ public record DataBackup(Path folder, long epoch, long journalPosition) {
         }
       }
       copyOwnership(data, folder);
-      return new DataBackup(folder, last, position);
+      return new DataBackup(folder, last, positions);
     }
   }
 
@@ -98,9 +106,17 @@ public record DataBackup(Path folder, long epoch, long journalPosition) {
       Path folder = source.folder(each.epoch());
       boolean isLoading =
           each.epoch() != newest.genesisEpoch() && DataMarkerFiles.readOnly(folder).isNew();
-      if (source.hasData(each.epoch()) && !isLoading) {
+      if (JournalCopy.isCluster(folder)) {
+        for (JournalCopy replica : JournalCopy.in(folder)) {
+          owners.putIfAbsent(each, OfflineDataDirectory.identity(replica.folder(), each));
+        }
+      } else if (source.hasData(each.epoch()) && !isLoading) {
         owners.put(each, OfflineDataDirectory.identity(folder, each));
       }
+    }
+    if (owners.isEmpty() && JournalCopy.isCluster(source.data())) {
+      throw OperatorException.configuration(
+          source.data() + " has no replicas yet: start the machine, or back up another one");
     }
     if (owners.isEmpty()) {
       // This reports what is wrong with the directory.
@@ -109,21 +125,28 @@ public record DataBackup(Path folder, long epoch, long journalPosition) {
     return owners;
   }
 
-  /** Updates the backup of one epoch, and returns its last journal position. */
-  private static long updateEpoch(Path data, Path folder, long epoch, DataIdentity owner)
+  /** Updates the backup of one epoch, and returns the last position of each journal. */
+  private static SequencedMap<JournalCopy, Long> updateEpoch(
+      Path data, Path folder, long epoch, DataIdentity owner)
       throws OperatorException, IOException {
     // Read first: the journal of an epoch that is complete no longer grows.
     boolean isComplete = Files.exists(data.resolve(EpochDirectories.COMPLETE));
     DurableFiles.createFolders(folder);
     mark(folder, owner);
-    deleteCleanStop(folder);
-    JournalIdentity identity = new JournalIdentity(epoch, owner.committeeId(), owner.key());
-    FileDisk journal = FileDisk.open(folder.resolve(DataDirectory.JOURNAL));
-    FileDisk original = FileDisk.existing(data.resolve(DataDirectory.JOURNAL));
-    long position = new JournalBackup(original, journal, identity).update();
-    SnapshotStore snapshots = snapshots(folder, identity);
-    snapshots(data, identity).copyTo(snapshots, position, SNAPSHOTS_KEPT);
-    requireRecoverable(journal, snapshots, identity);
+    SequencedMap<JournalCopy, Long> positions = new LinkedHashMap<>();
+    if (JournalCopy.isCluster(data) != JournalCopy.isCluster(folder)
+        && Files.exists(folder.resolve(DataDirectory.JOURNAL))) {
+      throw OperatorException.configuration(
+          "%s cannot hold backups of both a single machine and a cluster: start a new backup"
+              .formatted(folder));
+    }
+    for (JournalCopy copy : JournalCopy.in(data)) {
+      positions.put(
+          copy,
+          copy.isReplica()
+              ? updateReplica(copy, data, folder, epoch, owner)
+              : updateJournal(data, folder, copy.identity(epoch, owner)));
+    }
     // The committee file is last, because it tells a start that the epoch is stored.
     for (String name : List.of(EpochDirectories.STATE, EpochDirectories.OPENING)) {
       copyIfMissing(data.resolve(name), folder.resolve(name));
@@ -133,9 +156,55 @@ public record DataBackup(Path folder, long epoch, long journalPosition) {
           data.resolve(EpochDirectories.COMMITTEE), folder.resolve(EpochDirectories.COMMITTEE));
     }
     if (isComplete) {
+      copyIfMissing(data.resolve(EPOCH_END), folder.resolve(EPOCH_END));
       copyIfMissing(
           data.resolve(EpochDirectories.COMPLETE), folder.resolve(EpochDirectories.COMPLETE));
     }
+    return positions;
+  }
+
+  private static long updateReplica(
+      JournalCopy replica, Path data, Path backup, long epoch, DataIdentity owner)
+      throws OperatorException, IOException {
+    // The file in place of the journal marks the backup as a cluster's.
+    for (String name : List.of(DataDirectory.JOURNAL, SHARD_COUNT)) {
+      copyIfMissing(data.resolve(name), backup.resolve(name));
+    }
+    Path folder = backup.resolve(data.relativize(replica.folder()));
+    DurableFiles.createFolders(folder);
+    mark(folder, owner);
+    try {
+      copyReportedHeads(
+          replica.folder().resolve(JournalCopy.FILES), folder.resolve(JournalCopy.FILES));
+      return updateJournal(replica.folder(), folder, replica.identity(epoch, owner));
+    } catch (IOException e) {
+      throw new IOException(
+          ("%s: %s. Replicas differ in their bytes, so if the backup is of another machine, or this"
+                  + " replica was copied from one since, just start a new backup")
+              .formatted(replica.folder(), FailureText.describe(e)));
+    }
+  }
+
+  /** Of the replicated files, an audit needs only the heads that a committee change reported. */
+  private static void copyReportedHeads(Path files, Path to) throws IOException {
+    for (String name : FileDisk.forInspection(files).list()) {
+      if (name.matches("[0-9]+-heads-[0-9a-f]+")) {
+        DurableFiles.createFolders(to);
+        copyIfMissing(files.resolve(name), to.resolve(name));
+      }
+    }
+  }
+
+  /** Updates the copy of a journal and its snapshots, and returns its last position. */
+  private static long updateJournal(Path data, Path folder, JournalIdentity identity)
+      throws IOException {
+    deleteCleanStop(folder);
+    FileDisk journal = FileDisk.open(folder.resolve(DataDirectory.JOURNAL));
+    FileDisk original = FileDisk.existing(data.resolve(DataDirectory.JOURNAL));
+    long position = new JournalBackup(original, journal, identity).update();
+    SnapshotStore snapshots = snapshots(folder, identity);
+    snapshots(data, identity).copyTo(snapshots, position, SNAPSHOTS_KEPT);
+    requireRecoverable(journal, snapshots, identity);
     return position;
   }
 

@@ -55,6 +55,13 @@ public final class OfflineDataDirectory implements AutoCloseable {
    */
   public static OfflineDataDirectory open(Path wanted, Committee committee, @Nullable Path archive)
       throws OperatorException {
+    return open(new JournalCopy(wanted, 0, 1, false), committee, archive);
+  }
+
+  /** As {@link #open(Path, Committee, Path)}, for a directory that may hold a shard. */
+  public static OfflineDataDirectory open(
+      JournalCopy copy, Committee committee, @Nullable Path archive) throws OperatorException {
+    Path wanted = copy.folder();
     if (!Files.isDirectory(wanted)) {
       throw OperatorException.configuration(
           "data directory %s %s"
@@ -63,7 +70,7 @@ public final class OfflineDataDirectory implements AutoCloseable {
     try {
       Path folder = wanted.toRealPath();
       return DirectoryLock.shared(folder, "data directory")
-          .openOrRelease(lock -> open(folder, lock, committee, archive));
+          .openOrRelease(lock -> open(copy, folder, lock, committee, archive));
     } catch (IOException e) {
       throw OperatorException.configuration(
           "data directory " + wanted + ": " + FailureText.describe(e));
@@ -71,11 +78,14 @@ public final class OfflineDataDirectory implements AutoCloseable {
   }
 
   private static OfflineDataDirectory open(
-      Path folder, DirectoryLock lock, Committee committee, @Nullable Path archive)
+      JournalCopy copy,
+      Path folder,
+      DirectoryLock lock,
+      Committee committee,
+      @Nullable Path archive)
       throws OperatorException, IOException {
     DataIdentity identity = identity(folder, committee);
-    JournalIdentity journalIdentity =
-        new JournalIdentity(committee.epoch(), committee.id(), identity.key());
+    JournalIdentity journalIdentity = copy.identity(committee.epoch(), identity);
     OfflineArchive opened = archive == null ? null : OfflineArchive.open(archive, identity);
     return new OfflineDataDirectory(folder, lock, opened, identity, journalIdentity);
   }

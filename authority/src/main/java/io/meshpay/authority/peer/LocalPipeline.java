@@ -1,7 +1,6 @@
 package io.meshpay.authority.peer;
 
 import io.meshpay.authority.peer.equivocation.Equivocation;
-import io.meshpay.load.target.AccountProgress;
 import io.meshpay.pipeline.Pipeline;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.layout.MalformedMessageException;

@@ -67,6 +67,7 @@ public final class CommitteeFileWatcher {
         LOG.info("{} has moved to {}, according to {}", member.name(), member.endpoint(), file);
         hasMoved = true;
       }
+      hasMoved |= !read.machines(i).equals(current.machines(i));
     }
     current = read;
     if (hasMoved) {

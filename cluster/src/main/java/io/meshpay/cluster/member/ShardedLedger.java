@@ -2,7 +2,6 @@ package io.meshpay.cluster.member;
 
 import io.meshpay.authority.peer.LocalLedger;
 import io.meshpay.authority.peer.equivocation.Equivocation;
-import io.meshpay.load.target.AccountProgress;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.message.ConfirmationRequest;

@@ -1,0 +1,155 @@
+package io.meshpay.authority.audit;
+
+import io.meshpay.authority.data.JournalCopy;
+import io.meshpay.authority.data.OfflineDataDirectory;
+import io.meshpay.node.run.OperatorException;
+import io.meshpay.state.journal.format.ChangeKind;
+import io.meshpay.state.journal.read.JournalReader;
+import io.meshpay.state.journal.read.JournalRecord;
+import io.meshpay.state.shard.Credit;
+import io.meshpay.state.shard.Postings;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Matches the credits in the journals of an authority's shards with their debits.
+ *
+ * <p>Each credit and each debit names the previous one between the same two shards, which the audit
+ * of each journal has checked. So if every credit equals the debit at the position that it names,
+ * no debit is credited twice or skipped. The journals may have been copied at different times: a
+ * debit after the last credit is <i>in flight</i>, and a credit whose debit lies beyond the
+ * source's copy is <i>unmatched</i>.
+ */
+final class CreditCheck {
+  /** A shard's journal, whose changes up to {@code end} have passed the audit. */
+  record AuditedJournal(JournalCopy copy, OfflineDataDirectory data, long end) {
+    JournalReader open() throws OperatorException, IOException {
+      return JournalReader.open(data.journal(), data.journalIdentity());
+    }
+  }
+
+  /** A number of credits, and their sum in each token. */
+  static final class Tally {
+    private final Map<Integer, BigInteger> amounts = new HashMap<>();
+    private long credits;
+
+    private void add(Credit credit) {
+      credits++;
+      Postings postings = credit.postings();
+      for (int i = 0; i < postings.count(); i++) {
+        amounts.merge(postings.token(i), BigInteger.valueOf(postings.amount(i)), BigInteger::add);
+      }
+    }
+
+    long credits() {
+      return credits;
+    }
+
+    BigInteger amount(int token) {
+      return amounts.getOrDefault(token, BigInteger.ZERO);
+    }
+  }
+
+  final Tally matched = new Tally();
+  final Tally inFlight = new Tally();
+  final Tally unmatched = new Tally();
+  private final ExpandableArrayBuffer debitBytes = new ExpandableArrayBuffer();
+  private final Credit debit = new Credit();
+
+  /**
+   * Checks all pairs of these shards. It reads each journal once per shard.
+   *
+   * @throws ViolationException at the first credit that its source did not debit
+   */
+  CreditCheck(List<AuditedJournal> journals) throws OperatorException, IOException {
+    for (AuditedJournal destination : journals) {
+      Map<Integer, Source> sources = new HashMap<>();
+      try (JournalReader reader = destination.open()) {
+        for (AuditedJournal source : journals) {
+          if (!source.equals(destination)) {
+            sources.put(source.copy().shard(), new Source(source, destination.copy()));
+          }
+        }
+        reader.forEach(1, destination.end(), record -> visit(record, sources));
+        for (Source source : sources.values()) {
+          source.countInFlight();
+        }
+      } finally {
+        for (Source source : sources.values()) {
+          source.reader.close();
+        }
+      }
+    }
+  }
+
+  private void visit(JournalRecord record, Map<Integer, Source> sources) throws IOException {
+    if (record.kind() == ChangeKind.CREDIT) {
+      Source source = sources.get(record.source());
+      if (source == null || record.sourcePosition() > source.end) {
+        unmatched.add(record.credit());
+      } else {
+        source.match(record);
+      }
+    }
+  }
+
+  /** Reads one shard's debits for one destination, in order. */
+  private final class Source {
+    private final JournalReader reader;
+    private final long end;
+    private final JournalCopy destination;
+    private long matchedPosition;
+
+    Source(AuditedJournal journal, JournalCopy destination) throws OperatorException, IOException {
+      reader = journal.open();
+      end = journal.end();
+      this.destination = destination;
+    }
+
+    void match(JournalRecord record) throws IOException {
+      Credit credit = record.credit();
+      reader.forEach(
+          credit.position(),
+          credit.position(),
+          change -> {
+            if (!readDebit(change) || !bytesOf(debit).equals(bytesOf(credit))) {
+              String what =
+                  "the credit does not match the change at position %d of shard %d, which it names as its debit"
+                      .formatted(credit.position(), credit.source());
+              throw new ViolationException(Violation.of(record, what).inShard(destination));
+            }
+          });
+      matchedPosition = credit.position();
+      matched.add(credit);
+    }
+
+    void countInFlight() throws IOException {
+      reader.forEach(
+          matchedPosition + 1,
+          end,
+          change -> {
+            if (readDebit(change)) {
+              inFlight.add(debit);
+            }
+          });
+    }
+
+    private boolean readDebit(JournalRecord change) throws IOException {
+      if ((change.destinations() & 1L << destination.shard()) == 0) {
+        return false;
+      }
+      debit.wrap(debitBytes, 0, change.writeCredit(destination.shard(), debitBytes, 0));
+      return true;
+    }
+  }
+
+  private static DirectBuffer bytesOf(Credit credit) {
+    return new UnsafeBuffer(credit.buffer(), credit.offset(), credit.length());
+  }
+}
