@@ -21,6 +21,7 @@ import io.meshpay.state.recovery.StateRebuilder;
 import io.meshpay.state.rules.AccountView;
 import io.meshpay.state.rules.Ledger;
 import io.meshpay.state.rules.TokenSet;
+import io.meshpay.state.shard.Shard;
 import io.meshpay.state.snapshot.SnapshotStore;
 import io.meshpay.state.store.AccountStore;
 import io.meshpay.state.store.HeapAccountStore;
@@ -50,7 +51,8 @@ final class SteppedAuthority {
   private final AccountStore store;
   private final Ledger ledger;
   final SimulatedDisk disk;
-  private final JournalIdentity identity;
+  final JournalIdentity identity;
+  private final Shard shard;
 
   private final SplittableRandom random;
   private final RecordingLink link = new RecordingLink(MESSAGE_BYTES_MAX);
@@ -64,26 +66,42 @@ final class SteppedAuthority {
   /** Starts an epoch in which every payer still has the opening balance. */
   SteppedAuthority(TestCommittee committee, List<Order> carried, SplittableRandom random)
       throws IOException {
+    this(committee, carried, Shard.WHOLE, random);
+  }
+
+  /** Starts one shard of the authority. */
+  SteppedAuthority(TestCommittee committee, Shard shard, SplittableRandom random)
+      throws IOException {
+    this(committee, List.of(), shard, random);
+  }
+
+  private SteppedAuthority(
+      TestCommittee committee, List<Order> carried, Shard shard, SplittableRandom random)
+      throws IOException {
     this(
         committee,
         carried,
+        shard,
         new SimulatedDisk(random.split()),
         new SnapshotStore(
-            new SimulatedDisk(random.split()), TempJournalDirectory.identity(committee)),
+            new SimulatedDisk(random.split()),
+            TempJournalDirectory.identity(committee).ofShard(shard)),
         random);
   }
 
   private SteppedAuthority(
       TestCommittee committee,
       List<Order> carried,
+      Shard shard,
       SimulatedDisk disk,
       SnapshotStore snapshots,
       SplittableRandom random)
       throws IOException {
     this.committee = committee;
     this.carried = carried;
+    this.shard = shard;
     this.snapshots = snapshots;
-    identity = TempJournalDirectory.identity(committee);
+    identity = TempJournalDirectory.identity(committee).ofShard(shard);
     this.disk = disk;
     this.random = random;
     AtomicReference<SteppingDriver> made = new AtomicReference<>();
@@ -100,7 +118,7 @@ final class SteppedAuthority {
 
   /** Restarts the authority from the contents of its disk. */
   SteppedAuthority restart() throws IOException {
-    return new SteppedAuthority(committee, carried, disk, snapshots, random);
+    return new SteppedAuthority(committee, carried, shard, disk, snapshots, random);
   }
 
   /** Writes a snapshot, from which the next restart begins. */
@@ -157,7 +175,7 @@ final class SteppedAuthority {
 
   private Ledger open(AccountStore filled) {
     return Ledger.open(
-        filled, committee.committee(), carried, AccountKeys::isAcceptable, random::nextLong);
+        filled, committee.committee(), carried, AccountKeys::isAcceptable, random::nextLong, shard);
   }
 
   private void credit(AccountStore empty) {
@@ -168,7 +186,7 @@ final class SteppedAuthority {
       UnsafeBuffer key = new UnsafeBuffer(TestCommittee.key(payer).publicKey().toBytes());
       previous.credit(key, 0, TestCommittee.USD, FUNDS);
     }
-    EpochState.export(previous).importInto(empty, committee.committee(), carried);
+    EpochState.export(previous).importInto(empty, committee.committee(), carried, shard);
   }
 
   void receive(Message message) {

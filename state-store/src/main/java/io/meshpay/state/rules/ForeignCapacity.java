@@ -63,14 +63,23 @@ final class ForeignCapacity {
       LedgerVerdict verdict) {
     Destination other = destinations[destination];
     CapacityMessage report = other.report;
-    long unreported = voted[destination] + entries.sent(destination) - report.received();
+
     boolean hasRoom = reservations.hasRoomInOtherShard(report.growth(), isFromGateway);
-    if (hasRoom && unreported + payees <= reservations.window(isFromGateway)) {
+    if (hasRoom && unreported(destination, report) + payees <= reservations.window(isFromGateway)) {
       return false;
     }
     boolean isAbsent = other.ask(new Pair(PublicKey.read(account, offset), token, false));
     verdict.refuse(isAbsent && !hasRoom ? ErrorCode.ACCOUNTS_FULL : ErrorCode.OVERLOADED, 0);
     return true;
+  }
+
+  /** Returns the number of payees in a shard that take up its window. */
+  long unreported(int destination) {
+    return unreported(destination, destinations[destination].report);
+  }
+
+  private long unreported(int destination, CapacityMessage report) {
+    return voted[destination] + entries.sent(destination) - report.received();
   }
 
   boolean wantsReport(int destination) {

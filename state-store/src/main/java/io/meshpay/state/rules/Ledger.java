@@ -107,6 +107,7 @@ public final class Ledger {
    * Opens one shard of the ledger of a committee's epoch.
    *
    * @param carried the carried orders of all shards
+   * @param salt secret random numbers, also for the {@link Shard#payees()} of a new shard object
    * @throws IllegalStateException if the store is inconsistent or belongs to another shard
    */
   public static Ledger open(
