@@ -33,7 +33,7 @@ import {
 } from './examples.js';
 
 const NOT_FOR_CLIENTS =
-  /^(carried|chain|change|deposit|discovery|executions|gossip|heartbeat|peer|survey)/;
+  /^(carried|chain|change|deposit|discovery|executions|gossip|heartbeat|peer|shard|survey)/;
 const names = readdirSync(new URL('golden', RESOURCES))
   .filter((file) => file.endsWith('.hex'))
   .map((file) => file.replace('.hex', ''));

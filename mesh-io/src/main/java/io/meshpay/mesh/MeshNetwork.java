@@ -28,11 +28,11 @@ public final class MeshNetwork {
   private final List<ContextInternal> loops = new ArrayList<>();
   private final AtomicInteger nextLoop = new AtomicInteger();
   private final NetClient client;
-  private final MeshCounters tcpCounters = new MeshCounters();
-  private final MeshCounters udpCounters = new MeshCounters();
-  private final Set<MeshServer> servers = ConcurrentHashMap.newKeySet();
-  private final Set<UdpSocket> udpSockets = ConcurrentHashMap.newKeySet();
-  private final Set<TcpLink> clients = ConcurrentHashMap.newKeySet();
+  private final MeshCounters tcpCounters;
+  private final MeshCounters udpCounters;
+  private final Set<MeshServer> servers;
+  private final Set<UdpSocket> udpSockets;
+  private final Set<TcpLink> clients;
 
   /**
    * Creates a network.
@@ -50,6 +50,31 @@ public final class MeshNetwork {
       loops.add(vertx.createEventLoopContext());
     }
     this.client = vertx.createNetClient(mesh.clientOptions());
+    tcpCounters = new MeshCounters();
+    udpCounters = new MeshCounters();
+    servers = ConcurrentHashMap.newKeySet();
+    udpSockets = ConcurrentHashMap.newKeySet();
+    clients = ConcurrentHashMap.newKeySet();
+  }
+
+  private MeshNetwork(MeshNetwork whole, ContextInternal loop) {
+    mesh = whole.mesh;
+    vertx = whole.vertx;
+    loops.add(loop);
+    client = whole.client;
+    tcpCounters = whole.tcpCounters;
+    udpCounters = whole.udpCounters;
+    servers = whole.servers;
+    udpSockets = whole.udpSockets;
+    clients = whole.clients;
+  }
+
+  /**
+   * Returns a view of this network whose new links all deliver their frames on one event loop. It
+   * shares the counters and open links with this network, and need not be closed separately.
+   */
+  public MeshNetwork confinedTo(Context loop) {
+    return new MeshNetwork(this, (ContextInternal) loop);
   }
 
   public TransportInUse transport() {

@@ -29,6 +29,7 @@ import io.meshpay.protocol.sbe.RecertifyRequestDecoder;
 import io.meshpay.protocol.sbe.SettlementDecoder;
 import io.meshpay.protocol.sbe.SettlementRequestDecoder;
 import io.meshpay.protocol.sbe.SettlementResponseDecoder;
+import io.meshpay.protocol.sbe.ShardMapResponseDecoder;
 import io.meshpay.protocol.sbe.SurveyResponseDecoder;
 import io.meshpay.protocol.sbe.SyncRequestDecoder;
 import io.meshpay.protocol.sbe.SyncResponseDecoder;
@@ -93,9 +94,10 @@ public final class FrameRoutingTable {
           LinkResponseDecoder.TEMPLATE_ID,
           ChangeResponseDecoder.TEMPLATE_ID,
           ConflictResponseDecoder.TEMPLATE_ID,
+          ShardMapResponseDecoder.TEMPLATE_ID,
           ErrorDecoder.TEMPLATE_ID ->
           Undeliverable.RESPONSE;
-      // Deposits, messages for gateways, and discovery announcements.
+      // Deposits, messages for gateways, discovery announcements, and shard map requests.
       default -> Undeliverable.UNSUPPORTED;
     };
   }

@@ -29,6 +29,7 @@ import io.meshpay.protocol.message.PeerDiscovery;
 import io.meshpay.protocol.message.RecertifyRequest;
 import io.meshpay.protocol.message.Settlement;
 import io.meshpay.protocol.message.SettlementRequest;
+import io.meshpay.protocol.message.ShardMapRequest;
 import io.meshpay.protocol.message.SurveyRequest;
 import io.meshpay.protocol.message.SyncRequest;
 import io.meshpay.protocol.message.ThawReceiptRequest;
@@ -68,7 +69,7 @@ final class FrameRoutingTableTest {
         }
       }
     }
-    assertEquals(40, kinds.size(), () -> "messages of the protocol: " + kinds);
+    assertEquals(42, kinds.size(), () -> "messages of the protocol: " + kinds);
   }
 
   private static FrameDestination destination(Message message) {
@@ -95,7 +96,7 @@ final class FrameRoutingTableTest {
       case ConflictRequest _ -> RequestKind.CONFLICT;
       case LinkRequest _ -> AuxiliaryService.LINKS;
       case ChangeRequest _ -> AuxiliaryService.CHANGE;
-      case Deposit _, VoidRequest _ -> Undeliverable.UNSUPPORTED;
+      case Deposit _, VoidRequest _, ShardMapRequest _ -> Undeliverable.UNSUPPORTED;
       case Heartbeat _, Gossip _ -> AuxiliaryService.PEERS;
       case ChainRequest _ -> AuxiliaryService.CHAINS;
       case PeerDiscovery _, DiscoveryRequest _, SurveyRequest _, CarriedList _ ->

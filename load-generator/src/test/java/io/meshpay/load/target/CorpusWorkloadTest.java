@@ -13,8 +13,14 @@ import io.meshpay.load.engine.LoadPhaseResult;
 import io.meshpay.load.engine.LoadSchedule;
 import io.meshpay.load.target.StubAuthority.Fault;
 import io.meshpay.load.target.StubAuthority.Fault.Kind;
+import io.meshpay.load.target.StubAuthority.ResponseDelay;
+import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.committee.Endpoint;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -76,6 +82,46 @@ final class CorpusWorkloadTest {
     assertEquals(1_024, result.accountProgress().acknowledged());
     assertEquals(1_024, result.phase().reading().total(CorpusWorkload.ORDER_ROUND).getTotalCount());
     assertEquals(1_024, result.phase().reading().total(0).getTotalCount());
+  }
+
+  /** Pays 1,024 orders at two machines, of which the second leads the only shard. */
+  private long[] requestsPerMachine(Fault ofLeader) throws Exception {
+    TestCorpus made = TestCorpus.write(folder.resolve("c"), 1, 1_024, TestCorpus.UNIFORM);
+    Map<Long, Long> numbers = new ConcurrentHashMap<>();
+    try (StubAuthority follower = new StubAuthority(Fault.NONE, ResponseDelay.FULL, numbers);
+        StubAuthority leader = new StubAuthority(ofLeader, ResponseDelay.FULL, numbers);
+        Corpus corpus = Corpus.open(made.file(), made.committee());
+        SampledSignatureVerifier samples = new SampledSignatureVerifier(made.committee(), 0)) {
+      List<Endpoint> machines = new ArrayList<>();
+      for (StubAuthority stub : List.of(follower, leader)) {
+        stub.leaders = List.of(1);
+        machines.add(
+            new Endpoint(stub.address().getAddress().getHostAddress(), stub.address().getPort()));
+      }
+      Committee committee = made.committee().withMachines(0, machines);
+      try (LoadThreads loops =
+          LoadThreads.open(
+              LoadTransport.best(), committee, 0, 1, 1, 0, samples, System::nanoTime)) {
+        assertEquals(2, loops.connections());
+        AccountProgress progress = new AccountProgress(TestCorpus.ACCOUNTS, 1);
+        LoadPhaseResult phase =
+            loops.run(corpus, progress, TEN, _ -> SideTraffic.NONE, 30 * SECOND, (_, _) -> {});
+        assertEquals(Map.of(), new RunResult(phase, progress).failures());
+        assertEquals(1_024, progress.acknowledged());
+      }
+      return new long[] {follower.requests.get(), leader.requests.get()};
+    }
+  }
+
+  @Test
+  void paymentsGoToTheLeaderOfACluster() throws Exception {
+    // Only the first payments can start before the map has arrived.
+    assertTrue(requestsPerMachine(Fault.NONE)[0] < 200);
+  }
+
+  @Test
+  void paymentsSurviveTheLossOfAMachine() throws Exception {
+    assertTrue(requestsPerMachine(once(500, Kind.CLOSE))[0] > 1_000);
   }
 
   @Test

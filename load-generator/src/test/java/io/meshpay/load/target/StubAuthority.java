@@ -3,6 +3,8 @@ package io.meshpay.load.target;
 import io.meshpay.load.target.StubAuthority.Fault.Kind;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.layout.Layout;
+import io.meshpay.protocol.message.MessageCodec;
+import io.meshpay.protocol.message.ShardMapResponse;
 import io.meshpay.protocol.order.OrderDigest;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.sbe.ConfirmationRequestDecoder;
@@ -10,6 +12,7 @@ import io.meshpay.protocol.sbe.ConfirmationResponseEncoder;
 import io.meshpay.protocol.sbe.ErrorEncoder;
 import io.meshpay.protocol.sbe.MessageHeaderEncoder;
 import io.meshpay.protocol.sbe.OrderKind;
+import io.meshpay.protocol.sbe.ShardMapRequestDecoder;
 import io.meshpay.protocol.sbe.TransferCertificateDecoder;
 import io.meshpay.protocol.sbe.TransferRequestDecoder;
 import io.meshpay.protocol.sbe.TransferResponseEncoder;
@@ -28,8 +31,10 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteOrder;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -55,7 +60,13 @@ final class StubAuthority implements AutoCloseable {
   private final ResponseDelay delay;
 
   /** The next sequence number of each payer, by the first bytes of its key. */
-  private final Map<Long, Long> numbers = new HashMap<>();
+  private final Map<Long, Long> numbers;
+
+  /** The orders and certificates received. */
+  final AtomicLong requests = new AtomicLong();
+
+  /** The shard map to report. */
+  volatile List<Integer> leaders = List.of(0);
 
   /** Alters the k-th response, counted from 1. */
   @FunctionalInterface
@@ -100,6 +111,12 @@ final class StubAuthority implements AutoCloseable {
   }
 
   StubAuthority(Fault fault, ResponseDelay delay) {
+    this(fault, delay, new HashMap<>());
+  }
+
+  /** Creates one machine of a cluster, whose machines share a thread-safe map. */
+  StubAuthority(Fault fault, ResponseDelay delay, Map<Long, Long> numbers) {
+    this.numbers = numbers;
     this.fault = fault;
     this.delay = delay;
     server =
@@ -157,6 +174,12 @@ final class StubAuthority implements AutoCloseable {
       frame.release();
       request.wrap(bytes);
       long id = request.getLong(Layout.HEADER_BYTES, ByteOrder.LITTLE_ENDIAN);
+      if (Layout.template(request, 0, bytes.length) == ShardMapRequestDecoder.TEMPLATE_ID) {
+        write(
+            context, MessageCodec.encode(new ShardMapResponse(id, 1, leaders), responseBuffer, 0));
+        return;
+      }
+      requests.incrementAndGet();
       boolean isOrder =
           Layout.template(request, 0, bytes.length) == TransferRequestDecoder.TEMPLATE_ID;
       Kind kind = fault.kind(context, ++responses);

@@ -16,7 +16,7 @@ import java.util.random.RandomGenerator;
 /**
  * Opens a {@link ClusterLink} to each authority for which the committee lists machines, and an
  * ordinary link to every other node. Confined to its owner's event loop, on which the target must
- * also deliver frames.
+ * also deliver frames; see {@link io.meshpay.mesh.MeshNetwork#confinedTo}.
  */
 public final class ClusterConnector implements LinkConnector {
   /** Which machine of a cluster gets a frame. */

@@ -194,7 +194,7 @@ final class ClusterLink implements CloseableLink {
     }
   }
 
-  private void tick() {
+  void tick() {
     isTickScheduled = false;
     for (int machine = 0; machine < connections.length && !isClosed; machine++) {
       pauseTicks[machine] = Math.max(0, pauseTicks[machine] - 1);

@@ -62,8 +62,8 @@ public final class CommitteeWatcher implements AutoCloseable {
       @Nullable String interfaceName,
       Consumer<Committee> onChange) {
     this.committee = committee;
-    this.network = network;
     context = network.loops().getFirst();
+    this.network = network.confinedTo(context);
     this.meshKeys = meshKeys;
     this.interfaceName = interfaceName;
     this.onChange = onChange;

@@ -53,6 +53,8 @@ import io.meshpay.protocol.message.RecertifyRequest;
 import io.meshpay.protocol.message.Settlement;
 import io.meshpay.protocol.message.SettlementRequest;
 import io.meshpay.protocol.message.SettlementResponse;
+import io.meshpay.protocol.message.ShardMapRequest;
+import io.meshpay.protocol.message.ShardMapResponse;
 import io.meshpay.protocol.message.SurveyRequest;
 import io.meshpay.protocol.message.SurveyResponse;
 import io.meshpay.protocol.message.SyncRequest;
@@ -197,6 +199,10 @@ public final class ExampleMessages {
     messages.put(
         "thaw-receipt-request",
         new ThawReceiptRequest(REQUEST_ID, 1, ExampleEpochs.acknowledgedThaw()));
+    messages.put("shard-map-request", new ShardMapRequest(REQUEST_ID));
+    messages.put(
+        "shard-map-response",
+        new ShardMapResponse(REQUEST_ID, EPOCH, List.of(0, 1, 2, ShardMapResponse.NO_LEADER)));
   }
 
   private static ConfirmationResponse confirmationResponse() {

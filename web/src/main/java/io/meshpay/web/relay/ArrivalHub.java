@@ -86,6 +86,7 @@ final class ArrivalHub {
 
   private final int node;
   private final int address;
+  private final boolean isSharded;
   private final int waitersMax;
   private final Upstream upstream;
   private final PhoneTable phones;
@@ -110,10 +111,12 @@ final class ArrivalHub {
    * Creates an empty hub.
    *
    * @param address the authority's {@link RelayFrame#address}
+   * @param isSharded whether positions of different accounts may come from different journals
    * @param waitersMax at this many polls, only phones without a poll are admitted
    */
   ArrivalHub(
       int address,
+      boolean isSharded,
       int waitersMax,
       Upstream upstream,
       PhoneTable phones,
@@ -121,6 +124,7 @@ final class ArrivalHub {
       RandomGenerator random) {
     this.address = address;
     node = RelayFrame.node(address);
+    this.isSharded = isSharded;
     this.waitersMax = waitersMax;
     this.upstream = upstream;
     this.phones = phones;
@@ -252,7 +256,9 @@ final class ArrivalHub {
   }
 
   private void onArrivalResponse(Watch watch, ArrivalResponse response) {
-    futurePosition = Math.max(futurePosition, response.nextPosition());
+    if (!isSharded) {
+      futurePosition = Math.max(futurePosition, response.nextPosition());
+    }
     if (response.position() > watch.position) {
       watch.position = response.position();
       watch.arrivals++;

@@ -104,7 +104,10 @@ final class RelayRouter {
       upstreams.add(upstream);
       if (isAuthority(node)) {
         int address = RelayFrame.address(committee, node);
-        hubs.add(new ArrivalHub(address, limits.phonesMax(), upstream, phones, milliClock, random));
+        boolean isSharded = !committee.machines(node).isEmpty();
+        hubs.add(
+            new ArrivalHub(
+                address, isSharded, limits.phonesMax(), upstream, phones, milliClock, random));
       }
     }
   }

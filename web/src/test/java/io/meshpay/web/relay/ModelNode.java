@@ -51,6 +51,11 @@ final class ModelNode {
     return position;
   }
 
+  /** Models an account in another shard, whose journal is behind that of the earlier payments. */
+  void creditAt(PublicKey account, long lowerPosition) {
+    newestPayments.put(account, lowerPosition);
+  }
+
   long newestPayment(PublicKey account) {
     return newestPayments.getOrDefault(account, 0L);
   }

@@ -103,9 +103,13 @@ final class RouterRig implements Upstream.Links {
   }
 
   RouterRig(RelayLimits limits, long seed) {
+    this(COMMITTEE.committee(), limits, seed);
+  }
+
+  RouterRig(Committee committee, RelayLimits limits, long seed) {
     router =
         new RelayRouter(
-            COMMITTEE.committee(),
+            committee,
             limits,
             this,
             () -> nowMillis,

@@ -1,0 +1,4 @@
+@NullMarked
+package io.meshpay.cluster.net;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.meshpay.cluster.route;
+
+import org.jspecify.annotations.NullMarked;
