@@ -15,6 +15,7 @@ import io.meshpay.authority.maintenance.SegmentRetention;
 import io.meshpay.authority.maintenance.SegmentStats;
 import io.meshpay.authority.maintenance.SnapshotBuilder;
 import io.meshpay.authority.maintenance.SnapshotScheduler;
+import io.meshpay.authority.state.AuthorityState;
 import io.meshpay.authority.status.ReplicaMetrics;
 import io.meshpay.cluster.log.ReplicaStateMachine;
 import io.meshpay.cluster.log.ReplicatedFiles;
@@ -113,6 +114,9 @@ public final class ReplicaPipeline {
         "pipeline of shard " + shard,
         millis -> {
           stateMachine.detach();
+          if (hasProcessFailed()) {
+            started.close();
+          }
           stages.drain(started, millis);
           isSuspect |= started.role() == Role.DIVERGED;
         });
@@ -183,12 +187,13 @@ public final class ReplicaPipeline {
     return snapshots;
   }
 
+  private boolean hasProcessFailed() {
+    return host.context().process().serviceState().now().state() == AuthorityState.FAILED;
+  }
+
   private void closeState() throws IOException {
     boolean hasEnded = host.hasEnded().getAsBoolean();
-    boolean isConsistent =
-        !isSuspect
-            && host.context().process().serviceState().now().health().isHealthy()
-            && storage.isConsistent();
+    boolean isConsistent = !isSuspect && !hasProcessFailed() && storage.isConsistent();
     CleanStop stop =
         hasEnded
             ? CleanStop.withoutMap(storage.ledger())
