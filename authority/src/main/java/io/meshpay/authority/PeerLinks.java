@@ -42,7 +42,11 @@ final class PeerLinks {
   private Committee committee;
   private final int self;
   private final NodeConnector nodes;
-  private LinkConnector connector;
+
+  /** For peers that are clusters, whose links must get their frames on this event loop. */
+  private final NodeConnector confined;
+
+  private LinkConnector clusters;
   private final MeshDiscovery discovery;
   private final Context context;
   private final Events events;
@@ -85,12 +89,13 @@ final class PeerLinks {
         MeshLimits.DEFAULT.withFrameBytesMax(
             Math.max(MeshLimits.DEFAULT.frameBytesMax(), messageBytesMax));
     nodes = new NodeConnector(network, limits, security);
-    connector = connectorFor(committee);
+    confined = new NodeConnector(network.confinedTo(context), limits, security);
+    clusters = connectorFor(committee);
   }
 
   private LinkConnector connectorFor(Committee members) {
     return new ClusterConnector(
-        nodes, members, ClusterConnector.Routing.TO_PRIMARY, context, new SplittableRandom());
+        confined, members, ClusterConnector.Routing.TO_PRIMARY, context, new SplittableRandom());
   }
 
   void open() {
@@ -106,7 +111,7 @@ final class PeerLinks {
             authority,
             () -> discovery.find(authority, configured),
             isUdp,
-            connector,
+            committee.machines(authority).isEmpty() ? nodes : clusters,
             new SplittableRandom(),
             context,
             listener);
@@ -146,7 +151,7 @@ final class PeerLinks {
   void moveTo(Committee reloaded) {
     Committee before = committee;
     committee = reloaded;
-    connector = connectorFor(reloaded);
+    clusters = connectorFor(reloaded);
     for (int authority = 0; authority < links.size(); authority++) {
       AuthorityLink stale = links.get(authority);
       Endpoint endpoint = reloaded.members().get(authority).endpoint();
