@@ -35,7 +35,7 @@ groups:
           runbook: docs/operations.md#meshpaychangestuck
       - alert: MeshPayStateDigestsDiffer
         expr: >-
-          committee:meshpay_state_digest:agreeing < count by (committee) (meshpay_state_digest_prefix)
+          committee:meshpay_state_digest:agreeing < count by (committee) (count by (committee, authority) (meshpay_state_digest_prefix))
           and on (committee) committee:meshpay_executions:increase5m == 0
         for: 10m
         labels: {severity: warning}
@@ -354,6 +354,64 @@ groups:
           summary: "{{ $labels.authority }} of {{ $labels.committee }} cannot archive or delete old journal segments"
           description: "They remain in its data directory, which keeps growing."
           runbook: docs/operations.md#meshpayarchivefailing
+
+  - name: meshpay-cluster
+    rules:
+      - alert: MeshPayShardUnavailable
+        expr: >-
+          max by (committee, authority, shard) (meshpay_cluster_shard_has_leader) == 0
+        for: 30s
+        labels: {severity: critical}
+        annotations:
+          summary: "Shard {{ $labels.shard }} of {{ $labels.authority }} of {{ $labels.committee }} has no leader"
+          description: "This member cannot serve the accounts of the shard."
+          runbook: docs/operations.md#meshpayshardunavailable
+      - alert: MeshPayShardDegraded
+        expr: >-
+          max by (committee, authority, shard) (meshpay_cluster_replicas_in_service) == 2
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "Shard {{ $labels.shard }} of {{ $labels.authority }} of {{ $labels.committee }} has lost a replica"
+          description: "One more failure stops the shard."
+          runbook: docs/operations.md#meshpaysharddegraded
+      - alert: MeshPayReplicaLagging
+        expr: >-
+          meshpay_cluster_replica_lag_changes > 100000
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "A replica of shard {{ $labels.shard }} of {{ $labels.authority }} of {{ $labels.committee }} is lagging"
+          description: "The replica at {{ $labels.instance }} is {{ $value | humanize }} changes behind its leader."
+          runbook: docs/operations.md#meshpayreplicalagging
+      - alert: MeshPayLeaderFlapping
+        expr: >-
+          max by (committee, authority, shard) (increase(meshpay_cluster_leader_changes_total[15m])) > 6
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "The leader of shard {{ $labels.shard }} of {{ $labels.authority }} of {{ $labels.committee }} keeps changing"
+          description: "Each failover pauses the shard."
+          runbook: docs/operations.md#meshpayleaderflapping
+      - alert: MeshPayMachineUnreachable
+        expr: >-
+          meshpay_cluster_machine_reachable == 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.machine }} of {{ $labels.authority }} of {{ $labels.committee }} is unreachable within its cluster"
+          description: "The machine at {{ $labels.instance }} cannot call it."
+          runbook: docs/operations.md#meshpaymachineunreachable
+      - alert: MeshPayCreditsStuck
+        expr: >-
+          max by (committee, authority, shard) (min_over_time(meshpay_cluster_credits_backlog_changes[5m]) > 0
+          and resets(meshpay_cluster_credits_backlog_changes[5m]) == 0)
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "Shard {{ $labels.shard }} of {{ $labels.authority }} of {{ $labels.committee }} cannot deliver its cross-shard credits"
+          description: "This member does not acknowledge those payments until it does."
+          runbook: docs/operations.md#meshpaycreditsstuck
 
   - name: meshpay-gateway
     rules:

@@ -26,8 +26,7 @@ groups:
           sum by (committee, authority, le) (rate(meshpay_event_loop_lag_seconds_bucket[5m])))
       - record: authority:meshpay_disk_free:ratio
         expr: >-
-          sum by (committee, authority) (meshpay_disk_free_bytes)
-          / sum by (committee, authority) (meshpay_disk_size_bytes)
+          min by (committee, authority) (meshpay_disk_free_bytes / meshpay_disk_size_bytes)
       - record: authority:meshpay_entries:ratio
         expr: >-
           sum by (committee, authority) (meshpay_entries + meshpay_entries_reserved)
@@ -75,9 +74,10 @@ groups:
       - record: committee:meshpay_epoch:newest
         expr: max by (committee) (last_over_time(meshpay_epoch[1h]))
       # This and the following rules ignore targets in an earlier epoch, whose votes and quorum no longer count.
+      # Every machine of a cluster reports the member's voting power, which counts once.
       - record: authority:meshpay_voting_power:voting
         expr: >-
-          sum by (committee, authority) (meshpay_voting_power * ignoring (state) meshpay_state{state="voting"}
+          max by (committee, authority) (meshpay_voting_power * ignoring (state) meshpay_state{state="voting"}
           unless (last_over_time(meshpay_epoch[1h]) < on (committee) group_left () committee:meshpay_epoch:newest))
       # Falls back to 0 if no authority can be scraped.
       - record: committee:meshpay_voting_power:voting
@@ -95,4 +95,6 @@ groups:
           unless (last_over_time(meshpay_epoch[1h]) < on (committee) group_left () committee:meshpay_epoch:newest))
       # The size of the largest group of authorities with the same state digest.
       - record: committee:meshpay_state_digest:agreeing
-        expr: max by (committee) (count_values by (committee) ("digest", meshpay_state_digest_prefix))
+        expr: >-
+          max by (committee) (count by (committee, digest)
+          (count_values by (committee, authority) ("digest", meshpay_state_digest_prefix)))

@@ -46,7 +46,7 @@ final class GrafanaFilesTest {
             panel.path("id").isInt() && ids.add(panel.path("id").asInt()), where(dashboard, panel));
       }
     }
-    assertEquals(7, uids.size());
+    assertEquals(8, uids.size());
     assertFalse(uids.contains(""));
   }
 

@@ -265,9 +265,11 @@ final class PrometheusQueriesIT {
       for (Query query : queries) {
         boolean isNeeded =
             query.metrics().stream()
-                // This committee is not on a mesh.
+                // This committee is not on a mesh, and has no cluster.
                 .noneMatch(
-                    each -> MAY_BE_EMPTY.containsKey(each) || each.startsWith("meshpay_mesh_"));
+                    each ->
+                        MAY_BE_EMPTY.containsKey(each)
+                            || each.matches("meshpay_(mesh|cluster)_.*"));
         if (query(query.expression()).isEmpty() && isNeeded) {
           unanswered.add(query.where() + ": " + query.expression());
         }

@@ -1,0 +1,135 @@
+package io.meshpay.cli.clusteradmin;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+
+import io.meshpay.authority.config.AuthorityConfig;
+import io.meshpay.cli.CommandRun;
+import io.meshpay.cli.cluster.AuthorityHttpClient;
+import io.meshpay.cli.cluster.ClusterMemberFixture;
+import io.meshpay.cli.cluster.ClusterShape;
+import io.meshpay.cli.cluster.CommitteeFixture;
+import io.meshpay.cli.cluster.EmbeddedAuthorities;
+import io.meshpay.cli.cluster.LocalAuthority;
+import io.meshpay.cli.committee.StagedDirectory;
+import io.meshpay.protocol.error.ExitCode;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Follows docs/cluster.md with real machines: convert, hand over, lose a disk, lose a machine. */
+final class ClusterOperationsIT {
+  @TempDir Path folder;
+  private final Map<Integer, EmbeddedAuthorities> running = new HashMap<>();
+  private ClusterMemberFixture cluster;
+
+  @AfterEach
+  void stopMachines() {
+    running.values().forEach(EmbeddedAuthorities::close);
+  }
+
+  @Test
+  void aConvertedAuthorityKeepsItsPaymentsWhileMachinesAreReplaced() throws Exception {
+    CommitteeFixture committee = CommitteeFixture.create(folder.resolve("c"), 2);
+    // Without the fourth member, every payment needs the vote of the first.
+    try (var _ = EmbeddedAuthorities.start(committee.members().subList(1, 3))) {
+      try (var _ = EmbeddedAuthorities.start(committee.members().subList(0, 1))) {
+        pay(committee);
+      }
+      cluster = ClusterMemberFixture.convert(committee, new ClusterShape(3, 1, 3));
+      for (int machine = 0; machine < 3; machine++) {
+        start(machine, cluster.machines().get(machine).config());
+      }
+      expect(ExitCode.DONE, cluster.run(0, "status", "--wait", "60"));
+      pay(committee);
+      assertMetricsAreDocumented();
+
+      expect(ExitCode.DONE, cluster.run(0, "handover", "--shard", "0", "--to", "machine-2"));
+      assertEquals("machine-2", leader());
+      expect(ExitCode.REFUSED, cluster.run(1, "replace"));
+      expect(ExitCode.DONE, cluster.run(1, "handover"));
+      assertNotEquals("machine-2", leader());
+      running.remove(1).close();
+      expect(ExitCode.REFUSED, cluster.run(0, "status"));
+      expect(ExitCode.USAGE, cluster.run(1, "replace"));
+      Path second = cluster.machines().get(1).config();
+      StagedDirectory.deleteTree(second.resolveSibling("data"));
+      expect(ExitCode.DONE, cluster.run(1, "replace"));
+      start(1, second);
+      expect(ExitCode.DONE, cluster.run(0, "status", "--wait", "60"));
+
+      expect(ExitCode.DONE, cluster.run(0, "handover", "--shard", "0", "--to", "machine-2"));
+      running.remove(0).close();
+      Path fresh = folder.resolve("fresh");
+      expect(
+          ExitCode.DONE,
+          cluster.run(1, "replace", "--machine", "machine-1", "--dir", fresh.toString()));
+      Path first = fresh.resolve("authority.toml");
+      AuthorityConfig written = AuthorityConfig.read(first);
+      Files.writeString(first, written.withPorts(written.mesh().port(), 0).toToml(fresh));
+      start(0, first);
+      expect(ExitCode.DONE, cluster.run(1, "status", "--wait", "60"));
+
+      // Only the two replacements remain.
+      expect(ExitCode.DONE, cluster.run(1, "handover", "--balance"));
+      assertEquals("machine-1", leader());
+      running.remove(2).close();
+      pay(committee);
+    }
+  }
+
+  private void start(int machine, Path config) throws Exception {
+    running.put(machine, EmbeddedAuthorities.start(List.of(new LocalAuthority("", config, "", 0))));
+  }
+
+  private void assertMetricsAreDocumented() throws Exception {
+    LocalAuthority machine = cluster.machines().getFirst();
+    Path reference = Path.of(System.getProperty("meshpay.root", ".."), "docs/reference.md");
+    try (AuthorityHttpClient http =
+        new AuthorityHttpClient(machine.httpHost(), machine.httpPort())) {
+      assertEquals(
+          metrics("# TYPE ", http.metrics()), metrics("\\| `", Files.readString(reference)));
+    }
+  }
+
+  private static Set<String> metrics(String prefix, String text) {
+    return Pattern.compile("(?m)^" + prefix + "(meshpay_cluster_[a-z_]+)")
+        .matcher(text)
+        .results()
+        .map(match -> match.group(1))
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  private String leader() {
+    String status = cluster.run(2, "status", "--json").out();
+    return JsonMapper.shared().readTree(status).at("/shards/0/leader").asString();
+  }
+
+  private static void pay(CommitteeFixture committee) {
+    String payee =
+        CommandRun.of("wallet", "address", "--wallet", committee.files().wallet(2, 2).toString())
+            .out();
+    expect(
+        ExitCode.DONE,
+        CommandRun.of(
+            "wallet", "pay",
+            "--committee", committee.files().committee().toString(),
+            "--wallet", committee.files().wallet(1, 2).toString(),
+            "--to", payee.strip(),
+            "--amount", "1"));
+  }
+
+  private static void expect(int exitCode, CommandRun run) {
+    assertEquals(exitCode, run.exitCode(), run.toString());
+  }
+}

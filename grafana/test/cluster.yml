@@ -1,0 +1,137 @@
+# Run by `promtool test rules`. Clusters, whose machines share one authority label.
+rule_files:
+  - ../rules/recording.yml
+  - ../rules/alerts.yml
+
+evaluation_interval: 15s
+
+tests:
+  - name: "MeshPayShardUnavailable: shard 0 has no leader; shard 1 fails over; one machine is cut off from shard 2"
+    interval: 15s
+    input_series:
+      - {series: 'meshpay_cluster_shard_has_leader{committee="c", authority="a1", instance="m1", shard="0"}', values: '1x3 0x10'}
+      - {series: 'meshpay_cluster_shard_has_leader{committee="c", authority="a1", instance="m1", shard="1"}', values: '1x6 0 1x6'}
+      - {series: 'meshpay_cluster_shard_has_leader{committee="c", authority="a1", instance="m1", shard="2"}', values: '0x14'}
+      - {series: 'meshpay_cluster_shard_has_leader{committee="c", authority="a1", instance="m2", shard="2"}', values: '1x14'}
+    alert_rule_test:
+      - alertname: MeshPayShardUnavailable
+        eval_time: 1m
+        exp_alerts: []
+      - alertname: MeshPayShardUnavailable
+        eval_time: 1m45s
+        exp_alerts:
+          - exp_labels: {severity: "critical", committee: "c", authority: "a1", shard: "0"}
+            exp_annotations:
+              summary: "Shard 0 of a1 of c has no leader"
+              description: "This member cannot serve the accounts of the shard."
+              runbook: "docs/operations.md#meshpayshardunavailable"
+  - name: "MeshPayShardDegraded: a lasting loss, a restart, and a shard that has one replica by design"
+    interval: 15s
+    input_series:
+      - {series: 'meshpay_cluster_replicas_in_service{committee="c", authority="a1", instance="m1", shard="0"}', values: '2x60'}
+      - {series: 'meshpay_cluster_replicas_in_service{committee="c", authority="a1", instance="m1", shard="1"}', values: '3x30 2x20 3x8'}
+      - {series: 'meshpay_cluster_replicas_in_service{committee="c", authority="a1", instance="m1", shard="2"}', values: '1x60'}
+    alert_rule_test:
+      - alertname: MeshPayShardDegraded
+        eval_time: 9m
+        exp_alerts: []
+      - alertname: MeshPayShardDegraded
+        eval_time: 11m
+        exp_alerts:
+          - exp_labels: {severity: "warning", committee: "c", authority: "a1", shard: "0"}
+            exp_annotations:
+              summary: "Shard 0 of a1 of c has lost a replica"
+              description: "One more failure stops the shard."
+              runbook: "docs/operations.md#meshpaysharddegraded"
+  - name: "MeshPayReplicaLagging: one follower stays behind, and the other catches up"
+    interval: 15s
+    input_series:
+      - {series: 'meshpay_cluster_replica_lag_changes{committee="c", authority="a1", instance="m2", shard="0"}', values: '200000x60'}
+      - {series: 'meshpay_cluster_replica_lag_changes{committee="c", authority="a1", instance="m3", shard="0"}', values: '200000x20 500x40'}
+    alert_rule_test:
+      - alertname: MeshPayReplicaLagging
+        eval_time: 9m
+        exp_alerts: []
+      - alertname: MeshPayReplicaLagging
+        eval_time: 11m
+        exp_alerts:
+          - exp_labels: {severity: "warning", committee: "c", authority: "a1", instance: "m2", shard: "0"}
+            exp_annotations:
+              summary: "A replica of shard 0 of a1 of c is lagging"
+              description: "The replica at m2 is 200k changes behind its leader."
+              runbook: "docs/operations.md#meshpayreplicalagging"
+  - name: "MeshPayLeaderFlapping: shard 0 changes all the time; shard 1 goes through a rolling upgrade"
+    interval: 15s
+    input_series:
+      - {series: 'meshpay_cluster_leader_changes_total{committee="c", authority="a1", instance="m1", shard="0"}', values: '0+1x60'}
+      - {series: 'meshpay_cluster_leader_changes_total{committee="c", authority="a1", instance="m1", shard="1"}', values: '0x10 1x10 2x10 3x10 4x16'}
+    alert_rule_test:
+      - alertname: MeshPayLeaderFlapping
+        eval_time: 1m
+        exp_alerts: []
+      - alertname: MeshPayLeaderFlapping
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: {severity: "warning", committee: "c", authority: "a1", shard: "0"}
+            exp_annotations:
+              summary: "The leader of shard 0 of a1 of c keeps changing"
+              description: "Each failover pauses the shard."
+              runbook: "docs/operations.md#meshpayleaderflapping"
+  - name: "MeshPayMachineUnreachable: a blocked port, and a restart"
+    interval: 15s
+    input_series:
+      - {series: 'meshpay_cluster_machine_reachable{committee="c", authority="a1", instance="m1", machine="machine-2"}', values: '0x30'}
+      - {series: 'meshpay_cluster_machine_reachable{committee="c", authority="a1", instance="m1", machine="machine-3"}', values: '1x15 0x10 1x4'}
+    alert_rule_test:
+      - alertname: MeshPayMachineUnreachable
+        eval_time: 4m
+        exp_alerts: []
+      - alertname: MeshPayMachineUnreachable
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: "warning", committee: "c", authority: "a1", instance: "m1", machine: "machine-2"}
+            exp_annotations:
+              summary: "machine-2 of a1 of c is unreachable within its cluster"
+              description: "The machine at m1 cannot call it."
+              runbook: "docs/operations.md#meshpaymachineunreachable"
+  - name: "MeshPayCreditsStuck: one backlog only grows, and another is busy but moving"
+    interval: 15s
+    input_series:
+      - {series: 'meshpay_cluster_credits_backlog_changes{committee="c", authority="a1", instance="m1", shard="0"}', values: '5+3x47'}
+      - {series: 'meshpay_cluster_credits_backlog_changes{committee="c", authority="a1", instance="m1", shard="1"}', values: '90 40 70 90 40 70 90 40 70 90 40 70 90 40 70 90 40 70 90 40 70 90 40 70 90 40 70 90 40 70 90 40 70 90 40 70 90 40 70 90 40 70 90 40 70 90 40 70'}
+    alert_rule_test:
+      - alertname: MeshPayCreditsStuck
+        eval_time: 4m
+        exp_alerts: []
+      - alertname: MeshPayCreditsStuck
+        eval_time: 11m
+        exp_alerts:
+          - exp_labels: {severity: "critical", committee: "c", authority: "a1", shard: "0"}
+            exp_annotations:
+              summary: "Shard 0 of a1 of c cannot deliver its cross-shard credits"
+              description: "This member does not acknowledge those payments until it does."
+              runbook: "docs/operations.md#meshpaycreditsstuck"
+  - name: "A cluster counts as one member"
+    interval: 15s
+    input_series:
+      - {series: 'meshpay_voting_power{committee="c", authority="a1", instance="m1"}', values: '1x8'}
+      - {series: 'meshpay_state{committee="c", authority="a1", instance="m1", state="voting"}', values: '1x8'}
+      - {series: 'meshpay_state_digest_prefix{committee="c", authority="a1", instance="m1"}', values: '7x8'}
+      - {series: 'meshpay_voting_power{committee="c", authority="a1", instance="m2"}', values: '1x8'}
+      - {series: 'meshpay_state{committee="c", authority="a1", instance="m2", state="voting"}', values: '1x8'}
+      - {series: 'meshpay_state_digest_prefix{committee="c", authority="a1", instance="m2"}', values: '7x8'}
+      - {series: 'meshpay_voting_power{committee="c", authority="a1", instance="m3"}', values: '1x8'}
+      - {series: 'meshpay_state{committee="c", authority="a1", instance="m3", state="voting"}', values: '1x8'}
+      - {series: 'meshpay_state_digest_prefix{committee="c", authority="a1", instance="m3"}', values: '7x8'}
+      - {series: 'meshpay_voting_power{committee="c", authority="a2", instance="x"}', values: '1x8'}
+      - {series: 'meshpay_state{committee="c", authority="a2", instance="x", state="voting"}', values: '1x8'}
+      - {series: 'meshpay_state_digest_prefix{committee="c", authority="a2", instance="x"}', values: '7x8'}
+    promql_expr_test:
+      - expr: committee:meshpay_voting_power:voting
+        eval_time: 1m
+        exp_samples:
+          - {labels: 'committee:meshpay_voting_power:voting{committee="c"}', value: 2}
+      - expr: committee:meshpay_state_digest:agreeing
+        eval_time: 1m
+        exp_samples:
+          - {labels: 'committee:meshpay_state_digest:agreeing{committee="c"}', value: 2}
