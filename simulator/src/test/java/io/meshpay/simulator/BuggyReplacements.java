@@ -17,10 +17,14 @@ import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.sbe.TransferOrderDecoder;
 import io.meshpay.state.rules.Ledger;
+import io.meshpay.state.rules.LedgerCredits;
 import io.meshpay.state.rules.LedgerVerdict;
+import io.meshpay.state.shard.CreditResult;
+import io.meshpay.state.shard.Postings;
 import io.meshpay.state.store.EntryReservations;
 import io.meshpay.state.store.Int128;
 import java.io.IOException;
+import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -51,6 +55,26 @@ public final class BuggyReplacements {
 
   public static long asWanted(Object callee, long wanted) {
     return wanted;
+  }
+
+  /** Takes a repetition of the latest credit for a new one. */
+  public static CreditResult applyAgain(
+      LedgerCredits credits, int source, long position, Postings postings)
+      throws ReflectiveOperationException {
+    if (position == credits.watermark(source)) {
+      Field field = LedgerCredits.class.getDeclaredField("entries");
+      field.setAccessible(true);
+      Method receive =
+          field
+              .getType()
+              .getDeclaredMethod("receive", int.class, long.class, int.class, long.class);
+      receive.setAccessible(true);
+      receive.invoke(field.get(credits), source, postings.previous(0), 0, 0L);
+    }
+    Method apply =
+        LedgerCredits.class.getDeclaredMethod("apply", int.class, long.class, Postings.class);
+    apply.setAccessible(true);
+    return (CreditResult) apply.invoke(credits, source, position, postings);
   }
 
   public static @Nullable PaymentResult noObjection(Object callee, int token) {

@@ -9,6 +9,8 @@ import io.meshpay.authority.maintenance.PruneGuard;
 import io.meshpay.authority.peer.PeerInbox;
 import io.meshpay.client.flow.AnswerCheck;
 import io.meshpay.client.wallet.WalletStorage;
+import io.meshpay.cluster.log.Checkpoint;
+import io.meshpay.cluster.log.ReplicaStateMachine;
 import io.meshpay.gateway.ledger.WithdrawalRepository;
 import io.meshpay.gateway.withdrawal.MeshReceipts;
 import io.meshpay.mesh.fair.FairQueue;
@@ -21,12 +23,14 @@ import io.meshpay.protocol.message.Settlement;
 import io.meshpay.state.disk.Disk;
 import io.meshpay.state.journal.write.Journal;
 import io.meshpay.state.rules.Ledger;
+import io.meshpay.state.rules.LedgerCredits;
 import io.meshpay.state.rules.LedgerImport;
 import io.meshpay.state.rules.LedgerVerdict;
 import io.meshpay.state.rules.LedgerWithdrawals;
 import io.meshpay.state.store.EntryReservations;
 import io.meshpay.state.store.Int128;
 import java.util.List;
+import java.util.function.LongSupplier;
 
 /**
  * Bugs injected into production classes to verify that the simulator detects them (mutation
@@ -193,7 +197,26 @@ enum InjectedBug {
       new Patch("", "io.meshpay.state.rules.ThawRules", "listsCarried", "yes")),
   A_THAW_OVERDRAWS_THE_ACCOUNT(
       "committee-change,thief,faulty-authorities",
-      new Patch("", "io.meshpay.state.rules.ThawRules", "allowsFunds", "yes"));
+      new Patch("", "io.meshpay.state.rules.ThawRules", "allowsFunds", "yes")),
+  A_LEADER_SIGNS_BEFORE_THE_COMMIT(
+      InjectedBugSearch.CLUSTER,
+      new Patch("", "io.meshpay.cluster.log.Leadership", "isSettled", "yes"),
+      new Patch("", "io.meshpay.cluster.log.Leadership", "await", "asWanted")),
+  A_STALE_FENCING_TOKEN_IS_ACCEPTED(
+      InjectedBugSearch.CLUSTER,
+      new Patch(ReplicaStateMachine.class.getName(), Checkpoint.class, "fencingToken", "zero"),
+      new Patch("", "io.meshpay.cluster.log.LogEntry$Changes", "fencingToken", "zero"),
+      new Patch("", "io.meshpay.cluster.log.LogEntry$FileChange", "fencingToken", "zero")),
+  A_REPEATED_CREDIT_IS_APPLIED_AGAIN(
+      InjectedBugSearch.CLUSTER,
+      new Patch(LedgerCredits.class.getName(), LedgerCredits.class, "apply", "applyAgain")),
+  AN_ACKNOWLEDGEMENT_PRECEDES_ITS_CREDIT(
+      InjectedBugSearch.CLUSTER,
+      new Patch(
+          "io.meshpay.cluster.credit.AcknowledgementGate$GatedFrame",
+          LongSupplier.class,
+          "getAsLong",
+          "zero"));
 
   /**
    * Replaces the calls to one method.
@@ -207,7 +230,7 @@ enum InjectedBug {
     }
   }
 
-  /** The faults that expose this bug quickly; empty for all faults. */
+  /** The faults that expose this bug quickly; empty for all faults, or the cluster scenario. */
   final String faults;
 
   /** Several patches are needed where production code has more than one defence. */
@@ -225,6 +248,10 @@ enum InjectedBug {
   InjectedBug(String faults, Patch... patches) {
     this.faults = faults;
     this.patches = List.of(patches);
+  }
+
+  boolean needsCluster() {
+    return faults.equals(InjectedBugSearch.CLUSTER);
   }
 
   /** Returns whether only runs with a committee change are searched for this bug. */

@@ -13,6 +13,9 @@ import java.util.Set;
  * BugInjectingClassLoader} loads it.
  */
 public final class InjectedBugSearch {
+  /** Stands for all faults of the cluster scenario. */
+  static final String CLUSTER = "cluster";
+
   private InjectedBugSearch() {}
 
   /**
@@ -21,21 +24,38 @@ public final class InjectedBugSearch {
    */
   public static String hunt(String faultNames, long firstSeed, int runsMax) {
     Scenario scenario =
-        faultNames.isEmpty() ? withoutChanges() : Scenario.ALL.with(Scenario.troubles(faultNames));
+        switch (faultNames) {
+          case "" -> withoutChanges();
+          case CLUSTER -> Scenario.CLUSTER;
+          default -> Scenario.ALL.with(Scenario.troubles(faultNames));
+        };
+    boolean namesFaults = !faultNames.isEmpty() && !faultNames.equals(CLUSTER);
     long seed = firstSeed;
     for (int run = 0; run < runsMax; run++, seed++) {
       // Skip seeds that do not inject all the named faults together.
-      while (!faultNames.isEmpty()
+      while (namesFaults
           && !scenario.faults(new SeededRandom(seed)).keySet().equals(scenario.troubles())) {
         seed++;
       }
       try {
         new Simulation(scenario, seed, EventTrace.DISABLED).run();
       } catch (Invariant.ViolationException broken) {
-        return "found by run " + (run + 1) + ": " + broken.invariant() + ", " + broken.getMessage();
+        if (!faultNames.equals(CLUSTER) || concernsSafety(broken.invariant())) {
+          return "found by run "
+              + (run + 1)
+              + ": "
+              + broken.invariant()
+              + ", "
+              + broken.getMessage();
+        }
       }
     }
     return "";
+  }
+
+  /** A broken cluster often just stops, which would not test the simulator's checks. */
+  private static boolean concernsSafety(Invariant invariant) {
+    return invariant != Invariant.LIVENESS && invariant != Invariant.NO_EXCEPTION;
   }
 
   /** Changes make runs longer, and only the bugs that name them need them. */

@@ -25,7 +25,12 @@ final class InjectedBugTest {
   private static final int FIRST_RUNS = 50;
 
   static Stream<InjectedBug> bugsWithoutChanges() {
-    return Arrays.stream(InjectedBug.values()).filter(bug -> !bug.needsChanges());
+    return Arrays.stream(InjectedBug.values())
+        .filter(bug -> !bug.needsChanges() && !bug.needsCluster());
+  }
+
+  static Stream<InjectedBug> bugsInClusters() {
+    return Arrays.stream(InjectedBug.values()).filter(InjectedBug::needsCluster);
   }
 
   static Stream<InjectedBug> bugsInChanges() {
@@ -35,6 +40,12 @@ final class InjectedBugTest {
   @ParameterizedTest
   @MethodSource("bugsWithoutChanges")
   void simulatorDetectsInjectedBug(InjectedBug bug) throws Exception {
+    assertDetected(bug);
+  }
+
+  @ParameterizedTest
+  @MethodSource("bugsInClusters")
+  void simulatorDetectsInjectedBugInClusters(InjectedBug bug) throws Exception {
     assertDetected(bug);
   }
 

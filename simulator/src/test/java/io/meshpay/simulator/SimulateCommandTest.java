@@ -68,6 +68,22 @@ final class SimulateCommandTest {
   }
 
   @Test
+  void tracesTheReplicasOfACluster() {
+    assertEquals(ExitCode.DONE, call("--scenario", "cluster", "--seed", "7", "--trace=shard-0/"));
+    assertTrue(out.toString().lines().anyMatch(line -> line.endsWith(" leads")), out.toString());
+  }
+
+  @Test
+  void rejectsFaultsOfAnotherScenario() {
+    assertEquals(CommandLine.ExitCode.USAGE, call("--faults", "failover"));
+    assertEquals(CommandLine.ExitCode.USAGE, call("--scenario", "cluster", "--faults", "clock"));
+    String said = err.toString();
+    assertTrue(said.contains("the fault failover requires --scenario cluster"), said);
+    assertTrue(said.contains("the fault clock does not apply to a cluster"), said);
+    assertEquals("", out.toString());
+  }
+
+  @Test
   void rejectsUnknownFault() {
     assertEquals(CommandLine.ExitCode.USAGE, call("--troubles", "loss,rain"));
     assertTrue(

@@ -67,6 +67,12 @@ final class SimulationTest {
   }
 
   @Test
+  void invariantsHoldInClusters() throws Exception {
+    holds(Scenario.CLUSTER, RUNS / 8);
+    holds(Scenario.CLUSTER.with(4, 12, 6), RUNS / 200);
+  }
+
+  @Test
   void invariantsHoldInLargerCommittees() throws Exception {
     holds(Scenario.ALL.with(7, 6, 2), RUNS / 20);
     holds(Scenario.ALL.with(10, 4, 2), RUNS / 30);
@@ -102,6 +108,7 @@ final class SimulationTest {
     assertEquals(first, run(Scenario.ALL, seed));
     assertNotEquals(first.digest(), run(Scenario.ALL, seed + 1).digest());
     assertEquals(run(Scenario.EPOCHS, seed), run(Scenario.EPOCHS, seed));
+    assertEquals(run(Scenario.CLUSTER, seed), run(Scenario.CLUSTER, seed));
   }
 
   @Test

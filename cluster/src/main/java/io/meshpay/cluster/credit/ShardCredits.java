@@ -20,8 +20,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -113,22 +113,22 @@ public final class ShardCredits implements Closeable {
   public CompletableFuture<byte[]> receive(CreditRequest request) {
     return pipeline
         .change((ledger, changes) -> apply(request, ledger, changes))
-        .thenCompose(Function.identity());
+        .thenApply(Supplier::get);
   }
 
-  /** Returns a failure instead of throwing it, which would stop the pipeline. */
-  private CompletableFuture<byte[]> apply(
-      CreditRequest request, Ledger ledger, ChangeBatch changes) {
+  /** Defers the exception for an invalid request, which would otherwise stop the pipeline. */
+  private Supplier<byte[]> apply(CreditRequest request, Ledger ledger, ChangeBatch changes) {
     LedgerCredits credits = ledger.credits();
     try {
       request.forEachWhile(
           credit ->
               written.hasSpaceAfter(ledger.journalPosition()) && apply(credit, credits, changes));
       byte[] report = credits.report(request.query());
-      return CompletableFuture.completedFuture(
-          new CreditResponse(credits.watermark(request.source()), report).encode());
+      return new CreditResponse(credits.watermark(request.source()), report)::encode;
     } catch (IllegalArgumentException invalid) {
-      return CompletableFuture.failedFuture(invalid);
+      return () -> {
+        throw invalid;
+      };
     }
   }
 

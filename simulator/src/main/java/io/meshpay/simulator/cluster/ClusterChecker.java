@@ -12,6 +12,7 @@ import io.meshpay.protocol.message.Settlement;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.order.TransferOrder;
+import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.protocol.sbe.Outcome;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.simulator.cluster.CommittedJournal.Change;
@@ -37,6 +38,7 @@ final class ClusterChecker {
 
   private final SimulatedGenesis genesis;
   private final ShardMap map;
+  private final List<SimulatedGroup> groups;
   private final List<CommittedJournal> journals = new ArrayList<>();
   private final List<LeadershipCounter> leaderships = new ArrayList<>();
   private final Map<OrderNumber, Order> votes = new HashMap<>();
@@ -49,7 +51,8 @@ final class ClusterChecker {
 
   private final Map<PublicKey, Long> nextSequenceNumbers = new HashMap<>();
 
-  ClusterChecker(SimulatedGenesis genesis, ShardMap map) {
+  ClusterChecker(SimulatedGenesis genesis, ShardMap map, List<SimulatedGroup> groups) {
+    this.groups = groups;
     this.genesis = genesis;
     this.map = map;
     for (int shard = 0; shard < map.shards(); shard++) {
@@ -101,6 +104,11 @@ final class ClusterChecker {
       if (response instanceof ErrorMessage) {
         return;
       }
+      // A journal alone would not show that a leader has appended to it too early.
+      if (!groups.get(map.shardOf(order.payer())).hasCommitted(order.signature().toBytes())) {
+        throw Invariant.DURABLE_VOTE.violation(
+            who + " signs before its group has committed " + SimulatorMessages.describe(order));
+      }
       if (request.message() instanceof Settlement receipt) {
         requireCredited(
             who, Change.of(receipt), order, receipt.outcome() == Outcome.SETTLED ? 1 : 0);
@@ -113,6 +121,11 @@ final class ClusterChecker {
   }
 
   private void onVote(String who, Order order) {
+    CommittedJournal journal = journal(map.shardOf(order.payer()));
+    if (order instanceof WithdrawalOrder
+        && journal.find(new Change(ChangeKind.EXECUTION, order.digest())) != null) {
+      return; // An executed withdrawal is final, and gets votes while it is open.
+    }
     Order other = votes.putIfAbsent(OrderNumber.of(order), order);
     if (other != null && !other.equals(order)) {
       throw Invariant.ONE_VOTE.violation(
@@ -120,10 +133,7 @@ final class ClusterChecker {
               .formatted(
                   who, SimulatorMessages.describe(order), SimulatorMessages.describe(other)));
     }
-    CommittedJournal journal = journal(map.shardOf(order.payer()));
-    // An open withdrawal gets votes after its execution.
-    if (journal.find(new Change(ChangeKind.VOTE, order.digest())) == null
-        && journal.find(new Change(ChangeKind.EXECUTION, order.digest())) == null) {
+    if (journal.find(new Change(ChangeKind.VOTE, order.digest())) == null) {
       throw Invariant.DURABLE_VOTE.violation(
           who + " signs an uncommitted vote for " + SimulatorMessages.describe(order));
     }
@@ -175,6 +185,7 @@ final class ClusterChecker {
           missed = "an acknowledged execution";
         } else if (info.nextSequenceNumber() == nextMin
             && voted != null
+            && !(voted instanceof ThawOrder) // A thaw is not reported as pending.
             && !voted.equals(info.pendingOrder())) {
           missed = "a signed vote";
         } else if (!covers(info, received)) {

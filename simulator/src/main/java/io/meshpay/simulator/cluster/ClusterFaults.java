@@ -8,7 +8,7 @@ import java.util.function.IntConsumer;
 /** Injects the faults of a cluster during the first part of a run. */
 final class ClusterFaults {
   /** About as long as the clients need without faults. */
-  static final long PHASE_MICROS = 200_000;
+  static final long PHASE_MICROS = 140_000;
 
   private static final int OCCURRENCES_MAX = 3;
   private static final long NOTICE_MICROS_MAX = 100_000;

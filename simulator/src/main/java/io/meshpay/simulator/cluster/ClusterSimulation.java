@@ -35,9 +35,9 @@ public final class ClusterSimulation {
       Scenario scenario, SimulatedGenesis accounts, long seed, EventTrace trace) {
     SeededRandom random = new SeededRandom(seed);
     Map<Fault, SplittableRandom> injected = scenario.faults(random);
-    boolean isCrowded = injected.containsKey(Fault.FULL_ACCOUNT_MAP);
-    SimulatedGenesis genesis = (isCrowded ? accounts.crowded() : accounts).withEpochs();
-    cluster = new SimulatedCluster(genesis, isCrowded, scenario.signatures(), random, trace);
+    boolean mayBeFull = injected.containsKey(Fault.FULL_ACCOUNT_MAP);
+    SimulatedGenesis genesis = accounts.withEpochs();
+    cluster = new SimulatedCluster(genesis, mayBeFull, scenario.signatures(), random, trace);
     finishMicrosMax =
         FINISH_MICROS_MAX + MICROS_PER_PAYMENT_MAX * scenario.payments() * scenario.wallets();
     for (int wallet = 0; wallet < scenario.wallets(); wallet++) {

@@ -174,7 +174,7 @@ final class PayerScript {
   }
 
   private long amount() {
-    return 1 + random.nextInt(AMOUNT_MAX);
+    return 1L + random.nextInt(AMOUNT_MAX);
   }
 
   /** Signs with the last members of the committee. The cluster is the first. */

@@ -142,7 +142,7 @@ final class ReplicaProcess implements ReplicatedLog.Listener, ReplicaStateMachin
     if (random.nextBoolean()) {
       replica.saveCheckpoint(machine.checkpoint());
     }
-    if (opened != null && random.nextInt(16) == 0) {
+    if (opened != null && random.nextInt(32) == 0) {
       replica.storage().writeSnapshot(opened.journal().durablePosition());
     }
     after(PUMP_MICROS, this::pump);

@@ -70,7 +70,7 @@ final class SimulatedCluster {
             1 + sizes.nextInt(16),
             1 + sizes.nextInt(8));
     network = new ClusterNetwork(scheduler, random.streamFor("network"));
-    checker = new ClusterChecker(genesis, map);
+    checker = new ClusterChecker(genesis, map, groups);
     for (int shard = 0; shard < map.shards(); shard++) {
       String name = "shard-" + shard;
       SimulatedGroup group =
@@ -93,6 +93,11 @@ final class SimulatedCluster {
   /** Returns whether a vote may be refused because the account map is full. */
   boolean mayBeFull() {
     return mayBeFull;
+  }
+
+  /** Each shard gets only a part of the capacity, less a margin for the others. */
+  int entriesMax() {
+    return genesis.entriesMax() * (mayBeFull ? 1 : 2 * map.shards());
   }
 
   SignatureMode signatures() {

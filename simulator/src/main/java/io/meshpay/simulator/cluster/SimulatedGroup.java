@@ -4,6 +4,7 @@ import io.meshpay.cluster.log.ReplicatedLog;
 import io.meshpay.simulator.engine.EventScheduler;
 import io.meshpay.simulator.world.EventTrace;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.SplittableRandom;
@@ -58,6 +59,20 @@ final class SimulatedGroup {
   /** Returns the member whose entries can be committed, if any. */
   @Nullable Member leader() {
     return leader;
+  }
+
+  /** Returns whether some committed entry contains these bytes. */
+  boolean hasCommitted(byte[] part) {
+    for (Entry each : committed.reversed()) {
+      byte[] entry = each.proposal().entry();
+      for (int at = 0; at + part.length <= entry.length; at++) {
+        if (entry[at] == part[0]
+            && Arrays.equals(entry, at, at + part.length, part, 0, part.length)) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 
   boolean hasEntriesInFlight() {
@@ -222,6 +237,7 @@ final class SimulatedGroup {
     /** Continues with the entry after an index, as after the installation of a snapshot. */
     void skipTo(long index) {
       nextEntry = (int) committed.stream().filter(entry -> entry.index() <= index).count();
+      failUnresolved();
       scheduleDelivery();
     }
 
@@ -264,15 +280,19 @@ final class SimulatedGroup {
       }
     }
 
+    private void failUnresolved() {
+      for (Proposal proposal : unresolved) {
+        scheduler.after(random.nextLong(4 * HOP_MICROS_MAX), () -> fail(proposal));
+      }
+    }
+
     private void noticeDeposition() {
       if (!believesToLead) {
         return;
       }
       believesToLead = false;
       isCutOff = false;
-      for (Proposal proposal : unresolved) {
-        scheduler.after(random.nextLong(4 * HOP_MICROS_MAX), () -> fail(proposal));
-      }
+      failUnresolved();
       Objects.requireNonNull(listener).onDeposed();
       scheduleDelivery();
     }

@@ -34,7 +34,9 @@ final class SimulatedReplica {
     random = cluster.random().streamFor(name);
     storage =
         new SimulatedAuthorityStorage(
-            EpochStart.of(cluster.genesis(), Shard.of(cluster.map(), shard)), 0, random);
+            EpochStart.of(cluster.genesis(), Shard.of(cluster.map(), shard), cluster.entriesMax()),
+            0,
+            random);
     files = new SimulatedDisk(random.split());
   }
 

@@ -40,15 +40,15 @@ public record EpochStart(
 
   /** Returns the start of the genesis epoch. */
   public static EpochStart of(SimulatedGenesis genesis) {
-    return of(genesis, Shard.WHOLE);
+    return of(genesis, Shard.WHOLE, genesis.entriesMax());
   }
 
   /** Returns the start of the genesis epoch for one replica of a shard. */
-  public static EpochStart of(SimulatedGenesis genesis, Shard shard) {
+  public static EpochStart of(SimulatedGenesis genesis, Shard shard, int entriesMax) {
     Committee committee = genesis.committee();
     return new EpochStart(
         committee,
-        genesis.entriesMax(),
+        entriesMax,
         List.of(),
         null,
         store -> {

@@ -78,7 +78,7 @@ public record SimulatedGenesis(
   }
 
   /** Returns the capacity of each authority's account map. */
-  int entriesMax() {
+  public int entriesMax() {
     return entriesMax(wallets.size());
   }
 

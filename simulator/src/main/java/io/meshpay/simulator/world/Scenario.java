@@ -77,7 +77,7 @@ public record Scenario(
 
   /** The scenario of one authority that runs as a cluster, with all of its faults. */
   public static final Scenario CLUSTER =
-      new Scenario(4, 4, 3, Kind.CLUSTER.faults(), SignatureMode.QUICK, Kind.CLUSTER);
+      new Scenario(4, 4, 2, Kind.CLUSTER.faults(), SignatureMode.QUICK, Kind.CLUSTER);
 
   private static final Map<String, Scenario> NAMED =
       new TreeMap<>(
