@@ -91,7 +91,11 @@ final class Backlog {
               List.of()); // A preference from an earlier leadership could refuse a replayed vote.
           changes.replay(ledger);
         },
-        changes::appendTo,
+        journal -> {
+          if (!journal.isBroken()) {
+            changes.appendTo(journal);
+          }
+        },
         () -> {});
   }
 

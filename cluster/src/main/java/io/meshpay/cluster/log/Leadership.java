@@ -84,7 +84,7 @@ final class Leadership {
   }
 
   private void closeEntry() {
-    closed.add(new LogEntry.Changes(fencingToken, open).encode());
+    closed.add(new LogEntry.Changes(fencingToken, openNumber, open).encode());
     open.reset(open.position());
     openNumber++;
     isOpenNeeded = false;
@@ -102,9 +102,9 @@ final class Leadership {
     return closed.poll();
   }
 
-  /** Records that the entry in flight was committed and accepted. */
-  synchronized void onAccepted() {
-    if (!hasEnded) {
+  /** Records that an entry was committed and accepted. A repeated entry changes nothing. */
+  synchronized void onAccepted(long number) {
+    if (!hasEnded && number == acceptedNumber + 1) {
       acceptedNumber++;
       isInFlight = false;
       notifyAll();

@@ -34,11 +34,17 @@ sealed interface LogEntry {
     }
   }
 
-  /** A leader's decisions. An entry without changes only confirms the leadership. */
-  record Changes(long fencingToken, ChangeBatch batch) implements LogEntry {
+  /**
+   * A leader's decisions. An entry without changes only confirms the leadership.
+   *
+   * @param number tells the proposer which of its entries this is
+   */
+  record Changes(long fencingToken, long number, ChangeBatch batch) implements LogEntry {
     @Override
     public byte[] encode() {
-      return prefixed(batch.encode(PREFIX_BYTES), CHANGES, fencingToken).array();
+      return prefixed(batch.encode(PREFIX_BYTES + Long.BYTES), CHANGES, fencingToken)
+          .putLong(number)
+          .array();
     }
   }
 
@@ -82,7 +88,8 @@ sealed interface LogEntry {
       long value = fields.getLong();
       return switch (type) {
         case TAKEOVER -> new Takeover(value);
-        case CHANGES -> new Changes(value, ChangeBatch.wrap(entry, PREFIX_BYTES));
+        case CHANGES ->
+            new Changes(value, fields.getLong(), ChangeBatch.wrap(entry, fields.position()));
         case FILE_CHANGE -> {
           long offset = fields.getLong();
           byte[] name = new byte[Byte.toUnsignedInt(fields.get())];

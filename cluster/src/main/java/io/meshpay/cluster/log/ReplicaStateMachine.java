@@ -262,7 +262,7 @@ public final class ReplicaStateMachine implements ReplicatedLog.Listener {
               && changes.batch().previousPosition() == position -> {
         delivered = new Checkpoint(index, token, changes.batch().position());
         if (own != null) {
-          own.changes().onAccepted();
+          own.changes().onAccepted(changes.number());
           effects.add(() -> proposeChanges(own.changes()));
         }
         return backlog.add(delivered, changes.batch());

@@ -30,7 +30,7 @@ final class LogEntryTest {
             new UnsafeBuffer(order.digest().toBytes()));
     return List.of(
         new LogEntry.Takeover(-7).encode(),
-        new LogEntry.Changes(3, votes).encode(),
+        new LogEntry.Changes(3, 1, votes).encode(),
         new LogEntry.FileChange(3, "cuts", 16, new byte[] {1, 2, 3}).encode());
   }
 
@@ -47,8 +47,8 @@ final class LogEntryTest {
     HexFormat hex = HexFormat.of();
     assertEquals("010500000000000000", hex.formatHex(new LogEntry.Takeover(5).encode()));
     assertEquals(
-        "020300000000000000" + "0900000000000000" + "00000000",
-        hex.formatHex(new LogEntry.Changes(3, new ChangeBatch(9)).encode()));
+        "020300000000000000" + "0400000000000000" + "0900000000000000" + "00000000",
+        hex.formatHex(new LogEntry.Changes(3, 4, new ChangeBatch(9)).encode()));
     assertEquals(
         "030300000000000000" + "ffffffffffffffff" + "0161" + "07",
         hex.formatHex(
