@@ -13,6 +13,7 @@ import io.meshpay.protocol.message.ChangeRequest;
 import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.transport.Link;
 import io.vertx.core.Context;
+import io.vertx.core.Vertx;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
@@ -103,7 +104,8 @@ public final class ChangeService implements MessageHandler {
   @Override
   public void onMessage(Link link, DirectBuffer buffer, int offset, int length) {
     ChangeRequest request = (ChangeRequest) Responses.decode(buffer, offset, length);
-    Context loop = loops.get(Thread.currentThread());
+    // A cluster forwards requests on the event loop of the network between its machines.
+    Context loop = loops.getOrDefault(Thread.currentThread(), Vertx.currentContext());
     ErrorCode refusal =
         loop == null || !link.isConnection()
             ? ErrorCode.UNSUPPORTED

@@ -3,6 +3,8 @@ package io.meshpay.cli.committee;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.authority.Authority;
@@ -10,9 +12,14 @@ import io.meshpay.authority.change.codec.FieldWriter;
 import io.meshpay.authority.change.coordinator.ChangeCoordinator;
 import io.meshpay.authority.change.coordinator.ChangeListener;
 import io.meshpay.authority.change.coordinator.ChangeStep;
+import io.meshpay.authority.change.member.EpochEnd;
+import io.meshpay.authority.change.net.ChangeNetwork;
+import io.meshpay.authority.change.opening.Opening;
 import io.meshpay.authority.change.plan.ChangePlan;
 import io.meshpay.authority.config.AuthorityConfig;
+import io.meshpay.authority.config.KeyRing;
 import io.meshpay.authority.data.EpochDirectories;
+import io.meshpay.authority.epoch.Membership;
 import io.meshpay.authority.state.AuthorityState;
 import io.meshpay.cli.CommandRun;
 import io.meshpay.cli.cluster.AuthorityHttpClient;
@@ -21,21 +28,34 @@ import io.meshpay.cli.cluster.ClusterShape;
 import io.meshpay.cli.cluster.CommitteeFixture;
 import io.meshpay.cli.cluster.LocalAuthority;
 import io.meshpay.cli.cluster.LocalCluster;
+import io.meshpay.client.wallet.DiskWalletStorage;
+import io.meshpay.client.wallet.Wallet;
+import io.meshpay.cluster.change.ClusterEpochs;
 import io.meshpay.cluster.config.ClusterLayout;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.buffer.Buffers;
+import io.meshpay.protocol.certificate.SignedLeaf;
+import io.meshpay.protocol.certificate.TransferCertificate;
+import io.meshpay.protocol.committee.AuthorityMember;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.CommitteeJson;
 import io.meshpay.protocol.committee.Endpoint;
+import io.meshpay.protocol.committee.ShardMap;
 import io.meshpay.protocol.crypto.KeyDocument;
 import io.meshpay.protocol.crypto.SignatureVerifiers;
 import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.protocol.error.ErrorCode;
+import io.meshpay.protocol.message.ConfirmationRequest;
+import io.meshpay.protocol.message.ConfirmationResponse;
 import io.meshpay.protocol.message.ErrorMessage;
 import io.meshpay.protocol.message.HistoryRequest;
 import io.meshpay.protocol.message.HistoryResponse;
 import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.message.MessageCodec;
+import io.meshpay.protocol.message.TransferRequest;
+import io.meshpay.protocol.message.TransferResponse;
+import io.meshpay.protocol.order.Order;
+import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.sbe.HistoryRoles;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.testing.Await;
@@ -46,27 +66,28 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/**
- * Takes a member through four changes: as a single machine, from one shard to two while its primary
- * is killed, to three shards, and out of the committee. Once authority-4 is down, no payment and no
- * change succeeds without the cluster.
- */
+/** Changes a real committee whose first member is a cluster. */
 final class ClusterCommitteeChangeIT {
   private static final int ACCOUNTS = 4;
 
@@ -88,6 +109,11 @@ final class ClusterCommitteeChangeIT {
     assertEquals(0, running.values().stream().filter(each -> !each.stop()).count(), "unclean ends");
   }
 
+  /**
+   * Takes a member through four changes: as a single machine, from one shard to two while its
+   * primary is killed, to three shards, and out of the committee. Once authority-4 is down, no
+   * payment and no change succeeds without the cluster.
+   */
   @Test
   void clusterKeepsBalancesAndHistoryThroughFailoverAndResharding() throws Exception {
     List<LocalAuthority> singles = base.members().subList(1, 3);
@@ -155,6 +181,158 @@ final class ClusterCommitteeChangeIT {
     }
   }
 
+  @Test
+  @EnabledIfSystemProperty(named = "meshpay.long", matches = "true")
+  void clusterFollowsAMissedChangeAndIsLevelledAfterARestart() throws Exception {
+    ClusterMemberFixture cluster = ClusterMemberFixture.convert(base, new ClusterShape(3, 2, 3));
+    Files.writeString(committee, CommitteeJson.write(cluster.committee()));
+    List<LocalAuthority> machines = cluster.machines();
+    start(cluster.all());
+    awaitEqualLedgers(cluster.all(), 1);
+    payAround();
+    awaitEqualLedgers(cluster.all(), 1);
+    ChangeDirectory missed = approve(cluster.others());
+    var _ = approve(missed, machines.get(1), "--shards=3");
+    apply(
+        missed,
+        (step, _) -> {
+          if (step == ChangeStep.STOPPING) {
+            machines.stream().filter(running::containsKey).forEach(this::stop);
+          }
+        });
+    start(machines);
+    awaitEqualLedgers(cluster.all(), 2);
+    assertShardsAndOneKey(cluster, 3);
+    assertOnlyWholeReplicasAreServed(AuthorityConfig.read(machines.getFirst().config()));
+
+    stop(machines.getLast());
+    Files.move(AuthorityConfig.read(machines.getLast().config()).data(), folder.resolve("lost"));
+    CommandRun replace = cluster.run(2, "replace");
+    assertEquals(0, replace.exitCode(), replace.err());
+    start(List.of(machines.getLast()));
+    CommandRun status = cluster.run(0, "status", "--wait", "60");
+    assertEquals(0, status.exitCode(), status.out());
+
+    stop(cluster.others().getLast());
+    List<LocalAuthority> singles = cluster.others().subList(0, 2);
+    ChangeDirectory change = approve(singles, "--remove=authority-4");
+    var _ = approve(change, machines.getLast());
+    Committee current = CommitteeJson.parse(Files.readString(committee));
+    TransferCertificate unseen = certifyAcrossShards(current, 1);
+    var _ = certifyAcrossShards(current, 2); // Never confirmed, so it must be carried.
+    stopOnlyTheCluster(change, machines);
+    for (AuthorityMember single : current.members().subList(1, 3)) {
+      assertInstanceOf(
+          ConfirmationResponse.class, ask(single.endpoint(), new ConfirmationRequest(1, unseen)));
+    }
+    machines.forEach(this::stop);
+    start(machines);
+    machines.forEach(machine -> await(machine, AuthorityState.CHANGING, 2));
+    for (int shard = 0; shard < 3; shard++) {
+      TransferRequest order =
+          new TransferRequest(
+              1,
+              2,
+              order(
+                  current, keyIn(current, shard), keyIn(current, (shard + 1) % 3).publicKey(), 0));
+      assertEquals(
+          ErrorCode.NOT_VOTING,
+          assertInstanceOf(ErrorMessage.class, ask(current.members().getFirst().endpoint(), order))
+              .code());
+    }
+
+    apply(change, (_, _) -> {});
+
+    awaitEqualLedgers(concat(machines, singles), 3);
+    assertShardsAndOneKey(cluster, 3);
+    AuthorityConfig config = AuthorityConfig.read(machines.getLast().config());
+    Opening opening =
+        Opening.parse(Files.readAllBytes(new EpochDirectories(config.data(), 1).opening(3)));
+    assertEquals(
+        List.of(Address.parse(address(2))), opening.carried().stream().map(Order::payer).toList());
+    assertEquals(
+        "10002.99", wallet(1, "balance").path("balances").path(0).path("amount").asString());
+  }
+
+  private static void assertOnlyWholeReplicasAreServed(AuthorityConfig config) throws Exception {
+    EpochEnd end = Objects.requireNonNull(EpochEnd.read(config.data()));
+    new EpochEnd(List.of(end.positions().getFirst(), end.positions().getLast() + 1))
+        .save(config.data());
+    try (KeyRing keys = new KeyRing(config.key(), null)) {
+      ClusterEpochs epochs = new ClusterEpochs(Membership.read(config, keys), config, 0, 3);
+      Objects.requireNonNull(epochs.open(0, 0)).close();
+      assertNull(epochs.open(0, 1));
+    }
+  }
+
+  private static SigningKey keyIn(Committee current, int shard) {
+    return Stream.generate(SigningKey::generate)
+        .filter(key -> ShardMap.of(current, 3).shardOf(key.publicKey()) == shard)
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private static TransferOrder order(
+      Committee current, SigningKey payer, PublicKey payee, long sequenceNumber) {
+    return TransferOrder.sign(
+        payer, current.signingContext(), UUID.randomUUID(), payee, 1, 1, sequenceNumber, 0);
+  }
+
+  /** Collects the votes of the first three members for a cent to a new account in another shard. */
+  private TransferCertificate certifyAcrossShards(Committee current, int account) throws Exception {
+    SigningKey payer;
+    try (Wallet wallet =
+        Wallet.open(new DiskWalletStorage(base.files().wallet(account, ACCOUNTS)))) {
+      payer = wallet.unlock(null);
+    }
+    PublicKey payee =
+        keyIn(current, (ShardMap.of(current, 3).shardOf(payer.publicKey()) + 1) % 3).publicKey();
+    TransferRequest request =
+        new TransferRequest(1, current.epoch(), order(current, payer, payee, rounds));
+    List<SignedLeaf> votes = new ArrayList<>();
+    for (AuthorityMember member : current.members().subList(0, 3)) {
+      votes.add(assertInstanceOf(TransferResponse.class, ask(member.endpoint(), request)).vote());
+    }
+    return new TransferCertificate(current.epoch(), request.order(), votes);
+  }
+
+  /** Runs a coordinator whose commands reach only the cluster, until that has stopped. */
+  private void stopOnlyTheCluster(ChangeDirectory change, List<LocalAuthority> machines)
+      throws Exception {
+    AtomicBoolean isStopping = new AtomicBoolean();
+    assertThrows(
+        InterruptedException.class,
+        () ->
+            apply(
+                change,
+                (step, _) -> isStopping.set(step != ChangeStep.CHECKING),
+                network ->
+                    new ChangeNetwork() {
+                      @Override
+                      public void send(AuthorityMember to, Message.Request request) {
+                        if (!isStopping.get() || to.name().equals("authority-1")) {
+                          network.send(to, request);
+                        }
+                      }
+
+                      @Override
+                      public long nowMicros() {
+                        return network.nowMicros();
+                      }
+
+                      @Override
+                      public @Nullable Reply receive(long deadlineMicros)
+                          throws InterruptedException {
+                        if (machines.stream()
+                            .map(running::get)
+                            .allMatch(each -> each.state() == AuthorityState.CHANGING)) {
+                          throw new InterruptedException();
+                        }
+                        return network.receive(deadlineMicros);
+                      }
+                    }));
+  }
+
   /** Account n pays n units to the next one. */
   private void payAround() {
     for (int payer = 1; payer <= ACCOUNTS; payer++) {
@@ -177,22 +355,27 @@ final class ClusterCommitteeChangeIT {
     long before = 0;
     do {
       HistoryRequest request = new HistoryRequest(1, key, HistoryRoles.BOTH, before, 100);
-      AtomicReference<Message> answer = new AtomicReference<>();
-      Await.until(
-          () -> {
-            answer.set(ask(machine, request));
-            return !(answer.get() instanceof ErrorMessage error
-                && error.code() == ErrorCode.OVERLOADED);
-          });
-      HistoryResponse page =
-          assertInstanceOf(HistoryResponse.class, answer.get(), answer::toString);
+      Message answer = ask(machine, request);
+      HistoryResponse page = assertInstanceOf(HistoryResponse.class, answer, answer::toString);
       payments += page.payments().size();
       before = page.nextBeforePosition();
     } while (before != 0);
     return payments;
   }
 
+  /** Repeats a request while a shard has no leader, or builds a history index. */
   private static Message ask(Endpoint machine, Message.Request request) throws Exception {
+    List<Message> answers = new ArrayList<>();
+    Await.until(
+        () -> {
+          answers.add(askOnce(machine, request));
+          return !(answers.getLast() instanceof ErrorMessage error
+              && error.code() == ErrorCode.OVERLOADED);
+        });
+    return answers.getLast();
+  }
+
+  private static Message askOnce(Endpoint machine, Message.Request request) throws Exception {
     try (Socket socket = new Socket(machine.host(), machine.port())) {
       socket.setSoTimeout(20_000);
       socket
@@ -277,6 +460,14 @@ final class ClusterCommitteeChangeIT {
   }
 
   private void apply(ChangeDirectory change, ChangeListener listener) throws Exception {
+    apply(change, listener, network -> network);
+  }
+
+  private void apply(
+      ChangeDirectory change,
+      ChangeListener listener,
+      Function<ChangeNetwork, ChangeNetwork> faults)
+      throws Exception {
     Committee known = CommitteeJson.parse(Files.readString(committee));
     ChangePlan plan = ChangeDirectory.readPlan(change.plan());
     SigningKey key =
@@ -291,7 +482,12 @@ final class ClusterCommitteeChangeIT {
                   .allMatch(each -> each.hasApproved() || !plan.continues(each.member().name())));
       Committee next =
           new ChangeCoordinator(
-                  known, plan, network, SignatureVerifiers.best(), new SecureRandom(), listener)
+                  known,
+                  plan,
+                  faults.apply(network),
+                  SignatureVerifiers.best(),
+                  new SecureRandom(),
+                  listener)
               .apply(key, Duration.ofSeconds(60))
               .next();
       Files.writeString(committee, CommitteeJson.write(next));
