@@ -11,7 +11,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * link id i64 and value i32, all little-endian, and then a body. Not thread-safe.
  *
  * <p>The limits on queued bytes are staggered, so that clients cannot crowd out peers and catch-up,
- * and neither can crowd out the messages that keep the accounts of frames in flight correct.
+ * and neither can crowd out the messages that keep the counts of frames in flight correct.
  */
 final class Envelope {
   static final int HEADER_BYTES = 14;
@@ -20,7 +20,7 @@ final class Envelope {
   static final int CONTROL_QUEUE_BYTES_MAX = 32 << 20;
 
   /** The ordinal is sent on the wire, so add new types at the end. */
-  enum Type {
+  enum MessageType {
     /**
      * To the leader: a new link. The flags are 1 for a connection and 0 for datagrams, the value is
      * its maximum message size, and the body is its source address, if it has one.
@@ -38,7 +38,7 @@ final class Envelope {
     MEMBER
   }
 
-  private static final Type[] TYPES = Type.values();
+  private static final MessageType[] TYPES = MessageType.values();
   private static final int FLAGS_OFFSET = 1;
   private static final int LINK_OFFSET = 2;
   private static final int VALUE_OFFSET = 10;
@@ -51,7 +51,7 @@ final class Envelope {
   }
 
   /** Sets the header for the next {@code send}. */
-  Envelope of(Type type, int flags, long link, int value) {
+  Envelope of(MessageType type, int flags, long link, int value) {
     header.putByte(0, (byte) type.ordinal());
     header.putByte(FLAGS_OFFSET, (byte) flags);
     header.putLong(LINK_OFFSET, link, ByteOrder.LITTLE_ENDIAN);
@@ -73,7 +73,7 @@ final class Envelope {
   }
 
   /** Returns the type of a message. Call this first, because it checks the length. */
-  static Type type(DirectBuffer buffer, int offset, int length) throws ProtocolException {
+  static MessageType type(DirectBuffer buffer, int offset, int length) throws ProtocolException {
     require(length >= HEADER_BYTES, "is truncated");
     int type = Byte.toUnsignedInt(buffer.getByte(offset));
     require(type < TYPES.length, "has an unknown type");

@@ -1,7 +1,7 @@
 package io.meshpay.cluster.route;
 
 import io.meshpay.cluster.net.MachineStreams;
-import io.meshpay.cluster.route.Envelope.Type;
+import io.meshpay.cluster.route.Envelope.MessageType;
 import io.meshpay.cluster.route.RouterCounters.Event;
 import io.meshpay.pipeline.admission.RequestOrigin;
 import io.meshpay.protocol.transport.Link;
@@ -35,7 +35,7 @@ final class ForwardedLinks implements MachineStreams.Receiver {
 
   @Override
   public void onMessage(DirectBuffer buffer, int offset, int length) throws ProtocolException {
-    Type type = Envelope.type(buffer, offset, length);
+    MessageType type = Envelope.type(buffer, offset, length);
     long id = Envelope.link(buffer, offset);
     int flags = Envelope.flags(buffer, offset);
     int value = Envelope.value(buffer, offset);
@@ -112,7 +112,7 @@ final class ForwardedLinks implements MachineStreams.Receiver {
 
     /** Tells the first machine which member the link belongs to. */
     void assign(int recognized) {
-      control(Type.MEMBER, recognized);
+      control(MessageType.MEMBER, recognized);
     }
 
     @Override
@@ -136,7 +136,7 @@ final class ForwardedLinks implements MachineStreams.Receiver {
         return;
       }
       synchronized (out) {
-        if (!out.of(Type.RESPONSE, 0, id, 0)
+        if (!out.of(MessageType.RESPONSE, 0, id, 0)
             .send(buffer, offset, length, Envelope.RESERVED_QUEUE_BYTES_MAX)) {
           router.counters().add(Event.QUEUE_FULL, 1);
         }
@@ -150,10 +150,10 @@ final class ForwardedLinks implements MachineStreams.Receiver {
 
     @Override
     public void completed(int frames) {
-      control(Type.COMPLETED, frames);
+      control(MessageType.COMPLETED, frames);
     }
 
-    private void control(Type type, int value) {
+    private void control(MessageType type, int value) {
       if (!isClosed) {
         synchronized (out) {
           out.of(type, 0, id, value).sendControl();

@@ -1,7 +1,7 @@
 package io.meshpay.cluster.route;
 
 import io.meshpay.cluster.net.MachineStreams;
-import io.meshpay.cluster.route.Envelope.Type;
+import io.meshpay.cluster.route.Envelope.MessageType;
 import io.meshpay.cluster.route.RouterCounters.Event;
 import io.meshpay.pipeline.admission.RequestOrigin;
 import io.meshpay.protocol.sbe.ArrivalRequestDecoder;
@@ -103,7 +103,7 @@ final class Forwarder implements MachineStreams.Receiver {
     int template = Refusals.template(buffer, offset, length);
     Map<Long, Request> open = isLongPoll(template) ? route.longPolls : route.requests;
     if (open.size() >= REQUESTS_PER_LINK_MAX
-        || !out.of(Type.FRAME, origin.ordinal(), route.id, member)
+        || !out.of(MessageType.FRAME, origin.ordinal(), route.id, member)
             .send(buffer, offset, length, queuedBytesMax)) {
       return Event.QUEUE_FULL;
     }
@@ -126,7 +126,7 @@ final class Forwarder implements MachineStreams.Receiver {
     byte[] source =
         link.source() instanceof InetAddress address ? address.getAddress() : new byte[0];
     if (byId.size() >= LINKS_MAX
-        || !out.of(Type.OPEN, link.isConnection() ? 1 : 0, nextId, link.messageBytesMax())
+        || !out.of(MessageType.OPEN, link.isConnection() ? 1 : 0, nextId, link.messageBytesMax())
             .send(new UnsafeBuffer(source), 0, source.length, queuedBytesMax)) {
       return null;
     }
@@ -147,7 +147,7 @@ final class Forwarder implements MachineStreams.Receiver {
       byId.remove(route.id);
       inFlight = route.inFlight;
       route.inFlight = 0;
-      out.of(Type.CLOSED, 0, route.id, 0).sendControl();
+      out.of(MessageType.CLOSED, 0, route.id, 0).sendControl();
     }
     if (inFlight > 0) {
       link.completed(inFlight);
@@ -156,7 +156,7 @@ final class Forwarder implements MachineStreams.Receiver {
 
   @Override
   public void onMessage(DirectBuffer buffer, int offset, int length) throws ProtocolException {
-    Type type = Envelope.type(buffer, offset, length);
+    MessageType type = Envelope.type(buffer, offset, length);
     int value = Envelope.value(buffer, offset);
     int body = offset + Envelope.HEADER_BYTES;
     int bodyBytes = length - Envelope.HEADER_BYTES;
@@ -167,8 +167,8 @@ final class Forwarder implements MachineStreams.Receiver {
       if (route == null) {
         return; // The link has closed meanwhile.
       }
-      link = type == Type.RESPONSE ? answered(route, buffer, body, bodyBytes) : route.link;
-      if (type == Type.COMPLETED) {
+      link = type == MessageType.RESPONSE ? answered(route, buffer, body, bodyBytes) : route.link;
+      if (type == MessageType.COMPLETED) {
         Envelope.require(
             value >= 0 && value <= route.inFlight - route.completed,
             "completes frames that are not in flight");

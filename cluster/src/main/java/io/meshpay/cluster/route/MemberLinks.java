@@ -4,6 +4,7 @@ import io.meshpay.authority.peer.PeerRateLimiter;
 import io.meshpay.cluster.route.ForwardedLinks.ForwardedLink;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.transport.Link;
+import java.util.Iterator;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -66,10 +67,11 @@ final class MemberLinks {
     ticks = now;
     marks.values().removeIf(mark -> mark.lastTick < now);
     ToIntFunction<Link> members = recognizer.get();
-    for (Link link : candidates) {
+    for (Iterator<Link> each = candidates.iterator(); each.hasNext(); ) {
+      Link link = each.next();
       int member = members == null ? NO_MEMBER : members.applyAsInt(link);
       if (member == NO_MEMBER) {
-        candidates.remove(link);
+        each.remove();
       } else {
         assign(link, member);
       }

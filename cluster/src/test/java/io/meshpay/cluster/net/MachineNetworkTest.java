@@ -19,6 +19,7 @@ import io.meshpay.testing.TestCommittee;
 import io.vertx.core.Vertx;
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.ArrayList;
@@ -89,7 +90,9 @@ final class MachineNetworkTest {
 
   private MachineNetwork listen(MachineNetwork network, int machine) {
     network
-        .listen(new InetSocketAddress("127.0.0.1", addresses.get(machine).endpoint().port()))
+        .listen(
+            new InetSocketAddress(
+                InetAddress.ofLiteral("127.0.0.1"), addresses.get(machine).endpoint().port()))
         .join();
     return network;
   }

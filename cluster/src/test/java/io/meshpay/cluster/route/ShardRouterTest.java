@@ -356,7 +356,7 @@ final class ShardRouterTest {
         target = pipe.responses.messages;
       }
       byte[] message = random.nextBoolean() ? target.removeFirst() : target.removeLast();
-      if (message[0] == Envelope.Type.COMPLETED.ordinal()) {
+      if (message[0] == Envelope.MessageType.COMPLETED.ordinal()) {
         // A RESPONSE is left out, because the model client accepts only valid messages.
         message[1 + random.nextInt(message.length - 1)] = (byte) random.nextInt(-2, 8);
       } else {

@@ -58,7 +58,7 @@ final class MachineLiveness {
     if (probeTicks != NO_PROBE) {
       probeTicks++;
     }
-    return hasSentSinceHeard || probeTicks != NO_PROBE
+    return (hasSentSinceHeard || probeTicks != NO_PROBE)
         ? silentTicks >= PROBE_TICKS
         : openRequests > 0 && silentTicks >= WAITING_PROBE_TICKS;
   }

@@ -58,7 +58,7 @@ final class ClusterLinkTest {
   private final Owner owner = new Owner();
 
   /** A machine that answers with its own index in the detail of an error. */
-  private final class Machine {
+  private static final class Machine {
     final List<ModelLink> links = new CopyOnWriteArrayList<>();
     final AtomicInteger frames = new AtomicInteger();
     volatile List<Integer> leaders = List.of(0, 1, 2);
