@@ -77,6 +77,8 @@ public final class MaintenanceComponent {
   }
 
   /**
+   * Creates the monitor of this machine's clock.
+   *
    * @param writtenMicros the time of the last journal write before this start
    * @param signingTimes supplies the payers' signing timestamps, one at a time
    */

@@ -264,7 +264,14 @@ final class NetworkCheck {
     if (probeListener.hasArrived() || answer.responder() == EndpointProbeResult.Responder.ITSELF) {
       findings.ok(
           "endpoint",
-          "%s, the endpoint in the committee file, reaches this machine".formatted(endpoint));
+          "%s, the endpoint in the committee file, reaches this %s"
+              .formatted(endpoint, config.cluster() == null ? "machine" : "cluster"));
+    } else if (config.cluster() != null) {
+      findings.warning(
+          "endpoint",
+          ("%s, the endpoint in %s, reaches no machine of this cluster (%s). Older clients use only"
+                  + " that address: start the machine that has it, or move it to a running one")
+              .formatted(endpoint, config.committee(), answer.detail()));
     } else {
       findings.warning(
           "endpoint",

@@ -41,8 +41,16 @@ final class EmbeddedCluster implements AutoCloseable {
   private final HttpClient http =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
-  EmbeddedCluster(ClusterMemberFixture files) {
+  /** Shrinks the files that each replica allocates, which otherwise take most of a start. */
+  EmbeddedCluster(ClusterMemberFixture files) throws IOException {
     this.files = files;
+    for (LocalAuthority each : files.all()) {
+      Files.writeString(
+          each.config(),
+          Files.readString(each.config())
+              .replaceFirst("(?m)^accountsMax = .*", "accountsMax = 1000")
+              .replaceFirst("(?m)^segmentBytes = .*", "segmentBytes = 2097152"));
+    }
   }
 
   /** Starts everything, and waits until all machines are ready. */

@@ -3,9 +3,7 @@ package io.meshpay.cluster.machine;
 import io.meshpay.cluster.admin.RunClaim.Verdict;
 import io.meshpay.cluster.config.Placement;
 import io.meshpay.cluster.machine.PeerMonitor.Report;
-import io.meshpay.cluster.transfer.ReplicaDirectory;
 import io.meshpay.node.run.OperatorException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
@@ -17,33 +15,25 @@ import org.jspecify.annotations.Nullable;
  * this machine's data. That delays nothing, because a group cannot commit without a second replica.
  */
 record Admission(
-    List<String> machines,
-    int self,
-    Placement placement,
-    Path data,
-    IntFunction<@Nullable Report> reports) {
-  /** Fails if any machine knows that this one's data is outdated. That can be found out late. */
-  void requireAccepted() throws OperatorException {
+    List<String> machines, int self, Placement placement, IntFunction<@Nullable Report> reports) {
+  /** Returns the evidence that this machine's data is outdated, or null. It can arrive late. */
+  @Nullable String rejection() {
     for (int machine = 0; machine < machines.size(); machine++) {
       Report report = reports.apply(machine);
       if (report != null && report.verdict() != Verdict.ACCEPTED) {
         String evidence =
             report.verdict() == Verdict.REPLACED
-                ? "is from before machine %s was replaced, according to machine %s"
-                : "is empty, restored or copied: machine %s has run on newer data, according to"
-                    + " machine %s";
-        throw OperatorException.configuration(
-            "data directory %s %s. %s"
-                .formatted(
-                    data,
-                    evidence.formatted(machines.get(self), machines.get(machine)),
-                    ReplicaDirectory.REPLACE_ADVICE));
+                ? "is from before " + machines.get(self) + " was replaced"
+                : "is empty, restored or copied: " + machines.get(self) + " has run on newer data";
+        return evidence + ", according to " + machines.get(machine);
       }
     }
+    return null;
   }
 
   /**
-   * Returns what this machine is waiting for, or null if it may start.
+   * Returns what this machine is waiting for, or null if it may start unless it has a {@link
+   * #rejection}.
    *
    * @throws OperatorException if it never may
    */
@@ -62,7 +52,6 @@ record Admission(
         (report.isMismatch() ? mismatches : problems).add(report.problem());
       }
     }
-    requireAccepted(); // After the loop, so that it covers every report that was counted.
     // A machine that disagrees with only a few others may be the one that is right.
     if (mismatches.size() > machines.size() / 2) {
       throw OperatorException.configuration(

@@ -230,7 +230,6 @@ final class ClusterAssembly implements Assembly {
 
     // Done last, so that a start that fails earlier does not count as a run.
     storage.beginRun();
-    runs.advance();
     long electionNanos = TimeUnit.MILLISECONDS.toNanos(machine.cluster().electionTimeoutMillis());
     MachineSupervisor supervisor =
         new MachineSupervisor(
@@ -240,8 +239,7 @@ final class ClusterAssembly implements Assembly {
                 runs,
                 peers,
                 shards,
-                new Admission(
-                    names, self, storage.placement(), process.config().data(), peers::report),
+                new Admission(names, self, storage.placement(), peers::report),
                 new LeaderPlacement(shards, calls, storage.peerId(), isFirstStart),
                 new MachineHealth(
                     shards,

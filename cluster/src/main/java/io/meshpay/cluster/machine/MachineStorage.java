@@ -25,6 +25,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -33,12 +34,14 @@ import java.util.stream.Stream;
  *
  * <ul>
  *   <li>{@code joined}, in the data directory: a replacement has taken its place in all its groups;
+ *   <li>{@code outdated}, in the data directory: another machine's evidence that this is old data;
  *   <li>{@code ids}, in the epoch's folder: see {@link DataLossGuard};
  *   <li>{@code revoked}, in the epoch's folder: why the member must never vote with this data.
  * </ul>
  */
 final class MachineStorage {
   private static final String JOINED = "joined";
+  private static final String OUTDATED = "outdated";
   private static final String REVOKED = "revoked";
 
   private final Path data;
@@ -106,6 +109,9 @@ final class MachineStorage {
 
   /** Refuses data that is a backup, incomplete, or older than the key's last use. */
   void check() throws OperatorException, IOException {
+    if (Files.exists(data.resolve(OUTDATED))) {
+      throw outdated(Files.readString(data.resolve(OUTDATED)).strip());
+    }
     List<Path> folders = new ArrayList<>(List.of(data, config.data()));
     replicas.forEach(replica -> folders.add(replica.folder()));
     for (Path folder : folders) {
@@ -120,6 +126,7 @@ final class MachineStorage {
       }
       started += replica.hasStarted() ? 1 : 0;
     }
+    requireSameShards();
     Path raft = ClusterLayout.raft(config.data());
     if (started > 0 && (!Files.isDirectory(raft) || countEntries(raft) < started)) {
       throw unusable("a Raft log is missing from " + raft + ", so this machine has lost votes");
@@ -135,6 +142,27 @@ final class MachineStorage {
       // The usual advice about backups is for a single machine.
       throw unusable(
           String.valueOf(e.getMessage()).replace(". " + DataDirectory.DATA_LOSS_ADVICE, ""));
+    }
+  }
+
+  /**
+   * Requires the replicas on disk to be those of the placement. A founder creates all of them
+   * before it starts any. Each journal also names its shard count, which loading it checks.
+   */
+  private void requireSameShards() throws OperatorException {
+    List<Integer> found =
+        IntStream.range(0, ShardMap.SHARDS_MAX)
+            .filter(shard -> new ReplicaDirectory(config.data(), shard).hasData())
+            .boxed()
+            .toList();
+    List<Integer> wanted = replicas.stream().map(ReplicaDirectory::shard).toList();
+    boolean mustBeComplete = !isFirstStart() && identity.isFounder(files.committee().epoch());
+    if (!wanted.containsAll(found) || (mustBeComplete && !found.equals(wanted))) {
+      throw OperatorException.configuration(
+          ("%s has replicas of the shards %s, but the shard map puts %s on this machine. The shard"
+                  + " count and the order of the machines are fixed for an epoch: restore %s and the"
+                  + " cluster file from another machine")
+              .formatted(config.data(), found, wanted, ClusterLayout.shardsFile(config.data())));
     }
   }
 
@@ -180,6 +208,21 @@ final class MachineStorage {
     if (!identity.incarnation().isEmpty() && !Files.exists(data.resolve(JOINED))) {
       DurableFiles.replace(data.resolve(JOINED), "This machine has joined all its groups.\n");
     }
+  }
+
+  /** Keeps the data from starting again while the witness is away, and returns the refusal. */
+  OperatorException markOutdated(String evidence) {
+    OperatorException refusal = outdated(evidence);
+    try {
+      DurableFiles.replace(data.resolve(OUTDATED), evidence + "\n");
+    } catch (IOException e) {
+      refusal.addSuppressed(e);
+    }
+    return refusal;
+  }
+
+  private OperatorException outdated(String evidence) {
+    return unusable("data directory " + data + " " + evidence);
   }
 
   /** Returns why voting is disabled for good, or an empty string. */

@@ -42,7 +42,7 @@ final class MachineSupervisor {
   private final Thread counter;
   private long polledNanos = System.nanoTime() - POLL_NANOS;
   private long remindedNanos = System.nanoTime();
-  private boolean isAdmitted;
+  private volatile boolean isAdmitted;
   private boolean hasJoined;
 
   MachineSupervisor(EpochContext context, Parts parts) {
@@ -79,8 +79,12 @@ final class MachineSupervisor {
     if (!isPollDue && context.serviceState().now().isReady()) {
       return;
     }
-    parts.admission().requireAccepted();
     String waitReason = isAdmitted ? null : parts.admission().obstacle();
+    // After the obstacle, so that it covers every report that was counted there.
+    String rejection = parts.admission().rejection();
+    if (rejection != null) {
+      throw parts.storage().markOutdated(rejection);
+    }
     if (waitReason == null && !isAdmitted) {
       isAdmitted = true;
       parts.shards().replicas().forEach(Replica::admit);
@@ -125,14 +129,17 @@ final class MachineSupervisor {
   private void count() {
     long countedNanos = System.nanoTime();
     boolean hasFailed = false;
+    boolean wasAdmitted = false;
     try {
       boolean isClosing = false;
       while (!isClosing) {
         isClosing = closing.await(POLL_NANOS, TimeUnit.NANOSECONDS);
         long nowNanos = System.nanoTime();
-        if (isClosing || parts.runs().hasNews() || nowNanos - countedNanos >= COUNT_NANOS) {
+        boolean isDue = isAdmitted && (!wasAdmitted || nowNanos - countedNanos >= COUNT_NANOS);
+        if (isClosing || isDue || parts.runs().hasNews()) {
           countedNanos = nowNanos;
-          hasFailed = !advanceCount(hasFailed);
+          wasAdmitted = isAdmitted;
+          hasFailed = !store(wasAdmitted, hasFailed);
         }
       }
     } catch (InterruptedException | RuntimeException | Error failure) {
@@ -140,9 +147,9 @@ final class MachineSupervisor {
     }
   }
 
-  private boolean advanceCount(boolean hasFailedBefore) {
+  private boolean store(boolean isCounting, boolean hasFailedBefore) {
     try {
-      parts.runs().advance();
+      parts.runs().store(isCounting);
       return true;
     } catch (IOException e) {
       if (!hasFailedBefore) {

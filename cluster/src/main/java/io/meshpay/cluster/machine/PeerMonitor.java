@@ -108,8 +108,8 @@ final class PeerMonitor {
     return new Report(
         null,
         Verdict.ACCEPTED,
-        String.valueOf(cause.getMessage()),
-        cause.kind() == MachineCallException.Kind.MISMATCH);
+        cause == null ? failure.toString() : String.valueOf(cause.getMessage()),
+        cause != null && cause.kind() == MachineCallException.Kind.MISMATCH);
   }
 
   private Report parse(int machine, byte[] response) {

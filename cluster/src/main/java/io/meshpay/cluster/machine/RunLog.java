@@ -19,12 +19,13 @@ import java.util.TreeMap;
  * Lets the machines recognise each other's restored or copied data. Raft is safe only if no peer
  * forgets a vote or an entry, and the data cannot show by itself that it is old.
  *
- * <p>Each machine keeps a count in {@code DATA/runs}, which it increases at every start and every
- * few seconds, and announces once it is durable. The others store what they last heard in their own
- * file. So data that starts below a count that was announced is an older copy. Like the key's
- * marker, this is a safety net: it needs a running machine that has heard the higher count.
+ * <p>Each machine keeps a count in {@code DATA/runs}, which it increases when it is admitted and
+ * then every few seconds, and announces once it is durable. The others store what they last heard
+ * in their own file. So data that starts below a count that was announced is an older copy. Like
+ * the key's marker, this is a safety net: it needs a running machine that has heard the higher
+ * count.
  *
- * <p>Thread-safe, but {@link #advance} must not be called concurrently.
+ * <p>Thread-safe, but {@link #store} must not be called concurrently.
  */
 final class RunLog {
   static final String FILE = "runs";
@@ -113,12 +114,16 @@ final class RunLog {
     return hasNews;
   }
 
-  /** Durably increases this machine's count, and stores what it has heard. */
-  void advance() throws IOException {
+  /**
+   * Durably stores what this machine has heard, and increases its count if it is admitted.
+   * Otherwise an older copy would catch up with the announced count by being started often enough.
+   */
+  void store(boolean isAdmitted) throws IOException {
+    int step = isAdmitted ? 1 : 0;
     StringBuilder text = new StringBuilder();
     synchronized (this) {
       hasNews = false;
-      text.append("count ").append(count + 1).append('\n');
+      text.append("count ").append(count + step).append('\n');
       heard.forEach(
           (machine, last) ->
               text.append("heard " + machine + " #" + last.incarnation())
@@ -127,7 +132,7 @@ final class RunLog {
     }
     DurableFiles.replace(file, text.toString());
     synchronized (this) {
-      count++;
+      count += step;
     }
   }
 }

@@ -11,6 +11,7 @@ import io.meshpay.state.disk.FileDisk;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -107,6 +108,15 @@ final class GroupMember implements ReplicaStateMachine.Observer, ReplicaOwner {
                 stateMachine.resume();
               }
             });
+  }
+
+  /** Commits the accepted requests if a majority responds in time, which spares a rebuild. */
+  void drain(long millis) throws InterruptedException {
+    try {
+      stateMachine.resign().get(millis, TimeUnit.MILLISECONDS);
+    } catch (ExecutionException | TimeoutException e) {
+      // The pipeline diverges, and the next start rebuilds the ledger.
+    }
   }
 
   /** Leaves the group until the next start, and waits until nothing writes the replica's files. */

@@ -42,6 +42,7 @@ import org.slf4j.LoggerFactory;
 public final class Replica implements TransferService.Source {
   private static final Logger LOG = LoggerFactory.getLogger(Replica.class);
   private static final long STEP_MILLIS = 50;
+  private static final long DRAIN_MILLIS = 1_000;
   private static final long HANDOVER_MILLIS = 10_000;
 
   /** Covers the rest of a copy, and the rebuild of the ledger from it. */
@@ -128,6 +129,10 @@ public final class Replica implements TransferService.Source {
         stepOrWithdraw();
         var _ = wakeUps.tryAcquire(STEP_MILLIS, TimeUnit.MILLISECONDS);
         wakeUps.drainPermits();
+      }
+      GroupMember member = group;
+      if (member != null) {
+        member.drain(DRAIN_MILLIS);
       }
     } catch (OperatorException | IOException | InterruptedException | RuntimeException | Error e) {
       Throwable failure = e instanceof IOException io ? StorageComponent.unusable(io) : e;

@@ -1,0 +1,300 @@
+package io.meshpay.cluster.transfer;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.meshpay.authority.change.InvalidChangeException;
+import io.meshpay.authority.data.DataIdentity;
+import io.meshpay.cluster.log.Checkpoint;
+import io.meshpay.cluster.transfer.TransferRequest.Area;
+import io.meshpay.cluster.transfer.TransferRequest.Kind;
+import io.meshpay.node.run.OperatorException;
+import io.meshpay.protocol.buffer.Buffers;
+import io.meshpay.protocol.sbe.OrderKind;
+import io.meshpay.protocol.value.Digest;
+import io.meshpay.state.disk.FileDisk;
+import io.meshpay.state.journal.format.JournalIdentity;
+import io.meshpay.state.journal.format.SegmentName;
+import io.meshpay.state.journal.write.Journal;
+import io.meshpay.state.journal.write.JournalEnvironment;
+import io.meshpay.state.journal.write.JournalSettings;
+import io.meshpay.state.journal.write.JournalSync;
+import io.meshpay.testing.Seed;
+import io.meshpay.testing.TestCommittee;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.ExecutionException;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Copies a journal that is open and growing. */
+final class ReplicaCopierTest implements TransferService.Source {
+  private final Random random = Seed.random();
+  private final TestCommittee members = TestCommittee.of(1);
+  private final DataIdentity owner =
+      new DataIdentity(members.committee().id(), "authority-1", members.memberKey(0).publicKey());
+  private final TransferService service =
+      new TransferService("transfer", shard -> shard == 0 ? this : null);
+  private final byte[] order =
+      members.order(TestCommittee.key(1), TestCommittee.key(2).publicKey(), 1, 0).toBytes();
+
+  @TempDir Path folder;
+  private ReplicaDirectory target;
+  private Journal journal;
+
+  @BeforeEach
+  void createSource() throws IOException {
+    target = new ReplicaDirectory(folder.resolve("target"), 0);
+    Files.createDirectories(directory().files());
+    Files.createDirectories(Area.SNAPSHOTS.in(directory().folder()));
+    journal = open(directory());
+    append(3);
+  }
+
+  @AfterEach
+  void close() throws IOException {
+    service.close();
+    journal.close();
+  }
+
+  @Test
+  void copiesFilesSnapshotAndAJournalThatRotatesMeanwhile() throws Exception {
+    byte[] large = new byte[2 * TransferRequest.CHUNK_BYTES];
+    random.nextBytes(large);
+    Files.write(directory().files().resolve("cuts"), large);
+    Path deleted = Files.writeString(directory().files().resolve("deleted"), "soon");
+    Path snapshots = Area.SNAPSHOTS.in(directory().folder());
+    Files.writeString(snapshots.resolve("01.snapshot"), "old");
+    Files.writeString(snapshots.resolve("02.snapshot"), "new");
+    rotate();
+    Checkpoint before = durableCheckpoint();
+
+    Checkpoint copied =
+        copier(
+                request -> {
+                  byte[] response = call(request);
+                  if (Files.deleteIfExists(deleted)) {
+                    rotate();
+                  }
+                  return response;
+                })
+            .copy(-1);
+    target.installCopy();
+
+    assertEquals(before, copied);
+    assertEquals(before, target.readCheckpoint());
+    assertEquals(journal.tree().root(), rootOfTarget());
+    assertEquals(List.of("cuts"), FileDisk.existing(target.files()).list());
+    assertEquals(
+        -1, Files.mismatch(directory().files().resolve("cuts"), target.files().resolve("cuts")));
+    assertEquals(
+        List.of("02.snapshot"), FileDisk.existing(Area.SNAPSHOTS.in(target.folder())).list());
+  }
+
+  @Test
+  void aRepeatedCopyDownloadsOnlyTheNewestSegments() throws Exception {
+    for (int i = 0; i < 3; i++) {
+      rotate();
+    }
+    copyAndInstall();
+    rotate();
+    List<Long> downloaded = new ArrayList<>();
+    copier(
+            request -> {
+              TransferRequest parsed = parse(request);
+              if (parsed.kind() == Kind.SEGMENT_END) {
+                downloaded.add(SegmentName.firstPosition(parsed.name()));
+              }
+              return call(request);
+            })
+        .copy(-1);
+    target.installCopy();
+
+    assertEquals(TransferService.segments(directory().folder()).subList(2, 5), downloaded);
+    assertEquals(journal.tree().root(), rootOfTarget());
+  }
+
+  @Test
+  void aFailedCopyLeavesTheDataUnchanged() throws Exception {
+    Checkpoint own = copyAndInstall();
+    Digest root = rootOfTarget();
+    rotate();
+    for (int calls = 0; calls < 5; calls++) {
+      int[] left = {calls};
+      ReplicaCopier cut =
+          copier(
+              request -> {
+                if (left[0]-- == 0) {
+                  throw new IOException("the connection is lost");
+                }
+                return call(request);
+              });
+      assertThrows(IOException.class, () -> cut.copy(-1));
+    }
+    assertRefused(durableCheckpoint().index() + 1, "behind this replica");
+    try (FileChannel first =
+        FileChannel.open(
+            directory().journal().resolve(SegmentName.of(1)), StandardOpenOption.WRITE)) {
+      first.write(ByteBuffer.wrap(new byte[] {1, 2, 3, 4}), 4096 + 100);
+    }
+    assertRefused(-1, "is damaged");
+
+    target.installCopy();
+    assertEquals(own, target.readCheckpoint());
+    assertEquals(root, rootOfTarget());
+  }
+
+  @Test
+  void completesAnInstallationThatCrashedBetweenItsRenames() throws Exception {
+    copyAndInstall();
+    append(2);
+    Checkpoint copied = copier(this::call).copy(-1);
+    Path old = Files.move(target.folder(), target.epochFolder().resolve("copies/0.old"));
+    assertTrue(target.hasData());
+
+    target.installCopy();
+
+    assertEquals(copied, target.readCheckpoint());
+    assertEquals(journal.tree().root(), rootOfTarget());
+    assertFalse(Files.exists(old));
+  }
+
+  @Test
+  void refusesACheckpointThatIsCorruptOrMissing() throws Exception {
+    copyAndInstall();
+    byte[] valid = Files.readAllBytes(target.checkpointFile());
+    for (int i = 0; i < valid.length; i++) {
+      byte[] changed = valid.clone();
+      changed[i] ^= (byte) (1 << random.nextInt(8));
+      Files.write(target.checkpointFile(), changed);
+      assertThrows(OperatorException.class, target::readCheckpoint);
+    }
+    target.markStarted();
+    Files.delete(target.checkpointFile());
+    assertThrows(OperatorException.class, target::readCheckpoint);
+  }
+
+  @Test
+  void servesNothingOutsideItsReplicas() {
+    for (TransferRequest request :
+        List.of(
+            TransferRequest.manifest(1),
+            new TransferRequest(Kind.CHUNK, 0, Area.FILES, "../checkpoint", 0))) {
+      assertThrows(IOException.class, () -> call(request.toBytes()));
+    }
+  }
+
+  @Test
+  void parsersAcceptOrRejectMutatedMessages() throws Exception {
+    Manifest manifest =
+        new Manifest(durableCheckpoint(), List.of("a"), List.of("b"), List.of(1L, 9L));
+    TransferRequest request = new TransferRequest(Kind.CHUNK, 1, Area.JOURNAL, "c", 2);
+    assertEquals(manifest, Manifest.parse(manifest.toBytes()));
+    assertEquals(request, TransferRequest.parse(request.toBytes()));
+    int rejected = 0;
+    for (int i = 0; i < 2_000 * Seed.ROUNDS; i++) {
+      byte[] bytes = i % 2 == 0 ? manifest.toBytes() : request.toBytes();
+      bytes[random.nextInt(bytes.length)] = (byte) random.nextInt();
+      bytes =
+          Arrays.copyOf(
+              bytes, random.nextBoolean() ? bytes.length : random.nextInt(bytes.length + 8));
+      try {
+        var _ = i % 2 == 0 ? Manifest.parse(bytes) : TransferRequest.parse(bytes);
+      } catch (InvalidChangeException e) {
+        rejected++;
+      }
+    }
+    assertTrue(rejected > 0);
+  }
+
+  private void assertRefused(long indexMin, String reason) {
+    String message =
+        String.valueOf(
+            assertThrows(IOException.class, () -> copier(this::call).copy(indexMin)).getMessage());
+    assertTrue(message.contains(reason), message);
+  }
+
+  private Checkpoint copyAndInstall() throws Exception {
+    Checkpoint copied = copier(this::call).copy(-1);
+    target.installCopy();
+    return copied;
+  }
+
+  private ReplicaCopier copier(ReplicaCopier.Connection connection) {
+    return new ReplicaCopier(target, owner, identity(), connection);
+  }
+
+  private byte[] call(byte[] request) throws IOException, InterruptedException {
+    try {
+      return service.handle(request).get();
+    } catch (ExecutionException e) {
+      throw new IOException(e);
+    }
+  }
+
+  private static TransferRequest parse(byte[] request) throws IOException {
+    try {
+      return TransferRequest.parse(request);
+    } catch (InvalidChangeException e) {
+      throw new IOException(e);
+    }
+  }
+
+  private Journal open(ReplicaDirectory replica) throws IOException {
+    return Journal.open(
+        new JournalEnvironment(
+            FileDisk.open(replica.journal()), System::nanoTime, random::nextLong, Runnable::run),
+        identity(),
+        new JournalSettings(1 << 17, 1 << 17, JournalSync.COMMIT),
+        0);
+  }
+
+  private Digest rootOfTarget() throws IOException {
+    try (Journal copy = open(target)) {
+      return copy.tree().root();
+    }
+  }
+
+  private void append(int votes) {
+    for (int i = 0; i < votes; i++) {
+      journal.appendVote(OrderKind.TRANSFER, Buffers.of(order), 0);
+    }
+    journal.commit();
+  }
+
+  private void rotate() {
+    journal.rotate();
+    journal.commit();
+    append(2);
+  }
+
+  @Override
+  public ReplicaDirectory directory() {
+    return new ReplicaDirectory(folder.resolve("source"), 0);
+  }
+
+  @Override
+  public JournalIdentity identity() {
+    return new JournalIdentity(1, owner.committeeId(), owner.key());
+  }
+
+  @Override
+  public Checkpoint durableCheckpoint() {
+    return new Checkpoint(10 + journal.durablePosition(), 1, journal.durablePosition());
+  }
+
+  @Override
+  public void retainLog() {}
+}
