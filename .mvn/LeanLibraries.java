@@ -44,9 +44,11 @@ final class LeanLibraries {
 
   /**
    * Corretto's provider is not rewritten: doing so reduces an authority's throughput by a third to
-   * a half on two cores.
+   * a half on two cores. Nor are Ratis's shaded libraries: their only old classes are two unused
+   * annotations, and rewriting 18 MB would add seconds to every build.
    */
-  private static final String EXCLUDED_PREFIX = "AmazonCorrettoCryptoProvider-";
+  private static final List<String> EXCLUDED_PREFIXES =
+      List.of("AmazonCorrettoCryptoProvider-", "ratis-thirdparty-");
 
   private LeanLibraries() {}
 
@@ -63,7 +65,7 @@ final class LeanLibraries {
   }
 
   private static boolean needsRewrite(Path jar) throws IOException {
-    if (jar.getFileName().toString().startsWith(EXCLUDED_PREFIX)) {
+    if (EXCLUDED_PREFIXES.stream().anyMatch(jar.getFileName().toString()::startsWith)) {
       return false;
     }
     try (JarFile file = new JarFile(jar.toFile(), false)) {

@@ -13,6 +13,10 @@
   <artifactId>cluster</artifactId>
   <description>One authority on several machines: replication and sharding on Apache Ratis.</description>
 
+  <properties>
+    <tests.jvm>@${root.dir}/.mvn/short-tests.jvmargs</tests.jvm>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.meshpay</groupId>
@@ -47,6 +51,18 @@
       <artifactId>jackson-databind</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.vertx</groupId>
+      <artifactId>vertx-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.micrometer</groupId>
+      <artifactId>micrometer-registry-prometheus</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-api</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.apache.ratis</groupId>
       <artifactId>ratis-server</artifactId>
     </dependency>
@@ -73,7 +89,7 @@
         <artifactId>build-helper-maven-plugin</artifactId>
         <executions>
           <execution>
-            <!-- The contract test of the replicated log, shared by cluster and simulator. -->
+            <!-- The contract test of the replicated log, shared with simulator, and the simulated disk. -->
             <id>add-cluster-testing</id>
             <phase>generate-test-sources</phase>
             <goals>
@@ -82,6 +98,7 @@
             <configuration>
               <sources>
                 <source>${root.dir}/cluster/src/testing/java</source>
+                <source>${root.dir}/state-store/src/testing/java</source>
               </sources>
             </configuration>
           </execution>
