@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -138,17 +139,28 @@ public final class SimulateCommand implements Callable<Integer> {
       printTrace(scenario, first, trace);
     }
     long startedNanos = System.nanoTime();
-    SimulationRunner done =
-        new SimulationRunner(scenario, Progress.on(spec.commandLine().getErr()));
+    Progress progress = Progress.on(spec.commandLine().getErr());
+    SimulationRunner done = new SimulationRunner(scenario, progress);
     done.run(from(first), count, Runtime.getRuntime().availableProcessors());
     double seconds = (double) (System.nanoTime() - startedNanos) / TimeUnit.SECONDS.toNanos(1);
-    List<FailedRun> broken =
-        done.failedRuns().stream().limit(1).map(FailureShrinker::shrink).toList();
+    List<FailedRun> broken = shrinkFirst(done.failedRuns(), progress);
     PrintWriter out = spec.commandLine().getOut();
     SimulationReport report = new SimulationReport(scenario, first, done, seconds, broken);
     out.println(isJson ? report.json() : report.text());
     out.flush();
     return broken.isEmpty() ? ExitCode.DONE : ExitCode.REFUSED;
+  }
+
+  /** Simulated clients switch contexts fast only with another virtual thread. */
+  private static List<FailedRun> shrinkFirst(List<FailedRun> failed, Progress progress) {
+    if (failed.isEmpty()) {
+      return List.of();
+    }
+    progress.note("shrinking the first failure to the fewest faults, wallets and payments");
+    return List.of(
+        CompletableFuture.supplyAsync(
+                () -> FailureShrinker.shrink(failed.getFirst()), Thread::startVirtualThread)
+            .join());
   }
 
   private static LongSupplier from(long first) {

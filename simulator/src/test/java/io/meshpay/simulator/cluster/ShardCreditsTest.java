@@ -1,0 +1,162 @@
+package io.meshpay.simulator.cluster;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.meshpay.authority.change.codec.FieldWriter;
+import io.meshpay.cluster.credit.CreditLimits;
+import io.meshpay.cluster.credit.CreditRequest;
+import io.meshpay.cluster.credit.ShardCredits;
+import io.meshpay.pipeline.AuthorityIdentity;
+import io.meshpay.pipeline.FailureListeners;
+import io.meshpay.pipeline.PipelineLimits;
+import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.committee.ShardMap;
+import io.meshpay.protocol.message.MessageLimits;
+import io.meshpay.protocol.value.Digest;
+import io.meshpay.simulator.engine.SignatureMode;
+import io.meshpay.simulator.replica.EpochStart;
+import io.meshpay.simulator.replica.SimulatedAuthorityStorage;
+import io.meshpay.simulator.replica.SimulatedGenesis;
+import io.meshpay.simulator.replica.SteppedPipeline;
+import io.meshpay.state.recovery.StateRebuilder;
+import io.meshpay.state.shard.Credit;
+import io.meshpay.state.shard.Postings;
+import io.meshpay.state.shard.Shard;
+import java.io.IOException;
+import java.nio.ByteOrder;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** What the leader of shard 0 does with input that a correct shard 1 never sends. */
+final class ShardCreditsTest {
+  private static final int UNKNOWN_TOKEN = 99;
+
+  private final SimulatedGenesis genesis = SimulatedGenesis.of(1, 2);
+  private final List<CompletableFuture<byte[]>> calls = new ArrayList<>();
+  private final List<String> dataLosses = new ArrayList<>();
+  private SteppedPipeline opened;
+  private ShardCredits credits;
+
+  @BeforeEach
+  void open() throws IOException {
+    Committee committee = genesis.committee();
+    Shard shard = Shard.of(ShardMap.of(committee, 2), 0);
+    SimulatedAuthorityStorage storage =
+        new SimulatedAuthorityStorage(
+            EpochStart.of(genesis, shard, genesis.entriesMax()), 0, new SplittableRandom(1));
+    opened =
+        SteppedPipeline.open(
+            storage,
+            new AuthorityIdentity(committee, 0, genesis.members().getFirst()),
+            SignatureMode.QUICK.verifier(),
+            new PipelineLimits(8, MessageLimits.of(committee, 1).messageBytesMax(), 4, 1, false, 0),
+            () -> 0,
+            new FailureListeners(_ -> {}, _ -> {}));
+    ShardCredits.Transport transport =
+        (_, _) -> {
+          calls.add(new CompletableFuture<>());
+          return calls.getLast();
+        };
+    credits =
+        new ShardCredits(
+            opened.pipeline(),
+            opened.ledger(),
+            opened.journal(),
+            CreditLimits.forShards(2),
+            new ShardCredits.Ports(storage::openReader, transport, () -> {}, dataLosses::add),
+            0);
+  }
+
+  /** Returns a capacity message from shard 1 without figures, which is a query or a report. */
+  private static byte[] capacityMessage() {
+    byte[] message = new byte[2 + 3 * Long.BYTES];
+    message[0] = 1;
+    return message;
+  }
+
+  private CompletableFuture<byte[]> receive(long position, long previous, int token) {
+    Postings postings = new Postings();
+    postings.add(
+        0,
+        previous,
+        SimulatedAuthorityStorage.bytes(genesis.gatewayKey(0).publicKey()),
+        0,
+        token,
+        5);
+    byte[] credit = new byte[Credit.BYTES_MAX];
+    int length =
+        Credit.write(
+            1, position, 0, postings, new UnsafeBuffer(credit), 0, new UnsafeBuffer(credit), 0);
+    byte[] request =
+        new FieldWriter()
+            .u8(0)
+            .u8(1)
+            .bytes(capacityMessage())
+            .raw(Arrays.copyOf(credit, length))
+            .toBytes();
+    CompletableFuture<byte[]> response = credits.receive(CreditRequest.parse(request, 2));
+    opened.driver().run();
+    return response;
+  }
+
+  private static long watermarkOf(CompletableFuture<byte[]> response) {
+    return new UnsafeBuffer(response.resultNow()).getLong(0, ByteOrder.LITTLE_ENDIAN);
+  }
+
+  private void poll() throws IOException {
+    for (int i = 0; i < 3; i++) {
+      credits.poll(0);
+      opened.driver().run();
+    }
+  }
+
+  @Test
+  void anInvalidCreditOrAGapChangesNothingAndLeavesThePipelineRunning() {
+    Digest before = StateRebuilder.digestOf(opened.ledger());
+
+    assertTrue(receive(3, 0, UNKNOWN_TOKEN).isCompletedExceptionally());
+    assertEquals(0, watermarkOf(receive(7, 3, 1)));
+
+    assertEquals(before, StateRebuilder.digestOf(opened.ledger()));
+    assertEquals(0, opened.journal().position());
+    assertEquals(3, watermarkOf(receive(3, 0, 1)));
+    assertEquals(3, watermarkOf(receive(3, 0, 1)));
+    assertEquals(1, opened.journal().position());
+  }
+
+  @Test
+  void aWatermarkBeyondTheJournalOfAConfirmedLeaderIsDataLoss() throws IOException {
+    poll();
+    calls.getFirst().complete(new FieldWriter().i64(4).raw(capacityMessage()).toBytes());
+    poll();
+    assertEquals(
+        List.of(
+            "the journal of shard 0 ends at position 0, but shard 1 has its credit from position 4"),
+        dataLosses);
+  }
+
+  @Test
+  void deliveryIsReportedOnceConfirmedAndFailsWithTheLeadership() throws IOException {
+    assertEquals(3, watermarkOf(receive(3, 0, 1)));
+    CompletableFuture<Void> reached = credits.delivered(1);
+    CompletableFuture<Void> later = credits.delivered(2);
+    poll();
+    assertFalse(reached.isDone());
+
+    calls.getFirst().complete(new FieldWriter().i64(0).raw(capacityMessage()).toBytes());
+    poll();
+    assertEquals(Future.State.SUCCESS, reached.state());
+    assertFalse(later.isDone());
+    credits.close();
+    assertTrue(later.isCompletedExceptionally());
+  }
+}
