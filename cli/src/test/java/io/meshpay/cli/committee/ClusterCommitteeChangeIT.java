@@ -179,6 +179,13 @@ final class ClusterCommitteeChangeIT {
       await(machine, AuthorityState.RETIRED, 5);
       assertFalse(Files.exists(AuthorityConfig.read(machine.config()).key()));
     }
+
+    machines.forEach(this::stop);
+    ClusterAudit audit = new ClusterAudit(machines, committee, folder);
+    assertEquals(
+        List.of("1 equal", "1 equal", "2 equal", "3 unknown"),
+        audit.endings(base.files().genesis()));
+    audit.assertProvable(3);
   }
 
   @Test
