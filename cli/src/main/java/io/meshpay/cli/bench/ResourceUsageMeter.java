@@ -111,11 +111,11 @@ final class ResourceUsageMeter implements AutoCloseable {
         after.add(to);
       }
     }
-    ClusterCost cluster = machines.isEmpty() ? null : ClusterCost.of(machines);
+    ClusterCost cluster = machines.isEmpty() ? null : new ClusterCost(machines);
     if (cluster != null) {
       authorities.putFirst(clusterName, cluster.total());
-      before.add(PrometheusScrape.sum(machines.stream().map(each -> each.before()).toList()));
-      after.add(PrometheusScrape.sum(machines.stream().map(each -> each.after()).toList()));
+      before.add(cluster.before());
+      after.add(cluster.after());
     }
     if (after.isEmpty()) {
       return new LoadCost(

@@ -117,6 +117,9 @@ record DemoResult(
               .stateDigest()
               .substring(0, Math.min(DIGEST_DIGITS, finding.stateDigest().length())));
     }
+    if (hasFailedOver != null) {
+      text.format("The cluster's executions omit those that its killed machine had counted.%n");
+    }
     text.format("%n");
     check(text, isReceiptValid, "a wallet paid another, and the receipt was verified offline");
     if (hasFailedOver != null) {

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -31,7 +32,6 @@ import tools.jackson.databind.json.JsonMapper;
 final class ClusterOperationsIT {
   @TempDir Path folder;
   private final Map<Integer, EmbeddedAuthorities> running = new HashMap<>();
-  private ClusterMemberFixture cluster;
 
   @AfterEach
   void stopMachines() {
@@ -46,20 +46,21 @@ final class ClusterOperationsIT {
       try (var _ = EmbeddedAuthorities.start(committee.members().subList(0, 1))) {
         pay(committee);
       }
-      cluster = ClusterMemberFixture.convert(committee, new ClusterShape(3, 1, 3));
+      ClusterMemberFixture cluster =
+          ClusterMemberFixture.convert(committee, new ClusterShape(3, 1, 3));
       for (int machine = 0; machine < 3; machine++) {
         start(machine, cluster.machines().get(machine).config());
       }
       expect(ExitCode.DONE, cluster.run(0, "status", "--wait", "60"));
       pay(committee);
-      assertMetricsAreDocumented();
+      assertMetricsAreDocumented(cluster.machines().getFirst());
 
       expect(ExitCode.DONE, cluster.run(0, "handover", "--shard", "0", "--to", "machine-2"));
-      assertEquals("machine-2", leader());
+      assertEquals("machine-2", leader(cluster));
       expect(ExitCode.REFUSED, cluster.run(1, "replace"));
       expect(ExitCode.DONE, cluster.run(1, "handover"));
-      assertNotEquals("machine-2", leader());
-      running.remove(1).close();
+      assertNotEquals("machine-2", leader(cluster));
+      stop(1);
       expect(ExitCode.REFUSED, cluster.run(0, "status"));
       expect(ExitCode.USAGE, cluster.run(1, "replace"));
       Path second = cluster.machines().get(1).config();
@@ -69,7 +70,7 @@ final class ClusterOperationsIT {
       expect(ExitCode.DONE, cluster.run(0, "status", "--wait", "60"));
 
       expect(ExitCode.DONE, cluster.run(0, "handover", "--shard", "0", "--to", "machine-2"));
-      running.remove(0).close();
+      stop(0);
       Path fresh = folder.resolve("fresh");
       expect(
           ExitCode.DONE,
@@ -82,18 +83,21 @@ final class ClusterOperationsIT {
 
       // Only the two replacements remain.
       expect(ExitCode.DONE, cluster.run(1, "handover", "--balance"));
-      assertEquals("machine-1", leader());
-      running.remove(2).close();
+      assertEquals("machine-1", leader(cluster));
+      stop(2);
       pay(committee);
     }
+  }
+
+  private void stop(int machine) {
+    Objects.requireNonNull(running.remove(machine)).close();
   }
 
   private void start(int machine, Path config) throws Exception {
     running.put(machine, EmbeddedAuthorities.start(List.of(new LocalAuthority("", config, "", 0))));
   }
 
-  private void assertMetricsAreDocumented() throws Exception {
-    LocalAuthority machine = cluster.machines().getFirst();
+  private static void assertMetricsAreDocumented(LocalAuthority machine) throws Exception {
     Path reference = Path.of(System.getProperty("meshpay.root", ".."), "docs/reference.md");
     try (AuthorityHttpClient http =
         new AuthorityHttpClient(machine.httpHost(), machine.httpPort())) {
@@ -110,7 +114,7 @@ final class ClusterOperationsIT {
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  private String leader() {
+  private static String leader(ClusterMemberFixture cluster) {
     String status = cluster.run(2, "status", "--json").out();
     return JsonMapper.shared().readTree(status).at("/shards/0/leader").asString();
   }

@@ -122,6 +122,8 @@ public record ClusterFile(
   }
 
   /**
+   * Parses the text of a cluster file.
+   *
    * @param source the name of the text in error messages
    */
   public static ClusterFile parse(String toml, String source) throws OperatorException {

@@ -2,25 +2,20 @@ package io.meshpay.load.report;
 
 import io.meshpay.load.machine.PrometheusScrape;
 import java.util.Formatter;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import tools.jackson.databind.node.ObjectNode;
 
-/**
- * The resources that the machines of one cluster used during a load test.
- *
- * @param meanBatchMessages the mean number of messages in the leaders' group commits
- * @param leaderChanges the most changes of leader that one machine saw; if there were any, the
- *     leaders' figures include time as followers
- */
-public record ClusterCost(
-    List<MachineCost> machines, double meanBatchMessages, long leaderChanges) {
+/** The resources that the machines of one cluster used during a load test. */
+public record ClusterCost(List<MachineCost> machines) {
   private static final String ROLE = "meshpay_cluster_replica_role{";
   private static final String LEADER_CHANGES = "meshpay_cluster_leader_changes_total";
-  private static final Pattern SHARD = Pattern.compile("[{,]shard=\"([0-9]+)\"");
+  private static final Pattern SHARD = Pattern.compile("(?<=[{,])shard=\"([0-9]+)\",?");
 
   /**
    * One machine's usage.
@@ -39,27 +34,54 @@ public record ClusterCost(
           .collect(Collectors.toSet());
     }
 
-    /** Returns the increase of a counter over the shards that the machine led. */
-    private double growthAsLeader(String counter) {
+    /** Returns a scrape without the followers' series, and without the shard label. */
+    private PrometheusScrape asLeader(PrometheusScrape scrape) {
       Set<String> led = shardsLed();
-      return after.series().entrySet().stream()
-          .filter(each -> each.getKey().startsWith(counter + "{"))
-          .filter(each -> led.contains(shardOf(each.getKey())))
-          .mapToDouble(each -> each.getValue() - before.series().getOrDefault(each.getKey(), 0.0))
-          .sum();
+      Map<String, Double> values = new HashMap<>();
+      Map<String, Double> series = new HashMap<>();
+      scrape
+          .series()
+          .forEach(
+              (key, value) -> {
+                String shard = shardOf(key);
+                if (shard.isEmpty() || led.contains(shard)) {
+                  values.merge(key.replaceFirst("\\{.*", ""), value, Double::sum);
+                  series.merge(SHARD.matcher(key).replaceFirst(""), value, Double::sum);
+                }
+              });
+      return new PrometheusScrape(values, series);
     }
   }
 
-  public static ClusterCost of(List<MachineCost> machines) {
-    double messages = 0;
-    double batches = 0;
-    double changes = 0;
-    for (MachineCost machine : machines) {
-      messages += machine.growthAsLeader(LoadCost.BATCHED_MESSAGES);
-      batches += machine.growthAsLeader(LoadCost.BATCHES);
-      changes = Math.max(changes, machine.after().growth(LEADER_CHANGES, machine.before()));
-    }
-    return new ClusterCost(List.copyOf(machines), messages / Math.max(1, batches), (long) changes);
+  /** Returns the leaders' metrics at the start, added up as if one authority had them. */
+  public PrometheusScrape before() {
+    return PrometheusScrape.sum(
+        machines.stream().map(each -> each.asLeader(each.before())).toList());
+  }
+
+  /** Returns the same at the end. */
+  public PrometheusScrape after() {
+    return PrometheusScrape.sum(
+        machines.stream().map(each -> each.asLeader(each.after())).toList());
+  }
+
+  /** Returns the mean number of messages in the leaders' group commits. */
+  double meanBatchMessages() {
+    PrometheusScrape from = before();
+    PrometheusScrape to = after();
+    return to.growth(LoadCost.BATCHED_MESSAGES, from)
+        / Math.max(1, to.growth(LoadCost.BATCHES, from));
+  }
+
+  /**
+   * Returns the most changes of leader that one machine saw. If there were any, the leaders'
+   * figures include time as followers.
+   */
+  long leaderChanges() {
+    return machines.stream()
+        .mapToLong(each -> (long) each.after().growth(LEADER_CHANGES, each.before()))
+        .max()
+        .orElse(0);
   }
 
   private static String shardOf(String series) {
@@ -90,9 +112,9 @@ public record ClusterCost(
           "             %s: %.1f µs, shards led: %d%n",
           machine.name(), machine.cost().cpuMicrosPerPayment(payments), machine.shardsLed().size());
     }
-    text.format("             mean batch of the leaders: %.1f messages%n", meanBatchMessages);
-    if (leaderChanges > 0) {
-      text.format("             leader changes during the measurement: %d%n", leaderChanges);
+    text.format("             mean batch of the leaders: %.1f messages%n", meanBatchMessages());
+    if (leaderChanges() > 0) {
+      text.format("             leader changes during the measurement: %d%n", leaderChanges());
     }
   }
 
@@ -100,8 +122,8 @@ public record ClusterCost(
     node.putObject("cpuMicrosPerPayment")
         .put("total", LoadJson.rounded(total().cpuMicrosPerPayment(payments)))
         .put("leaders", LoadJson.rounded(leaders().cpuMicrosPerPayment(payments)));
-    node.put("meanBatchMessages", LoadJson.rounded(meanBatchMessages));
-    node.put("leaderChanges", leaderChanges);
+    node.put("meanBatchMessages", LoadJson.rounded(meanBatchMessages()));
+    node.put("leaderChanges", leaderChanges());
     ObjectNode each = node.putObject("machines");
     for (MachineCost machine : machines) {
       each.putObject(machine.name())

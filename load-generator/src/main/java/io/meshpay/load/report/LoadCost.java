@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param webNode the usage of the web node under test, with its peak resident memory; null if there
  *     is none on this machine
  * @param cluster the usage of each machine of an authority that is a cluster, or null. The other
- *     components count the cluster as one authority, with the sum of its machines
+ *     components count the cluster as one authority, with all its machines' usage and its leaders'
+ *     metrics
  */
 public record LoadCost(
     ProcessCost generator,
