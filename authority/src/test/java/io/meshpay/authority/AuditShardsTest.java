@@ -55,7 +55,7 @@ final class AuditShardsTest {
   private PublicKey payee;
 
   /** A payer's vote and execution, which are positions 2n + 1 and 2n + 2 of the source. */
-  private record Payment(TransferOrder order, byte[] certificate, Postings postings) {
+  private record Payment(TransferOrder order, DirectBuffer certificate, Postings postings) {
     long position() {
       return 2 * order.sequenceNumber() + 2;
     }
@@ -85,11 +85,12 @@ final class AuditShardsTest {
     Postings postings = new Postings();
     postings.add(
         destination, 2 * number, new UnsafeBuffer(payee.toBytes()), 0, TestCommittee.USD, posted);
-    return new Payment(order, folder.members.certificate(order, 0).toBytes(), postings);
+    return new Payment(
+        order, new UnsafeBuffer(folder.members.certificate(order, 0).toBytes()), postings);
   }
 
   private Credit creditOf(Payment payment) {
-    return credit(payment.position(), payment.postings(), new UnsafeBuffer(payment.certificate()));
+    return credit(payment.position(), payment.postings(), payment.certificate());
   }
 
   private Credit credit(long position, Postings postings, DirectBuffer certificate) {
@@ -115,9 +116,9 @@ final class AuditShardsTest {
         if (change instanceof Payment payment) {
           journal.appendVote(OrderKind.TRANSFER, new UnsafeBuffer(payment.order().toBytes()), 0);
           journal.appendExecution(
-              new UnsafeBuffer(payment.certificate()),
+              payment.certificate(),
               0,
-              payment.certificate().length,
+              payment.certificate().capacity(),
               new UnsafeBuffer(payment.order().digest().toBytes()),
               payment.postings());
         } else {

@@ -28,15 +28,21 @@ class ClusterMemberIT {
     try (MixedCommittee members =
         new MixedCommittee(
             folder.resolve("committee"), new ClusterShape(3, 3, 3), new ClusterShape(1, 2, 1))) {
+      // The audit also compares the snapshots of this machine with its journals.
+      Path config = members.machines(0).get(1).config();
+      Files.writeString(
+          config,
+          Files.readString(config).replaceFirst("snapshotSeconds = .*", "snapshotSeconds = 2"));
       members.startAndFund();
       members.stop(members.machines(0));
-      members.payRound(1, 2, 3);
+      members.withdrawRound(1, 2, 3);
       members.payRound(1, 2, 3);
       members.start(0);
       members.awaitEqualDigests();
 
       // Only a new primary can tell the others about these payments.
       members.stop(members.machines(3));
+      members.withdrawRound(0, 1, 2);
       members.payRound(0, 1, 2);
       members.stop(members.machines(1));
       members.stop(members.machines(2));
@@ -108,7 +114,10 @@ class ClusterMemberIT {
     JsonNode report = JsonMapper.shared().readTree(last[0]);
     assertTrue(report.path("complete").asBoolean(), last[0]);
     assertEquals("1", report.at("/shards/2/heads").asString());
-    assertTrue(Long.parseLong(report.path("credits").asString()) >= 24, last[0]);
+    assertTrue(Long.parseLong(report.path("credits").asString()) >= 20, last[0]);
+    try (Stream<Path> snapshots = Files.list(backup.resolve("shards/2/snapshots"))) {
+      assertTrue(snapshots.findAny().isPresent());
+    }
   }
 
   @Test

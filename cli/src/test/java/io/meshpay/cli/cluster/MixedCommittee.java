@@ -7,9 +7,12 @@ import io.meshpay.authority.Authority;
 import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.authority.state.AuthorityState;
 import io.meshpay.client.MeshPay;
+import io.meshpay.client.wallet.DiskWalletStorage;
+import io.meshpay.client.wallet.Wallet;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.certificate.SignedLeaf;
+import io.meshpay.protocol.certificate.WithdrawalCertificate;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.ShardMap;
 import io.meshpay.protocol.crypto.SigningKey;
@@ -21,11 +24,14 @@ import io.meshpay.protocol.message.ConfirmationResponse;
 import io.meshpay.protocol.message.ErrorMessage;
 import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.message.MessageCodec;
+import io.meshpay.protocol.message.Settlement;
 import io.meshpay.protocol.message.TransferRequest;
 import io.meshpay.protocol.message.TransferResponse;
 import io.meshpay.protocol.message.WithdrawalRequest;
+import io.meshpay.protocol.message.WithdrawalResponse;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.order.WithdrawalOrder;
+import io.meshpay.protocol.sbe.Outcome;
 import io.meshpay.testing.TestCommittee;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -191,11 +197,36 @@ final class MixedCommittee implements AutoCloseable {
             await(member, new TransferRequest(1, committee.epoch(), order), TransferResponse.class)
                 .vote());
       }
-      Certificate certificate = Certificate.of(committee, order, votes, 0);
-      for (int member : quorum) {
-        var _ = await(member, new ConfirmationRequest(2, certificate), ConfirmationResponse.class);
-      }
+      confirm(new ConfirmationRequest(2, Certificate.of(committee, order, votes, 0)), quorum);
       numbers[payer]++;
+    }
+  }
+
+  /** Withdraws from payers 1 and 2. The gateway settles the first and voids the second. */
+  void withdrawRound(int... quorum) throws Exception {
+    SigningKey gateway;
+    try (Wallet wallet = Wallet.open(new DiskWalletStorage(files.files().gatewayWallet(1)))) {
+      gateway = wallet.unlock(null);
+    }
+    for (int payer = 1; payer <= 2; payer++) {
+      WithdrawalRequest request = withdrawal(payer, 50);
+      List<SignedLeaf> votes = new ArrayList<>();
+      for (int member : quorum) {
+        votes.add(await(member, request, WithdrawalResponse.class).vote());
+      }
+      WithdrawalCertificate certificate =
+          (WithdrawalCertificate) Certificate.of(committee, request.order(), votes, 0);
+      confirm(new ConfirmationRequest(2, certificate), quorum);
+      Outcome outcome = payer == 1 ? Outcome.SETTLED : Outcome.VOIDED;
+      confirm(
+          Settlement.sign(gateway, committee.signingContext(), 0, outcome, certificate, 1), quorum);
+      numbers[payer]++;
+    }
+  }
+
+  private void confirm(Message.Request request, int... quorum) throws Exception {
+    for (int member : quorum) {
+      var _ = await(member, request, ConfirmationResponse.class);
     }
   }
 
@@ -210,6 +241,10 @@ final class MixedCommittee implements AutoCloseable {
 
   /** Waits until a member refuses a payer's withdrawal, which is too large to get a vote. */
   void awaitWithdrawalRefusal(int member, int payer, ErrorCode code) throws Exception {
+    awaitRefusal(member, withdrawal(payer, 1_000_000), code);
+  }
+
+  private WithdrawalRequest withdrawal(int payer, long amount) {
     long nowMicros = InstantSource.system().millis() * 1_000;
     WithdrawalOrder order =
         WithdrawalOrder.sign(
@@ -217,12 +252,12 @@ final class MixedCommittee implements AutoCloseable {
             committee.signingContext(),
             UUID.randomUUID(),
             TOKEN,
-            1_000_000,
+            amount,
             numbers[payer],
             nowMicros,
             nowMicros + TimeUnit.HOURS.toMicros(1),
             "DE00");
-    awaitRefusal(member, new WithdrawalRequest(4, committee.epoch(), order), code);
+    return new WithdrawalRequest(4, committee.epoch(), order);
   }
 
   void awaitRefusal(int member, Message.Request request, ErrorCode code) throws Exception {

@@ -156,7 +156,7 @@ final class CutLog {
 
   private int checksum(ByteBuffer cut) {
     CRC32C crc = new CRC32C();
-    crc.update(cut.array(), 0, cutBytes - Integer.BYTES);
+    crc.update(cut.slice(0, cutBytes - Integer.BYTES));
     return (int) crc.getValue();
   }
 }
