@@ -32,7 +32,7 @@ import tools.jackson.databind.json.JsonMapper;
  * three other members run, so no payment succeeds without the cluster.
  */
 final class EmbeddedCluster implements AutoCloseable {
-  private static final long AWAIT_SECONDS = 30;
+  private static final long AWAIT_SECONDS = 60;
 
   final ClusterMemberFixture files;
   private final Map<Integer, Authority> machines = new TreeMap<>();

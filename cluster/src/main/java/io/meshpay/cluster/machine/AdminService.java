@@ -55,11 +55,12 @@ final class AdminService implements MachineCalls.Handler {
 
   /** Hands leaderships over, based on a fresh status of the other machines. */
   CompletableFuture<String> handOver(Handover request) {
-    return peers.poll().thenCompose(_ -> handOverNow(request));
+    return shards.replicas().stream().anyMatch(each -> each.electedMachine() == shards.self())
+        ? peers.poll().thenCompose(_ -> handOverNow(request))
+        : handOverNow(request);
   }
 
-  /** Hands leaderships over, based on the latest status of the other machines. */
-  CompletableFuture<String> handOverNow(Handover request) {
+  private CompletableFuture<String> handOverNow(Handover request) {
     List<Replica> led =
         shards.replicas().stream()
             .filter(

@@ -1,5 +1,8 @@
 package io.meshpay.cluster.machine;
 
+import io.meshpay.cluster.admin.MachineStatus;
+import io.meshpay.cluster.admin.ReplicaRole;
+import io.meshpay.cluster.admin.ReplicaStatus;
 import io.meshpay.cluster.admin.RunClaim.Verdict;
 import io.meshpay.cluster.config.Placement;
 import io.meshpay.cluster.machine.PeerMonitor.Report;
@@ -26,6 +29,26 @@ record Admission(
                 ? "is from before " + machines.get(self) + " was replaced"
                 : "is empty, restored or copied: " + machines.get(self) + " has run on newer data";
         return evidence + ", according to " + machines.get(machine);
+      }
+    }
+    return null;
+  }
+
+  /**
+   * Returns why a group must not be founded with a replica that has never started, or null. All
+   * founders must begin at the same position, and none can tell which one is right.
+   */
+  @Nullable String founderConflict(ReplicaStatus own) {
+    for (int machine : placement.machinesOf(own.shard())) {
+      Report report = reports.apply(machine);
+      MachineStatus status = report == null ? null : report.status();
+      ReplicaStatus other = status == null ? null : status.replica(own.shard());
+      if (other != null
+          && other.role() == ReplicaRole.STARTING
+          && other.position() != own.position()) {
+        return ("shard %d starts at position %d here, but at %d on %s. If this persists, stop the"
+                + " machine that lacks data, and use `meshpay cluster replace` for it")
+            .formatted(own.shard(), own.position(), other.position(), machines.get(machine));
       }
     }
     return null;

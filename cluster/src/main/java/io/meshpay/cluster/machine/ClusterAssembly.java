@@ -69,7 +69,7 @@ import org.slf4j.LoggerFactory;
  */
 final class ClusterAssembly implements Assembly {
   private static final Logger LOG = LoggerFactory.getLogger(Authority.class);
-  private static final long HANDOVER_MILLIS_MAX = 4_000;
+  private static final long HANDOVER_MILLIS_MAX = 3_000;
 
   /** An election takes up to two timeouts, and a split vote as many again. */
   private static final int ELECTION_TIMEOUTS = 4;
@@ -203,6 +203,7 @@ final class ClusterAssembly implements Assembly {
             telemetry,
             services.leaderServices(),
             shard -> new ClusterEpochs(membership, process.config(), shard, map.shards()),
+            shards::copySource,
             voting::mayVote,
             services.change()::hasEnded),
         raft,
@@ -362,7 +363,7 @@ final class ClusterAssembly implements Assembly {
       LOG.info(
           "{}",
           admin
-              .handOverNow(new Handover(Handover.ALL_SHARDS, Handover.ANY_MACHINE))
+              .handOver(new Handover(Handover.ALL_SHARDS, Handover.ANY_MACHINE))
               .get(Math.min(HANDOVER_MILLIS_MAX, millis / 2), TimeUnit.MILLISECONDS));
     } catch (ExecutionException | TimeoutException e) {
       LOG.info(

@@ -109,6 +109,27 @@ final class MachineShards implements Shards {
         : Math.max(0, leader.position() - replica.position());
   }
 
+  /**
+   * Returns the machine from which to copy a shard: its leader, or else the replica that is
+   * furthest ahead. If one replica is lost, the other cannot serve as the leader until the copy is
+   * done.
+   */
+  int copySource(int shard) {
+    int source = peers.leaderOf(shard);
+    if (source != NO_LEADER) {
+      return source;
+    }
+    long position = -1;
+    for (int machine : placement.machinesOf(shard)) {
+      ReplicaStatus other = peers.replica(machine, shard);
+      if (other != null && other.role().isInService() && other.position() > position) {
+        source = machine;
+        position = other.position();
+      }
+    }
+    return source;
+  }
+
   long replicasInService(int shard) {
     return placement.machinesOf(shard).stream()
         .map(machine -> status(machine, shard))

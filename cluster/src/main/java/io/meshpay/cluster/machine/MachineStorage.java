@@ -85,6 +85,10 @@ final class MachineStorage {
     return identity.peerId(files.committee().epoch());
   }
 
+  boolean isFounder() {
+    return identity.isFounder(files.committee().epoch());
+  }
+
   Placement placement() {
     return placement;
   }
@@ -156,7 +160,7 @@ final class MachineStorage {
             .boxed()
             .toList();
     List<Integer> wanted = replicas.stream().map(ReplicaDirectory::shard).toList();
-    boolean mustBeComplete = !isFirstStart() && identity.isFounder(files.committee().epoch());
+    boolean mustBeComplete = !isFirstStart() && isFounder();
     if (!wanted.containsAll(found) || (mustBeComplete && !found.equals(wanted))) {
       throw OperatorException.configuration(
           ("%s has replicas of the shards %s, but the shard map puts %s on this machine. The shard"
@@ -259,7 +263,7 @@ final class MachineStorage {
       return "has been copied";
     }
     if (!replica.hasData()) {
-      if (!identity.isFounder(files.committee().epoch())) {
+      if (!isFounder()) {
         StoragePreflight.checkRoom(own);
         return "will be copied from its leader";
       }

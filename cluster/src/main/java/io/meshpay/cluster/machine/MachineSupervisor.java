@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -79,7 +80,7 @@ final class MachineSupervisor {
     if (!isPollDue && context.serviceState().now().isReady()) {
       return;
     }
-    String waitReason = isAdmitted ? null : parts.admission().obstacle();
+    String waitReason = isAdmitted ? null : obstacle();
     // After the obstacle, so that it covers every report that was counted there.
     String rejection = parts.admission().rejection();
     if (rejection != null) {
@@ -95,6 +96,16 @@ final class MachineSupervisor {
       markJoined();
     }
     publish(state, nowNanos);
+  }
+
+  private @Nullable String obstacle() throws OperatorException {
+    String obstacle = parts.admission().obstacle();
+    for (Replica replica : parts.shards().replicas()) {
+      if (obstacle == null && parts.storage().isFounder() && !replica.directory().hasStarted()) {
+        obstacle = parts.admission().founderConflict(replica.status());
+      }
+    }
+    return obstacle;
   }
 
   private void markJoined() {

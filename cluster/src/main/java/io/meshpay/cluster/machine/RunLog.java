@@ -89,7 +89,6 @@ final class RunLog {
   /** Judges another machine's claim, and remembers it if it is accepted. */
   synchronized Verdict judge(RunClaim claim) {
     Heard known = heard.get(claim.machine());
-    long newest = claim.count();
     if (known != null && !known.incarnation().equals(claim.incarnation())) {
       if (claim.incarnation().isEmpty()
           || replaced.contains(claim.machine() + " #" + claim.incarnation())) {
@@ -99,13 +98,15 @@ final class RunLog {
         replaced.remove(replaced.iterator().next());
       }
       replaced.add(claim.machine() + " #" + known.incarnation());
-    } else if (known != null && known.run() == claim.run()) {
-      newest = Math.max(newest, known.count());
-    } else if (known != null && known.count() > claim.firstCount()) {
+    } else if (known != null
+        && known.count() > (known.run() == claim.run() ? claim.count() : claim.firstCount())) {
+      // A count that falls within a run shows a virtual machine that was rolled back with its
+      // memory. A delayed claim looks the same, but its call has failed, so nobody gets the
+      // verdict.
       return Verdict.OLDER_COPY;
     }
     hasNews |= known == null || known.run() != claim.run();
-    heard.put(claim.machine(), new Heard(claim.incarnation(), claim.run(), newest));
+    heard.put(claim.machine(), new Heard(claim.incarnation(), claim.run(), claim.count()));
     return Verdict.ACCEPTED;
   }
 

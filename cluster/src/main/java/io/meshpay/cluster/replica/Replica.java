@@ -229,7 +229,9 @@ public final class Replica implements TransferService.Source {
       try {
         served = ServedLeadership.start(current.asLeader(wanted), host.services());
       } catch (OperatorException | RuntimeException failure) {
-        if (member.leadership() == wanted) {
+        // The role changes before the state machine reports the end of a leadership.
+        if (member.leadership() == wanted
+            && current.pipeline().role() == io.meshpay.pipeline.commit.Role.LEADER) {
           throw failure;
         }
         LOG.debug("the leadership of shard {} ended while it was starting", shard(), failure);
@@ -261,7 +263,7 @@ public final class Replica implements TransferService.Source {
   }
 
   private void copy() throws OperatorException, IOException, InterruptedException {
-    int source = fetcher.source();
+    int source = host.copySource().applyAsInt(shard());
     if (!isAdmitted || source == Shards.NO_LEADER || !copyRetry.isDue()) {
       return;
     }

@@ -4,7 +4,6 @@ import io.meshpay.authority.StorageComponent;
 import io.meshpay.cluster.log.Checkpoint;
 import io.meshpay.cluster.net.MachineCalls.Service;
 import io.meshpay.cluster.shard.MachineContext;
-import io.meshpay.cluster.shard.Shards;
 import io.meshpay.cluster.transfer.ReplicaCopier;
 import io.meshpay.cluster.transfer.ReplicaDirectory;
 import io.meshpay.node.run.OperatorException;
@@ -17,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 
-/** Replaces a replica's data by a copy of its shard's leader. */
+/** Replaces a replica's data by a copy of another replica. */
 final class ReplicaFetcher {
   /** The source scans a whole segment before it responds, and serves one request at a time. */
   private static final long CALL_TIMEOUT_MILLIS = 60_000;
@@ -40,12 +39,6 @@ final class ReplicaFetcher {
     this.isClosing = isClosing;
   }
 
-  /** Returns the machine to copy from, or {@link Shards#NO_LEADER}. */
-  int source() {
-    int leader = context.shards().leaderOf(directory.shard());
-    return leader == context.shards().self() ? Shards.NO_LEADER : leader;
-  }
-
   /**
    * Makes one attempt. The replica's data must be closed.
    *
@@ -54,15 +47,16 @@ final class ReplicaFetcher {
   Checkpoint copyFrom(int machine) throws OperatorException, IOException, InterruptedException {
     directory.installCopy();
     Checkpoint own = directory.hasData() ? directory.readCheckpoint() : null;
-    Checkpoint copied =
-        new ReplicaCopier(
-                directory,
-                StorageComponent.identity(context.config(), context.files()),
-                identity,
-                request -> call(machine, request))
-            .copy(own == null ? -1 : own.index());
-    directory.installCopy();
-    return copied;
+    try {
+      return new ReplicaCopier(
+              directory,
+              StorageComponent.identity(context.config(), context.files()),
+              identity,
+              request -> call(machine, request))
+          .copy(own == null ? -1 : own.index());
+    } finally {
+      directory.installCopy(); // It deletes a partial copy, which may have filled the disk.
+    }
   }
 
   private byte[] call(int machine, byte[] request) throws IOException, InterruptedException {

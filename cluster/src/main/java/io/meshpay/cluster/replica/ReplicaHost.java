@@ -9,6 +9,7 @@ import io.meshpay.cluster.shard.MachineContext;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
+import java.util.function.IntUnaryOperator;
 
 /**
  * What the replicas of a machine share during one epoch.
@@ -16,6 +17,7 @@ import java.util.function.IntFunction;
  * @param peerId the machine's Raft peer id
  * @param services started in this order for each leadership, and stopped in reverse
  * @param earlierEpochs creates a shard's view of the history before this epoch
+ * @param copySource returns the machine from which to copy a shard, or -1
  * @param mayVote whether leaders may vote now
  * @param hasEnded whether the next epoch is stored, so that this one is being closed for good
  */
@@ -26,6 +28,7 @@ public record ReplicaHost(
     Telemetry telemetry,
     List<LeaderService> services,
     IntFunction<EarlierEpochs> earlierEpochs,
+    IntUnaryOperator copySource,
     BooleanSupplier mayVote,
     BooleanSupplier hasEnded) {
   Placement placement() {

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.cluster.admin.MachineStatus;
+import io.meshpay.cluster.admin.ReplicaRole;
+import io.meshpay.cluster.admin.ReplicaStatus;
 import io.meshpay.cluster.admin.RunClaim.Verdict;
 import io.meshpay.cluster.config.Placement;
 import io.meshpay.cluster.machine.PeerMonitor.Report;
@@ -49,6 +51,24 @@ final class AdmissionTest {
         admission(3, 3, Map.of(1, DOWN, 2, DIFFERENT)).obstacle());
     Admission outvoted = admission(3, 3, Map.of(1, DIFFERENT, 2, DIFFERENT));
     assertTrue(assertThrows(OperatorException.class, outvoted::obstacle).isConfiguration());
+  }
+
+  @Test
+  void foundersMustStartAtTheSamePosition() {
+    ReplicaStatus own = replica(ReplicaRole.STARTING, 7);
+    assertNull(with(replica(ReplicaRole.STARTING, 7)).founderConflict(own));
+    assertNull(with(replica(ReplicaRole.FOLLOWER, 9)).founderConflict(own));
+    assertNotNull(with(replica(ReplicaRole.STARTING, 0)).founderConflict(own));
+  }
+
+  private static ReplicaStatus replica(ReplicaRole role, long position) {
+    return new ReplicaStatus(0, role, -1, 0, position, List.of(), "");
+  }
+
+  private static Admission with(ReplicaStatus other) {
+    MachineStatus status =
+        new MachineStatus("", "", "", 1, STATUS.committeeId(), 1, "", "", List.of(other));
+    return admission(3, 3, Map.of(1, new Report(status, Verdict.ACCEPTED, "", false), 2, DOWN));
   }
 
   @Test

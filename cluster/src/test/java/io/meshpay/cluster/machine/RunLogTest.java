@@ -47,10 +47,10 @@ final class RunLogTest {
     RunLog run = start();
     run.store(true);
     byte[] copy = Files.readAllBytes(own.resolve(RunLog.FILE));
-    RunClaim delayed = run.claim();
+    RunClaim rolledBack = run.claim();
     run.store(true);
     assertEquals(Verdict.ACCEPTED, judge(run.claim()));
-    assertEquals(Verdict.ACCEPTED, judge(delayed));
+    assertEquals(Verdict.OLDER_COPY, judge(rolledBack), "the same run, restored with its memory");
 
     Files.write(own.resolve(RunLog.FILE), copy);
     for (int i = 0; i < 3; i++) {
