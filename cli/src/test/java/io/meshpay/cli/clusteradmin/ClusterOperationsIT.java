@@ -12,7 +12,10 @@ import io.meshpay.cli.cluster.CommitteeFixture;
 import io.meshpay.cli.cluster.EmbeddedAuthorities;
 import io.meshpay.cli.cluster.LocalAuthority;
 import io.meshpay.cli.committee.StagedDirectory;
+import io.meshpay.cluster.config.ClusterLayout;
+import io.meshpay.node.file.DirectoryLock;
 import io.meshpay.protocol.error.ExitCode;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -21,6 +24,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
@@ -65,8 +70,15 @@ final class ClusterOperationsIT {
       expect(ExitCode.USAGE, cluster.run(1, "replace"));
       Path second = cluster.machines().get(1).config();
       StagedDirectory.deleteTree(second.resolveSibling("data"));
-      expect(ExitCode.DONE, cluster.run(1, "replace"));
+      CompletableFuture<CommandRun> replacing =
+          CompletableFuture.supplyAsync(() -> cluster.run(1, "replace", "--wait", "60"));
+      Path data = second.resolveSibling("data");
+      while (!replacing.isDone()
+          && (!Files.exists(ClusterLayout.identity(data)) || isLocked(data))) {
+        TimeUnit.MILLISECONDS.sleep(50);
+      }
       start(1, second);
+      expect(ExitCode.DONE, replacing.join());
       expect(ExitCode.DONE, cluster.run(0, "status", "--wait", "60"));
 
       expect(ExitCode.DONE, cluster.run(0, "handover", "--shard", "0", "--to", "machine-2"));
@@ -87,6 +99,10 @@ final class ClusterOperationsIT {
       stop(2);
       pay(committee);
     }
+  }
+
+  private static boolean isLocked(Path data) throws IOException {
+    return DirectoryLock.holder(data.toRealPath()) != null;
   }
 
   private void stop(int machine) {
