@@ -24,7 +24,6 @@ final class Backlog {
     private final Checkpoint after;
     private final @Nullable ChangeBatch changes;
     boolean isWritingFile;
-    private boolean isOffered;
 
     private Item(Checkpoint after, @Nullable ChangeBatch changes) {
       this.after = after;
@@ -33,6 +32,10 @@ final class Backlog {
   }
 
   private final Deque<Item> items = new ArrayDeque<>();
+
+  /** The last items, which the pipeline has not been given. A long backlog is never rescanned. */
+  private final Deque<Item> unoffered = new ArrayDeque<>();
+
   private Checkpoint checkpoint;
 
   Backlog(Checkpoint start) {
@@ -47,6 +50,7 @@ final class Backlog {
   Item add(Checkpoint after, @Nullable ChangeBatch changes) {
     Item item = new Item(after, changes);
     items.add(item);
+    unoffered.add(item);
     return item;
   }
 
@@ -55,6 +59,9 @@ final class Backlog {
     for (Item first = items.peek();
         first != null && !first.isWritingFile && first.after.position() <= durablePosition;
         first = items.peek()) {
+      if (unoffered.size() == items.size()) {
+        unoffered.remove();
+      }
       items.remove();
       if (first.after.index() > checkpoint.index()) {
         checkpoint = first.after;
@@ -73,22 +80,20 @@ final class Backlog {
 
   /** Has a follower's pipeline replay the changes, as far as its queue has room. */
   void offerTo(Pipeline pipeline) {
-    for (Item item : items) {
-      ChangeBatch changes = item.changes;
-      if (changes != null && changes.size() > 0 && !item.isOffered) {
-        if (!pipeline.offer(replayOf(changes))) {
-          return;
-        }
-        item.isOffered = true;
+    while (!unoffered.isEmpty()) {
+      ChangeBatch changes = unoffered.element().changes;
+      if (changes != null && changes.size() > 0 && !pipeline.offer(replayOf(changes))) {
+        return;
       }
+      unoffered.remove();
     }
   }
 
   private static PipelineTask replayOf(ChangeBatch changes) {
     return new PipelineTask(
         ledger -> {
-          ledger.prefer(
-              List.of()); // A preference from an earlier leadership could refuse a replayed vote.
+          // A preference from an earlier leadership could refuse a replayed vote.
+          ledger.prefer(List.of());
           changes.replay(ledger);
         },
         journal -> {
@@ -101,6 +106,7 @@ final class Backlog {
 
   /** Forgets what was offered, because the pipeline has been closed. */
   void rewind() {
-    items.forEach(item -> item.isOffered = false);
+    unoffered.clear();
+    unoffered.addAll(items);
   }
 }

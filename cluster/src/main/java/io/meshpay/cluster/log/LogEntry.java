@@ -26,11 +26,15 @@ sealed interface LogEntry {
    * would not do, because a replica that has rebuilt its ledger may lead twice in one term.
    *
    * @param nonce a random number by which the proposer recognizes the entry
+   * @param position the proposer's journal position, which shows whether all replicas of a new
+   *     group have started from the same journal
    */
-  record Takeover(long nonce) implements LogEntry {
+  record Takeover(long nonce, long position) implements LogEntry {
     @Override
     public byte[] encode() {
-      return prefixed(new byte[PREFIX_BYTES], TAKEOVER, nonce).array();
+      return prefixed(new byte[PREFIX_BYTES + Long.BYTES], TAKEOVER, nonce)
+          .putLong(position)
+          .array();
     }
   }
 
@@ -87,7 +91,7 @@ sealed interface LogEntry {
       byte type = fields.get();
       long value = fields.getLong();
       return switch (type) {
-        case TAKEOVER -> new Takeover(value);
+        case TAKEOVER -> new Takeover(value, fields.getLong());
         case CHANGES ->
             new Changes(value, fields.getLong(), ChangeBatch.wrap(entry, fields.position()));
         case FILE_CHANGE -> {

@@ -240,8 +240,8 @@ public final class ReplicaStateMachine implements ReplicatedLog.Listener {
                 ? backlog.add(delivered, null)
                 : accept(index, LogEntry.decode(entry)))
             .durable;
-      } catch (IllegalArgumentException unreadable) {
-        fail(unreadable);
+      } catch (IllegalArgumentException unusable) {
+        fail(unusable);
       }
     }
     return new CompletableFuture<>(); // It never completes, so the log keeps the entry.
@@ -253,6 +253,7 @@ public final class ReplicaStateMachine implements ReplicatedLog.Listener {
     Lead own = lead;
     switch (entry) {
       case Takeover takeover -> {
+        requireSameStart(takeover);
         endLeadership();
         wonToken = takeover.equals(proposedTakeover) ? index : NONE;
         proposedTakeover = wonToken == NONE ? proposedTakeover : null;
@@ -278,6 +279,20 @@ public final class ReplicaStateMachine implements ReplicatedLog.Listener {
     }
     delivered = new Checkpoint(index, token, position);
     return backlog.add(delivered, null);
+  }
+
+  /**
+   * A replica that started from another journal would skip every entry, and could later lead
+   * without the votes that they hold. Nothing changes before a group's first takeover, so that
+   * entry has the position at which its proposer started.
+   */
+  private void requireSameStart(Takeover takeover) {
+    if (delivered.fencingToken() == NONE && takeover.position() != delivered.position()) {
+      throw new IllegalArgumentException(
+          ("this replica started at journal position %d, but its first leader at %d. The machine"
+                  + " with the lower position has lost data: stop it, and see docs/cluster.md")
+              .formatted(delivered.position(), takeover.position()));
+    }
   }
 
   private void writeFile(FileChange change, Backlog.Item item, @Nullable Lead proposer) {
@@ -338,7 +353,7 @@ public final class ReplicaStateMachine implements ReplicatedLog.Listener {
         || wonToken != NONE) {
       return;
     }
-    Takeover takeover = new Takeover(random.getAsLong());
+    Takeover takeover = new Takeover(random.getAsLong(), delivered.position());
     proposedTakeover = takeover;
     Runnable onFailure =
         () ->

@@ -29,7 +29,7 @@ final class LogEntryTest {
             0,
             new UnsafeBuffer(order.digest().toBytes()));
     return List.of(
-        new LogEntry.Takeover(-7).encode(),
+        new LogEntry.Takeover(-7, 41).encode(),
         new LogEntry.Changes(3, 1, votes).encode(),
         new LogEntry.FileChange(3, "cuts", 16, new byte[] {1, 2, 3}).encode());
   }
@@ -45,7 +45,9 @@ final class LogEntryTest {
   @Test
   void encodingIsStable() {
     HexFormat hex = HexFormat.of();
-    assertEquals("010500000000000000", hex.formatHex(new LogEntry.Takeover(5).encode()));
+    assertEquals(
+        "010500000000000000" + "0900000000000000",
+        hex.formatHex(new LogEntry.Takeover(5, 9).encode()));
     assertEquals(
         "020300000000000000" + "0400000000000000" + "0900000000000000" + "00000000",
         hex.formatHex(new LogEntry.Changes(3, 4, new ChangeBatch(9)).encode()));
@@ -57,7 +59,7 @@ final class LogEntryTest {
 
   @Test
   void anUnknownTypeAsksForAnUpgrade() {
-    byte[] entry = new LogEntry.Takeover(1).encode();
+    byte[] entry = new LogEntry.Takeover(1, 0).encode();
     entry[0] = 99;
     String message =
         String.valueOf(
