@@ -203,6 +203,36 @@ public final class Pipeline implements AutoCloseable {
   }
 
   /**
+   * Like {@link #read(Function, Consumer)}, for a value that is sent to a client. A deposed leader
+   * may lack changes that its successor has acknowledged, so unless a majority has confirmed the
+   * leadership, the consumer is not called and the future fails with {@link NotLeaderException}. A
+   * single machine always calls it, also after its disk has failed.
+   */
+  public <T> CompletableFuture<T> readForResponse(Function<Ledger, T> read, Consumer<T> use) {
+    CompletableFuture<T> taken = new CompletableFuture<>();
+    CompletableFuture<T> result = new CompletableFuture<>();
+    Runnable respond = () -> complete(result, () -> used(taken, use));
+    Runnable ifUncommitted =
+        () -> {
+          // Only a single machine remains the leader with a failed journal.
+          if (journal.isBroken() && port.role() == Role.LEADER) {
+            respond.run();
+          } else {
+            result.completeExceptionally(new NotLeaderException());
+          }
+        };
+    publish(
+        new PipelineTask(
+            ledger -> complete(taken, () -> read.apply(ledger)),
+            _ -> {},
+            respond,
+            ifUncommitted,
+            null),
+        result);
+    return result;
+  }
+
+  /**
    * Reads the ledger linearizably: the result includes every change that any leader of the shard
    * had committed before this call.
    *

@@ -20,6 +20,7 @@ import io.meshpay.state.rules.Ledger;
 import io.meshpay.testing.TestCommittee;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -200,6 +201,24 @@ final class ReplicaStateMachineTest {
     replica.writeFiles();
     assertEquals(List.of("later"), replica.files.list());
     assertEquals(new Checkpoint(3, 1, 0), machine.checkpoint());
+  }
+
+  @Test
+  void aDeposedLeaderSendsNoResponseFromItsLedger() {
+    var _ = lead();
+    List<Long> sent = new ArrayList<>();
+    CompletableFuture<Long> confirmed = replica.pipeline.readForResponse(_ -> 1L, sent::add);
+    replica.runPipeline();
+    commitProposal();
+    replica.runPipeline();
+    assertEquals(1, confirmed.resultNow());
+
+    CompletableFuture<Long> stale = replica.pipeline.readForResponse(_ -> 2L, sent::add);
+    replica.runPipeline();
+    machine.onDeposed();
+    replica.runPipeline();
+    assertInstanceOf(NotLeaderException.class, stale.exceptionNow());
+    assertEquals(List.of(1L), sent);
   }
 
   @Test
