@@ -6,6 +6,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
@@ -27,6 +28,7 @@ final class ProposalQueue {
   private static final Logger LOG = LoggerFactory.getLogger(ProposalQueue.class);
 
   private final RaftServer.Division division;
+  private final BooleanSupplier stopped;
   private final ThreadPoolExecutor appender;
   private final AtomicLong queuedBytes = new AtomicLong();
 
@@ -35,7 +37,8 @@ final class ProposalQueue {
 
   private long nextCallId;
 
-  ProposalQueue(RaftServer.Division division, int shard) {
+  ProposalQueue(RaftServer.Division division, int shard, BooleanSupplier stopped) {
+    this.stopped = stopped;
     this.division = division;
     appender =
         new ThreadPoolExecutor(
@@ -83,7 +86,7 @@ final class ProposalQueue {
           .whenComplete(
               (reply, failure) -> {
                 // A replica that is stopping skips the entries that it commits.
-                if (failure != null || !reply.isSuccess() || appender.isShutdown()) {
+                if (failure != null || !reply.isSuccess() || stopped.getAsBoolean()) {
                   LOG.debug("A proposal failed: {}", failure != null ? failure : reply);
                   onFailure.run();
                 }

@@ -7,7 +7,9 @@ import io.meshpay.cluster.tls.ClusterTls;
 import io.meshpay.protocol.file.DurableFiles;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -49,6 +51,7 @@ public final class RaftNode implements AutoCloseable {
   private static final java.util.logging.Logger GRPC_LOG =
       java.util.logging.Logger.getLogger("org.apache.ratis.thirdparty");
 
+  private static final Duration CLOSE_POLL = Duration.ofMillis(200);
   private static final long MAINTENANCE_MILLIS = 2_000;
 
   /** How long a follower may be silent before the leader opens new connections to it. */
@@ -61,10 +64,6 @@ public final class RaftNode implements AutoCloseable {
   private final Map<Integer, RaftReplica> replicas = new ConcurrentHashMap<>();
   private final Map<RaftGroupId, ListenerAdapter> adapters = new ConcurrentHashMap<>();
   private final Set<RaftGroupId> startedGroups = ConcurrentHashMap.newKeySet();
-
-  /** The peers of stopped groups, to which connections may still be open. */
-  private final Set<String> formerPeers = ConcurrentHashMap.newKeySet();
-
   private final ScheduledExecutorService maintenance =
       Executors.newScheduledThreadPool(
           2, Thread.ofPlatform().daemon().name("raft-maintenance-", 0).factory());
@@ -163,7 +162,7 @@ public final class RaftNode implements AutoCloseable {
         maintenanceMillis,
         TimeUnit.MILLISECONDS);
     node.maintenance.scheduleWithFixedDelay(
-        node::reconnectSilentFollowers, RECONNECT_MILLIS, RECONNECT_MILLIS, TimeUnit.MILLISECONDS);
+        node::watch, RECONNECT_MILLIS, RECONNECT_MILLIS, TimeUnit.MILLISECONDS);
     return node;
   }
 
@@ -206,11 +205,6 @@ public final class RaftNode implements AutoCloseable {
     startedGroups.remove(group);
     adapters.remove(group);
     if (isHosted(group)) {
-      server
-          .getDivision(group)
-          .getRaftConf()
-          .getAllPeers()
-          .forEach(peer -> formerPeers.add(peer.getId().toString()));
       manage(GroupManagementRequest.newRemove(ClientId.randomId(), self, 0, group, false, false));
     }
   }
@@ -232,6 +226,18 @@ public final class RaftNode implements AutoCloseable {
       }
     } catch (IOException | RuntimeException e) {
       throw new IOException(rootCause(e).getMessage(), e);
+    }
+  }
+
+  /** Runs on a thread that never waits for the disk. */
+  private void watch() {
+    reconnectSilentFollowers();
+    for (RaftReplica replica : replicas.values()) {
+      try {
+        replica.yieldIfDiskHangs();
+      } catch (RuntimeException e) {
+        LOG.debug("Cannot check a replica that is stopping", e);
+      }
     }
   }
 
@@ -284,6 +290,43 @@ public final class RaftNode implements AutoCloseable {
     return failure.getCause() == null ? failure : rootCause(failure.getCause());
   }
 
+  /**
+   * GrpcServicesImpl.closeImpl releases the port first, and then waits up to 6 s for the
+   * connections to peers that do not answer. That wait continues in the background.
+   */
+  private void closeServer() {
+    Thread closing = Thread.ofPlatform().daemon().name("raft-close").unstarted(this::closeQuietly);
+    closing.start();
+    try {
+      boolean isDone = false;
+      while (!isDone) {
+        isDone = closing.join(CLOSE_POLL) || isPortFree();
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void closeQuietly() {
+    try {
+      server.close();
+    } catch (IOException e) {
+      LOG.warn("cannot close the Raft server: {}", e.toString());
+    }
+  }
+
+  private boolean isPortFree() {
+    RaftProperties properties = server.getProperties();
+    try (ServerSocket probe = new ServerSocket()) {
+      probe.bind(
+          new InetSocketAddress(
+              GrpcConfigKeys.Server.host(properties), GrpcConfigKeys.Server.port(properties)));
+      return true;
+    } catch (IOException inUse) {
+      return false;
+    }
+  }
+
   /** Stops all replicas and the server, and waits until the port and the files are free. */
   @Override
   public void close() throws IOException {
@@ -301,8 +344,7 @@ public final class RaftNode implements AutoCloseable {
                 }));
       }
     }
-    formerPeers.forEach(this::disconnect);
-    server.close();
+    closeServer();
     for (Future<Boolean> stop : stops) {
       if (stop.state() == Future.State.FAILED) {
         throw new IOException(

@@ -6,6 +6,7 @@ import io.meshpay.cluster.ratis.ReplicaStatus.PeerStatus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -21,9 +22,12 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.JavaUtils;
 import org.apache.ratis.util.function.CheckedFunction;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * This machine's replica of one shard's Raft group. It can be stopped and started again, for
@@ -31,6 +35,8 @@ import org.jspecify.annotations.Nullable;
  * block.
  */
 public final class RaftReplica implements ReplicatedLog {
+  private static final Logger LOG = LoggerFactory.getLogger(RaftReplica.class);
+
   private static final long TRANSFER_MILLIS_MAX = 5_000;
 
   private record Run(
@@ -41,6 +47,7 @@ public final class RaftReplica implements ReplicatedLog {
   private final RaftGroupId groupId;
   private final List<Peer> founders;
   private final AtomicLong retainedUntilNanos = new AtomicLong(System.nanoTime());
+  private final FlushWatchdog watchdog = new FlushWatchdog();
   private volatile @Nullable Run run;
   private volatile long logBytes;
 
@@ -78,7 +85,7 @@ public final class RaftReplica implements ReplicatedLog {
         new ListenerAdapter(EntryId.termIndex(stored.index()), listener, owner);
     try {
       RaftServer.Division division = node.addGroup(group, adapter);
-      run = new Run(division, adapter, new ProposalQueue(division, shard));
+      run = new Run(division, adapter, new ProposalQueue(division, shard, adapter::isStopped));
     } catch (IOException e) {
       adapter.abandon();
       node.removeGroup(groupId);
@@ -193,6 +200,26 @@ public final class RaftReplica implements ReplicatedLog {
   public void retainLog(long millis) {
     long untilNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
     retainedUntilNanos.updateAndGet(old -> untilNanos - old > 0 ? untilNanos : old);
+  }
+
+  /** Gives up the leadership if the disk hangs. It is called every few seconds, and does no I/O. */
+  @SuppressWarnings("FutureReturnValueIgnored") // The next call tries again.
+  void yieldIfDiskHangs() {
+    Run current = run;
+    if (current == null || current.adapter().isStopped()) {
+      return;
+    }
+    RaftLog log = current.division().getRaftLog();
+    if (watchdog.isStalled(log.getFlushIndex(), log.getNextIndex() - 1)
+        && current.division().getInfo().isLeader()) {
+      LOG.warn("the Raft log of shard {} has waited seconds for an fsync; check the disk", shard);
+      status().peers().stream()
+          .filter(peer -> !peer.id().equals(node.peerId()))
+          .min(
+              Comparator.comparingLong(PeerStatus::lagEntries)
+                  .thenComparingLong(PeerStatus::silentMillis))
+          .ifPresent(peer -> transferLeadership(peer.id()));
+    }
   }
 
   /** Stores a checkpoint, purges the log, and notices a group that Ratis has closed. */

@@ -25,7 +25,6 @@ final class RatisProperties {
 
   private static final long SEGMENT_BYTES = 8L << 20;
   private static final int CACHED_SEGMENTS_MAX = 1;
-  private static final long PREALLOCATED_BYTES = 256L << 10;
   private static final long FLOW_CONTROL_BYTES = 4L << 20;
   private static final long FIRST_ELECTION_MILLIS = 200;
   private static final long RETRY_CACHE_MILLIS = 1_000;
@@ -53,6 +52,11 @@ final class RatisProperties {
     Log.setAsyncFlushEnabled(properties, false);
     // The alternative drops acknowledged entries after a damaged one (LogSegment.readSegmentFile).
     Log.setCorruptionPolicy(properties, Log.CorruptionPolicy.EXCEPTION);
+    // In preallocated space, a power cut can persist a later sector of a write without an earlier
+    // one, which looks like damage. An append is visible only after its data is written (ext4,
+    // XFS).
+    // With this setting, SegmentedRaftLogOutputStream.preallocate extends only for pending writes.
+    Log.setPreallocatedSize(properties, SizeInBytes.ZERO);
     // Logging each commit index (RaftLogBase.appendMetadata) would double the number of fsyncs. A
     // restarted replica learns the commit index from the leader.
     Log.setLogMetadataEnabled(properties, false);
@@ -96,7 +100,6 @@ final class RatisProperties {
     // The open segment and the cached ones are on the heap (SegmentedRaftLogCache.shouldEvict).
     Log.setSegmentSizeMax(properties, SizeInBytes.valueOf(SEGMENT_BYTES));
     Log.setSegmentCacheNumMax(properties, CACHED_SEGMENTS_MAX);
-    Log.setPreallocatedSize(properties, SizeInBytes.valueOf(PREALLOCATED_BYTES));
     // Every replica caches a reply for each entry (RaftServerImpl.replyPendingRequest). The cache
     // only recognises retries, and a proposal is never retried.
     RaftServerConfigKeys.RetryCache.setExpiryTime(properties, millis(RETRY_CACHE_MILLIS));
