@@ -94,6 +94,7 @@ public final class ExecutionPager implements Closeable {
       throws IOException {
     JournalReader reader = take(first);
     try {
+      reader.seek(first);
       reader.forEach(
           first,
           last,

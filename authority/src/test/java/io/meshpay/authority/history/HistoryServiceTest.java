@@ -12,22 +12,40 @@ import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.authority.data.EpochDirectories;
 import io.meshpay.authority.data.OpenedStorage;
 import io.meshpay.node.run.RetrySchedule;
+import io.meshpay.protocol.certificate.TransferCertificate;
+import io.meshpay.protocol.committee.ShardMap;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.layout.MalformedMessageException;
 import io.meshpay.protocol.message.ErrorMessage;
+import io.meshpay.protocol.message.HistoryRequest;
+import io.meshpay.protocol.message.HistoryResponse;
 import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.message.MessageCodec;
 import io.meshpay.protocol.message.SettlementRequest;
 import io.meshpay.protocol.message.SyncRequest;
 import io.meshpay.protocol.message.SyncResponse;
 import io.meshpay.protocol.order.TransferOrder;
+import io.meshpay.protocol.sbe.HistoryRoles;
 import io.meshpay.protocol.sbe.TransferOrderDecoder;
 import io.meshpay.protocol.transport.Link;
+import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.state.disk.FileDisk;
+import io.meshpay.state.journal.format.JournalIdentity;
+import io.meshpay.state.journal.write.Journal;
+import io.meshpay.state.journal.write.JournalEnvironment;
+import io.meshpay.state.journal.write.JournalSettings;
+import io.meshpay.state.journal.write.JournalSync;
 import io.meshpay.state.rules.Ledger;
 import io.meshpay.state.rules.LedgerVerdict;
+import io.meshpay.state.shard.Credit;
+import io.meshpay.state.shard.Postings;
+import io.meshpay.state.shard.Shard;
 import io.meshpay.testing.Await;
+import io.meshpay.testing.TestCommittee;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -37,7 +55,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -70,10 +90,14 @@ final class HistoryServiceTest {
     state = folder.openState(directory, folder.config);
     journalDisk = new FailingDisk(state.rebuild().journal());
     indexDisk = new FailingDisk(directory.history());
+    start(this::openHistory);
+  }
+
+  private void start(HistoryService.ReaderFactory readers) throws IOException {
     service =
         new HistoryService(
             "authority-1",
-            this::openHistory,
+            readers,
             new StoredEpochs(
                 folder.committee, new EpochDirectories(folder.config.data(), 1), null, false),
             this::read,
@@ -228,6 +252,66 @@ final class HistoryServiceTest {
     fixture.order(folder.payer, 1, 0).encode(order, 0);
     state.ledger().execute(new TransferOrderDecoder().wrap(order, 0), new LedgerVerdict());
     assertEquals(ErrorCode.OVERLOADED, assertInstanceOf(ErrorMessage.class, ask(request)).code());
+  }
+
+  @Test
+  void servesPaymentFromAnotherShardToItsPayeeOnly() throws Exception {
+    ShardMap map = ShardMap.of(folder.committee, 2);
+    int source = map.shardOf(folder.payer.publicKey());
+    PublicKey payee =
+        IntStream.range(10, 99)
+            .mapToObj(number -> TestCommittee.key(number).publicKey())
+            .filter(key -> map.shardOf(key) != source)
+            .findFirst()
+            .orElseThrow();
+    TransferCertificate certificate =
+        folder.members.certificate(folder.members.order(folder.payer, payee, 5, 0), 0);
+    JournalIdentity identity = fixture.identity().ofShard(Shard.of(map, 1 - source));
+    FileDisk disk = FileDisk.open(Files.createDirectory(temporary.resolve("shard-journal")));
+    FileDisk index = FileDisk.open(Files.createDirectory(temporary.resolve("shard-index")));
+    try (Journal journal =
+        Journal.open(
+            new JournalEnvironment(disk, () -> 0, () -> 42, Runnable::run),
+            identity,
+            new JournalSettings(1 << 17, 1 << 17, JournalSync.COMMIT),
+            0)) {
+      journal.appendCredit(credit(source, 1 - source, certificate));
+      journal.commit();
+      service.close(TimeUnit.SECONDS.toMillis(30));
+      start(
+          () ->
+              HistoryReader.open(
+                  index, disk, null, identity, journal, Executors.newSingleThreadExecutor()));
+      awaitIndexed(1);
+
+      HistoryResponse received = assertInstanceOf(HistoryResponse.class, ask(historyOf(payee)));
+      assertEquals(1, received.payments().size());
+      assertEquals(certificate, received.payments().getFirst().certificate());
+      HistoryResponse sent =
+          assertInstanceOf(HistoryResponse.class, ask(historyOf(folder.payer.publicKey())));
+      assertEquals(List.of(), sent.payments());
+    }
+  }
+
+  private static HistoryRequest historyOf(PublicKey account) {
+    return new HistoryRequest(9, account, HistoryRoles.BOTH, 0, 10);
+  }
+
+  private static Credit credit(int source, int destination, TransferCertificate certificate) {
+    TransferOrder order = certificate.order();
+    Postings postings = new Postings();
+    postings.add(
+        destination,
+        0,
+        new UnsafeBuffer(order.recipient().toBytes()),
+        0,
+        order.token(),
+        order.amount());
+    UnsafeBuffer document = new UnsafeBuffer(certificate.toBytes());
+    ExpandableArrayBuffer bytes = new ExpandableArrayBuffer();
+    int length =
+        Credit.write(source, 2, destination, postings, document, document.capacity(), bytes, 0);
+    return new Credit().wrap(bytes, 0, length);
   }
 
   private final class Keeping implements Link {

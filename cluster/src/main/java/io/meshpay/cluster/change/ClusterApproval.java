@@ -7,6 +7,7 @@ import io.meshpay.authority.command.ChangeApproval;
 import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.cluster.config.ClusterLayout;
+import io.meshpay.cluster.config.ShardCapacity;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.ShardMap;
@@ -50,6 +51,9 @@ public final class ClusterApproval {
     if (shards != null && (shards < 1 || shards > ShardMap.SHARDS_MAX)) {
       throw OperatorException.configuration(
           "the shard count must be from 1 to %d, but is %d".formatted(ShardMap.SHARDS_MAX, shards));
+    }
+    if (shards != null) {
+      ShardCapacity.require(config, shards);
     }
     // The command has given its files to the service's user when this call returns.
     OfferStore offers =

@@ -204,9 +204,15 @@ final class ClusterLedger implements ChangeLedger {
   private <T> List<T> callAll(
       Stream<ShardRequest> requests, long timeoutMillis, Function<FieldReader, T> read)
       throws IOException {
+    List<CompletableFuture<byte[]>> responses =
+        requests.map(request -> call(request, timeoutMillis)).toList();
+    // Even after a failure: retries would otherwise pile up at the shards that are still working.
+    var _ =
+        waiter.await(
+            CompletableFuture.allOf(responses.toArray(CompletableFuture<?>[]::new))
+                .handle((_, _) -> true));
     List<T> results = new ArrayList<>();
-    for (CompletableFuture<byte[]> response :
-        requests.map(request -> call(request, timeoutMillis)).toList()) {
+    for (CompletableFuture<byte[]> response : responses) {
       results.add(Pieces.parse(waiter.await(response), read));
     }
     return results;

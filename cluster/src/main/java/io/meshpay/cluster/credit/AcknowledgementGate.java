@@ -58,8 +58,9 @@ final class AcknowledgementGate {
    * Creates the gate of one leadership.
    *
    * @param committedPosition at least the position of each response at the time it is sent
-   * @param framesPerShardMax the limit of unanswered requests for one destination; further requests
-   *     get OVERLOADED
+   * @param framesPerShardMax the number of held responses for one destination from which further
+   *     requests get OVERLOADED. Requests in the pipeline do not count: its ring bounds them and is
+   *     shared fairly, whereas one client could fill this limit with invalid ones.
    */
   AcknowledgementGate(
       ShardMap map,
@@ -104,14 +105,12 @@ final class AcknowledgementGate {
 
   private synchronized @Nullable GatedFrame admit(Link link, long shards) {
     Destination first = destinations[Long.numberOfTrailingZeros(shards)];
-    if (first.frames == framesPerShardMax) {
+    if (first.held.size() >= framesPerShardMax) {
       refused++;
       return null;
     }
-    first.frames++;
     GatedFrame frame = pool.isEmpty() ? new GatedFrame() : pool.removeLast();
     frame.link = link;
-    frame.chargedTo = first;
     frame.awaitedShards = shards;
     frame.responseBytes = 0;
     return frame;
@@ -233,7 +232,6 @@ final class AcknowledgementGate {
   }
 
   private synchronized void recycle(GatedFrame frame) {
-    Objects.requireNonNull(frame.chargedTo).frames--;
     frame.link = null;
     pool.addLast(frame);
   }
@@ -253,7 +251,6 @@ final class AcknowledgementGate {
   private static final class Destination {
     final ArrayDeque<GatedFrame> held = new ArrayDeque<>();
     long confirmedPosition;
-    int frames;
     boolean isStalled;
   }
 
@@ -262,7 +259,6 @@ final class AcknowledgementGate {
     private final ExpandableArrayBuffer response =
         new ExpandableArrayBuffer(RESPONSE_INITIAL_BYTES);
     private @Nullable Link link;
-    private @Nullable Destination chargedTo;
     private long awaitedShards;
     private int responseBytes;
     private long position;

@@ -6,7 +6,7 @@ package io.meshpay.cluster.credit;
  * @param batchBytesMax the size of the credits in one request, unless a single one is larger
  * @param queueBytesMax the size of the queue at which the relay stops reading for a destination;
  *     the last read may exceed it
- * @param framesMax the requests whose acknowledgements are outstanding
+ * @param framesMax the held acknowledgements from which further requests are refused
  * @param readPositionsMax the journal records in one read, after which the relay sends again
  */
 public record CreditLimits(

@@ -8,9 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reads a journal at several places. A reader that moves backwards starts again at the beginning of
- * a segment, so the end of the journal and each backlog keep a reader of their own. Not
- * thread-safe.
+ * Reads a journal at several places. A reader that jumps must search its segment, so the end of the
+ * journal and each backlog keep a reader of their own. Not thread-safe.
  */
 final class JournalTail implements Closeable {
   /** Each reader caches two megabytes. */
@@ -38,6 +37,7 @@ final class JournalTail implements Closeable {
   void forEach(long from, long to, JournalVisitor visitor) throws IOException {
     Cursor cursor = take(from);
     cursors.add(cursor);
+    cursor.reader.seek(from);
     cursor.reader.forEach(from, to, visitor);
     cursor.position = to;
   }

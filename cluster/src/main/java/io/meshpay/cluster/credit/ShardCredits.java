@@ -153,10 +153,16 @@ public final class ShardCredits implements Closeable {
       if (isClosed) {
         return CompletableFuture.failedFuture(ended());
       }
+      // A caller that retries while a destination is down must not add a waiter each time.
+      for (Waiter waiter : waiters) {
+        if (waiter.position() == position) {
+          return waiter.delivered().copy();
+        }
+      }
       waiters.add(new Waiter(position, delivered));
     }
     ports.wake().run();
-    return delivered;
+    return delivered.copy();
   }
 
   private IllegalStateException ended() {
@@ -231,7 +237,7 @@ public final class ShardCredits implements Closeable {
         return;
       }
       done = waiters.stream().filter(waiter -> waiter.position() <= deliveredPosition).toList();
-      waiters.removeIf(waiter -> done.contains(waiter) || waiter.delivered().isDone());
+      waiters.removeIf(waiter -> waiter.position() <= deliveredPosition);
     }
     done.forEach(waiter -> waiter.delivered().complete(null));
   }

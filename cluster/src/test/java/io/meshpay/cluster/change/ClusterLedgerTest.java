@@ -37,6 +37,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -51,6 +52,7 @@ final class ClusterLedgerTest implements Shards, MachineCalls {
   private final List<ShardRequest> requests = new ArrayList<>();
   private final long[] positions = {3, 5};
   private Predicate<ShardRequest> fails = _ -> false;
+  private @Nullable CompletableFuture<byte[]> responseOfShardOne;
 
   private ClusterLedger ledger(Duration patience) {
     return new ClusterLedger(
@@ -131,6 +133,18 @@ final class ClusterLedgerTest implements Shards, MachineCalls {
   }
 
   @Test
+  void aRoundIsNotRepeatedWhileAShardIsStillWorkingOnIt() {
+    CompletableFuture<byte[]> slow =
+        new CompletableFuture<byte[]>().orTimeout(100, TimeUnit.MILLISECONDS);
+    fails = request -> request.shard() == 0;
+    responseOfShardOne = slow;
+
+    assertNull(export(Duration.ZERO));
+
+    assertTrue(slow.isDone());
+  }
+
+  @Test
   void certificatesGoToTheirPayersShardsInOrder() {
     List<Message.Request> all = new ArrayList<>();
     List<List<Message.Request>> expected = List.of(new ArrayList<>(), new ArrayList<>());
@@ -181,6 +195,9 @@ final class ClusterLedgerTest implements Shards, MachineCalls {
     assertEquals(leaderOf(shard), machine);
     if (fails.test(request)) {
       return CompletableFuture.failedFuture(new IOException("deposed"));
+    }
+    if (shard == 1 && responseOfShardOne != null) {
+      return responseOfShardOne;
     }
     byte[] export =
         ShardExport.encode(

@@ -258,6 +258,18 @@ final class EpochSyncTest {
   }
 
   @Test
+  void shardCountThatLeavesNoRoomForAccountsIsRefused() throws Exception {
+    Node node = nodes.get(0);
+    List<Path> keyFiles = node.keyFiles();
+
+    OperatorException refused = assertThrows(OperatorException.class, () -> node.approve(plan, 9));
+
+    assertTrue(String.valueOf(refused.getMessage()).contains("at least 1152"));
+    assertEquals(keyFiles, node.keyFiles());
+    assertEquals(8, node.approve(plan, 8).shards());
+  }
+
+  @Test
   void concurrentApprovalsEndWithOneKeyAndOneShardCount() throws Exception {
     ClusterApproval.Result two = nodes.get(1).approve(plan, 2);
     ClusterApproval.Result four = nodes.get(2).approve(plan, 4);

@@ -153,6 +153,16 @@ final class AcknowledgementGateTest {
   }
 
   @Test
+  void unverifiedRequestsDoNotFillADestination() {
+    for (int i = 0; i <= FRAMES_MAX; i++) {
+      request(payment(2));
+    }
+
+    assertEquals(FRAMES_MAX + 1, admitted.size());
+    assertEquals(0, gate.requestsRefused());
+  }
+
+  @Test
   void aStalledDestinationReleasesLinksUntilItMakesProgress() {
     acknowledge(payment(2));
     gate.expire(AcknowledgementGate.HOLD_NANOS_MAX - 1);

@@ -107,6 +107,14 @@ public final class EntryReservations {
     transferLimit = base + Math.floorDiv(room - 2 * tenth, shards);
   }
 
+  /**
+   * Returns the smallest entriesMax with which the windows take at most half of each share. With
+   * half of that, every vote that creates an entry is refused, and so is every withdrawal.
+   */
+  public static long entriesMin(int shards) {
+    return 2L * WINDOW_MIN * shards * (shards - 1);
+  }
+
   /** Returns the genesis entries of all shards, as given to {@link #share}. */
   public long memberGenesis() {
     return memberGenesis;

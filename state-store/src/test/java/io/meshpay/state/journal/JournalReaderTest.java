@@ -12,11 +12,14 @@ import io.meshpay.state.disk.SimulatedDisk;
 import io.meshpay.state.journal.RecordPool.Change;
 import io.meshpay.state.journal.format.JournalCorruptException;
 import io.meshpay.state.journal.format.JournalFormat;
+import io.meshpay.state.journal.format.SegmentName;
 import io.meshpay.state.journal.read.JournalEnd;
 import io.meshpay.state.journal.read.JournalMerkleVerifier;
 import io.meshpay.state.journal.read.JournalReader;
 import io.meshpay.state.journal.write.Journal;
 import io.meshpay.state.journal.write.JournalFailedException;
+import io.meshpay.state.journal.write.JournalSettings;
+import io.meshpay.state.journal.write.JournalSync;
 import io.meshpay.testing.Await;
 import io.meshpay.testing.Seed;
 import java.io.IOException;
@@ -29,6 +32,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.LongStream;
 import java.util.zip.CRC32C;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Tag;
@@ -73,6 +77,64 @@ class JournalReaderTest {
       }
       assertTrue(reader.endedPosition() > 1000);
       assertTrue(reader.endedPosition() < model.size());
+    }
+  }
+
+  @Test
+  void seekFindsAnyPositionWhileTheJournalGrows() throws IOException {
+    SimulatedDisk disk = new SimulatedDisk(random.split());
+    JournalModel model = new JournalModel();
+    try (JournalReader reader = JournalReader.open(disk, JournalFixture.IDENTITY);
+        Journal journal =
+            Journal.open(
+                JournalFixture.environment(disk, 1),
+                JournalFixture.IDENTITY,
+                JournalFixture.SMALL,
+                0)) {
+      for (int round = 0; round < 200; round++) {
+        for (int left = random.nextInt(random.nextInt(20) == 0 ? 400 : 10); left >= 0; left--) {
+          model.append(journal, POOL.any(random));
+        }
+        model.commit(journal);
+        long from = random.nextBoolean() ? model.size() : 1 + random.nextInt(model.size());
+        long to = Math.min(model.size(), from + random.nextInt(30));
+        List<Long> visited = new ArrayList<>();
+        reader.seek(from);
+        reader.forEach(
+            from,
+            to,
+            record -> {
+              model.assertIsChange(record);
+              visited.add(record.position());
+            });
+        assertEquals(LongStream.rangeClosed(from, to).boxed().toList(), visited);
+      }
+    }
+  }
+
+  @Test
+  void seekSkipsTheStartOfTheSegment() throws IOException {
+    FileDisk disk = FileDisk.open(folder);
+    JournalModel model = new JournalModel();
+    JournalSettings settings = new JournalSettings(1 << 22, 1 << 17, JournalSync.NONE);
+    try (Journal journal =
+        Journal.open(JournalFixture.environment(disk, 1), JournalFixture.IDENTITY, settings, 0)) {
+      while (model.size() == 0 || journal.offset() < 1 << 18) {
+        model.append(journal, POOL.any(random));
+        journal.commit();
+      }
+    }
+    Path first = folder.resolve(SegmentName.of(1));
+    byte[] segment = Files.readAllBytes(first);
+    segment[JournalFormat.HEADER_BYTES]++;
+    Files.write(first, segment);
+    try (JournalReader reader = JournalReader.open(disk, JournalFixture.IDENTITY)) {
+      List<Long> visited = new ArrayList<>();
+      long last = model.size();
+      assertThrows(JournalCorruptException.class, () -> reader.forEach(last, last, _ -> {}));
+      reader.seek(last);
+      reader.forEach(last, last, record -> visited.add(record.position()));
+      assertEquals(List.of(last), visited);
     }
   }
 

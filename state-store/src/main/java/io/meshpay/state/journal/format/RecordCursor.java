@@ -12,6 +12,12 @@ import org.jspecify.annotations.Nullable;
  * thread-safe.
  */
 public final class RecordCursor {
+  /** {@link #skipTowards} stops searching when the remaining range is this short. */
+  private static final int SEARCH_BYTES_MIN = 1 << 15;
+
+  /** How far one step of that search looks for a group: the group buffer of an authority. */
+  private static final int PROBE_BYTES_MAX = 1 << 20;
+
   private final SegmentPageCache pages;
   private final RecordChecksum checksum = new RecordChecksum();
   private final ByteBuffer bytes;
@@ -41,6 +47,47 @@ public final class RecordCursor {
     nextPosition = header.firstPosition();
     nextGroup = header.firstGroup();
     kind = null;
+  }
+
+  /**
+   * Skips forward to a group that starts at or before a position, without verifying the records on
+   * the way. A GROUP record holds its own position, and its checksum covers its offset and the
+   * segment's secret salt, so a binary search can recognise one anywhere. A step that finds none
+   * only makes the search end earlier in the segment.
+   */
+  public void skipTowards(long position) throws IOException {
+    long high = header.segmentBytes();
+    while (high - nextOffset > SEARCH_BYTES_MIN) {
+      long middle = JournalFormat.aligned((int) ((nextOffset + high) / 2));
+      if (findGroup(middle, Math.min(high, middle + PROBE_BYTES_MAX))
+          && groupPosition() <= position) {
+        nextOffset = offset;
+        nextPosition = groupPosition();
+        nextGroup = record.getLong(JournalFormat.GROUP_NUMBER, JournalFormat.ORDER);
+      } else {
+        high = middle;
+      }
+    }
+    kind = null;
+  }
+
+  /** Reads the first GROUP record that starts in a range of offsets, if there is one. */
+  private boolean findGroup(long from, long to) throws IOException {
+    for (long at = from;
+        at < to && pages.read(at, JournalFormat.GROUP_BYTES, record, 0);
+        at += JournalFormat.ALIGNMENT) {
+      if (record.getInt(JournalFormat.RECORD_LENGTH, JournalFormat.ORDER)
+              == JournalFormat.GROUP_BYTES
+          && record.getByte(JournalFormat.RECORD_KIND) == RecordKind.GROUP.number()
+          && read(at, groupPosition()) == RecordKind.GROUP) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private long groupPosition() {
+    return record.getLong(JournalFormat.GROUP_POSITION, JournalFormat.ORDER);
   }
 
   /**

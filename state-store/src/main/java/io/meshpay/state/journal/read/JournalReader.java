@@ -160,6 +160,24 @@ public final class JournalReader implements Closeable {
   }
 
   /**
+   * Lets the next {@link #forEach} start near a durable position instead of at the beginning of its
+   * segment. The records that this skips are not verified.
+   *
+   * @throws SegmentsMissingException if the journal starts after the position
+   */
+  public void seek(long position) throws IOException {
+    if (continuesAt(position)) {
+      return;
+    }
+    requireSegments();
+    segments.readNew();
+    requireAvailable(position);
+    RecordCursor walk = use(segments.indexOf(position));
+    walk.start();
+    walk.skipTowards(position);
+  }
+
+  /**
    * Returns whether the previous call ended just before this position. If so, the segment's END
    * record reveals any new segment.
    */
