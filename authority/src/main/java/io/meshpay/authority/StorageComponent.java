@@ -200,7 +200,7 @@ public final class StorageComponent {
           config.name(),
           () -> openReader(config, directory, state),
           earlier,
-          pipeline::read,
+          pipeline::readForResponse,
           pipeline::isStopped,
           state.tokens(),
           messageBytesMax,

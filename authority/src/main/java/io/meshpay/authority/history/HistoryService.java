@@ -4,6 +4,7 @@ import io.meshpay.authority.history.HistoryResponder.Reply;
 import io.meshpay.authority.peer.PeerRateLimiter;
 import io.meshpay.node.run.RetrySchedule;
 import io.meshpay.pipeline.admission.MessageHandler;
+import io.meshpay.pipeline.commit.NotLeaderException;
 import io.meshpay.pipeline.response.RecentRecipients;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.file.FailureText;
@@ -89,7 +90,7 @@ public final class HistoryService implements MessageHandler {
     HistoryReader open() throws IOException;
   }
 
-  /** Reads the ledger, see {@link io.meshpay.pipeline.Pipeline#read(Function, Consumer)}. */
+  /** Reads the ledger, see {@link io.meshpay.pipeline.Pipeline#readForResponse}. */
   @FunctionalInterface
   public interface LedgerThread {
     <T> CompletableFuture<T> read(Function<Ledger, T> read, Consumer<T> use);
@@ -329,7 +330,14 @@ public final class HistoryService implements MessageHandler {
       while (true) {
         pipelineSlots.acquire();
         var sent = ledgerThread.read(answer, made -> answer(pending, made));
-        var _ = sent.whenComplete((_, _) -> pipelineSlots.release());
+        var _ =
+            sent.whenComplete(
+                (_, failure) -> {
+                  pipelineSlots.release();
+                  if (failure instanceof NotLeaderException) {
+                    answer(pending, refusal(pending.request(), ErrorCode.NOT_VOTING, 0));
+                  }
+                });
         if (!(sent.isCompletedExceptionally()
             && sent.exceptionNow() instanceof RejectedExecutionException)) {
           return;

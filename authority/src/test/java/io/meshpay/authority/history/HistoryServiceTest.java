@@ -12,6 +12,7 @@ import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.authority.data.EpochDirectories;
 import io.meshpay.authority.data.OpenedStorage;
 import io.meshpay.node.run.RetrySchedule;
+import io.meshpay.pipeline.commit.NotLeaderException;
 import io.meshpay.protocol.certificate.TransferCertificate;
 import io.meshpay.protocol.committee.ShardMap;
 import io.meshpay.protocol.error.ErrorCode;
@@ -80,6 +81,7 @@ final class HistoryServiceTest {
   private FailingDisk indexDisk;
   private HistoryService service;
   private volatile boolean isStopped;
+  private volatile boolean isDeposed;
   private final AtomicLong nanos = new AtomicLong();
 
   @BeforeEach
@@ -123,6 +125,9 @@ final class HistoryServiceTest {
   }
 
   private <T> CompletableFuture<T> read(Function<Ledger, T> read, Consumer<T> use) {
+    if (isDeposed) {
+      return CompletableFuture.failedFuture(new NotLeaderException());
+    }
     T value = read.apply(state.ledger());
     use.accept(value);
     return CompletableFuture.completedFuture(value);
@@ -159,6 +164,13 @@ final class HistoryServiceTest {
       nanos.addAndGet(TimeUnit.MILLISECONDS.toNanos(1));
       Await.park();
     }
+  }
+
+  @Test
+  void deposedLeaderDoesNotClaimThatAWithdrawalHasNotEnded() throws Exception {
+    isDeposed = true;
+    SettlementRequest request = new SettlementRequest(9, folder.payer.publicKey(), 0);
+    assertEquals(ErrorCode.NOT_VOTING, assertInstanceOf(ErrorMessage.class, ask(request)).code());
   }
 
   @Test

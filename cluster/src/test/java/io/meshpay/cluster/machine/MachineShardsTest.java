@@ -1,0 +1,68 @@
+package io.meshpay.cluster.machine;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.meshpay.cluster.admin.MachineStatus;
+import io.meshpay.cluster.admin.ReplicaRole;
+import io.meshpay.cluster.admin.ReplicaStatus;
+import io.meshpay.cluster.config.Placement;
+import io.meshpay.cluster.net.MachineCalls;
+import io.meshpay.cluster.shard.Shards;
+import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.committee.ShardMap;
+import io.meshpay.testing.TestCommittee;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class MachineShardsTest {
+  private static final Committee COMMITTEE = TestCommittee.of(1).committee();
+
+  @TempDir Path data;
+
+  private static MachineStatus machine(ReplicaRole role, long position) {
+    ReplicaStatus replica = new ReplicaStatus(0, role, -1, 1, position, List.of(), "");
+    return new MachineStatus(
+        "", "", "", COMMITTEE.epoch(), COMMITTEE.id(), 1, "", "", List.of(replica));
+  }
+
+  /** Returns the machine from which the first of three copies, given the others that respond. */
+  private int copySource(Map<Integer, MachineStatus> running) throws Exception {
+    RunLog witness = RunLog.read(data, 1, "");
+    MachineCalls calls =
+        new MachineCalls() {
+          @Override
+          public void serve(Service service, Handler handler) {
+            throw new UnsupportedOperationException();
+          }
+
+          @Override
+          public CompletableFuture<byte[]> call(
+              int machine, Service service, byte[] request, long timeoutMillis) {
+            MachineStatus status = running.get(machine);
+            return status == null
+                ? CompletableFuture.failedFuture(new IOException("it is down"))
+                : PeerMonitor.handler(witness, 3, () -> status).handle(request);
+          }
+        };
+    PeerMonitor peers =
+        new PeerMonitor(List.of("a", "b", "c"), 0, COMMITTEE, 1, calls, RunLog.read(data, 0, ""));
+    peers.poll().join();
+    return new MachineShards(ShardMap.of(COMMITTEE, 1), new Placement(3, 1, 3), 0, peers)
+        .copySource(0);
+  }
+
+  /** The only other replica cannot lead until this one has caught up, so waiting would not end. */
+  @Test
+  void aShardWithoutALeaderIsCopiedFromTheFollowerThatIsFurthestAhead() throws Exception {
+    MachineStatus ahead = machine(ReplicaRole.FOLLOWER, 9);
+    assertEquals(2, copySource(Map.of(2, ahead)));
+    assertEquals(2, copySource(Map.of(1, machine(ReplicaRole.FOLLOWER, 8), 2, ahead)));
+    assertEquals(1, copySource(Map.of(1, machine(ReplicaRole.LEADER, 8), 2, ahead)));
+    assertEquals(Shards.NO_LEADER, copySource(Map.of(1, machine(ReplicaRole.FAILED, 9))));
+  }
+}
