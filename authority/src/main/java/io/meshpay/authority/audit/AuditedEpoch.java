@@ -60,7 +60,7 @@ record AuditedEpoch(
   /** Returns where a cluster recorded that a shard's journal ended, or 0 if it did not. */
   long finalPosition(int shard) throws IOException {
     for (Path folder : folders) {
-      EpochEnd end = EpochEnd.read(folder);
+      EpochEnd end = EpochEnd.read(FileDisk.forInspection(folder));
       if (end != null && shard < end.positions().size()) {
         return end.positions().get(shard);
       }

@@ -125,6 +125,7 @@ final class ClusterCreateCommandTest {
   void refusesUnsuitableOptionsAndSettings() throws IOException {
     assertRefused(ExitCode.USAGE, "--replicas must be 3", "--replicas", "2");
     assertRefused(ExitCode.USAGE, "--shards must be from 1 to 64", "--shards", "65");
+    assertRefused(ExitCode.USAGE, "too small for 9 shards", "--shards", "9");
     assertRefused(ExitCode.USAGE, "number of machines", "--hosts", "a,b");
     assertRefused(ExitCode.USAGE, "used twice", "--hosts", "a:7400,a:7402,b");
     assertRefused(ExitCode.USAGE, "is not empty", "--dir", folder.toString());

@@ -58,6 +58,7 @@ import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.sbe.HistoryRoles;
 import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.state.disk.FileDisk;
 import io.meshpay.testing.Await;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -262,7 +263,7 @@ final class ClusterCommitteeChangeIT {
   }
 
   private static void assertOnlyWholeReplicasAreServed(AuthorityConfig config) throws Exception {
-    EpochEnd end = Objects.requireNonNull(EpochEnd.read(config.data()));
+    EpochEnd end = Objects.requireNonNull(EpochEnd.read(FileDisk.forInspection(config.data())));
     new EpochEnd(List.of(end.positions().getFirst(), end.positions().getLast() + 1))
         .save(config.data());
     try (KeyRing keys = new KeyRing(config.key(), null)) {

@@ -132,7 +132,7 @@ public final class ClusterEpochs implements EarlierEpochs {
 
   private static boolean reachesEnd(
       Path folder, int shard, ReadableDisk journal, JournalIdentity identity) throws IOException {
-    EpochEnd end = EpochEnd.read(folder);
+    EpochEnd end = EpochEnd.read(FileDisk.forInspection(folder));
     if (end == null) {
       // The epoch ended before the conversion, which copied the whole journal to this machine.
       return !Files.exists(ClusterLayout.raft(folder));

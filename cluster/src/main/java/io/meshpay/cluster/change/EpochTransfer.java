@@ -85,7 +85,9 @@ final class EpochTransfer {
                 isGenesis ? 0 : Math.toIntExact(Files.size(directories.opening(epoch))),
                 isGenesis ? 0 : Math.toIntExact(Files.size(directories.state(epoch))));
     EpochEnd end =
-        directories.isComplete(callerEpoch) ? EpochEnd.read(directories.folder(callerEpoch)) : null;
+        directories.isComplete(callerEpoch)
+            ? EpochEnd.read(FileDisk.forInspection(directories.folder(callerEpoch)))
+            : null;
     return new EpochDescription(CommitteeJson.write(newest.committee()), seat, end).toBytes();
   }
 

@@ -180,7 +180,7 @@ final class MachineEpochs {
     if (opened != null) {
       long epoch = opened.committee.epoch();
       if (end != null) {
-        end.save(directories.folder(epoch));
+        end.save(FileDisk.existing(directories.folder(epoch)));
       }
       directories.markComplete(epoch, end != null);
     }

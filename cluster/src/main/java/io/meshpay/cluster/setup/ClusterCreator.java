@@ -13,6 +13,7 @@ import io.meshpay.cluster.config.ClusterFile;
 import io.meshpay.cluster.config.ClusterLayout;
 import io.meshpay.cluster.config.Machine;
 import io.meshpay.cluster.config.MachineIdentity;
+import io.meshpay.cluster.config.ShardCapacity;
 import io.meshpay.cluster.tls.ClusterTls;
 import io.meshpay.node.config.CommitteeFiles;
 import io.meshpay.node.config.TomlTable;
@@ -131,6 +132,7 @@ public final class ClusterCreator {
     } catch (IllegalArgumentException e) {
       throw OperatorException.configuration(String.valueOf(e.getMessage()));
     }
+    ShardCapacity.require(config, plan.shards());
     FileTrees.requireFree(directory);
     if (directory.startsWith(config.data().toAbsolutePath().normalize())) {
       throw OperatorException.configuration(

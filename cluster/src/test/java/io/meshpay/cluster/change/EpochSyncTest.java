@@ -307,7 +307,8 @@ final class EpochSyncTest {
     assertEquals(5, sleeper.shards());
     assertEquals(key, sleeper.keys.configuredKey());
     assertEquals(List.of(sleeper.config.key()), sleeper.keyFiles());
-    assertEquals(new EpochEnd(List.of(7L)), EpochEnd.read(sleeper.config.data()));
+    assertEquals(
+        new EpochEnd(List.of(7L)), EpochEnd.read(FileDisk.forInspection(sleeper.config.data())));
   }
 
   @Test

@@ -40,6 +40,7 @@ final class RecordPool {
         case VOTE -> journal.appendVote(orderKind, content, 0, digestBytes);
         case EXECUTION -> journal.appendExecution(content, 0, content.capacity(), digestBytes);
         case SETTLEMENT -> journal.appendSettlement(content, 0, digestBytes);
+        case CREDIT -> throw new AssertionError("an unsharded journal has no credits");
       }
     }
 
@@ -48,6 +49,7 @@ final class RecordPool {
         case VOTE -> journal.appendVote(orderKind, content, 0);
         case EXECUTION -> journal.appendExecution(content, 0, content.capacity());
         case SETTLEMENT -> journal.appendSettlement(content, 0, digestBytes);
+        case CREDIT -> throw new AssertionError("an unsharded journal has no credits");
       }
     }
 

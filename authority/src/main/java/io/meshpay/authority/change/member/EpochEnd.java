@@ -4,9 +4,9 @@ import io.meshpay.authority.change.codec.FieldReader;
 import io.meshpay.authority.change.codec.FieldWriter;
 import io.meshpay.protocol.committee.ShardMap;
 import io.meshpay.protocol.treehead.TreeHead;
-import io.meshpay.state.disk.FileDisk;
+import io.meshpay.state.disk.Disk;
+import io.meshpay.state.disk.ReadableDisk;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -28,14 +28,14 @@ public record EpochEnd(List<Long> positions) {
   }
 
   /** Returns null if the epoch is incomplete, has not ended, or ended on a single machine. */
-  public static @Nullable EpochEnd read(Path epochFolder) throws IOException {
-    return ChangeFiles.readDocument(FileDisk.forInspection(epochFolder), FILE, EpochEnd::parse);
+  public static @Nullable EpochEnd read(ReadableDisk epochFolder) throws IOException {
+    return ChangeFiles.readDocument(epochFolder, FILE, EpochEnd::parse);
   }
 
-  public void save(Path epochFolder) throws IOException {
+  public void save(Disk epochFolder) throws IOException {
     FieldWriter out = new FieldWriter();
     write(out);
-    ChangeFiles.writeDocument(ChangeStorage.of(FileDisk.existing(epochFolder)), FILE, out);
+    ChangeFiles.writeDocument(ChangeStorage.of(epochFolder), FILE, out);
   }
 
   public static EpochEnd parse(FieldReader in) {
