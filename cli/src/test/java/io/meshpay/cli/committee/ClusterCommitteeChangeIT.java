@@ -265,7 +265,7 @@ final class ClusterCommitteeChangeIT {
   private static void assertOnlyWholeReplicasAreServed(AuthorityConfig config) throws Exception {
     EpochEnd end = Objects.requireNonNull(EpochEnd.read(FileDisk.forInspection(config.data())));
     new EpochEnd(List.of(end.positions().getFirst(), end.positions().getLast() + 1))
-        .save(config.data());
+        .save(FileDisk.existing(config.data()));
     try (KeyRing keys = new KeyRing(config.key(), null)) {
       ClusterEpochs epochs = new ClusterEpochs(Membership.read(config, keys), config, 0, 3);
       Objects.requireNonNull(epochs.open(0, 0)).close();
