@@ -1,5 +1,6 @@
 package io.meshpay.cli.fault;
 
+import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.cli.cluster.AuthorityHttpClient;
 import io.meshpay.cli.cluster.CommitteeFixture;
 import io.meshpay.cli.cluster.JavaCommand;
@@ -8,6 +9,10 @@ import io.meshpay.cli.committee.AuthorityAddresses;
 import io.meshpay.cli.committee.CommitteeCreator;
 import io.meshpay.cli.committee.CommitteeLayout;
 import io.meshpay.cli.committee.CommitteePlan;
+import io.meshpay.cluster.config.ClusterFile;
+import io.meshpay.cluster.setup.ClusterCreator;
+import io.meshpay.cluster.setup.ClusterPlan;
+import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Endpoint;
 import io.meshpay.protocol.committee.Token;
 import java.io.IOException;
@@ -24,7 +29,8 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * A committee for fault injection tests: each authority, numbered from 1, is a process in its own
- * network namespace.
+ * network namespace. If the first authority is a cluster, its further machines are numbered after
+ * the last authority.
  */
 final class NamespaceCommittee implements AutoCloseable {
   private static final int PORT = 7400;
@@ -36,6 +42,7 @@ final class NamespaceCommittee implements AutoCloseable {
   final CommitteeLayout files;
   private final Path logs;
   private final NamespaceNetwork machines;
+  private final List<Path> configs = new ArrayList<>();
   private final List<Process> processes = new ArrayList<>();
   private final List<AuthorityHttpClient> http = new ArrayList<>();
 
@@ -64,12 +71,43 @@ final class NamespaceCommittee implements AutoCloseable {
       long opening,
       IntFunction<AuthorityAddresses> place)
       throws Exception {
+    this(folder, machines, authorities, wallets, opening, place, 0);
+  }
+
+  /**
+   * Creates and starts a committee whose first authority is a cluster.
+   *
+   * @param machines needs two more namespaces than there are authorities
+   */
+  static NamespaceCommittee withCluster(
+      Path folder,
+      NamespaceNetwork machines,
+      int authorities,
+      int wallets,
+      long opening,
+      int shards)
+      throws Exception {
+    return new NamespaceCommittee(
+        folder, machines, authorities, wallets, opening, NamespaceCommittee::addressed, shards);
+  }
+
+  /**
+   * @param shards the shard count of the first authority, or 0 if it is a single machine
+   */
+  private NamespaceCommittee(
+      Path folder,
+      NamespaceNetwork machines,
+      int authorities,
+      int wallets,
+      long opening,
+      IntFunction<AuthorityAddresses> place,
+      int shards)
+      throws Exception {
     LauncherEnvironment.emulate();
     this.machines = machines;
     List<AuthorityAddresses> places = new ArrayList<>();
     for (int i = 1; i <= authorities; i++) {
       places.add(place.apply(i));
-      http.add(new AuthorityHttpClient(NamespaceNetwork.monitoringAddress(i), HTTP_PORT));
     }
     CommitteePlan plan =
         new CommitteePlan(
@@ -85,11 +123,46 @@ final class NamespaceCommittee implements AutoCloseable {
     files = new CommitteeLayout(folder);
     logs = Files.createDirectory(folder.resolve("logs"));
     for (int i = 1; i <= authorities; i++) {
+      configs.add(files.authorityConfig(i));
+    }
+    if (shards > 0) {
+      convertFirst(List.of(1, authorities + 1, authorities + 2), shards);
+    }
+    for (int i = 1; i <= configs.size(); i++) {
+      http.add(new AuthorityHttpClient(NamespaceNetwork.monitoringAddress(i), HTTP_PORT));
       processes.add(launch(i));
     }
-    for (int i = 1; i <= authorities; i++) {
+    for (int i = 1; i <= size(); i++) {
       awaitVoting(i);
     }
+  }
+
+  private void convertFirst(List<Integer> hosts, int shards) throws IOException, OperatorException {
+    List<ClusterPlan.Place> places = new ArrayList<>();
+    for (int host : hosts) {
+      String address = NamespaceNetwork.address(host);
+      Endpoint monitoring = new Endpoint(NamespaceNetwork.monitoringAddress(host), HTTP_PORT);
+      places.add(
+          ClusterPlan.place(places.size() + 1, endpoint(host), address, address, monitoring));
+    }
+    ClusterPlan plan =
+        new ClusterPlan(places, shards, hosts.size(), ClusterFile.ELECTION_TIMEOUT_MILLIS_DEFAULT);
+    ClusterCreator.Created created =
+        new ClusterCreator(AuthorityConfig.read(config(1)), CommitteeFixture.SILENT)
+            .create(plan, ClusterCreator.defaultDirectory(config(1)), null);
+    configs.set(0, created.machine(0).config());
+    for (int machine = 1; machine < hosts.size(); machine++) {
+      configs.add(created.machine(machine).config());
+    }
+  }
+
+  /** Returns the address at which a process serves clients. */
+  static Endpoint endpoint(int authority) {
+    return new Endpoint(NamespaceNetwork.address(authority), PORT);
+  }
+
+  Path config(int authority) {
+    return configs.get(authority - 1);
   }
 
   private static AuthorityAddresses addressed(int authority) {
@@ -112,7 +185,7 @@ final class NamespaceCommittee implements AutoCloseable {
   }
 
   private Process launch(int authority) throws IOException {
-    String config = files.authorityConfig(authority).toString();
+    String config = config(authority).toString();
     return launch(authority, List.of("authority", "run", "--config", config));
   }
 

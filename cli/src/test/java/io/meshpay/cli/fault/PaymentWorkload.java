@@ -51,10 +51,17 @@ final class PaymentWorkload implements AutoCloseable {
    */
   PaymentWorkload(CommitteeLayout files, int count, long opening, SplittableRandom random)
       throws Exception {
+    this(files, count, count, opening, random);
+  }
+
+  /** Uses the first {@code count} of the committee's {@code total} wallets. */
+  PaymentWorkload(
+      CommitteeLayout files, int count, int total, long opening, SplittableRandom random)
+      throws Exception {
     this.opening = opening;
     this.random = random;
     for (int i = 1; i <= count; i++) {
-      wallets.add(MeshPay.open(files.wallet(i, count), files.committee()));
+      wallets.add(MeshPay.open(files.wallet(i, total), files.committee()));
       addresses.add(wallets.getLast().address());
     }
   }
