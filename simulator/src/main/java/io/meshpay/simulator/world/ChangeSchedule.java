@@ -2,6 +2,7 @@ package io.meshpay.simulator.world;
 
 import io.meshpay.authority.change.opening.Opening;
 import io.meshpay.authority.change.plan.ChangePlan;
+import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.simulator.engine.SeededRandom;
@@ -208,17 +209,26 @@ final class ChangeSchedule {
   }
 
   /**
-   * Returns whether an order was executed in an earlier epoch of which too few honest members have
-   * the history. A client can then not learn which order it was, a known limit.
+   * Returns whether too few honest members have the history to confirm a receipt of an earlier
+   * epoch. A client can then not learn which order was executed, a known limit.
    */
-  boolean lacksHistoryOf(Order order) {
+  boolean lacksHistoryOf(Certificate receipt) {
+    Order order = receipt.order();
     List<SimulatedEpoch> epochs = world.epochs();
     for (int i = 1; i < epochs.size(); i++) {
       if (epochs.get(i).start().nextSequenceNumber(order.payer()) > order.sequenceNumber()) {
         return historyPower(epochs.get(i - 1), order) <= world.epoch().committee().faultyMax();
       }
     }
-    return false;
+    // A carried order has been certified again. One copy of that certificate is proof enough.
+    return receipt.epoch() < world.epoch().committee().epoch()
+        && world.epoch().honestMembers().stream().allMatch(member -> hasDeleted(member, order));
+  }
+
+  private boolean hasDeleted(AuthorityHost member, Order order) {
+    AuthorityNode node = member.authorityOf(world.epoch());
+    return node != null
+        && node.storage().firstKeptSequenceNumber(order.payer()) > order.sequenceNumber();
   }
 
   private long historyPower(SimulatedEpoch ended, Order order) {

@@ -288,7 +288,7 @@ final class WalletOwner {
     }
     if (result instanceof PaymentResult.Confirmed
         || result instanceof PaymentResult.Refused
-        || world.changes().lacksHistoryOf(receipt.order())) {
+        || world.changes().lacksHistoryOf(receipt)) {
       unconfirmedReceipts.remove(receipt);
     }
   }
