@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.authority.state.AuthorityState;
+import io.meshpay.cli.CommandRun;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,15 +22,15 @@ class ClusterFailoverIT {
       cluster.payRound(2);
 
       int first = cluster.leaderOf(0);
+      long[] changes = new long[3];
+      for (int machine = 0; machine < 3; machine++) {
+        changes[machine] = leaderChanges(cluster, machine);
+      }
       cluster.crash(first, 0);
       int second = cluster.leaderOf(0);
       assertNotEquals(first, second);
       cluster.payRound(2);
-      assertTrue(
-          cluster
-              .get(second, "/metrics")
-              .body()
-              .contains("meshpay_cluster_leader_changes_total{shard=\"0\"} 1"));
+      assertEquals(changes[second] + 1, leaderChanges(cluster, second));
 
       cluster.stop(3 - first - second);
       cluster.awaitState(second, AuthorityState.NO_LEADER);
@@ -45,10 +46,15 @@ class ClusterFailoverIT {
   }
 
   @Test
-  void shardsStartOnTheirPreferredMachinesAndSurviveRollingRestart() throws Exception {
+  void shardsBalanceOntoTheirPreferredMachinesAndSurviveRollingRestart() throws Exception {
     try (EmbeddedCluster cluster =
         new EmbeddedCluster(ClusterMemberFixture.create(folder, 6, new ClusterShape(4, 3, 3)))) {
       cluster.startAll();
+      // The first elections are a race, and a machine's claim of its shards is best effort.
+      CommandRun healthy = cluster.files.run(0, "status", "--wait", "60");
+      assertEquals(0, healthy.exitCode(), healthy::toString);
+      CommandRun balanced = cluster.files.run(0, "handover", "--balance");
+      assertEquals(0, balanced.exitCode(), balanced::toString);
       for (int shard = 0; shard < 3; shard++) {
         assertEquals(shard, cluster.leaderOf(shard));
       }
@@ -64,5 +70,18 @@ class ClusterFailoverIT {
       }
       cluster.awaitEqualStates(3);
     }
+  }
+
+  private static long leaderChanges(EmbeddedCluster cluster, int machine) throws Exception {
+    String prefix = "meshpay_cluster_leader_changes_total{shard=\"0\"} ";
+    String line =
+        cluster
+            .get(machine, "/metrics")
+            .body()
+            .lines()
+            .filter(each -> each.startsWith(prefix))
+            .findFirst()
+            .orElseThrow();
+    return (long) Double.parseDouble(line.substring(prefix.length()));
   }
 }

@@ -4,6 +4,7 @@ import io.meshpay.cli.CommandRun;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.file.CommitteeReader;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -18,6 +19,9 @@ import java.util.stream.Stream;
  */
 public record ClusterMemberFixture(
     CommitteeFixture base, Committee committee, List<LocalAuthority> machines) {
+  /** Three times the default, so that other tests' load does not cause elections. */
+  private static final int ELECTION_TIMEOUT_MILLIS = 1_500;
+
   /** Writes the files of a new committee with funded wallets and one gateway. */
   public static ClusterMemberFixture create(Path folder, int accounts, ClusterShape shape)
       throws IOException {
@@ -29,6 +33,15 @@ public record ClusterMemberFixture(
       throws IOException {
     List<LocalAuthority> machines =
         shape.convert(base.members().getFirst(), CommitteeFixture.SILENT);
+    for (LocalAuthority machine : machines) {
+      Path file = machine.config().resolveSibling("cluster.toml");
+      Files.writeString(
+          file,
+          Files.readString(file)
+              .replaceFirst(
+                  "electionTimeoutMillis = \\d+",
+                  "electionTimeoutMillis = " + ELECTION_TIMEOUT_MILLIS));
+    }
     return new ClusterMemberFixture(
         base, CommitteeReader.readCommittee(base.files().committee()), machines);
   }

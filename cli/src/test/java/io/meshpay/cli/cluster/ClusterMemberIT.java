@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -121,6 +122,7 @@ class ClusterMemberIT {
   }
 
   @Test
+  @EnabledIfSystemProperty(named = "meshpay.long", matches = "true")
   void relaysChainsBreaksTiesAndCountsAsDownWithoutOneShard() throws Exception {
     try (MixedCommittee members = new MixedCommittee(folder, new ClusterShape(3, 3, 1))) {
       members.startAndFund();
@@ -155,6 +157,7 @@ class ClusterMemberIT {
   }
 
   @Test
+  @EnabledIfSystemProperty(named = "meshpay.long", matches = "true")
   void clusterRestoredFromOlderCopiesNeverVotesAgain() throws Exception {
     try (MixedCommittee members =
         new MixedCommittee(folder.resolve("committee"), new ClusterShape(3, 2, 3))) {

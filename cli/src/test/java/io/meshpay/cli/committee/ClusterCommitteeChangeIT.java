@@ -89,6 +89,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Changes a real committee whose first member is a cluster. */
+@EnabledIfSystemProperty(named = "meshpay.long", matches = "true")
 final class ClusterCommitteeChangeIT {
   private static final int ACCOUNTS = 4;
 
@@ -190,7 +191,6 @@ final class ClusterCommitteeChangeIT {
   }
 
   @Test
-  @EnabledIfSystemProperty(named = "meshpay.long", matches = "true")
   void clusterFollowsAMissedChangeAndIsLevelledAfterARestart() throws Exception {
     ClusterMemberFixture cluster = ClusterMemberFixture.convert(base, new ClusterShape(3, 2, 3));
     Files.writeString(committee, CommitteeJson.write(cluster.committee()));

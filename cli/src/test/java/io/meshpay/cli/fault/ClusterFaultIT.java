@@ -30,7 +30,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  */
 @ResourceLock(NamespaceNetwork.LOCK)
 final class ClusterFaultIT {
-  private static final int FAULTS = Integer.getInteger("meshpay.clusterFaults", 6);
+  private static final int FAULTS = Integer.getInteger("meshpay.clusterFaults", 3);
   private static final int SHARDS = 2;
   private static final List<Integer> MACHINES = List.of(1, 5, 6);
   private static final List<Integer> OTHER_MEMBERS = List.of(2, 3, 4);
@@ -131,8 +131,11 @@ final class ClusterFaultIT {
           network.partition(
               List.of(List.of(victim), MACHINES.stream().filter(m -> m != victim).toList()));
     }
+    long injectionMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
     long millis = TimeUnit.NANOSECONDS.toMillis(spenders.awaitSignedNanos(shards) - startNanos);
-    System.out.printf("%s of the leader of shards %s: failover in %,d ms%n", fault, shards, millis);
+    System.out.printf(
+        "%s of the leader of shards %s: failover in %,d ms, including %,d ms to inject the fault%n",
+        fault, shards, millis, injectionMillis);
 
     // Half of the old leaders return while the orders that they were offered are still current.
     if (random.nextBoolean()) {

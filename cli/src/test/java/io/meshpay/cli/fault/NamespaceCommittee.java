@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Assertions;
@@ -209,7 +210,11 @@ final class NamespaceCommittee implements AutoCloseable {
 
   /** Kills an authority with SIGKILL. */
   void kill(int authority) {
-    processes.get(authority - 1).destroyForcibly().onExit().join();
+    // Process.onExit would wait for the common pool, which other tests may occupy.
+    Process process = processes.get(authority - 1).destroyForcibly();
+    while (process.isAlive()) {
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
+    }
   }
 
   /** Restarts an authority without waiting for it. */

@@ -34,7 +34,7 @@ public record ClusterFile(
   public static final int REPLICAS_DEFAULT = 3;
   public static final int ELECTION_TIMEOUT_MILLIS_LOW = 100;
   public static final int ELECTION_TIMEOUT_MILLIS_HIGH = 60_000;
-  public static final int ELECTION_TIMEOUT_MILLIS_DEFAULT = 700;
+  public static final int ELECTION_TIMEOUT_MILLIS_DEFAULT = 500;
 
   private static final String ID = "[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}";
 

@@ -23,6 +23,8 @@ public final class CreditService implements LeaderService {
   /** A leader that answers later than this has probably been replaced. */
   private static final long CALL_TIMEOUT_MILLIS = 2_000;
 
+  private static final long LEADER_CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
+
   /** Opens a reader of the journal of a local replica. */
   public interface Journals {
     JournalReader open(int shard) throws IOException;
@@ -109,14 +111,17 @@ public final class CreditService implements LeaderService {
     }
   }
 
-  private CompletableFuture<byte[]> call(int destination, byte[] request) {
+  private CompletableFuture<byte[]> call(int destination, byte[] request, RemoteCalls remote) {
     if (leading.get(destination) != null) {
       return receive(request).orTimeout(CALL_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
     }
     int machine = shards.leaderOf(destination);
     return machine == Shards.NO_LEADER
         ? CompletableFuture.failedFuture(new IOException("shard " + destination + " has no leader"))
-        : calls.call(machine, MachineCalls.Service.CREDITS, request, CALL_TIMEOUT_MILLIS);
+        : remote.add(
+            destination,
+            machine,
+            calls.call(machine, MachineCalls.Service.CREDITS, request, CALL_TIMEOUT_MILLIS));
   }
 
   private static IllegalStateException notLeading(int shard) {
@@ -127,6 +132,7 @@ public final class CreditService implements LeaderService {
     private final int shard;
     private final ShardCredits credits;
     private final Thread thread;
+    private final RemoteCalls remote = new RemoteCalls(shards::leaderOf);
 
     /**
      * A lock or a future inside a poll may use up the thread's permit, so it cannot be the flag.
@@ -145,7 +151,10 @@ public final class CreditService implements LeaderService {
               leader.storage().journal(),
               CreditLimits.forShards(leading.length()),
               new ShardCredits.Ports(
-                  () -> journals.open(shard), CreditService.this::call, this::wake, onDataLoss),
+                  () -> journals.open(shard),
+                  (destination, request) -> call(destination, request, remote),
+                  this::wake,
+                  onDataLoss),
               System.nanoTime());
     }
 
@@ -160,6 +169,9 @@ public final class CreditService implements LeaderService {
         while (!isStopping) {
           hasWork.set(false);
           long delayNanos = credits.poll(System.nanoTime());
+          if (remote.failSuperseded()) {
+            delayNanos = Math.min(delayNanos, LEADER_CHECK_NANOS);
+          }
           if (!hasWork.get() && !isStopping) {
             LockSupport.parkNanos(delayNanos);
           }

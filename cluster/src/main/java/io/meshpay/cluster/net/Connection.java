@@ -30,8 +30,8 @@ import org.slf4j.LoggerFactory;
 final class Connection implements MachineStreams.Stream {
   static final long TICK_MILLIS = 250;
 
-  /** About one election timeout, because forwarded frames hold their clients' windows. */
-  static final int STREAM_SILENT_TICKS_MAX = 8;
+  /** About as long as an election, because forwarded frames hold their clients' windows. */
+  static final int STREAM_SILENT_TICKS_MAX = 4;
 
   /** Calls have their own timeouts, so this limit can tolerate longer pauses. */
   static final int CALLS_SILENT_TICKS_MAX = 16;

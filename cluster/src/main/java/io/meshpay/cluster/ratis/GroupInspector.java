@@ -3,6 +3,7 @@ package io.meshpay.cluster.ratis;
 import io.meshpay.cluster.ratis.ReplicaStatus.PeerStatus;
 import io.meshpay.cluster.ratis.ReplicaStatus.Role;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -13,6 +14,7 @@ import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.DivisionInfo;
+import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 
 /** Reads the state of a running group, without taking Ratis's locks. */
@@ -67,7 +69,11 @@ final class GroupInspector {
     if (info.isLeader()) {
       return Role.LEADER;
     }
-    if (division.getRaftConf().getPeer(division.getId()) == null) {
+    // A newcomer is still joining during joint consensus, in which Ratis refuses a handover.
+    RaftConfiguration members = division.getRaftConf();
+    Collection<RaftPeer> previous = members.getPreviousPeers();
+    RaftPeer self = members.getPeer(division.getId());
+    if (self == null || (!previous.isEmpty() && !previous.contains(self))) {
       return Role.JOINING;
     }
     return info.isCandidate() ? Role.CANDIDATE : Role.FOLLOWER;

@@ -1,7 +1,12 @@
 package io.meshpay.cluster.ratis;
 
 import java.io.IOException;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
@@ -21,7 +26,7 @@ import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds three checks to the requests between Ratis servers.
+ * Adds these checks to the requests between Ratis servers.
  *
  * <ul>
  *   <li><b>A request must be addressed to this peer.</b> {@code ServerImplUtils.assertGroup} checks
@@ -33,19 +38,30 @@ import org.jspecify.annotations.Nullable;
  *   <li><b>A group gets requests only once it has started.</b> {@code
  *       RaftServerProxy.groupAddAsync} publishes it earlier, and a snapshot notification then makes
  *       {@code RaftServerImpl.start} fail.
+ *   <li><b>An entry is durable before it is acknowledged.</b> {@code SegmentedRaftLog.appendImpl}
+ *       skips an entry that it already has, without waiting for that entry's fsync.
+ *   <li><b>A group appends one request at a time.</b> {@code RaftLogSequentialOps.Runner} throws if
+ *       the requests of an old and a new stream overlap.
  * </ul>
  */
 final class PeerRequestGuard implements ServerInterceptor {
-  /** Fsyncs the directory of a group's Raft storage. */
-  interface StorageSync {
+  private static final long FLUSH_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+
+  /** The Raft storage of the groups. */
+  interface Storage {
+    /** Fsyncs the directory of a group. */
     void sync(RaftGroupId group) throws IOException;
+
+    /** Returns the index of a group's last fsynced entry, and fails if the group has stopped. */
+    long flushIndex(RaftGroupId group) throws IOException;
   }
 
   private final RaftPeerId self;
   private final Set<RaftGroupId> started;
-  private final StorageSync storage;
+  private final Storage storage;
+  private final Map<RaftGroupId, Object> appendLocks = new ConcurrentHashMap<>();
 
-  PeerRequestGuard(RaftPeerId self, Set<RaftGroupId> started, StorageSync storage) {
+  PeerRequestGuard(RaftPeerId self, Set<RaftGroupId> started, Storage storage) {
     this.started = started;
     this.self = self;
     this.storage = storage;
@@ -64,11 +80,17 @@ final class PeerRequestGuard implements ServerInterceptor {
           return;
         }
         Status verdict = check(headerOf(request));
-        if (verdict.isOk()) {
-          super.onMessage(request);
-        } else {
+        if (!verdict.isOk()) {
           refused = true;
           guarded.close(verdict, new Metadata());
+        } else if (request instanceof AppendEntriesRequestProto append
+            && append.getEntriesCount() > 0) {
+          RaftGroupId group = ProtoUtils.toRaftGroupId(append.getServerRequest().getRaftGroupId());
+          synchronized (appendLocks.computeIfAbsent(group, _ -> new Object())) {
+            super.onMessage(request);
+          }
+        } else {
+          super.onMessage(request);
         }
       }
 
@@ -97,12 +119,34 @@ final class PeerRequestGuard implements ServerInterceptor {
     }
 
     @Override
-    public synchronized void sendMessage(R reply) {
+    public void sendMessage(R reply) {
       if (reply instanceof RequestVoteReplyProto vote && vote.getServerReply().getSuccess()) {
         sync(ProtoUtils.toRaftGroupId(vote.getServerReply().getRaftGroupId()));
       }
-      if (!closed) {
-        super.sendMessage(reply);
+      if (reply instanceof AppendEntriesReplyProto append
+          && append.getResult() == AppendEntriesReplyProto.AppendResult.SUCCESS
+          && !append.getIsHearbeat()) {
+        awaitFlush(append);
+      }
+      synchronized (this) {
+        if (!closed) {
+          super.sendMessage(reply);
+        }
+      }
+    }
+
+    /** Returns once the entries are durable or the call is closed. Only a repetition must wait. */
+    private void awaitFlush(AppendEntriesReplyProto reply) {
+      RaftGroupId group = ProtoUtils.toRaftGroupId(reply.getServerReply().getRaftGroupId());
+      try {
+        while (storage.flushIndex(group) < reply.getMatchIndex()) {
+          if (isCancelled()) {
+            throw new IOException("the leader has cancelled the call");
+          }
+          LockSupport.parkNanos(FLUSH_POLL_NANOS);
+        }
+      } catch (IOException e) {
+        close(Status.UNAVAILABLE.withDescription(e.getMessage()), new Metadata());
       }
     }
 
@@ -120,7 +164,11 @@ final class PeerRequestGuard implements ServerInterceptor {
       return Status.FAILED_PRECONDITION.withDescription(
           "this is the Raft peer " + self + ", and the request is not addressed to it");
     }
-    return started.contains(ProtoUtils.toRaftGroupId(header.getRaftGroupId()))
+    RaftGroupId group = ProtoUtils.toRaftGroupId(header.getRaftGroupId());
+    if (group.equals(PeerProbes.GROUP)) {
+      return Status.NOT_FOUND;
+    }
+    return started.contains(group)
         ? Status.OK
         : Status.UNAVAILABLE.withDescription("this replica is not running");
   }

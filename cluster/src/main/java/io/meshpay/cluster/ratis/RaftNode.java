@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -83,9 +84,7 @@ public final class RaftNode implements AutoCloseable {
             .setMutualTls(true)
             .setProtocols(ClusterTls.PROTOCOL)
             .build());
-    PeerRequestGuard guard =
-        new PeerRequestGuard(
-            self, startedGroups, group -> DurableFiles.forceFolder(storageOf(group)));
+    PeerRequestGuard guard = new PeerRequestGuard(self, startedGroups, new GroupStorage());
     GrpcConfigKeys.Server.setServicesCustomizer(
         parameters, (builder, _) -> builder.intercept(guard));
     // RaftServerProxy.initGroups would start every group that it finds on disk at once, and without
@@ -100,6 +99,22 @@ public final class RaftNode implements AutoCloseable {
             .setStateMachineRegistry(adapters::get)
             .build();
     RaftServerConfigKeys.setStorageDir(properties, List.of(directory.toFile()));
+  }
+
+  private final class GroupStorage implements PeerRequestGuard.Storage {
+    @Override
+    public void sync(RaftGroupId group) throws IOException {
+      DurableFiles.forceFolder(storageOf(group));
+    }
+
+    @Override
+    public long flushIndex(RaftGroupId group) throws IOException {
+      RaftServer.Division division = server.getDivision(group);
+      if (!division.getInfo().isAlive()) {
+        throw new IOException("this replica is not running");
+      }
+      return division.getRaftLog().getFlushIndex();
+    }
   }
 
   /**
@@ -163,6 +178,12 @@ public final class RaftNode implements AutoCloseable {
         TimeUnit.MILLISECONDS);
     node.maintenance.scheduleWithFixedDelay(
         node::watch, RECONNECT_MILLIS, RECONNECT_MILLIS, TimeUnit.MILLISECONDS);
+    PeerProbes probes = new PeerProbes(node.server, node::disconnect);
+    node.maintenance.scheduleWithFixedDelay(
+        () -> probes.probe(node.idlePeers()),
+        PeerProbes.INTERVAL_MILLIS,
+        PeerProbes.INTERVAL_MILLIS,
+        TimeUnit.MILLISECONDS);
     return node;
   }
 
@@ -227,6 +248,26 @@ public final class RaftNode implements AutoCloseable {
     } catch (IOException | RuntimeException e) {
       throw new IOException(rootCause(e).getMessage(), e);
     }
+  }
+
+  /** Returns the peers that follow this machine in no group, and so get no heartbeats from it. */
+  private Set<String> idlePeers() {
+    Set<String> idle = new HashSet<>();
+    Set<String> followers = new HashSet<>();
+    try {
+      for (RaftReplica replica : replicas.values()) {
+        ReplicaStatus status = replica.status();
+        for (PeerStatus peer : status.peers()) {
+          (status.role() == ReplicaStatus.Role.LEADER ? followers : idle).add(peer.id());
+        }
+      }
+    } catch (RuntimeException e) {
+      LOG.debug("Cannot list the peers of a replica that is stopping", e);
+      return Set.of();
+    }
+    idle.removeAll(followers);
+    idle.remove(peerId());
+    return idle;
   }
 
   /** Runs on a thread that never waits for the disk. */

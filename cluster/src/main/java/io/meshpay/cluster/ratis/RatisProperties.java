@@ -50,6 +50,11 @@ final class RatisProperties {
     // (RaftLogBase.updateCommitIndex).
     Log.setUnsafeFlushEnabled(properties, false);
     Log.setAsyncFlushEnabled(properties, false);
+    // By default, a follower appends through ServerImplUtils.NavigableIndices. That runs on the
+    // JVM's common pool, so blocking tasks there stop all commits while heartbeats continue. It
+    // also recognises a repeated request by its first index alone, and then acknowledges further
+    // entries without appending them. PeerRequestGuard provides the ordering instead.
+    Log.setAppendEntriesComposeEnabled(properties, false);
     // The alternative drops acknowledged entries after a damaged one (LogSegment.readSegmentFile).
     Log.setCorruptionPolicy(properties, Log.CorruptionPolicy.EXCEPTION);
     // In preallocated space, a power cut can persist a later sector of a write without an earlier

@@ -11,6 +11,7 @@ import io.meshpay.state.disk.FileDisk;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -98,15 +99,46 @@ final class GroupMember implements ReplicaStateMachine.Observer, ReplicaOwner {
 
   /** Commits the accepted requests and makes another peer the leader, or else leads on. */
   CompletableFuture<Void> handOver(String peerId, long timeoutMillis) {
-    return stateMachine
-        .resign()
-        .thenCompose(_ -> raft.transferLeadership(peerId))
-        .orTimeout(timeoutMillis, TimeUnit.MILLISECONDS)
+    String context = "cannot hand shard %d over to %s: ".formatted(directory.shard(), peerId);
+    // Each step has its own limit, so that no transfer starts after the handover has failed.
+    return within(
+            stateMachine.resign(),
+            timeoutMillis,
+            context + "a majority of the replicas did not commit the accepted requests")
+        .thenCompose(
+            _ ->
+                within(
+                    raft.transferLeadership(peerId),
+                    timeoutMillis,
+                    context + "Raft did not complete the transfer"))
         .whenComplete(
             (_, failed) -> {
               if (failed != null) {
                 stateMachine.resume();
               }
+            });
+  }
+
+  /** Limits a step of a handover, and adds the next action to its failure. */
+  private static CompletableFuture<Void> within(
+      CompletableFuture<Void> step, long millis, String timeoutText) {
+    return step.orTimeout(millis, TimeUnit.MILLISECONDS)
+        .exceptionallyCompose(
+            failed -> {
+              Throwable cause =
+                  failed instanceof CompletionException && failed.getCause() != null
+                      ? failed.getCause()
+                      : failed;
+              String reason =
+                  cause instanceof TimeoutException
+                      ? "%s within %d ms".formatted(timeoutText, millis)
+                      : cause.getMessage();
+              return CompletableFuture.failedFuture(
+                  new IOException(
+                      reason
+                          + ". Check `meshpay cluster status` and the machines' disks and logs,"
+                          + " then repeat the handover",
+                      cause));
             });
   }
 

@@ -18,6 +18,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -76,6 +78,23 @@ final class RaftGroupTest {
     assertEquals(Role.LEADER, second.replica.status().role());
     assertEquals(Role.FOLLOWER, leader.replica.status().role());
     Await.until(() -> second.replica.status().peers().stream().allMatch(p -> p.lagEntries() == 0));
+  }
+
+  @Test
+  void followersAppendWhileTheCommonPoolIsBlocked() {
+    int workers = ForkJoinPool.getCommonPoolParallelism();
+    Semaphore release = new Semaphore(0);
+    try {
+      for (int i = 0; i < workers; i++) {
+        ForkJoinPool.commonPool().execute(release::acquireUninterruptibly);
+      }
+      Await.until(() -> release.getQueueLength() == workers);
+      leader.commit(2, 3, 8);
+      third.awaitEntry(3);
+      assertEquals(List.of(1, 2, 3), third.listener.numbers());
+    } finally {
+      release.release(workers);
+    }
   }
 
   @Test
