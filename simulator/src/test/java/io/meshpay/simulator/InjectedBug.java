@@ -20,7 +20,7 @@ import io.meshpay.pipeline.signature.SignatureBatcher;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.SignatureVerifier;
 import io.meshpay.protocol.message.Settlement;
-import io.meshpay.state.disk.Disk;
+import io.meshpay.state.disk.ReadableDisk;
 import io.meshpay.state.journal.write.Journal;
 import io.meshpay.state.rules.Ledger;
 import io.meshpay.state.rules.LedgerCredits;
@@ -38,12 +38,12 @@ import java.util.function.LongSupplier;
  */
 enum InjectedBug {
   RESPONDS_BEFORE_FSYNC(
-      "io.meshpay.pipeline.response.CommitStage", Journal.class, "force", "nothing"),
+      "io.meshpay.pipeline.commit.LocalCommit", Journal.class, "force", "nothing"),
   A_QUORUM_OF_TWO("", Committee.class, "quorum", "half"),
   A_RESTART_FORGETS_VOTES(
-      "io.meshpay.state.recovery.JournalReplay$Change", Ledger.class, "restoreVote", "countVote"),
+      "io.meshpay.state.recovery.ChangeRestorer", Ledger.class, "restoreVote", "countVote"),
   A_RESTART_FORGETS_PAYMENTS(
-      "io.meshpay.state.recovery.JournalReplay$Change",
+      "io.meshpay.state.recovery.ChangeRestorer",
       Ledger.class,
       "restoreExecution",
       "countExecution"),
@@ -146,7 +146,10 @@ enum InjectedBug {
   A_RESTART_FORGETS_THE_STOP(
       "committee-change,kill,power-cut,coordinator-kill",
       new Patch(
-          "io.meshpay.authority.change.member.ChangeParticipant", Disk.class, "exists", "no")),
+          "io.meshpay.authority.change.member.ChangeParticipant",
+          ReadableDisk.class,
+          "exists",
+          "no")),
   THE_CARRY_RULE_IGNORES_ABSENT_MEMBERS(
       "committee-change,hidden-certificates,faulty-authorities,loss",
       new Patch("", CarryRule.class, "absentPower", "zero")),
