@@ -86,12 +86,22 @@ final class SimulatedEpoch {
     return members.stream().allMatch(member -> member.isReadyIn(this));
   }
 
-  /** Returns whether a quorum could have voted for a withdrawal since the given time. */
-  boolean admitsWithdrawalsSince(long micros) {
+  /**
+   * Returns whether a quorum could have voted for a withdrawal, or claimed that it would, since the
+   * given time.
+   *
+   * @param later the following epochs; a member that is faulty in one of them can mislead a client
+   *     that is still in this epoch
+   */
+  boolean admitsWithdrawalsSince(long micros, List<SimulatedEpoch> later) {
     long power = 0;
     for (AuthorityHost member : members) {
       AuthorityNode authority = member.authorityOf(this);
-      if (!isHonest(member) || (authority != null && !authority.isPartitionedSince(micros))) {
+      boolean isFaulty =
+          !isHonest(member)
+              || later.stream()
+                  .anyMatch(epoch -> epoch.members.contains(member) && !epoch.isHonest(member));
+      if (isFaulty || (authority != null && !authority.isPartitionedSince(micros))) {
         power += powerOf(member);
       }
     }

@@ -22,6 +22,7 @@ import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -291,7 +292,10 @@ public final class SimulatedWorld {
    * Returns whether no quorum could have voted for a withdrawal at any moment since the given time.
    */
   boolean refusesWithdrawalsSince(long micros) {
-    return epochs.stream().noneMatch(epoch -> epoch.admitsWithdrawalsSince(micros));
+    return IntStream.range(0, epochs.size())
+        .noneMatch(
+            i ->
+                epochs.get(i).admitsWithdrawalsSince(micros, epochs.subList(i + 1, epochs.size())));
   }
 
   /** Returns the violation of a run that does not finish. */
