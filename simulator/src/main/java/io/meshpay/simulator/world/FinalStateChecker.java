@@ -48,6 +48,10 @@ public final class FinalStateChecker {
 
   /** Runs the checks and returns the state digest shared by all honest authorities. */
   public Digest check() throws IOException, WalletException {
+    for (AuthorityNode authority : honest) {
+      // A queued request may be the last vote of a chain, which yields one more certificate.
+      var _ = authority.drainAndGetLedger();
+    }
     world.checker().certificates().forEach(this::certifyAgainIfCarried);
     List<Certificate> certificates = new ArrayList<>(world.checker().certificates());
     ReferenceLedger model =
