@@ -9,28 +9,35 @@ import io.meshpay.authority.peer.sync.ContactState;
 import io.meshpay.authority.state.AuthorityState;
 import io.meshpay.authority.state.ChangeProgress;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /** Derives what a member tells a coordinator about its health. Confined to one thread. */
 public final class ChangeReadiness {
   /** A shorter loss of contact, as at every start, is no reason to look for a later epoch. */
-  private static final long PARTITION_NANOS = TimeUnit.SECONDS.toNanos(2);
+  private static final long PARTITION_GRACE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   private final EpochContext context;
-  private long heardNanos = System.nanoTime();
+  private final LongSupplier nanoClock;
+  private long lastContactNanos;
 
-  public ChangeReadiness(EpochContext context) {
+  /**
+   * @param nanoClock a monotonic clock, in nanoseconds
+   */
+  public ChangeReadiness(EpochContext context, LongSupplier nanoClock) {
     this.context = context;
+    this.nanoClock = nanoClock;
+    lastContactNanos = nanoClock.getAsLong();
   }
 
   public MemberHealth health(CommitteeView view, boolean hasHeardOfLaterEpoch, LedgerStats stats) {
     ContactState contact = view.contact();
-    long nowNanos = System.nanoTime();
+    long nowNanos = nanoClock.getAsLong();
     if (contact != ContactState.PARTITIONED) {
-      heardNanos = nowNanos;
+      lastContactNanos = nowNanos;
     }
     boolean hearsQuorum =
         contact != ContactState.PARTITIONED
-            || (nowNanos - heardNanos < PARTITION_NANOS && !hasHeardOfLaterEpoch);
+            || (nowNanos - lastContactNanos < PARTITION_GRACE_NANOS && !hasHeardOfLaterEpoch);
     AuthorityState state = context.serviceState().now().state();
     return new MemberHealth(
         state == AuthorityState.VOTING || state == AuthorityState.CHANGING,

@@ -25,7 +25,7 @@ final class ChangingMember implements ChangeComponent.Member {
     this.pipeline = pipeline;
     this.peers = peers;
     this.ledger = ledger;
-    readiness = new ChangeReadiness(context);
+    readiness = new ChangeReadiness(context, System::nanoTime);
   }
 
   @Override

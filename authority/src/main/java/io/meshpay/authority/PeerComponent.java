@@ -7,7 +7,6 @@ import io.meshpay.authority.data.EquivocationFile;
 import io.meshpay.authority.data.TextFileWriter;
 import io.meshpay.authority.peer.LocalLedger;
 import io.meshpay.authority.peer.PeerInbox;
-import io.meshpay.authority.peer.PeerMessageHandler;
 import io.meshpay.authority.peer.chain.ChainRelay;
 import io.meshpay.authority.peer.chain.ChainRequestHandler;
 import io.meshpay.authority.peer.equivocation.Equivocation;
@@ -30,19 +29,14 @@ import io.meshpay.protocol.crypto.SignatureVerifiers;
 import io.meshpay.protocol.message.Gossip;
 import io.meshpay.protocol.message.Heartbeat;
 import io.meshpay.protocol.message.Message;
-import io.meshpay.protocol.value.PublicKey;
 import io.vertx.core.Completable;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -54,20 +48,18 @@ import java.util.function.LongSupplier;
 public final class PeerComponent {
   private static final long CHECKPOINT_MILLIS = TimeUnit.MINUTES.toMillis(1);
 
-  /** Each delivery takes about 0.1 ms, and clients share this event loop. */
-  private static final int DELIVERIES_PER_TURN = 32;
-
   private final AuthorityConfig config;
   private final AuthorityFiles files;
   private final LongSupplier clockMicros;
   private final LongSupplier nanoClock;
-  private final CatchUpCheckpointFile positions;
+  private final CatchUpRecorder catchUpRecorder;
   private final EquivocationRecorder equivocationRecorder;
   private final Consumer<String> onOutdated;
   private final Context context;
   private final PeerLinks links;
   private final MeshDiscovery discovery;
   private final PeerInbox inbox;
+  private final InboxDispatcher dispatcher;
   private final LocalLedger ledger;
   private final AntiEntropy antiEntropy;
   private final EquivocationDetector equivocations;
@@ -76,8 +68,6 @@ public final class PeerComponent {
   private volatile CommitteeView view = CommitteeView.NONE;
   private volatile EquivocationView equivocators = EquivocationView.NONE;
   private volatile boolean hasHeardOfLaterEpoch;
-  private final AtomicBoolean isDeliveryScheduled = new AtomicBoolean();
-  private final AtomicLong gossipDropped = new AtomicLong();
   private final CountDownLatch isInformed = new CountDownLatch(1);
   private long wakeAtMicros = Long.MAX_VALUE;
   private long checkpointTimer;
@@ -108,9 +98,9 @@ public final class PeerComponent {
     this.files = files;
     this.clockMicros = clockMicros;
     this.nanoClock = nanoClock;
-    positions = new CatchUpCheckpointFile(directory, writer);
     this.onOutdated = onOutdated;
     context = network.loops().getFirst();
+    catchUpRecorder = new CatchUpRecorder(files.committee(), new CatchUpCheckpointFile(directory, writer), context);
     equivocationRecorder =
         new EquivocationRecorder(config.name(), new EquivocationFile(directory, writer), context);
     SignatureVerifier verifier = SignatureVerifiers.best();
@@ -125,6 +115,7 @@ public final class PeerComponent {
             context,
             new LinkEvents());
     inbox = new PeerInbox(files.committee().members().size(), this::nowMicros, new Deliveries());
+    dispatcher = new InboxDispatcher(inbox, this::execute);
     this.ledger = ledger.apply(this::execute);
     PeerSettings settings =
         PeerSettings.of(
@@ -162,41 +153,12 @@ public final class PeerComponent {
 
   /** Returns the handler for heartbeats and gossip that arrive on this authority's port. */
   public MessageHandler messages() {
-    return new PeerMessageHandler(
-        files.committee().epoch(),
-        (link, beat) -> {
-          if (inbox.offerHeartbeat(link, beat)) {
-            scheduleDelivery();
-          }
-        },
-        (link, gossip) -> {
-          if (inbox.offerGossip(link, gossip)) {
-            scheduleDelivery();
-          } else {
-            gossipDropped.incrementAndGet();
-          }
-        });
+    return dispatcher.handler(files.committee().epoch());
   }
 
   /** Returns the queue of peer messages, which also identifies the members' links. Thread-safe. */
   public PeerInbox inbox() {
     return inbox;
-  }
-
-  private void scheduleDelivery() {
-    if (isDeliveryScheduled.compareAndSet(false, true)) {
-      execute(this::deliver);
-    }
-  }
-
-  private void deliver() {
-    isDeliveryScheduled.set(false);
-    for (int delivered = 0; delivered < DELIVERIES_PER_TURN; delivered++) {
-      if (!inbox.deliverNext()) {
-        return;
-      }
-    }
-    scheduleDelivery();
   }
 
   /** Returns the tracker of how much of the local journal each peer has applied. */
@@ -235,24 +197,16 @@ public final class PeerComponent {
    * @param port the port on which this authority listens
    */
   public void start(int port) {
-    Map<PublicKey, Long> known = positions.read();
-    List<Heartbeat> furthest = positions.readHeartbeats();
+    CatchUpRecorder.Checkpoint checkpoint = catchUpRecorder.read();
     List<Equivocation> proofs = equivocationRecorder.read();
     execute(
         () -> {
           isStarted = true;
-          known.forEach(
-              (key, position) -> {
-                int authority = files.committee().indexOf(key);
-                if (authority >= 0) {
-                  antiEntropy.resume(authority, position);
-                }
-              });
-          furthest.forEach(antiEntropy::resume);
+          catchUpRecorder.restore(checkpoint, antiEntropy);
           equivocations.resume(proofs);
           equivocationRecorder.resume(equivocations.known());
           checkpointTimer =
-              context.owner().setPeriodic(CHECKPOINT_MILLIS, _ -> execute(this::saveCheckpoints));
+              context.owner().setPeriodic(CHECKPOINT_MILLIS, _ -> execute(this::saveCheckpoint));
           links.open();
           discovery.start(
               new AnnouncementSigner(
@@ -288,7 +242,7 @@ public final class PeerComponent {
     task.run();
     view = antiEntropy.view();
     ledger.setWithdrawing(isStarted && view.contact().allowsWithdrawals());
-    equivocations.dropped(gossipDropped.getAndSet(0));
+    equivocations.dropped(dispatcher.takeGossipDropped());
     equivocators = equivocations.view();
     if (isStarted) {
       recordEquivocations();
@@ -329,22 +283,8 @@ public final class PeerComponent {
                     }));
   }
 
-  /** Persists the catch-up positions on a worker thread, because the disk may be slow. */
-  private Future<Void> saveCheckpoints() {
-    Map<PublicKey, Long> now = new HashMap<>();
-    for (int i = 0; i < files.committee().members().size(); i++) {
-      if (antiEntropy.completePosition(i) > 0) {
-        now.put(files.committee().members().get(i).key(), antiEntropy.completePosition(i));
-      }
-    }
-    List<Heartbeat> furthest = antiEntropy.furthestHeartbeats();
-    return context
-        .owner()
-        .executeBlocking(
-            () -> {
-              positions.write(now, furthest);
-              return null;
-            });
+  private Future<Void> saveCheckpoint() {
+    return catchUpRecorder.save(antiEntropy);
   }
 
   private long nowMicros() {
@@ -362,7 +302,7 @@ public final class PeerComponent {
     List<Future<Void>> closing = new ArrayList<>();
     if (isStarted) {
       var _ = context.owner().cancelTimer(checkpointTimer);
-      closing.add(saveCheckpoints());
+      closing.add(saveCheckpoint());
       closing.add(equivocationRecorder.finish(equivocations.known()));
     }
     closing.add(links.close());
@@ -418,12 +358,12 @@ public final class PeerComponent {
     }
 
     @Override
-    public void onDataLoss(long told, long left) {
+    public void onDataLoss(long reported, long actual) {
       onOutdated.accept(
           ("its data is an older copy: its journal has %d changes, but it previously"
                   + " reported %d to its peers")
-              .formatted(left, told));
-      // Only now, or the waiting start could enable voting before it is revoked.
+              .formatted(actual, reported));
+      // Released last, so that startup cannot enable voting before it has been revoked.
       isInformed.countDown();
     }
   }
@@ -446,7 +386,7 @@ public final class PeerComponent {
     public void onGossip(Sender sender, Gossip gossip) {
       if (isStarted) {
         equivocations.onGossip(gossip);
-        gossipDropped.addAndGet(chains.gossip().onGossip(sender, gossip));
+        dispatcher.countGossipDropped(chains.gossip().onGossip(sender, gossip));
       }
     }
 
@@ -463,9 +403,7 @@ public final class PeerComponent {
   private final class LinkEvents implements PeerLinks.Events {
     @Override
     public void onResponse(int authority, Message.Response answer) {
-      if (inbox.offerResponse(authority, answer)) {
-        scheduleDelivery();
-      }
+      dispatcher.onResponse(authority, answer);
     }
 
     @Override

@@ -21,7 +21,6 @@ import io.meshpay.pipeline.signature.VerifyStage;
 import io.meshpay.protocol.crypto.SignatureVerifier;
 import io.meshpay.protocol.transport.FrameReceiver;
 import io.meshpay.protocol.treehead.TreeHead;
-import io.meshpay.state.journal.format.JournalMerkleTree;
 import io.meshpay.state.journal.write.Journal;
 import io.meshpay.state.replication.ChangeBatch;
 import io.meshpay.state.rules.Ledger;
@@ -31,8 +30,6 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,13 +46,12 @@ import org.jspecify.annotations.Nullable;
  * many requests in flight.
  */
 public final class Pipeline implements AutoCloseable {
-
   private final PipelineDriver driver;
   private final Ingress ingress;
   private final int messageBytesMax;
   private final Journal journal;
   private final CommitPort port;
-  private final LongSupplier clockMicros;
+  private final PipelineTasks tasks;
   private final PipelineStages stages;
   private final PipelineCounters counters = new PipelineCounters();
   private final PipelineTimings timings;
@@ -74,12 +70,12 @@ public final class Pipeline implements AutoCloseable {
       FailureListeners listeners) {
     journal = state.journal();
     port = state.port();
-    clockMicros = machine.clockMicros();
     timings = machine.timings();
     messageBytesMax = limits.messageBytesMax();
     stages = new PipelineStages(member, verifier, state, limits, machine, listeners, counters);
     driver = machine.driverFactory().apply(stages.line());
     ingress = new Ingress(driver, counters, timings);
+    tasks = new PipelineTasks(ingress, stages.apply(), journal, port, machine.clockMicros());
   }
 
   /**
@@ -121,8 +117,7 @@ public final class Pipeline implements AutoCloseable {
   }
 
   /**
-   * Returns the receiver for the certificates and receipts with which a coordinator levels the
-   * members. They are executed even after {@link #stopEpoch} or while voting is disabled. The
+   * Returns the receiver for the certificates and receipts with which a coordinator brings the members into sync. They are executed even after {@link #stopEpoch} or while voting is disabled. The
    * acknowledgements must not leave the process: an acknowledgement promises that a change is part
    * of every later report.
    */
@@ -175,11 +170,7 @@ public final class Pipeline implements AutoCloseable {
    *     is full
    */
   public <T> CompletableFuture<T> read(Function<Ledger, T> read) {
-    CompletableFuture<T> result = new CompletableFuture<>();
-    publish(
-        PipelineTask.ofLedger(ledger -> complete(result, () -> read.apply(ledger)), () -> {}),
-        result);
-    return result;
+    return tasks.read(read);
   }
 
   /**
@@ -192,14 +183,7 @@ public final class Pipeline implements AutoCloseable {
    *     throws
    */
   public <T> CompletableFuture<T> read(Function<Ledger, T> read, Consumer<T> use) {
-    CompletableFuture<T> taken = new CompletableFuture<>();
-    CompletableFuture<T> result = new CompletableFuture<>();
-    publish(
-        PipelineTask.ofLedger(
-            ledger -> complete(taken, () -> read.apply(ledger)),
-            () -> complete(result, () -> used(taken, use))),
-        result);
-    return result;
+    return tasks.read(read, use);
   }
 
   /**
@@ -209,27 +193,7 @@ public final class Pipeline implements AutoCloseable {
    * single machine always calls it, also after its disk has failed.
    */
   public <T> CompletableFuture<T> readForResponse(Function<Ledger, T> read, Consumer<T> use) {
-    CompletableFuture<T> taken = new CompletableFuture<>();
-    CompletableFuture<T> result = new CompletableFuture<>();
-    Runnable respond = () -> complete(result, () -> used(taken, use));
-    Runnable ifUncommitted =
-        () -> {
-          // Only a single machine remains the leader with a failed journal.
-          if (journal.isBroken() && port.role() == Role.LEADER) {
-            respond.run();
-          } else {
-            result.completeExceptionally(new NotLeaderException());
-          }
-        };
-    publish(
-        new PipelineTask(
-            ledger -> complete(taken, () -> read.apply(ledger)),
-            _ -> {},
-            respond,
-            ifUncommitted,
-            null),
-        result);
-    return result;
+    return tasks.readForResponse(read, use);
   }
 
   /**
@@ -240,8 +204,7 @@ public final class Pipeline implements AutoCloseable {
    *     NotLeaderException}
    */
   public <T> CompletableFuture<T> readAsLeader(Function<Ledger, T> read) {
-    CompletableFuture<T> taken = new CompletableFuture<>();
-    return runAsLeader(ledger -> complete(taken, () -> read.apply(ledger)), taken, null);
+    return tasks.readAsLeader(read);
   }
 
   /**
@@ -253,32 +216,7 @@ public final class Pipeline implements AutoCloseable {
    *     #readAsLeader}, and the changes may then still be committed
    */
   public <T> CompletableFuture<T> change(BiFunction<Ledger, ChangeBatch, T> change) {
-    CompletableFuture<T> taken = new CompletableFuture<>();
-    ChangeBatch changes = new ChangeBatch(0);
-    Consumer<Ledger> apply =
-        ledger -> {
-          if (stages.apply().mayChange() && journal.hasSpaceAfter(ledger.journalPosition())) {
-            changes.reset(ledger.journalPosition());
-            taken.complete(change.apply(ledger, changes));
-          } else {
-            taken.completeExceptionally(new NotLeaderException());
-          }
-        };
-    return runAsLeader(apply, taken, changes);
-  }
-
-  private <T> CompletableFuture<T> runAsLeader(
-      Consumer<Ledger> ofLedger, CompletableFuture<T> taken, @Nullable ChangeBatch changes) {
-    CompletableFuture<T> result = new CompletableFuture<>();
-    publish(
-        new PipelineTask(
-            ofLedger,
-            _ -> {},
-            () -> complete(result, taken::join),
-            () -> result.completeExceptionally(new NotLeaderException()),
-            changes),
-        result);
-    return result;
+    return tasks.change(change);
   }
 
   /** Enqueues a task; returns false if the queue is full. Thread-safe. */
@@ -299,29 +237,6 @@ public final class Pipeline implements AutoCloseable {
     return port.role();
   }
 
-  private <T> T used(CompletableFuture<T> taken, Consumer<T> use) {
-    if (port.role() == Role.DIVERGED) {
-      throw new NotLeaderException(); // The value may rest on changes that were never committed.
-    }
-    T value = taken.join(); // Already completed by an earlier stage.
-    use.accept(value);
-    return value;
-  }
-
-  private void publish(PipelineTask task, CompletableFuture<?> result) {
-    if (!ingress.publish(task)) {
-      result.completeExceptionally(new RejectedExecutionException("the pipeline queue is full"));
-    }
-  }
-
-  private static <T> void complete(CompletableFuture<T> result, Supplier<T> value) {
-    try {
-      result.complete(value.get());
-    } catch (RuntimeException failure) {
-      result.completeExceptionally(failure); // A bug in a reader must not stop payments.
-    }
-  }
-
   /**
    * Rotates the journal segment after the current batch.
    *
@@ -329,14 +244,7 @@ public final class Pipeline implements AutoCloseable {
    *     {@link #read}
    */
   public CompletableFuture<Long> rotateJournal() {
-    CompletableFuture<Long> result = new CompletableFuture<>();
-    Consumer<Journal> rotate =
-        appended -> {
-          appended.rotate();
-          result.complete(appended.position());
-        };
-    publish(PipelineTask.ofJournal(rotate, () -> {}), result);
-    return result;
+    return tasks.rotateJournal();
   }
 
   /**
@@ -356,25 +264,7 @@ public final class Pipeline implements AutoCloseable {
    *     the journal has changes that are not known to be durable
    */
   public CompletableFuture<TreeHead> treeHead() {
-    // The tree keeps growing during the fsync, so the head is captured first.
-    CompletableFuture<TreeHead> taken = new CompletableFuture<>();
-    CompletableFuture<TreeHead> result = new CompletableFuture<>();
-    publish(
-        PipelineTask.ofJournal(
-            appended -> complete(taken, () -> headOf(appended.tree())),
-            () -> complete(result, () -> used(taken, this::requireDurable))),
-        result);
-    return result;
-  }
-
-  private TreeHead headOf(JournalMerkleTree tree) {
-    return new TreeHead(tree.size(), clockMicros.getAsLong(), tree.root());
-  }
-
-  private void requireDurable(TreeHead head) {
-    if (journal.durablePosition() < head.treeSize()) {
-      throw new IllegalStateException("the journal has changes that are not durable yet");
-    }
+    return tasks.treeHead();
   }
 
   /**
@@ -382,14 +272,7 @@ public final class Pipeline implements AutoCloseable {
    * has started; fails like {@link #read}.
    */
   public CompletableFuture<Boolean> retryJournalShortage() {
-    CompletableFuture<Boolean> result = new CompletableFuture<>();
-    Consumer<Journal> retry =
-        appended -> {
-          appended.retryAllocation();
-          result.complete(true);
-        };
-    publish(PipelineTask.ofJournal(retry, () -> {}), result);
-    return result;
+    return tasks.retryJournalShortage();
   }
 
   /**

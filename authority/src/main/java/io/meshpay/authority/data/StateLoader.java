@@ -5,7 +5,6 @@ import io.meshpay.authority.config.AuthorityFiles;
 import io.meshpay.authority.config.OpeningBalances;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Token;
-import io.meshpay.protocol.crypto.AccountKeys;
 import io.meshpay.protocol.file.FailureText;
 import io.meshpay.protocol.message.MessageLimits;
 import io.meshpay.state.disk.Disk;
@@ -18,30 +17,22 @@ import io.meshpay.state.journal.read.SegmentsMissingException;
 import io.meshpay.state.journal.write.Journal;
 import io.meshpay.state.journal.write.JournalEnvironment;
 import io.meshpay.state.journal.write.JournalExpectation;
-import io.meshpay.state.recovery.ReceiptMigration;
 import io.meshpay.state.recovery.ReplayException;
 import io.meshpay.state.recovery.StateRebuilder;
 import io.meshpay.state.recovery.StoreTooSmallException;
-import io.meshpay.state.rules.Ledger;
 import io.meshpay.state.rules.TokenSet;
 import io.meshpay.state.shard.Shard;
 import io.meshpay.state.snapshot.SnapshotStore;
-import io.meshpay.state.store.AccountStore;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.util.List;
 import java.util.OptionalLong;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Loads an authority's state at startup, with crash recovery: opens the journal, then brings the
- * ledger to the journal's last position. An on-disk account map is reused after a clean stop. After
- * any other stop it is rebuilt, because it is unknown which of its pages reached the disk.
+ * Loads an authority's state at startup, with crash recovery: opens the journal, then has the {@link AccountMapLoader} bring the ledger to the journal's last position.
  */
 public final class StateLoader {
   private static final Logger LOG = LoggerFactory.getLogger(StateLoader.class);
@@ -51,27 +42,19 @@ public final class StateLoader {
   private final AuthorityConfig config;
   private final Shard shard;
 
-  /** Null for a replica, whose machine guards the data of all its replicas together. */
+  /** Null for a replica, because its machine has one guard for all of its replicas. */
   private final @Nullable DataLossGuard dataLossGuard;
 
   private final TokenSet tokens;
   private final JournalIdentity identity;
   private final int certificateBytesMax;
+  private final AccountMapLoader accountMap;
 
   /** Null in the genesis epoch. */
   private final @Nullable EpochOpening opening;
 
   /** Defers preallocation of the next journal segment until the account map has its disk space. */
   private final DeferredExecutor segments;
-
-  private StateLoader(
-      DataDirectory directory,
-      AuthorityFiles files,
-      AuthorityConfig config,
-      DataLossGuard dataLossGuard)
-      throws OperatorException {
-    this(directory, files, config, dataLossGuard, Shard.WHOLE, config.data());
-  }
 
   private StateLoader(
       DataDirectory directory,
@@ -93,6 +76,7 @@ public final class StateLoader {
                 files.committee().epoch(), files.committee().id(), files.key().publicKey())
             .ofShard(shard);
     certificateBytesMax = MessageLimits.of(files.committee()).certificateBytesMax();
+    accountMap = new AccountMapLoader(directory, config, files.committee(), shard, identity, opening);
     segments =
         new DeferredExecutor(
             task -> Thread.ofPlatform().name(config.name() + "-segments").start(task));
@@ -110,7 +94,7 @@ public final class StateLoader {
       AuthorityConfig config,
       DataLossGuard dataLossGuard)
       throws OperatorException {
-    return new StateLoader(directory, files, config, dataLossGuard)
+    return new StateLoader(directory, files, config, dataLossGuard, Shard.WHOLE, config.data())
         .runReportingErrors(StateLoader::open);
   }
 
@@ -127,15 +111,15 @@ public final class StateLoader {
       AuthorityConfig config,
       DataLossGuard dataLossGuard)
       throws OperatorException {
-    return new StateLoader(directory, files, config, dataLossGuard)
+    return new StateLoader(directory, files, config, dataLossGuard, Shard.WHOLE, config.data())
         .runReportingErrors(StateLoader::preflight);
   }
 
   /**
-   * Opens the state of one replica of a cluster's machine.
+   * Opens the state of one replica in a cluster.
    *
    * @param config the configuration with the replica's directory
-   * @param epochFolder the machine's directory of the epoch, which has the opening
+   * @param epochFolder the machine's epoch directory, which contains the opening
    */
   public static OpenedStorage openReplica(
       DataDirectory directory,
@@ -189,7 +173,7 @@ public final class StateLoader {
       return step.on(this);
     } catch (JournalCorruptException e) {
       throw OperatorException.configuration(
-          ("%s. Check the disk, and restore that file from a backup %s. If there is" + " none, %s")
+          "%s. Check the disk, and restore that file from a backup %s. If there is none, %s"
               .formatted(
                   e.getMessage(),
                   describeRequiredBackup(e.segment()),
@@ -207,11 +191,11 @@ public final class StateLoader {
             journalDisk,
             identity,
             snapshots,
-            this::ledger,
+            accountMap::openLedger,
             opening != null
                 ? opening
                 : new OpeningBalances(
-                    config.genesis(), files.committee(), tokens, accountsMax(), shard));
+                    config.genesis(), files.committee(), tokens, config.limits().accountsMax(), shard));
     return directory.isReadOnly() ? openToRead(checks, rebuild) : openToVote(checks, rebuild);
   }
 
@@ -269,7 +253,7 @@ public final class StateLoader {
             identity,
             config.journal().toSettings(certificateBytesMax),
             expectation(directory.markers().cleanStop(), checks.newestSnapshot()));
-    return opened(journal, rebuild, () -> build(journal, rebuild));
+    return opened(journal, rebuild, () -> accountMap.build(journal, rebuild));
   }
 
   private OpenedStorage openToVote(StartupDataChecks checks, StateRebuilder rebuild)
@@ -295,8 +279,8 @@ public final class StateLoader {
             checks.requireReplayable(newestSnapshot, journal.position());
           }
           directory.markers().removeCleanStop();
-          StateRebuilder.RebuiltState built = state(wasClean ? cleanStop : null, journal, rebuild);
-          // A later epoch's state file loads as fast as a snapshot, and payments are waiting.
+          StateRebuilder.RebuiltState built = accountMap.load(wasClean ? cleanStop : null, journal, rebuild);
+          // A later epoch needs no snapshot: its state file loads as fast, and payments are waiting.
           if (directory.isNew() && opening == null) {
             snapshotGenesis(rebuild.snapshots(), built);
           }
@@ -368,98 +352,5 @@ public final class StateLoader {
       built.store().close();
       throw failure;
     }
-  }
-
-  /**
-   * Returns the state at the end of the journal.
-   *
-   * @param cleanStop the clean-stop marker, or null after an unclean stop
-   */
-  private StateRebuilder.RebuiltState state(
-      @Nullable CleanStop cleanStop, Journal journal, StateRebuilder rebuild) throws IOException {
-    boolean wasInFile = Files.exists(directory.accounts());
-    if (!config.limits().accountsOnDisk() || (cleanStop != null && !wasInFile)) {
-      LOG.info("building the account map, because it is or was kept in memory only");
-    } else if (cleanStop != null) {
-      StateRebuilder.RebuiltState reused = reuseMap(cleanStop);
-      if (reused != null) {
-        return withReceipts(reused, rebuild);
-      }
-    } else if (!directory.isNew()) {
-      LOG.info("the last stop was not clean: rebuilding the account map");
-    }
-    return build(journal, rebuild);
-  }
-
-  /** Migrates a reused map from an earlier version. A rebuild does this implicitly. */
-  private StateRebuilder.RebuiltState withReceipts(
-      StateRebuilder.RebuiltState reused, StateRebuilder rebuild) throws IOException {
-    try (JournalReader reader = JournalReader.open(rebuild.journal(), identity)) {
-      ReceiptMigration.run(reused.ledger(), reader);
-      return reused;
-    } catch (IOException | RuntimeException failure) {
-      reused.store().close();
-      throw failure;
-    }
-  }
-
-  private StateRebuilder.RebuiltState build(Journal journal, StateRebuilder rebuild)
-      throws IOException {
-    long startedNanos = System.nanoTime();
-    StateRebuilder.RebuiltState built =
-        rebuild.rebuildAt(
-            journal.position(),
-            () -> AccountMap.openEmpty(directory, directory.accounts(), config.limits()),
-            new RebuildLog());
-    LOG.info(
-        "built the account map from {} and the journal up to position {} in {} ms",
-        built.snapshotPosition() == StateRebuilder.RebuiltState.FROM_GENESIS
-            ? opening == null ? "genesis" : "the opening"
-            : "the snapshot at position " + built.snapshotPosition(),
-        journal.position(),
-        TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startedNanos));
-    return built;
-  }
-
-  /**
-   * Returns the existing map, or null if it does not match the clean-stop marker and must be
-   * rebuilt.
-   */
-  private StateRebuilder.@Nullable RebuiltState reuseMap(CleanStop cleanStop) {
-    AccountStore store;
-    try {
-      store = AccountMap.open(directory.accounts(), config.limits());
-    } catch (IOException e) {
-      // For example, limits.accountsMax was changed.
-      LOG.info("rebuilding the account map: {}", e.getMessage());
-      return null;
-    }
-    try {
-      Ledger ledger = ledger(store);
-      if (cleanStop.equals(CleanStop.of(ledger, store))) {
-        LOG.info("reusing the account map from the last clean stop");
-        return new StateRebuilder.RebuiltState(
-            store, ledger, StateRebuilder.RebuiltState.FROM_GENESIS);
-      }
-      LOG.warn("rebuilding the account map: it does not match the last clean stop");
-    } catch (RuntimeException e) {
-      LOG.warn("rebuilding the account map: it is unusable", e);
-    }
-    store.close();
-    return null;
-  }
-
-  private long accountsMax() {
-    return config.limits().accountsMax();
-  }
-
-  private Ledger ledger(AccountStore store) {
-    return Ledger.open(
-        store,
-        files.committee(),
-        opening == null ? List.of() : opening.carried(),
-        AccountKeys::isAcceptable,
-        new SecureRandom()::nextLong,
-        shard);
   }
 }

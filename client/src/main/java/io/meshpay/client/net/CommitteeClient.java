@@ -7,16 +7,12 @@ import io.meshpay.client.flow.FlowSettings;
 import io.meshpay.client.flow.HistoryQuestion;
 import io.meshpay.client.flow.ReceiptConfirmation;
 import io.meshpay.client.flow.ReceiptLookup;
-import io.meshpay.mesh.MeshLimits;
 import io.meshpay.mesh.link.AuthorityLink;
-import io.meshpay.mesh.link.ClusterConnector;
-import io.meshpay.mesh.link.CommitteeLinks;
 import io.meshpay.mesh.link.LinkConnector;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.certificate.WithdrawalCertificate;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.SignatureVerifiers;
-import io.meshpay.protocol.message.MessageLimits;
 import io.meshpay.protocol.message.Settlement;
 import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.order.TransferOrder;
@@ -27,18 +23,15 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.random.RandomGenerator;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An asynchronous client for a committee, which follows it through its changes. It keeps
+ * An asynchronous client that follows a committee from epoch to epoch. It keeps
  * connections to all authorities, and runs any number of concurrent payments and queries on one
  * event loop.
  *
@@ -47,25 +40,17 @@ import org.jspecify.annotations.Nullable;
  * ClientLoops}.
  */
 public final class CommitteeClient implements CommitteeFlows, AutoCloseable {
-  private static final int OUTBOUND_BYTES_MAX = 16 << 20;
   private static final long CLOSE_SECONDS_MAX = 5;
 
   private final ClientLoop loop;
   private final Context context;
   private final @Nullable ClientLoops ownedLoops;
   private final ClientCounters counters;
-  private final boolean isUdp;
-  private final RandomGenerator jitter;
-
-  /** Null to use the mesh's links. */
-  private @Nullable LinkConnector customConnector;
-
-  private @Nullable CommitteeLinks links;
+  private final ClientLinks links;
   private final List<CompletableFuture<Void>> deliveries = new ArrayList<>();
   private final FlowRunner runner;
   private volatile @Nullable Thread loopThread;
   private volatile boolean isExcluded;
-  private boolean isFlushQueued;
   private boolean isTicking;
   private boolean isClosed;
 
@@ -76,13 +61,13 @@ public final class CommitteeClient implements CommitteeFlows, AutoCloseable {
       ClientLoop loop,
       @Nullable ClientLoops ownedLoops,
       @Nullable LinkConnector customConnector) {
-    this.customConnector = customConnector;
-    isUdp = options.usesDatagrams();
     this.loop = loop;
     this.ownedLoops = ownedLoops;
     context = loop.context();
     ClientMetrics metrics = options.metrics();
     counters = metrics == null ? new ClientCounters() : metrics.counters();
+    long flowSeed = options.random().nextLong();
+    links = new ClientLinks(loop, options, counters, customConnector, LinkEvents::new, this::onLaterEpochNodes);
     runner =
         new FlowRunner(
             committee,
@@ -92,10 +77,9 @@ public final class CommitteeClient implements CommitteeFlows, AutoCloseable {
                 counters,
                 metrics == null ? outcome -> {} : metrics::ended,
                 options.flowsMax(),
-                options.random().nextLong(),
+                flowSeed,
                 options.isThrifty()),
-            new LinkOutlet());
-    jitter = new SplittableRandom(options.random().nextLong());
+            links);
   }
 
   /** Opens a client that verifies all responses. It connects in the background. */
@@ -159,49 +143,21 @@ public final class CommitteeClient implements CommitteeFlows, AutoCloseable {
   private void connect() {
     loopThread = Thread.currentThread();
     loop.add(this);
-    openLinks(committee());
+    links.open(committee());
     onLaterEpochNodes();
-  }
-
-  private void openLinks(Committee committee) {
-    int frameBytesMax = MessageLimits.of(committee).messageBytesMax();
-    MeshLimits limits =
-        MeshLimits.DEFAULT
-            .withFrameBytesMax(Math.max(MeshLimits.DEFAULT.frameBytesMax(), frameBytesMax))
-            .withOutboundBytesMax(OUTBOUND_BYTES_MAX);
-    links =
-        new CommitteeLinks(
-            committee,
-            loop.discovery(committee),
-            isUdp,
-            customConnector == null
-                ? new ClusterConnector(
-                    loop.ways(committee, limits),
-                    committee,
-                    ClusterConnector.Routing.BY_ACCOUNT,
-                    context,
-                    jitter)
-                : customConnector,
-            jitter,
-            context,
-            new LinkEvents(committee.epoch()));
-  }
-
-  private CommitteeLinks links() {
-    return Objects.requireNonNull(links, "the client has not connected yet");
   }
 
   /** Handles a node's announcement of a new address. Event loop only. */
   void moved(int node) {
     if (!isClosed) {
-      links().onAddressChanged(node);
+      links.current().onAddressChanged(node);
     }
   }
 
-  /** Asks the later-epoch nodes that discovery has found for links. Event loop only. */
+  /** Requests committee links from the later-epoch nodes that discovery has found. Event loop only. */
   void onLaterEpochNodes() {
-    if (!isClosed && customConnector == null) {
-      links().addLaterEpochNodes(runner::onLaterEpochNode);
+    if (!isClosed && links.usesMesh()) {
+      links.current().addLaterEpochNodes(runner::onLaterEpochNode);
     }
   }
 
@@ -349,25 +305,6 @@ public final class CommitteeClient implements CommitteeFlows, AutoCloseable {
     return done;
   }
 
-  private void send(int authority, DirectBuffer buffer, int length, boolean overStream) {
-    AuthorityLink link = links().link(authority);
-    if (link == null) {
-      counters.countUnsent();
-      return;
-    }
-    link.send(buffer, length, overStream);
-    if (!isFlushQueued) {
-      isFlushQueued = true;
-      // Flush after this event loop iteration, so that its messages are sent as one batch.
-      context.runOnContext(now -> flush());
-    }
-  }
-
-  private void flush() {
-    isFlushQueued = false;
-    links().flush();
-  }
-
   private void tickLater() {
     if (!isTicking && !isClosed) {
       isTicking = true;
@@ -390,7 +327,7 @@ public final class CommitteeClient implements CommitteeFlows, AutoCloseable {
 
   private boolean isDelivered() {
     for (int authority = 0; authority < committee().members().size(); authority++) {
-      AuthorityLink link = links().link(authority);
+      AuthorityLink link = links.current().link(authority);
       if (link != null && link.isReachable() && runner.isDelivering(authority)) {
         return false;
       }
@@ -402,14 +339,14 @@ public final class CommitteeClient implements CommitteeFlows, AutoCloseable {
   void stop() {
     isClosed = true;
     loop.remove(this);
-    links().stop();
+    links.current().stop();
     runner.close();
     deliveries.forEach(done -> done.complete(null));
   }
 
   /** Closes the connections of a stopped client. Event loop only. */
   Future<Void> closeLinks() {
-    return links().close();
+    return links.current().close();
   }
 
   /** Stops all running flows and closes the connections. Must not be called on the event loop. */
@@ -426,31 +363,6 @@ public final class CommitteeClient implements CommitteeFlows, AutoCloseable {
           var _ = closeLinks().onComplete(done -> stopped.complete(null));
         });
     stopped.orTimeout(CLOSE_SECONDS_MAX, TimeUnit.SECONDS).handle((done, cause) -> cause).join();
-  }
-
-  private final class LinkOutlet implements FlowRunner.Outlet {
-    @Override
-    public void send(int authority, DirectBuffer buffer, int length, boolean overStream) {
-      CommitteeClient.this.send(authority, buffer, length, overStream);
-    }
-
-    @Override
-    public void switchTo(Committee next) {
-      var _ = links().close();
-      loop.discovery(next).inheritLaterEpochNodes(links().discovery());
-      customConnector = customConnector == null ? null : customConnector.forCommittee(next);
-      openLinks(next);
-      loop.closeUnusedDiscoveries();
-      context.runOnContext(_ -> onLaterEpochNodes());
-    }
-
-    @Override
-    public void reconnectNow(int authority) {
-      AuthorityLink link = links().link(authority);
-      if (link != null) {
-        link.reconnectNow();
-      }
-    }
   }
 
   /** The events of one epoch's links, whose node indexes mean nothing in a later epoch. */

@@ -73,7 +73,7 @@ final class PrimaryChange implements ChangeHost, ChangeService.Listener {
     context = machine.process();
     String name = context.config().name();
     Committee committee = machine.membership().committee();
-    readiness = new ChangeReadiness(context);
+    readiness = new ChangeReadiness(context, System::nanoTime);
     files =
         new ReplicatedChangeStorage(
             replicated, sync.epochs().changeFiles(), committee.epoch(), waiter);

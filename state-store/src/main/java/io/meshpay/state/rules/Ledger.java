@@ -11,7 +11,6 @@ import io.meshpay.protocol.sbe.OrderKind;
 import io.meshpay.protocol.sbe.TransferOrderDecoder;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.state.shard.Shard;
-import io.meshpay.state.store.AccountCursor;
 import io.meshpay.state.store.AccountRecord;
 import io.meshpay.state.store.AccountStore;
 import io.meshpay.state.store.EntryReservations;
@@ -56,6 +55,7 @@ public final class Ledger {
   private final SupplyLimit supply;
   private final LedgerThaws thaws;
   private final LedgerCredits credits;
+  private final LedgerInitializer initializer;
 
   /** A scratch verdict for replayed changes. */
   private final LedgerVerdict replayVerdict = new LedgerVerdict();
@@ -146,39 +146,8 @@ public final class Ledger {
         new LedgerWithdrawals(store, rules, digest, equivocations, reservations, credits, changes);
     supply = new SupplyLimit(store, issuers, rules.carried());
     thaws = new LedgerThaws(store, rules, digest, reservations, supply, credits, changes);
-    store.forEach(this::countEntry);
-    issuers.forEach(this::openIssuer);
-    credits.open(
-        issuers.size() * rules.tokens().size() + (rules.fingerprints().isEnabled() ? 1 : 0));
-  }
-
-  /** Creates all of an issuer's entries up front; {@link EntryReservations} explains why. */
-  private void openIssuer(DirectBuffer account) {
-    AccountCursor issuer = new AccountCursor();
-    for (int i = 0; i < rules.tokens().size(); i++) {
-      issuer.load(store, account, 0, rules.tokens().id(i));
-      if (!rules.shard().owns(account, 0)) {
-        rules.shard().payees().add(account, 0, rules.tokens().id(i));
-      } else if (!issuer.hasPair()) {
-        changes.addAccounts(issuer.isKnown() ? 0 : 1);
-        issuer.storeBalance(store, account, 0, 0);
-      }
-    }
-  }
-
-  private void countEntry(DirectBuffer account, int offset, int slot, AccountRecord record) {
-    if (slot == HEAD_SLOT) {
-      changes.addAccounts(1);
-      reservations.reserve(record.reservations());
-      credits.countHead(account, offset, record);
-      var _ = rules.carried().of(account, offset, record); // Fails if the opening lacks them.
-    } else if (slot != record.token() || (slot > HEAD_SLOT && record.nextSequenceNumber() != 0)) {
-      throw new IllegalStateException(
-          "slot " + slot + " holds a record that belongs to another slot");
-    }
-    withdrawals.countEntry(slot, record);
-    changes.observePosition(record.journalPosition());
-    digest.addEntry(account, offset, slot, record);
+    initializer = new LedgerInitializer(store, rules, digest, reservations, withdrawals, credits, changes);
+    initializer.open();
   }
 
   /**
@@ -192,43 +161,7 @@ public final class Ledger {
    * @throws IllegalStateException if the ledger has changed since genesis
    */
   public void credit(DirectBuffer account, int offset, int token, long amount) {
-    changes.requireIntact();
-    if (changes.position() != 0) {
-      throw new IllegalStateException("cannot credit opening balances after genesis");
-    }
-    if (!rules.tokens().contains(token)) {
-      throw new IllegalArgumentException("unknown token " + token);
-    }
-    if (amount < 1) {
-      throw new IllegalArgumentException("amount must be positive: " + amount);
-    }
-    if (rules.shard().owns(account, offset)) {
-      storeOpeningBalance(account, offset, token, amount);
-    } else if (rules.keys().isAcceptable(account, offset)) {
-      rules.shard().payees().add(account, offset, token);
-    } else {
-      throw new IllegalArgumentException("invalid account key");
-    }
-    credits.countOpeningBalance();
-  }
-
-  private void storeOpeningBalance(DirectBuffer account, int offset, int token, long amount) {
-    AccountCursor recipient = new AccountCursor();
-    recipient.load(store, account, offset, token);
-    if (!recipient.isKnown() && !rules.keys().isAcceptable(account, offset)) {
-      throw new IllegalArgumentException("invalid account key");
-    }
-    if (!recipient.hasPair() && !reservations.hasFreeEntry()) {
-      throw new IllegalArgumentException("more than " + store.entriesMax() + " entries");
-    }
-    Int128 balance = new Int128();
-    recipient.balance().readBalance(balance);
-    balance.add(amount);
-    changes.begin();
-    PaymentChange.replaceBalance(account, offset, recipient.balance(), balance, digest);
-    recipient.storeBalance(store, account, offset, 0);
-    changes.addAccounts(recipient.isKnown() ? 0 : 1);
-    changes.end();
+    initializer.credit(account, offset, token, amount);
   }
 
   /**
@@ -326,7 +259,7 @@ public final class Ledger {
   }
 
   /**
-   * Returns whether a certificate with a spent number is the first for an order that a thaw paid.
+   * Returns whether this is the first certificate of an order that a thaw has already paid.
    */
   private boolean isReceiptOfThaw(TransferOrderDecoder order, LedgerVerdict verdict) {
     return verdict.isAccepted()
@@ -452,7 +385,7 @@ public final class Ledger {
     return rules.shard();
   }
 
-  /** Returns the orders that are carried under an account's next number, sorted by digest. */
+  /** Returns the orders that are carried under an account's next sequence number, sorted by digest. */
   public List<Order> carriedOrders(PublicKey account) {
     changes.requireIntact();
     UnsafeBuffer key = new UnsafeBuffer(account.toBytes());

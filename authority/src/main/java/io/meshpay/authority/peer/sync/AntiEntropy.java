@@ -1,12 +1,10 @@
 package io.meshpay.authority.peer.sync;
 
-import io.meshpay.authority.peer.chain.CertificateGossip;
 import io.meshpay.authority.peer.chain.ChainRelay;
 import io.meshpay.authority.peer.sync.LocalState.StateSummary;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.SignatureVerifier;
 import io.meshpay.protocol.crypto.Signer;
-import io.meshpay.protocol.delivery.Backoff;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.message.AccountInfoResponse;
 import io.meshpay.protocol.message.ErrorMessage;
@@ -14,48 +12,18 @@ import io.meshpay.protocol.message.Heartbeat;
 import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.message.SettlementResponse;
 import io.meshpay.protocol.sbe.HeartbeatDecoder;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The anti-entropy service: exchanges heartbeats with the other authorities, compares state
- * digests, and starts catch-up sessions to fetch missing certificates. Not thread-safe.
+ * digests, and fetches missing certificates when the {@link CatchUpScheduler} finds that a peer may be ahead. Not thread-safe.
  *
- * <p>Two authorities that have executed the same certificates have the same digest. Digests also
- * differ while payments are in flight, so a difference alone does not show that anything is
- * missing. Catch-up from a peer therefore starts only:
- *
- * <ul>
- *   <li>after either side was offline;
- *   <li>when the peer gossips a certificate whose predecessor is missing;
- *   <li>when heartbeats were lost that may have {@linkplain CertificateGossip carried
- *       certificates};
- *   <li>when both sides are idle and their digests still differ;
- *   <li>when the digests have differed for an hour, because under constant load neither side is
- *       ever idle. A shorter period would be wasteful, because catch-up costs both sides some work
- *       for every payment.
- * </ul>
- *
- * <p>Once the epoch is stopped for a committee change, this service sends nothing of its own
- * accord. Only the coordinator may then change the ledger.
+ * <p>Once the epoch is stopped for a committee change, this service initiates no messages. Only the coordinator may then change the ledger.
  */
 public final class AntiEntropy implements ChainRelay.PeerStatus {
-  private static final long DIVERGENCE_MICROS_MAX = TimeUnit.HOURS.toMicros(1);
-
-  /** The delay before retrying a peer that listed certificates but did not deliver them. */
-  private static final long PAUSE_MICROS = TimeUnit.MINUTES.toMicros(1);
-
-  /** The delay before the first rescan of a journal, in heartbeat timeouts. */
-  private static final int RESCAN_TIMEOUTS = 5;
-
-  /** A heartbeat may be delayed, so it is compared with several recent local states. */
-  private static final int RECENT_STATES_KEPT = 8;
-
   /** The network, clock and event ports of the anti-entropy service. */
   public interface Environment {
     /** Sends a message to a peer. Delivery is not guaranteed. */
@@ -97,9 +65,8 @@ public final class AntiEntropy implements ChainRelay.PeerStatus {
   private final ReplicationTracker replicas;
   private final HeartbeatBackoff heartbeatBackoff = new HeartbeatBackoff();
   private final List<PeerState> peers = new ArrayList<>();
-
-  /** The local states at the last few heartbeats, oldest first. */
-  private final Deque<StateSummary> recentStates = new ArrayDeque<>();
+  private final RecentStates recentStates = new RecentStates();
+  private final CatchUpScheduler catchUp;
 
   /** Whether certificates are piggybacked on heartbeats, and so can be lost with them. */
   private boolean isGossipExpected;
@@ -116,9 +83,6 @@ public final class AntiEntropy implements ChainRelay.PeerStatus {
   private long voteAtMicros = PeerState.NEVER;
   private long laterEpochDueAtMicros = Long.MIN_VALUE;
   private long requestIds;
-  private @Nullable CatchUpSession session;
-  private int sessionPeer;
-  private long certificatesFetched;
 
   public AntiEntropy(
       Committee committee,
@@ -139,6 +103,7 @@ public final class AntiEntropy implements ChainRelay.PeerStatus {
     for (int i = 0; i < committee.members().size(); i++) {
       peers.add(new PeerState(i));
     }
+    catchUp = new CatchUpScheduler(self, peers, recentStates, local, settings, environment, () -> ++requestIds);
   }
 
   /**
@@ -211,7 +176,7 @@ public final class AntiEntropy implements ChainRelay.PeerStatus {
    * authority is enough.
    */
   public boolean isInformed() {
-    if (recentStates.isEmpty()) {
+    if (recentStates.newest() == null) {
       return false;
     }
     long power = committee.members().get(self).votingPower();
@@ -232,10 +197,7 @@ public final class AntiEntropy implements ChainRelay.PeerStatus {
   }
 
   private void onLocalState(StateSummary summary) {
-    recentStates.addLast(summary);
-    if (recentStates.size() > RECENT_STATES_KEPT) {
-      recentStates.removeFirst();
-    }
+    recentStates.add(summary);
     checkForDataLoss();
     if (local.isStopped()) {
       return;
@@ -254,7 +216,7 @@ public final class AntiEntropy implements ChainRelay.PeerStatus {
         }
       }
     }
-    scheduleCatchUp();
+    catchUp.schedule();
   }
 
   /**
@@ -272,7 +234,7 @@ public final class AntiEntropy implements ChainRelay.PeerStatus {
 
   /** Returns whether this authority is idle, and connected to and in sync with all peers. */
   private boolean isCommitteeIdle() {
-    return isIdle() && view().contact() == ContactState.CONNECTED;
+    return recentStates.isIdle() && view().contact() == ContactState.CONNECTED;
   }
 
   /** Handles an untrusted heartbeat. Returns whether it is authentic and new. */
@@ -300,7 +262,7 @@ public final class AntiEntropy implements ChainRelay.PeerStatus {
       peer.suspectAhead(environment.nowMicros());
     }
     compare(peer);
-    scheduleCatchUp();
+    catchUp.schedule();
     return true;
   }
 
@@ -317,7 +279,7 @@ public final class AntiEntropy implements ChainRelay.PeerStatus {
    * still exist.
    */
   private void checkForDataLoss() {
-    StateSummary now = recentStates.peekLast();
+    StateSummary now = recentStates.newest();
     Heartbeat reported = echoedHeartbeat;
     if (now != null && reported != null) {
       echoedHeartbeat = null;
@@ -330,121 +292,11 @@ public final class AntiEntropy implements ChainRelay.PeerStatus {
   /** Marks the peer as in sync if its digest matches a recent local state. */
   private void compare(PeerState peer) {
     Heartbeat beat = peer.last();
-    StateSummary equal = beat == null ? null : findEqualState(beat);
+    StateSummary equal = beat == null ? null : recentStates.findEqual(beat);
     if (beat != null && equal != null) {
       peer.progress.confirmEqual(beat.journalPosition());
       peer.markEqual(environment.nowMicros());
       replicas.confirm(peer.authority, equal.position());
-    }
-  }
-
-  /** Returns the newest recent local state that has the heartbeat's digest, or null. */
-  private @Nullable StateSummary findEqualState(Heartbeat beat) {
-    for (StateSummary had : recentStates.reversed()) {
-      if (had.digest().equals(beat.stateDigest())) {
-        return had;
-      }
-    }
-    return null;
-  }
-
-  /** Starts a catch-up session with the next peer that may be ahead, unless one is running. */
-  private void scheduleCatchUp() {
-    // A session that fails for a local reason must not count against the peer.
-    if (local.isStopped() || !local.isAvailable()) {
-      session = null;
-      return;
-    }
-    CatchUpSession current = session;
-    if (current != null) {
-      if (!current.isEnded()) {
-        return;
-      }
-      ended(peers.get(sessionPeer), current);
-    }
-    for (int i = 1; i <= peers.size(); i++) {
-      int next = (sessionPeer + i) % peers.size();
-      PeerState peer = peers.get(next);
-      rescanIfDue(peer);
-      if (next != self && needsCatchUp(peer)) {
-        sessionPeer = next;
-        startSession(peer);
-        return;
-      }
-    }
-  }
-
-  private void rescanIfDue(PeerState peer) {
-    Heartbeat beat = peer.last();
-    if (beat != null && !peer.hasMore() && isAlive(peer.authority)) {
-      peer.progress.rescanIfDue(
-          peer.isIdle() && isIdle() && findEqualState(beat) == null,
-          environment.nowMicros(),
-          RESCAN_TIMEOUTS * settings.timeoutMicros());
-    }
-  }
-
-  private boolean needsCatchUp(PeerState peer) {
-    long now = environment.nowMicros();
-    return peer.hasMore()
-        && peer.isAlive(now, settings.timeoutMicros())
-        && peer.catchUpAtMicros() <= now
-        && (peer.mayBeAhead()
-            || peer.isSuspected()
-            || peer.progress.hasGap()
-            || (peer.isIdle() && isIdle())
-            || now - peer.inSyncAtMicros() > DIVERGENCE_MICROS_MAX);
-  }
-
-  private boolean isIdle() {
-    StateSummary last = recentStates.pollLast();
-    if (last == null) {
-      return false;
-    }
-    StateSummary before = recentStates.peekLast();
-    recentStates.addLast(last);
-    return before != null && before.position() == last.position();
-  }
-
-  private void startSession(PeerState peer) {
-    CatchUpSession started =
-        new CatchUpSession(
-            peer,
-            local,
-            settings.retryMicros(),
-            environment::nowMicros,
-            new CatchUpRequests() {
-              @Override
-              public void send(Message.Request request) {
-                environment.send(peer.authority, request);
-              }
-
-              @Override
-              public long nextRequestId() {
-                return ++requestIds;
-              }
-
-              @Override
-              public long deadlineMicros(int attempt) {
-                return environment.nowMicros()
-                    + Backoff.doubled(settings.retryMicros(), PeerState.NEVER >> 1, attempt);
-              }
-            });
-    session = started;
-    started.start();
-  }
-
-  private void ended(PeerState peer, CatchUpSession ended) {
-    session = null;
-    long now = environment.nowMicros();
-    if (ended.isComplete() && ended.hasReachedTarget()) {
-      peer.markInSync(ended.startedMicros());
-    }
-    boolean madeProgress = ended.isComplete() || ended.fetched() > 0;
-    peer.deferCatchUpUntil(now + (madeProgress ? settings.heartbeatMicros() : PAUSE_MICROS));
-    if (ended.fetched() > 0) {
-      certificatesFetched += ended.fetched();
-      environment.certificatesFetched(peer.authority, ended.fetched());
     }
   }
 
@@ -466,9 +318,8 @@ public final class AntiEntropy implements ChainRelay.PeerStatus {
     }
     if (response instanceof AccountInfoResponse given) {
       replicas.onResponse(authority, given.info());
-    } else if (session != null && authority == sessionPeer) {
-      session.onResponse(response);
-      scheduleCatchUp();
+    } else {
+      catchUp.onResponse(authority, response);
     }
   }
 
@@ -477,12 +328,7 @@ public final class AntiEntropy implements ChainRelay.PeerStatus {
     if (beatAtMicros <= environment.nowMicros()) {
       beat();
     }
-    if (session != null) {
-      if (!local.isStopped()) {
-        session.onTime();
-      }
-      scheduleCatchUp();
-    }
+    catchUp.onTime();
   }
 
   @Override
@@ -504,17 +350,17 @@ public final class AntiEntropy implements ChainRelay.PeerStatus {
 
   /** Returns the current view of the peers. */
   public CommitteeView view() {
-    CommitteeViewBuilder survey = new CommitteeViewBuilder(committee, self);
+    CommitteeViewBuilder builder = new CommitteeViewBuilder(committee, self);
     for (PeerState peer : peers) {
       if (peer.authority != self) {
-        survey.add(peer, isAlive(peer.authority));
+        builder.add(peer, isAlive(peer.authority));
       }
     }
-    return survey.build(certificatesFetched);
+    return builder.build(catchUp.certificatesFetched());
   }
 
   /** Returns the time of the next heartbeat or timeout. */
   public long wakeAtMicros() {
-    return session == null ? beatAtMicros : Math.min(beatAtMicros, session.wakeAtMicros());
+    return Math.min(beatAtMicros, catchUp.wakeAtMicros());
   }
 }

@@ -42,7 +42,7 @@ public final class Journal implements ChangeSink, Closeable {
   private final JournalEnvironment environment;
   private final JournalRecoveryResult recovery;
 
-  private final CertificateCompressor packing;
+  private final CertificateCompressor compressor;
   private final JournalMerkleTree tree;
   private final JournalIdentity identity;
   private final OrderDigest orderDigest = new OrderDigest();
@@ -59,13 +59,13 @@ public final class Journal implements ChangeSink, Closeable {
   Journal(
       SegmentWriter segments,
       JournalMerkleTree tree,
-      CertificateCompressor packing,
+      CertificateCompressor compressor,
       JournalSync sync,
       JournalEnvironment environment,
       JournalRecoveryResult recovery) {
     this.segments = segments;
     this.tree = tree;
-    this.packing = packing;
+    this.compressor = compressor;
     this.sync = sync;
     this.environment = environment;
     this.recovery = recovery;
@@ -170,10 +170,10 @@ public final class Journal implements ChangeSink, Closeable {
       int payloadBytes = VoteLayout.bytes(kind);
       GroupCommitBuffer group = segments.group(JournalFormat.RECORD_BYTES + payloadBytes, position);
       VoteLayout.put(kind, order, orderOffset, group.buffer(), group.payloadIndex());
-      packing.addVote(kind, knownDigest, group.nextOffset() + JournalFormat.RECORD_BYTES);
-      return added(group, ChangeKind.VOTE, payloadBytes, knownDigest);
+      compressor.addVote(kind, knownDigest, group.nextOffset() + JournalFormat.RECORD_BYTES);
+      return finishRecord(group, ChangeKind.VOTE, payloadBytes, knownDigest);
     } catch (IOException | RuntimeException e) {
-      throw broken(e);
+      throw fail(e);
     }
   }
 
@@ -239,7 +239,7 @@ public final class Journal implements ChangeSink, Closeable {
       GroupCommitBuffer group =
           segments.group(JournalFormat.executionBytesMax(length) + trailerBytes, position);
       int payloadBytes =
-          packing.pack(
+          compressor.pack(
               certificate,
               certificateOffset,
               length,
@@ -248,10 +248,10 @@ public final class Journal implements ChangeSink, Closeable {
               group.buffer(),
               group.payloadIndex(),
               group.nextOffset() + JournalFormat.RECORD_BYTES);
-      return added(
-          group, ChangeKind.EXECUTION, withPostings(group, payloadBytes, postings), knownDigest);
+      return finishRecord(
+          group, ChangeKind.EXECUTION, appendPostings(group, payloadBytes, postings), knownDigest);
     } catch (IOException | RuntimeException e) {
-      throw broken(e);
+      throw fail(e);
     }
   }
 
@@ -281,10 +281,10 @@ public final class Journal implements ChangeSink, Closeable {
       int payload = group.payloadIndex();
       group.buffer().putBytes(payload, receipt, receiptOffset, payloadBytes);
       group.buffer().putLong(payload + SettlementDecoder.requestIdEncodingOffset(), 0);
-      return added(
-          group, ChangeKind.SETTLEMENT, withPostings(group, payloadBytes, postings), knownDigest);
+      return finishRecord(
+          group, ChangeKind.SETTLEMENT, appendPostings(group, payloadBytes, postings), knownDigest);
     } catch (IOException | RuntimeException e) {
-      throw broken(e);
+      throw fail(e);
     }
   }
 
@@ -321,15 +321,15 @@ public final class Journal implements ChangeSink, Closeable {
       group.buffer().putByte(source, (byte) credit.source());
       group.buffer().putLong(source + 1, credit.position(), JournalFormat.ORDER);
       payloadBytes += JournalFormat.CREDIT_SOURCE_BYTES;
-      return added(
-          group, ChangeKind.CREDIT, withPostings(group, payloadBytes, credit.postings()), digest);
+      return finishRecord(
+          group, ChangeKind.CREDIT, appendPostings(group, payloadBytes, credit.postings()), digest);
     } catch (IOException | RuntimeException e) {
-      throw broken(e);
+      throw fail(e);
     }
   }
 
   private int packCertificate(Credit credit, GroupCommitBuffer group) {
-    return packing.pack(
+    return compressor.pack(
         credit.buffer(),
         credit.certificateOffset(),
         credit.certificateLength(),
@@ -340,7 +340,7 @@ public final class Journal implements ChangeSink, Closeable {
         group.nextOffset() + JournalFormat.RECORD_BYTES);
   }
 
-  /** Returns the number of bytes that {@link #withPostings} adds. */
+  /** Returns the number of bytes that {@link #appendPostings} adds. */
   private int postingsBytes(Postings postings) {
     if (identity.isSharded()) {
       return postings.length() + 1;
@@ -352,7 +352,7 @@ public final class Journal implements ChangeSink, Closeable {
   }
 
   /** Ends a payload with its postings if this is a shard, and returns the payload's new length. */
-  private int withPostings(GroupCommitBuffer group, int payloadBytes, Postings postings) {
+  private int appendPostings(GroupCommitBuffer group, int payloadBytes, Postings postings) {
     if (!identity.isSharded()) {
       return payloadBytes;
     }
@@ -361,7 +361,7 @@ public final class Journal implements ChangeSink, Closeable {
     return length + 1;
   }
 
-  private long added(
+  private long finishRecord(
       GroupCommitBuffer group, ChangeKind kind, int payloadBytes, DirectBuffer knownDigest) {
     position++;
     offset = group.nextOffset();
@@ -396,7 +396,7 @@ public final class Journal implements ChangeSink, Closeable {
       }
       writtenBytes = segments.writtenBytes();
     } catch (IOException | RuntimeException e) {
-      throw broken(e);
+      throw fail(e);
     }
   }
 
@@ -414,7 +414,7 @@ public final class Journal implements ChangeSink, Closeable {
         segments.force();
       }
     } catch (IOException | RuntimeException e) {
-      throw broken(e);
+      throw fail(e);
     }
   }
 
@@ -528,7 +528,7 @@ public final class Journal implements ChangeSink, Closeable {
     }
   }
 
-  private JournalFailedException broken(Exception cause) {
+  private JournalFailedException fail(Exception cause) {
     failure = cause;
     return new JournalFailedException(cause);
   }
