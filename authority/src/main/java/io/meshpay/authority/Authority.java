@@ -48,7 +48,7 @@ public final class Authority {
   private final CompletableFuture<Void> terminated = new CompletableFuture<>();
   private final WorkSharingPool verifierWorkers;
 
-  /** Held while an epoch is opened or closed. It guards the next two fields. */
+  /** Held while an epoch is opened or closed. It guards the two fields below. */
   private final Object lifecycle = new Object();
 
   private ShutdownSteps shutdownSteps = new ShutdownSteps();

@@ -142,8 +142,9 @@ final class AuthorityAssembly implements Assembly {
     StandbyReceiver front =
         new StandbyReceiver(services, ErrorCode.NOT_VOTING, files.committee().epoch());
     FrameReceiver decrypting = security.serve(files.index(), files.key(), front);
-    // Clients that wait for the new epoch get its link while it loads, and need not back off. In
-    // any other start, the evidence that a peer sends on connecting must not be dropped.
+    // Clients that wait for the new epoch get its link while it loads, and need not back off. Other
+    // starts bind later, so as not to drop the evidence of data loss that a peer sends on
+    // connecting.
     MeshServer early =
         startKind == StartKind.WITNESSED
             ? NetworkComponent.listen(network, config.mesh(), decrypting, messageBytesMax)

@@ -54,7 +54,7 @@ final class ChangeComponent implements ChangeHost, ChangeService.Listener {
   interface Member {
     MemberHealth health();
 
-    /** Updates the ledger's figures in {@link #health}. */
+    /** Updates the ledger statistics in {@link #health}. */
     void refresh();
 
     /** Stops voting for the rest of the epoch. */
@@ -107,12 +107,12 @@ final class ChangeComponent implements ChangeHost, ChangeService.Listener {
         : running.chain();
   }
 
-  /** Returns whether the next epoch is stored, so that this one is being closed for good. */
+  /** Returns whether the next epoch is stored, so that this one is being closed permanently. */
   boolean hasEnded() {
     return hasEnded;
   }
 
-  /** Returns whether a member has stopped voting in its epoch, before this start. */
+  /** Returns whether a change had already stopped the member's epoch before this start. */
   static boolean isStopped(AuthorityConfig config, Membership membership) throws OperatorException {
     try {
       return membership.isSuperseded() || EpochStore.isStopped(config, membership);
@@ -184,7 +184,7 @@ final class ChangeComponent implements ChangeHost, ChangeService.Listener {
     service.start(created, this);
   }
 
-  /** Follows a later committee that the committee file has revealed. Thread-safe. */
+  /** Follows a later committee that was found in the committee file. Thread-safe. */
   void adopt(Committee later) {
     service.execute(
         () -> {
@@ -232,7 +232,7 @@ final class ChangeComponent implements ChangeHost, ChangeService.Listener {
       own.stop();
       if (!hasEnded && now != MemberPhase.FOLLOWING) {
         EpochStore.markStopped(config, membership);
-        // A copy from before this step would forget the stop or the seal.
+        // Invalidates earlier copies of the data, which lack the stop or the seal.
         own.renewDataId();
       }
     }
@@ -257,7 +257,8 @@ final class ChangeComponent implements ChangeHost, ChangeService.Listener {
       context.keys().requireReadableNextKeys();
       return context.keys().find(next) != null;
     } catch (OperatorException unreadable) {
-      // The key may be in that file. Starting reports it, whereas retiring could not be undone.
+      // The key may be in that file. Starting the epoch reports the problem, whereas retiring is
+      // irreversible.
       return next.members().stream().anyMatch(each -> each.name().equals(config.name()));
     }
   }

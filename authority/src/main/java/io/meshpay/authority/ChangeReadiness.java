@@ -11,7 +11,7 @@ import io.meshpay.authority.state.ChangeProgress;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
-/** Derives what a member tells a coordinator about its health. Confined to one thread. */
+/** Computes the health that a member reports to a coordinator. Confined to one thread. */
 public final class ChangeReadiness {
   /** A shorter loss of contact, as at every start, is no reason to look for a later epoch. */
   private static final long PARTITION_GRACE_NANOS = TimeUnit.SECONDS.toNanos(2);

@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * What the components of one epoch receive from the process, which outlives them.
+ * The process-wide services and settings that the components of each epoch use.
  *
  * @param clockMicros the wall clock, in microseconds since the Unix epoch
  * @param startedNanos the start of the process, by {@link System#nanoTime}
@@ -30,15 +30,14 @@ public record EpochContext(
     ShutdownSteps shutdownSteps,
     Consumer<Throwable> onFailure,
     Consumer<StartKind> onEpochStored) {
-  /** How an authority comes to open an epoch. */
+  /** The reason why an authority opens an epoch. */
   public enum StartKind {
     /** The process has just started. */
     PROCESS,
-    /** It has followed a change that may have happened long ago. */
+    /** The authority has followed a change that may have happened long ago. */
     FOLLOWED,
     /**
-     * This process saw the previous epoch still running. So the new key cannot have voted, and the
-     * peers have no evidence to wait for.
+     * This process saw the previous epoch still running. The new key therefore cannot have voted, and there is no need to wait for the peers' evidence of data loss.
      */
     WITNESSED
   }

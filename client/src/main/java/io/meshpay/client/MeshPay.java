@@ -290,7 +290,7 @@ public final class MeshPay implements AutoCloseable {
    * ask their payees for refunds. After a failure, repeat the call or call {@link #resume}.
    *
    * @param consent is shown the payments before anything is signed, and returns whether to pay
-   *     them. It is not asked again about an unfreeze that it has agreed to
+   *     them. It is not called again for an unfreeze to which it has already consented
    * @return the payments made; empty if the account is not frozen
    * @throws NotPaidException with the code {@code DECLINED} without consent; {@code
    *     INSUFFICIENT_BALANCE} if the account needs a top-up first; {@code UNFREEZE_DISABLED} if the

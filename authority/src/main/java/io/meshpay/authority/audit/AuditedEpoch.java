@@ -89,12 +89,12 @@ record AuditedEpoch(
     return CopyComparison.longest(this);
   }
 
-  /** Returns what this epoch starts from, or null in the genesis epoch. */
+  /** Returns this epoch's opening, or null in the genesis epoch. */
   @Nullable SealedOpening readOpening() throws IOException {
     return isGenesis() ? null : SealedOpening.read(folders.getFirst(), committee);
   }
 
-  /** Returns what the following epoch starts from, or null if that is not available. */
+  /** Returns the following epoch's opening, or null if that is not available. */
   @Nullable SealedOpening readNextOpening() throws IOException {
     return next == null || nextFolder == null ? null : SealedOpening.read(nextFolder, next);
   }

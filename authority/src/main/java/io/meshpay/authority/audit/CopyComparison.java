@@ -50,7 +50,7 @@ final class CopyComparison {
     for (JournalCopy copy : epoch.copies()) {
       try (OfflineDataDirectory data = epoch.open(copy)) {
         if (copy.shards() != epoch.shards()) {
-          // Without an intact header, a replica passes for a journal that is not sharded.
+          // Without an intact header, a replica looks like a journal that is not sharded.
           JournalReader.open(data.journal(), data.journalIdentity()).close();
         }
         owners.add(data.key());

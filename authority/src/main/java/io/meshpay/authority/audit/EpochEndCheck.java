@@ -119,7 +119,7 @@ final class EpochEndCheck {
             + " yields other accounts";
   }
 
-  /** Takes the final state of a shard's journal, unless the replica {@link #isBehind}. */
+  /** Records the final state of a shard's journal, unless the replica {@link #isBehind}. */
   void addFinalState(Ledger ledger) {
     if (next != null) {
       shardsAtEnd.add(EpochState.export(ledger));

@@ -55,7 +55,7 @@ record SealedOpening(Opening opening, EpochState state) {
     }
     if (!VotingPower.isQuorum(
         previous, index -> opening.heads().stream().anyMatch(head -> head.authority() == index))) {
-      return "the opening does not rest on the reports of a quorum";
+      return "the opening is not based on the reports of a quorum";
     }
     if (!Set.copyOf(opening.carried()).containsAll(state.carried())) {
       return "the opening drops an order that an earlier opening carried";

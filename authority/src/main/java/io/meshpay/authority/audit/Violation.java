@@ -52,7 +52,7 @@ record Violation(Code code, long position, String file, long offset, String what
         damage.detail() + CORRUPTION_ADVICE);
   }
 
-  /** Creates a violation that only the shards together show. */
+  /** Creates a violation of an invariant that spans several shards. */
   static Violation ofAllShards(String what) {
     return new Violation(0, JournalCopy.SHARDS, 0, what);
   }

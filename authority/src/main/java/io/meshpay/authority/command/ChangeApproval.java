@@ -108,7 +108,7 @@ public final class ChangeApproval {
 
   /**
    * Only a higher serial can take over from a coordinator that has stopped the committee. The limit
-   * grows with the clock, so no approved plan can have the last serial.
+   * grows with the clock, so a higher serial is always available.
    */
   private static void requireSupersedable(ChangePlan plan) throws InvalidChangeException {
     if (plan.serial() > System.currentTimeMillis() + SERIAL_LEAD_MILLIS_MAX) {

@@ -42,8 +42,7 @@ public final class AccountMap {
   }
 
   /**
-   * Loads and initialises the map's library, which takes about a second, so that a standby need not
-   * do it while payments wait.
+   * Loads and initialises the map's library, which takes about a second, so that a standby does not delay payments when its epoch starts.
    */
   public static void warmUp(AuthorityConfig.Limits limits) {
     try (AccountStore _ = ChronicleAccountStore.inMemory(Math.min(limits.accountsMax(), 64))) {

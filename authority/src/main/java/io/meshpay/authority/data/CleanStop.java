@@ -28,7 +28,7 @@ public record CleanStop(long journalPosition, Digest stateDigest, long records) 
         ledger.journalPosition(), StateRebuilder.digestOf(ledger), AccountStoreChecksum.of(store));
   }
 
-  /** Describes the end of an epoch. Its map is not reused, so computing a checksum is needless. */
+  /** Describes the end of an epoch. Its map is not reused, so it needs no checksum. */
   public static CleanStop withoutMap(Ledger ledger) {
     return new CleanStop(ledger.journalPosition(), StateRebuilder.digestOf(ledger), 0);
   }

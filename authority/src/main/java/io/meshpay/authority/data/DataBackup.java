@@ -88,7 +88,7 @@ public record DataBackup(Path folder, long epoch, SequencedMap<JournalCopy, Long
       long last = owners.lastEntry().getKey().epoch();
       for (long epoch : EpochDirectories.laterEpochs(data)) {
         if (epoch > last && !Files.exists(source.opening(epoch))) {
-          // The member has retired, which a start without its key must be able to tell.
+          // The member has retired. A later start has no key, and must be able to detect that.
           DurableFiles.createFolders(target.folder(epoch));
           copyIfMissing(source.committee(epoch), target.committee(epoch));
         }

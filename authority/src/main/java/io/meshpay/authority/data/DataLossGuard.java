@@ -217,7 +217,7 @@ public final class DataLossGuard implements AutoCloseable {
     recordNextId(directory.markers(), directory.folder());
   }
 
-  /** Does the same for the data of a cluster's machine, which the caller has locked. */
+  /** Records the next id in the data of a cluster's machine, which the caller has locked. */
   public void recordNextId(Path folder) throws OperatorException {
     recordNextId(DataMarkerFiles.writable(folder), folder);
   }

@@ -44,7 +44,7 @@ public final class EpochOpening implements StateRebuilder.Genesis {
     return read(folder, committee, Shard.WHOLE);
   }
 
-  /** Does the same for a store that holds one shard's part of the accounts. */
+  /** Reads and checks the opening for a store that holds one shard's part of the accounts. */
   public static EpochOpening read(Path folder, Committee committee, Shard shard)
       throws OperatorException {
     Path file = folder.resolve(EpochDirectories.OPENING);

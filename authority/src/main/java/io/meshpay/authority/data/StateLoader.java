@@ -94,8 +94,7 @@ public final class StateLoader {
       AuthorityConfig config,
       DataLossGuard dataLossGuard)
       throws OperatorException {
-    return new StateLoader(directory, files, config, dataLossGuard, Shard.WHOLE, config.data())
-        .runReportingErrors(StateLoader::open);
+    return new StateLoader(directory, files, config, dataLossGuard, Shard.WHOLE, config.data()).load();
   }
 
   /**
@@ -111,37 +110,33 @@ public final class StateLoader {
       AuthorityConfig config,
       DataLossGuard dataLossGuard)
       throws OperatorException {
-    return new StateLoader(directory, files, config, dataLossGuard, Shard.WHOLE, config.data())
-        .runReportingErrors(StateLoader::preflight);
+    return new StateLoader(directory, files, config, dataLossGuard, Shard.WHOLE, config.data()).check();
   }
 
   /**
-   * Opens the state of one replica in a cluster.
+   * Returns the loader of one replica in a cluster. Use it for one call.
    *
    * @param config the configuration with the replica's directory
    * @param epochFolder the machine's epoch directory, which contains the opening
    */
-  public static OpenedStorage openReplica(
+  public static StateLoader ofReplica(
       DataDirectory directory,
       AuthorityFiles files,
       AuthorityConfig config,
       Shard shard,
       Path epochFolder)
       throws OperatorException {
-    return new StateLoader(directory, files, config, null, shard, epochFolder)
-        .runReportingErrors(StateLoader::open);
+    return new StateLoader(directory, files, config, null, shard, epochFolder);
   }
 
-  /** Runs the checks of {@link #openReplica}, and returns the journal's last position. */
-  public static long preflightReplica(
-      DataDirectory directory,
-      AuthorityFiles files,
-      AuthorityConfig config,
-      Shard shard,
-      Path epochFolder)
-      throws OperatorException {
-    return new StateLoader(directory, files, config, null, shard, epochFolder)
-        .runReportingErrors(StateLoader::preflight);
+  /** Opens the state. */
+  public OpenedStorage load() throws OperatorException {
+    return runReportingErrors(StateLoader::open);
+  }
+
+  /** Runs the checks of {@link #load}, and returns the journal's last position. */
+  public long check() throws OperatorException {
+    return runReportingErrors(StateLoader::preflight);
   }
 
   private interface Step<T> {
@@ -280,7 +275,8 @@ public final class StateLoader {
           }
           directory.markers().removeCleanStop();
           StateRebuilder.RebuiltState built = accountMap.load(wasClean ? cleanStop : null, journal, rebuild);
-          // A later epoch needs no snapshot: its state file loads as fast, and payments are waiting.
+          // A later epoch needs no snapshot: its state file loads as fast, and payments are
+          // waiting.
           if (directory.isNew() && opening == null) {
             snapshotGenesis(rebuild.snapshots(), built);
           }

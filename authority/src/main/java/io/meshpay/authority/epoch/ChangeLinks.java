@@ -127,7 +127,7 @@ public final class ChangeLinks implements RequestSender {
 
   private void dropIdle() {
     for (Connection connection : List.copyOf(connections.values())) {
-      // A cluster's machine that hangs must not hide the others.
+      // A cluster's machine that hangs must not keep its other machines from being tried.
       if (!connection.wasUsed || (connection.isSilent && isCluster(connection.peer))) {
         connection.drop();
       }

@@ -30,7 +30,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs a {@link ChangeParticipant} on a thread of its own, because it hashes whole states and waits
+ * Runs a {@link ChangeParticipant} on a dedicated thread, because it hashes whole states and waits
  * for the disk. Requests arrive from the event loops through a fair queue, and each response is
  * sent from its link's event loop.
  */

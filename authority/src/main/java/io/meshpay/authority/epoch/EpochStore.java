@@ -71,7 +71,7 @@ public final class EpochStore {
                   + " committee file from that copy")
               .formatted(config.committee(), file, e.getMessage()));
     }
-    // In the same epoch the configured file wins, because operators edit its endpoints.
+    // In the same epoch the configured file takes precedence, because operators edit its endpoints.
     return new EpochStore(
         config.data(), stored.epoch() > configured.epoch() ? stored : configured, stored);
   }

@@ -20,7 +20,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an authority is, according to its committee file, keys and data. Reading it changes nothing.
+ * An authority's role and epoch, according to its committee file, keys and data. Reading it changes nothing.
  * A restart and a move to the next epoch both begin here, so a crash during the move needs no
  * recovery code of its own.
  *

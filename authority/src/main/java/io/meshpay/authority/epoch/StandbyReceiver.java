@@ -68,7 +68,7 @@ public final class StandbyReceiver implements FrameReceiver {
         return;
       }
     } catch (MalformedMessageException e) {
-      // Dropped like a response or a heartbeat: it has no request id to answer.
+      // Such a frame is dropped, like a response or a heartbeat, because it has no request id.
     }
     link.completed(1);
   }

@@ -3,7 +3,7 @@ package io.meshpay.authority.state;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
-/** How far an authority is in a committee change, and for how long. Thread-safe. */
+/** An authority's phase in a committee change, and the time spent in it. Thread-safe. */
 public final class ChangeProgress {
   /** The phases of a change, as one authority sees them. */
   public enum Phase {

@@ -57,7 +57,7 @@ public final class Telemetry implements AutoCloseable {
 
   private record Parts(Pipelines pipelines, MeshNetwork network, LedgerStatsCache ledger) {}
 
-  /** What the status reports about the pipeline, or about all pipelines of a cluster's machine. */
+  /** The status of the pipeline, or of all pipelines of a cluster's machine. */
   public interface Pipelines {
     /** Returns the number of requests in flight. */
     long depth();

@@ -170,7 +170,7 @@ class ChangeParticipantTest {
     assertRefused(
         Refusal.UNAUTHORIZED,
         "not promised",
-        () -> send(0, 1, new Command.Level(List.of(), List.of())));
+        () -> send(0, 1, new Command.Reconcile(List.of(), List.of())));
     assertRefused(
         Refusal.INVALID, "quorum", () -> stop(0, 2, new Mandate(plan, approvals.subList(0, 2))));
     assertRefused(
@@ -218,13 +218,13 @@ class ChangeParticipantTest {
     TransferOrder order = network.genesis.order(ALICE, CAROL.publicKey(), 1, 0);
     Message.Request missing =
         new ConfirmationRequest(0, network.genesis.certificate(order, 0, 1, 2));
-    Command level = new Command.Level(List.of(missing), List.of());
+    Command reconcile = new Command.Reconcile(List.of(missing), List.of());
 
-    Answer first = send(0, COORDINATOR, ballot(1), 5, level);
+    Answer first = send(0, COORDINATOR, ballot(1), 5, reconcile);
 
-    assertEquals(first, send(0, COORDINATOR, ballot(1), 5, level));
+    assertEquals(first, send(0, COORDINATOR, ballot(1), 5, reconcile));
     assertRefused(
-        Refusal.SUPERSEDED, "later command", () -> send(0, COORDINATOR, ballot(1), 4, level));
+        Refusal.SUPERSEDED, "later command", () -> send(0, COORDINATOR, ballot(1), 4, reconcile));
     assertEquals(1, network.node(0).exports);
   }
 
@@ -233,15 +233,15 @@ class ChangeParticipantTest {
     stopAll(1);
     WithdrawalCertificate withdrawal =
         network.genesis.certificate(network.genesis.withdrawal(BOB, 1, 0), 0, 1, 2);
-    Function<Signer, Command> level =
+    Function<Signer, Command> reconcile =
         key -> {
           Settlement receipt =
               Settlement.sign(key, base.signingContext(), 0, Outcome.VOIDED, withdrawal, 1);
-          return new Command.Level(List.of(), List.of(new Amendment(receipt, false, 77, 1)));
+          return new Command.Reconcile(List.of(), List.of(new Amendment(receipt, false, 77, 1)));
         };
 
-    assertRefused(Refusal.INVALID, "no gateway", () -> send(0, 1, level.apply(BOB)));
-    assertRefused(Refusal.INVALID, "token", () -> send(0, 1, level.apply(TestNetwork.GATEWAY)));
+    assertRefused(Refusal.INVALID, "no gateway", () -> send(0, 1, reconcile.apply(BOB)));
+    assertRefused(Refusal.INVALID, "token", () -> send(0, 1, reconcile.apply(TestNetwork.GATEWAY)));
   }
 
   @Test
@@ -251,7 +251,7 @@ class ChangeParticipantTest {
     network.node(0).hasLostData = true;
 
     assertRefused(
-        Refusal.INVALID, "lost data", () -> send(0, 1, new Command.Level(List.of(), List.of())));
+        Refusal.INVALID, "lost data", () -> send(0, 1, new Command.Reconcile(List.of(), List.of())));
     assertRefused(
         Refusal.INVALID, "lost data", () -> send(0, 1, new Command.Propose(reports(1, 2, 3))));
     assertRefused(Refusal.INVALID, "lost data", () -> send(0, 1, new Command.Seal(quorum)));
@@ -389,7 +389,7 @@ class ChangeParticipantTest {
     for (Command command :
         List.of(
             new Command.Stop(ballot, mandate),
-            new Command.Level(
+            new Command.Reconcile(
                 List.of(new ConfirmationRequest(0, certificate), receipt),
                 List.of(new Amendment(receipt, true))),
             new Command.Propose(reports),

@@ -1,48 +1,30 @@
 package io.meshpay.cli.clusteradmin;
 
+import io.meshpay.cli.console.OperatorCommand;
 import io.meshpay.client.command.CommandFailure;
 import io.meshpay.client.command.Output;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.console.Progress;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** The options, output and error handling that all {@code meshpay cluster} commands share. */
-abstract class ClusterSubcommand implements Callable<Integer> {
+abstract class ClusterSubcommand extends OperatorCommand {
   static final int WAIT_SECONDS_MAX = 86_400;
-
-  @Spec CommandSpec spec;
-
-  @Option(names = "--json", description = "Print the result as one line of JSON.")
-  boolean isJson;
 
   /** Runs the command, and returns its exit code. */
   abstract int run(Output output)
       throws CommandFailure, OperatorException, IOException, InterruptedException;
 
   @Override
-  public final Integer call() throws InterruptedException {
-    Output output = new Output(spec.commandLine().getOut(), spec.commandLine().getErr(), isJson);
-    CommandFailure failure;
-    try {
-      return run(output);
-    } catch (CommandFailure e) {
-      failure = e;
-    } catch (OperatorException e) {
-      String message = String.valueOf(e.getMessage());
-      failure =
-          e.isConfiguration()
-              ? CommandFailure.usage(message)
-              : CommandFailure.refused("REFUSED", message);
-    } catch (IOException e) {
-      failure = CommandFailure.of(e);
-    }
-    output.failure(failure, Output.object());
-    return failure.exitCode();
+  protected final int execute(Output output) throws CommandFailure, OperatorException, IOException, InterruptedException {
+    return run(output);
+  }
+
+  @Override
+  protected final CommandFailure failureOf(OperatorException problem) {
+    String message = String.valueOf(problem.getMessage());
+    return problem.isConfiguration() ? CommandFailure.usage(message) : CommandFailure.refused("REFUSED", message);
   }
 
   final Progress progress() {

@@ -138,7 +138,7 @@ final class ChangeApplyCommand extends ChangeSubcommand {
     return (step, detail) ->
         output.note(
             SavedText.printable(
-                "%6.1f s  %-10s %s"
+                "%6.1f s  %-11s %s"
                     .formatted(
                         (System.nanoTime() - startedNanos) / 1e9,
                         step.name().toLowerCase(Locale.ROOT),
@@ -181,7 +181,7 @@ final class ChangeApplyCommand extends ChangeSubcommand {
       throw CommandFailure.refused("NOT_READY", "the committee is not ready; nothing was stopped");
     }
     confirm(
-        "Stop epoch %d for good? Payments wait until the change is complete."
+        "Stop epoch %d permanently? Payments wait until the change is complete."
             .formatted(plan.epoch()));
   }
 

@@ -103,7 +103,8 @@ final class ChangePlanCommand extends ChangeSubcommand {
         CoordinatorNetwork.open(known, committeeOption.file(), mesh)) {
       status = ChangeCoordinator.status(known, null, network, SignatureVerifiers.ready());
     }
-    // The file's endpoints may have been edited, so it wins unless it is from an earlier epoch.
+    // The file's endpoints may have been edited, so it takes precedence unless it is from an
+    // earlier epoch.
     Committee base = status.newest().epoch() > known.epoch() ? status.newest() : known;
     ChangePlan plan =
         write(base, template, mesh, Math.max(status.nextSerial(), System.currentTimeMillis()));

@@ -2,6 +2,7 @@ package io.meshpay.cli.committee;
 
 import io.meshpay.authority.change.InvalidChangeException;
 import io.meshpay.authority.change.plan.ChangePlan;
+import io.meshpay.cli.console.OperatorCommand;
 import io.meshpay.client.command.CommandFailure;
 import io.meshpay.client.command.Output;
 import io.meshpay.node.run.OperatorException;
@@ -12,19 +13,10 @@ import java.io.Console;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The output, error handling and confirmation prompt that the steps of a change share. */
-abstract class ChangeSubcommand implements Callable<Integer> {
-  @Spec CommandSpec spec;
-
-  @Option(names = "--json", description = "Print the result as one line of JSON.")
-  boolean isJson;
-
+abstract class ChangeSubcommand extends OperatorCommand {
   /** Runs the step, and returns the exit code. */
   abstract int run(Output output)
       throws CommandFailure,
@@ -34,26 +26,18 @@ abstract class ChangeSubcommand implements Callable<Integer> {
           OperatorException;
 
   @Override
-  public final Integer call() throws InterruptedException {
-    Output output = new Output(spec.commandLine().getOut(), spec.commandLine().getErr(), isJson);
-    CommandFailure failure;
+  protected final int execute(Output output) throws CommandFailure, OperatorException, IOException, InterruptedException {
     try {
-      return run(output);
-    } catch (CommandFailure e) {
-      failure = e;
-    } catch (IOException e) {
-      failure = CommandFailure.of(e);
-    } catch (InvalidChangeException e) {
-      failure = CommandFailure.refused("INVALID_CHANGE", FailureText.describe(e));
-    } catch (OperatorException e) {
-      String message = String.valueOf(e.getMessage());
-      failure =
-          e.isConfiguration()
-              ? CommandFailure.input("BAD_FILE", message)
-              : CommandFailure.refused("FAILED", message);
-    }
-    output.failure(failure, Output.object());
-    return failure.exitCode();
+ return run(output);
+ } catch (InvalidChangeException e) {
+ throw CommandFailure.refused("INVALID_CHANGE", FailureText.describe(e));
+ }
+  }
+
+  @Override
+  protected final CommandFailure failureOf(OperatorException problem) {
+    String message = String.valueOf(problem.getMessage());
+    return problem.isConfiguration() ? CommandFailure.input("BAD_FILE", message) : CommandFailure.refused("FAILED", message);
   }
 
   /** Asks the operator on the terminal, and returns only if the answer is yes. */

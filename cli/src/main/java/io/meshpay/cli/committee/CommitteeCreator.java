@@ -128,7 +128,7 @@ public final class CommitteeCreator {
     return accounts;
   }
 
-  /** Any point on the curve will do, because nobody needs the private key. */
+  /** Any point on the curve is sufficient, because nobody needs the private key. */
   private Stream<PublicKey> idleAccounts() {
     return IntStream.range(0, idleAccounts)
         .parallel()

@@ -191,7 +191,7 @@ final class ClusterCommitteeChangeIT {
   }
 
   @Test
-  void clusterFollowsAMissedChangeAndIsLevelledAfterARestart() throws Exception {
+  void clusterFollowsAMissedChangeAndIsReconciledAfterARestart() throws Exception {
     ClusterMemberFixture cluster = ClusterMemberFixture.convert(base, new ClusterShape(3, 2, 3));
     Files.writeString(committee, CommitteeJson.write(cluster.committee()));
     List<LocalAuthority> machines = cluster.machines();

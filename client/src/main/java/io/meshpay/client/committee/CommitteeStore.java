@@ -49,7 +49,7 @@ public final class CommitteeStore {
 
   /**
    * Returns the later of a committee and the wallet's, and brings both files up to date. Within one
-   * epoch the given committee wins, because its endpoints may have been edited.
+   * epoch the given committee takes precedence, because its endpoints may have been edited.
    *
    * @throws InvalidCommitteeException if the wallet's chain is corrupt, or the two have forked
    */

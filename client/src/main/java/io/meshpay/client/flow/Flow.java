@@ -56,7 +56,7 @@ public interface Flow {
 
   /**
    * Returns a flow, not yet started, that continues this one with a later committee until the same
-   * deadline. Nothing that the previous committee has responded counts in it.
+   * deadline. It ignores all responses of the previous committee.
    *
    * @return null if the change has left nothing to do
    */

@@ -3,7 +3,7 @@ package io.meshpay.client.flow;
 import io.meshpay.protocol.committee.Committee;
 
 /**
- * What a flow needs to {@linkplain Flow#restart restart} with a later committee.
+ * The parameters with which a flow can {@linkplain Flow#restart restart} with a later committee.
  *
  * @param firstRequestId a fresh multiple of {@link Flow#REQUEST_IDS}, so that no response from the
  *     previous epoch reaches the restarted flow

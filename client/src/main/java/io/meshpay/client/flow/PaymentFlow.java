@@ -77,10 +77,10 @@ public final class PaymentFlow implements Flow {
 
   private Phase phase = Phase.VOTING;
 
-  /** Of an earlier epoch while the flow is collecting votes. */
+  /** While the flow is collecting votes, this is null or a certificate of an earlier epoch. */
   private @Nullable Certificate certificate;
 
-  /** Whether the flow began with the order, so that it vouches for the certificate itself. */
+  /** Whether the flow began with the order, rather than with a certificate from someone else. */
   private boolean isPayer = true;
 
   private boolean isReported;

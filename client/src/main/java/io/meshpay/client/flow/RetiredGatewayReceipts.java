@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Decides whether a validly signed receipt that a node returns can be believed. A retired gateway's
+ * Decides whether a validly signed receipt that a node returns can be trusted. A retired gateway's
  * key may have been stolen, so its receipt counts only if the committee accepted it before the
  * retirement, which more than f voting power must confirm.
  */
@@ -18,7 +18,7 @@ final class RetiredGatewayReceipts {
     this.committee = committee;
   }
 
-  /** Records that a node has returned this receipt, and returns whether it can be believed now. */
+  /** Records that a node has returned this receipt, and returns whether it can be trusted now. */
   boolean isBelieved(int node, Settlement receipt) {
     if (!committee.isRetired(receipt.gateway())) {
       return true;

@@ -51,7 +51,7 @@ public record UnfreezePlan(
       return new UnfreezePlan(number, adopted.orders(), adopted, null);
     }
     Set<Order> all = new LinkedHashSet<>(found.orders());
-    // An order that nobody has reported is not worth making the thaw impossible.
+    // An order that no authority has reported is omitted if it would make the thaw impossible.
     boolean fits = ownPending instanceof TransferOrder && all.size() < ThawOrder.ORDERS_MAX;
     if (ownPending != null && ownPending.sequenceNumber() == number && fits) {
       all.add(ownPending);

@@ -390,8 +390,8 @@ public final class FlowRunner implements CommitteeFlows {
     if (health != null && active.measuresLatency()) {
       health.answered(authority, active.startedMicros, now);
     }
-    // A payment's requests name their epoch, so it is told of a later one. RECERTIFY_REQUEST does
-    // not, but it is never sent in the genesis epoch.
+    // A payment's requests name their epoch, so the responses reveal a later one. RECERTIFY_REQUEST
+    // does not, but it is never sent in the genesis epoch.
     boolean isChecked =
         !(active.flow instanceof PaymentFlow) || committee.epoch() > committee.genesisEpoch();
     int invalidBefore = isChecked ? active.flow.invalidAnswers() : 0;

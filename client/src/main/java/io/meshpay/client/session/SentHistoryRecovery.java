@@ -112,7 +112,7 @@ final class SentHistoryRecovery {
       }
       Long unconfirmed = wallet.unconfirmedFrom();
       wallet.takeIn(calls.committee(), missing, unconfirmed == null ? end : unconfirmed);
-      // A Byzantine authority could repeat a page for ever.
+      // A Byzantine authority could repeat a page forever.
       before = oldestSeen < previousOldest ? page.nextBeforePosition() : 0;
     } while (before != 0 && known.size() < end);
   }

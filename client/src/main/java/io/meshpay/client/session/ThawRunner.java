@@ -41,7 +41,7 @@ final class ThawRunner {
     return resume();
   }
 
-  /** Takes over a thaw that a copy of the wallet has had certified. */
+  /** Adopts a thaw for which a copy of the wallet has obtained a certificate. */
   UnfreezeResult adopt(ThawCertificate certificate) throws IOException, WalletException {
     wallet.thaws().begin(calls.committee(), certificate.order());
     wallet.thaws().certified(certificate);
@@ -73,7 +73,7 @@ final class ThawRunner {
     };
   }
 
-  /** Returns what an unfreeze meant for the order that was pending, or for none if it is null. */
+  /** Returns the result of an unfreeze for the order that was pending, which may be null. */
   PaymentResult resultFor(@Nullable Order pending, UnfreezeResult result) {
     if (result instanceof UnfreezeResult.Failed(PaymentResult reason)) {
       return reason;

@@ -52,7 +52,7 @@ final class WalletReconciler {
     if (first >= end) {
       return 0;
     }
-    // A thaw with the first number brings payments of the number before it.
+    // A thaw with the first sequence number includes payments of the preceding one.
     long from = first > 0 && calls.committee().requiresEpochs() ? first - 1 : first;
     List<Certificate> found = new SentCertificateFetcher(calls, wallet.account()).fetch(from, end);
     return importSent(found, executedBelow);
@@ -149,7 +149,7 @@ final class WalletReconciler {
       }
       return reopened;
     }
-    // An unknown order with the next number may be a thaw that has paid this order too.
+    // An unknown order with the next sequence number may be a thaw that has paid this order too.
     boolean mayBeThawed =
         following == null && next > number + 1 && calls.committee().requiresEpochs();
     if (spent != null && !mayBeThawed) {
@@ -164,7 +164,7 @@ final class WalletReconciler {
 
   /**
    * Obtains a new certificate for an executed withdrawal that no authority's history has any more.
-   * Without one its amount would stay locked for ever. Authorities vote again only for the
+   * Without one its amount would stay locked forever. Authorities vote again only for the
    * withdrawal that they hold open.
    *
    * @return null if the order is not the account's open withdrawal

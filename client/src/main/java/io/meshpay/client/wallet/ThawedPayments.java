@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Tells which payments a sent certificate stands for. A payment that a thaw has paid normally gets
+ * Determines the payments that a sent certificate represents. A payment that a thaw has paid normally gets
  * its own certificate too, but has none if the committee changed first. Only the thaw then records
  * it, and it must still count as paid.
  */

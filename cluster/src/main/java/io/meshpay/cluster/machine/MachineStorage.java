@@ -273,8 +273,8 @@ final class MachineStorage {
     try (DataDirectory directory =
         DataDirectory.inspect(replica.folder(), StorageComponent.identity(own, files))) {
       long position =
-          StateLoader.preflightReplica(
-              directory, files, own, Shard.of(map, replica.shard()), config.data());
+          StateLoader.ofReplica(
+              directory, files, own, Shard.of(map, replica.shard()), config.data()).check();
       Checkpoint checkpoint = replica.readCheckpoint();
       if (checkpoint != null) {
         replica.requireReached(checkpoint, position);

@@ -90,7 +90,7 @@ public final class ReplicaPipeline {
             context.process().onFailure(),
             Math.max(1, Runtime.getRuntime().availableProcessors() / local.size()));
     storage =
-        StateLoader.openReplica(directory, context.files(), config, part, files.epochFolder());
+        StateLoader.ofReplica(directory, context.files(), config, part, files.epochFolder()).load();
     steps.add(
         "state of shard " + shard,
         _ -> {

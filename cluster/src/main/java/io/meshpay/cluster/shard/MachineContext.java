@@ -14,7 +14,7 @@ import io.vertx.core.Vertx;
 import java.util.List;
 
 /**
- * What the services of a machine share during one epoch.
+ * The resources that the services of a machine share during one epoch.
  *
  * @param process its configuration is the one that was read, with the root data directory
  * @param config the configuration with the directory of this epoch

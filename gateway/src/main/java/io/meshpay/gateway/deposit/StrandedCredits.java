@@ -39,7 +39,7 @@ final class StrandedCredits {
       }
       QueryOutcome.Answered account = mesh.query(revoked.key());
       if (number < account.nextSequenceNumber()) {
-        // A thaw with the next number may have paid the credit beside another order.
+        // A thaw with the next sequence number may have paid the credit beside another order.
         Set<Long> numbers =
             number + 1 < account.nextSequenceNumber() ? Set.of(number, number + 1) : Set.of(number);
         Map<Long, Certificate> sent = mesh.sent(revoked.key(), numbers);

@@ -130,7 +130,7 @@ public final class TakingsQuery {
           history.authority = answered.authority();
           for (ExecutedPayment payment : answered.payments()) {
             Order order = payment.certificate().order();
-            // A thaw stands for its payments, which may have no certificates of their own.
+            // A thaw represents its payments, which may have no certificates of their own.
             List<? extends Order> paid =
                 order instanceof ThawOrder thaw ? thaw.orders() : List.of(order);
             paid.forEach(each -> history.payments.put(each.digest(), each));

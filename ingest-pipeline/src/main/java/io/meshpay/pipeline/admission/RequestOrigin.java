@@ -2,7 +2,7 @@ package io.meshpay.pipeline.admission;
 
 import io.meshpay.pipeline.request.SlotQueue;
 
-/** Who delivers requests to a {@link FrameRouter}, which determines their privileges. */
+/** The source of the requests to a {@link FrameRouter}, which determines their privileges. */
 public enum RequestOrigin {
   CLIENT(SlotQueue.SLOTS_PER_RESERVED),
   /** Anti-entropy, which may use half of the reserved slots. */

@@ -117,7 +117,7 @@ public final class ApplyStage implements BatchHandler {
   }
 
   private void apply(Slot slot) {
-    if (isLevelling(slot)) {
+    if (isCoordinatorExecution(slot)) {
       applier.apply(slot, mayChange(), false);
     } else if (stopped) {
       slot.refuse(ErrorCode.NOT_VOTING, 0);
@@ -127,7 +127,7 @@ public final class ApplyStage implements BatchHandler {
   }
 
   /** Returns whether a request is a certificate or receipt from the coordinator of a change. */
-  private static boolean isLevelling(Slot slot) {
+  private static boolean isCoordinatorExecution(Slot slot) {
     return slot.isFromCoordinator && slot.kind().isExecution();
   }
 }

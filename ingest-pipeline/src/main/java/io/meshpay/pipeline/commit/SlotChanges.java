@@ -10,7 +10,7 @@ import io.meshpay.state.replication.ChangeBatch;
 public final class SlotChanges {
   private SlotChanges() {}
 
-  /** Appends the changes of a slot that {@linkplain Slot#hasChange has some}. */
+  /** Appends a slot's changes. Call it only if {@link Slot#hasChange} is true. */
   public static void append(Slot slot, ChangeSink sink) {
     PipelineTask task = slot.task;
     ChangeBatch changes = task == null ? null : task.changes();

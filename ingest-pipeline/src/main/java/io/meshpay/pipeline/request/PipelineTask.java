@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An internal operation that is queued like a request and keeps its place among the requests as it
+ * An internal operation that is queued like a request and keeps its order among the requests as it
  * passes through the pipeline. Each of its callbacks runs on the thread of the corresponding stage.
  *
  * @param ofLedger runs on the thread that owns the ledger

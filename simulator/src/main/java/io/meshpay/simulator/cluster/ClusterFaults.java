@@ -71,7 +71,7 @@ final class ClusterFaults {
     }
   }
 
-  /** Hits a group a few times, mostly when it has an entry in flight. */
+  /** Injects a fault into a group a few times, mostly when it has an entry in flight. */
   private void whileCommitting(SplittableRandom random, Consumer<SimulatedGroup> hit) {
     repeat(random, shard -> watch(cluster.groups().get(shard), random, hit));
   }

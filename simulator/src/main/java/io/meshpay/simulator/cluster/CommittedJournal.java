@@ -63,7 +63,7 @@ final class CommittedJournal {
     return changes.get(change);
   }
 
-  /** Adds the changes of a replica that is further than all others. */
+  /** Adds the changes of a replica that is ahead of all others. */
   void extend(JournalReader reader, long durablePosition) throws IOException {
     reader.forEach(position + 1, durablePosition, this::add);
   }

@@ -65,7 +65,7 @@ final class ReplicaProcess implements ReplicatedLog.Listener, ReplicaStateMachin
     return opened;
   }
 
-  /** Returns the leadership that this process believes to have, if any. */
+  /** Returns the leadership that this process believes it holds, if any. */
   @Nullable SimulatedLeader leader() {
     return leader;
   }

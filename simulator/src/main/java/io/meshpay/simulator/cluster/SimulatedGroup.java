@@ -135,7 +135,7 @@ final class SimulatedGroup {
     scheduleCommit();
   }
 
-  /** Reports a failure for the newest entry in flight, which may be committed all the same. */
+  /** Reports a failure for the newest entry in flight, which may still be committed. */
   void failProposal() {
     if (inFlight.isEmpty()) {
       return;

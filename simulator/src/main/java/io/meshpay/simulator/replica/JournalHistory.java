@@ -32,40 +32,40 @@ public final class JournalHistory {
   private static final int PAYMENTS_PER_PAGE = 2;
 
   /**
-   * What a machine has of one epoch.
+   * A machine's stored history of one epoch.
    *
    * @param storage null unless the machine has the epoch's complete history
    * @param lastPosition the end of the journal, or -1 if the epoch has ended
    */
-  public record Era(
+  public record StoredEpoch(
       EpochStart start, @Nullable SimulatedAuthorityStorage storage, long lastPosition) {}
 
-  private final List<Era> eras;
+  private final List<StoredEpoch> storedEpochs;
 
   /**
-   * @param eras all epochs from genesis to the one that the machine is in
+   * @param storedEpochs all epochs from genesis to the one that the machine is in
    */
-  public JournalHistory(List<Era> eras) {
-    this.eras = eras;
+  public JournalHistory(List<StoredEpoch> storedEpochs) {
+    this.storedEpochs = storedEpochs;
   }
 
   public Message.Response answer(SyncRequest asked) throws IOException {
-    int index = eras.size() - 1;
+    int index = storedEpochs.size() - 1;
     while (index > 0
-        && eras.get(index).start.nextSequenceNumber(asked.account())
+        && storedEpochs.get(index).start.nextSequenceNumber(asked.account())
             > asked.firstSequenceNumber()) {
       index--;
     }
-    Era era = eras.get(index);
-    if (era.storage == null) {
-      return unavailable(asked, eras.getLast().start.nextSequenceNumber(asked.account()));
+    StoredEpoch storedEpoch = storedEpochs.get(index);
+    if (storedEpoch.storage == null) {
+      return unavailable(asked, storedEpochs.getLast().start.nextSequenceNumber(asked.account()));
     }
-    long next = era.storage.firstKeptSequenceNumber(asked.account());
+    long next = storedEpoch.storage.firstKeptSequenceNumber(asked.account());
     if (asked.firstSequenceNumber() < next) {
       return unavailable(asked, next);
     }
     List<Certificate> found = new ArrayList<>();
-    for (ExecutedPayment payment : sent(era.storage, era.lastPosition, asked.account())) {
+    for (ExecutedPayment payment : sent(storedEpoch.storage, storedEpoch.lastPosition, asked.account())) {
       long number = payment.certificate().order().sequenceNumber();
       // The certificates that follow a thaw have a lower number, and are left out.
       if (number >= Math.max(next, asked.firstSequenceNumber()) && found.isEmpty()) {
@@ -73,24 +73,24 @@ public final class JournalHistory {
       }
       next = Math.max(next, number + 1);
     }
-    next = Math.max(next, eras.getLast().start.nextSequenceNumber(asked.account()));
+    next = Math.max(next, storedEpochs.getLast().start.nextSequenceNumber(asked.account()));
     return new SyncResponse(asked.requestId(), asked.account(), next, found);
   }
 
   public Message.Response answer(HistoryRequest asked) throws IOException {
     long before = asked.beforePosition() == 0 ? Long.MAX_VALUE : asked.beforePosition();
-    for (int index = (int) Math.min(eras.size() - 1, (before - 1) >> POSITION_BITS); ; index--) {
-      Era era = eras.get(index);
-      if (era.storage == null || asked.roles() != HistoryRoles.SENT) {
+    for (int index = (int) Math.min(storedEpochs.size() - 1, (before - 1) >> POSITION_BITS); ; index--) {
+      StoredEpoch storedEpoch = storedEpochs.get(index);
+      if (storedEpoch.storage == null || asked.roles() != HistoryRoles.SENT) {
         return unavailable(asked, 0);
       }
       long base = (long) index << POSITION_BITS;
       List<ExecutedPayment> older =
-          sent(era.storage, era.lastPosition, asked.account()).reversed().stream()
+          sent(storedEpoch.storage, storedEpoch.lastPosition, asked.account()).reversed().stream()
               .map(each -> new ExecutedPayment(base + each.position(), each.certificate()))
               .filter(each -> each.position() < before)
               .toList();
-      long firstKept = era.storage.firstKeptSequenceNumber(asked.account());
+      long firstKept = storedEpoch.storage.firstKeptSequenceNumber(asked.account());
       int size = Math.min(older.size(), Math.min(PAYMENTS_PER_PAGE, asked.certificatesMax()));
       if (size > 0 || firstKept == 0) {
         boolean isLast = size == older.size() && firstKept == 0;
@@ -100,7 +100,7 @@ public final class JournalHistory {
             isLast || size == 0 ? 0 : older.get(size - 1).position(),
             older.subList(0, size));
       }
-      if (firstKept > era.start.nextSequenceNumber(asked.account())) {
+      if (firstKept > storedEpoch.start.nextSequenceNumber(asked.account())) {
         return unavailable(asked, 0); // The segments were pruned.
       }
     }

@@ -34,7 +34,7 @@ public final class SimulatedHistoryService implements MessageHandler {
   private final SimulatedAuthorityStorage storage;
   private final ExecutionPager lists;
   private final Pipeline pipeline;
-  private final List<JournalHistory.Era> earlierEpochs;
+  private final List<JournalHistory.StoredEpoch> earlierEpochs;
 
   /**
    * @param earlierEpochs what the machine has of the epochs before this one
@@ -42,7 +42,7 @@ public final class SimulatedHistoryService implements MessageHandler {
   public SimulatedHistoryService(
       SimulatedAuthorityStorage storage,
       Pipeline pipeline,
-      List<JournalHistory.Era> earlierEpochs) {
+      List<JournalHistory.StoredEpoch> earlierEpochs) {
     this.earlierEpochs = earlierEpochs;
     this.storage = storage;
     this.pipeline = pipeline;
@@ -85,9 +85,9 @@ public final class SimulatedHistoryService implements MessageHandler {
   }
 
   private JournalHistory history() {
-    List<JournalHistory.Era> eras = new ArrayList<>(earlierEpochs);
-    eras.add(new JournalHistory.Era(storage.start(), storage, pipeline.durablePosition()));
-    return new JournalHistory(eras);
+    List<JournalHistory.StoredEpoch> storedEpochs = new ArrayList<>(earlierEpochs);
+    storedEpochs.add(new JournalHistory.StoredEpoch(storage.start(), storage, pipeline.durablePosition()));
+    return new JournalHistory(storedEpochs);
   }
 
   /** The result of a receipt lookup, with the journal position at which it was read. */

@@ -104,7 +104,7 @@ final class AuthorityHost implements Node {
   }
 
   /**
-   * Shuts the current authority down for good.
+   * Shuts the current authority down permanently.
    *
    * @param isHistoryComplete whether it has executed exactly what the next opening lists
    */
@@ -121,7 +121,7 @@ final class AuthorityHost implements Node {
     return changes != null && !isDestroyed && authorityIn(base) != null && changes.approve(plan);
   }
 
-  /** Cuts the power after so many more writes of change records. */
+  /** Cuts the power after the given number of further writes of change records. */
   void failChangeDisk(int operations) {
     if (changes != null) {
       changes.failDiskAfter(operations);
@@ -361,16 +361,16 @@ final class AuthorityHost implements Node {
   }
 
   /** Returns what this machine has kept of the epochs before one. */
-  List<JournalHistory.Era> historyBefore(SimulatedEpoch epoch) {
-    List<JournalHistory.Era> eras = new ArrayList<>();
+  List<JournalHistory.StoredEpoch> historyBefore(SimulatedEpoch epoch) {
+    List<JournalHistory.StoredEpoch> storedEpochs = new ArrayList<>();
     for (SimulatedEpoch ended : world.epochs().subList(0, world.epochs().indexOf(epoch))) {
       AuthorityNode archive = authorityOf(ended);
       boolean isKept = archive != null && archive.hasCompleteHistory();
-      eras.add(
-          new JournalHistory.Era(
+      storedEpochs.add(
+          new JournalHistory.StoredEpoch(
               ended.start(), archive != null && isKept ? archive.storage() : null, -1));
     }
-    return eras;
+    return storedEpochs;
   }
 
   private void send(Node to, Message message) {

@@ -24,7 +24,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of a {@link ByzantineAuthority} in a change. Production code prepares each answer, so
+ * The behaviour of a {@link ByzantineAuthority} during a change. Production code prepares each answer, so
  * that it is plausible; this class then withholds it, or alters it and signs it again.
  */
 final class ByzantineChangeMember {
@@ -100,7 +100,7 @@ final class ByzantineChangeMember {
         random.nextInt(5) == 0 ? hold(damage(storedBlobs.apply(honest.state()))) : honest.state();
     Map<PublicKey, Order> claimed = new LinkedHashMap<>();
     for (int i = random.nextBoolean() ? 0 : random.nextInt(4); i > 0 && !orders.isEmpty(); i--) {
-      // The newest orders are the likeliest to have the account's next number.
+      // The newest orders are the likeliest to have the account's next sequence number.
       TransferOrder order =
           orders.get(orders.size() - 1 - random.nextInt(Math.min(orders.size(), 8)));
       claimed.put(

@@ -387,7 +387,7 @@ public enum Fault {
   FAILOVER,
   /** A leader is replaced without noticing, and keeps serving. */
   DEPOSED_LEADER,
-  /** A proposal is reported as failed, and may be committed all the same. */
+  /** A proposal is reported as failed, and may still be committed. */
   FAILED_PROPOSAL,
   /** A lost proposal is committed during a later leadership. */
   LATE_COMMIT,

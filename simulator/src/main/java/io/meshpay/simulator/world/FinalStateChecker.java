@@ -141,7 +141,7 @@ public final class FinalStateChecker {
 
   private void checkEquivocators(AuthorityNode authority) {
     for (PublicKey account : authority.equivocators()) {
-      // A thief may sign with the key of a revoked gateway.
+      // A double spender may sign with the key of a revoked gateway.
       int gateway = committee.issuers().indexOf(account);
       if (!world.genesis().mayEquivocate(account)
           && !(gateway >= 0 && committee.isRetired(gateway))) {

@@ -44,13 +44,14 @@ final class LinkForger {
         link[random.nextInt(link.length)] ^= (byte) (1 << random.nextInt(Byte.SIZE));
       }
     } else if (retired != null && random.nextBoolean()) {
-      // Leaked keys can fork an epoch that the asker has left. One that it is in is a known limit.
+      // Leaked keys can fork an epoch that the requester has left. Forking its current epoch is a
+      // known limit.
       link =
           world.has(Fault.LEAKED_KEYS)
               ? seal(world, retired, _ -> true).toBytes()
               : requireNonNull(chain.linkFrom(retired.epoch())).toBytes();
     } else {
-      // Nobody may have started the asker's epoch yet.
+      // It is possible that no machine has started the requester's epoch yet.
       boolean hasStarted = asker.epoch() <= world.epoch().committee().epoch();
       link =
           seal(

@@ -144,7 +144,7 @@ final class MemberChangeService implements ChangeHost {
     }
   }
 
-  /** Lets so many more disk operations succeed; the machine loses power during the next. */
+  /** Lets the given number of disk operations succeed; the machine loses power during the next. */
   void failDiskAfter(long operations) {
     disk.failAfter(operations);
     isDiskFailing = true;

@@ -19,7 +19,7 @@ final class OperatorNode implements Node {
   /** About the number of requests that a change of four members takes. */
   private static final int REQUESTS_PER_CHANGE = 50;
 
-  /** After so many failures, the operator writes a plan without the faulty members. */
+  /** After this many failures, the operator writes a plan without the faulty members. */
   private static final int FAILURES_PER_PLAN = 2;
 
   private final SimulatedWorld world;

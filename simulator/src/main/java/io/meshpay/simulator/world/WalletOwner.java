@@ -47,7 +47,7 @@ final class WalletOwner {
 
   private final Deque<Certificate> forgeries = new ArrayDeque<>();
 
-  /** The owner starts nothing new until so many changes have begun, in order to race with one. */
+  /** The owner starts nothing new until this many changes have begun, in order to race with one. */
   private int awaitedChange;
 
   /** The wallet of a revoked gateway is given up with its pending payment. */

@@ -8,7 +8,7 @@ import io.meshpay.protocol.message.Settlement;
  * @param receipt the receipt that all members are to report
  * @param contested whether any member regards the withdrawal as contested
  * @param token the withdrawal's token, for members that have lost its receipt; otherwise 0
- * @param amount the withdrawal's amount, likewise
+ * @param amount the withdrawal's amount, for the same members; otherwise 0
  */
 public record Amendment(Settlement receipt, boolean contested, int token, long amount) {
   /** Creates an amendment that only replaces a stored receipt. */

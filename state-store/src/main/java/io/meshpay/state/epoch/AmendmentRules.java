@@ -58,7 +58,7 @@ final class AmendmentRules {
         || !receipt.orderDigest().equals(own.receipt().orderDigest())) {
       return own;
     }
-    // Two different SETTLED receipts of one gateway may stand for two payouts.
+    // Two different SETTLED receipts of one gateway may represent two payouts.
     boolean isSettledTwice = receipt.outcome() == Outcome.SETTLED && !receipt.equals(own.receipt());
     return new EndedWithdrawal(
         receipt,

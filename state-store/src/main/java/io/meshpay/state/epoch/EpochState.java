@@ -140,7 +140,7 @@ public final class EpochState {
     return state;
   }
 
-  /** Reads a count, which must not promise more items than the remaining bytes can hold. */
+  /** Reads a count, which must not declare more items than the remaining bytes can hold. */
   private static int readCount(ByteBuffer from, int itemBytesMin) {
     int count = from.getInt();
     require(count >= 0 && count <= from.remaining() / itemBytesMin, "it is truncated");
@@ -176,7 +176,7 @@ public final class EpochState {
     return hash;
   }
 
-  /** Returns the SHA-256 of the accounts alone: their numbers, balances and open withdrawals. */
+  /** Returns the SHA-256 of the accounts alone: their sequence numbers, balances and open withdrawals. */
   public Digest accountsHash() {
     return sha256(StateFormat.HEADER_BYTES, endedOffset);
   }
@@ -380,7 +380,7 @@ public final class EpochState {
         });
   }
 
-  /** Returns the index whose item compares as 0 with the sought one, or -1. */
+  /** Returns the index of the item for which the comparison yields 0, or -1. */
   private static int search(int size, IntUnaryOperator comparison) {
     int low = 0;
     int high = size - 1;

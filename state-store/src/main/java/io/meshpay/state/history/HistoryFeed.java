@@ -101,7 +101,7 @@ public final class HistoryFeed {
     return add(index, record.position(), record.offset(), record.orderKind(), order, 0);
   }
 
-  /** Adds the sides of a transfer that belong to this shard. */
+  /** Indexes a transfer for its payer and its payee, if they belong to this shard. */
   private boolean addTransfer(ThawFilter filter, JournalRecord record) throws IOException {
     DirectBuffer order = record.order();
     long position = record.position();

@@ -70,7 +70,7 @@ public final class AccountView {
     return journalPosition;
   }
 
-  /** Returns whether orders are carried under the next number; see {@link Ledger#carriedOrders}. */
+  /** Returns whether orders are carried under the next sequence number; see {@link Ledger#carriedOrders}. */
   public boolean carriesOrders() {
     return isKnown && head.carriesOrders();
   }

@@ -10,7 +10,7 @@ import java.util.List;
 /**
  * A capacity query or report between two shards. It is encoded little-endian, in the order of the
  * components: the shards as u8, three i64, and for each pair its account, token (i32) and whether
- * it exists (u8). A query leaves the numbers zero.
+ * it exists (u8). In a query, the three i64 fields are zero.
  *
  * @param position the sender's journal position
  * @param received the number of postings that the sender has applied from the receiver

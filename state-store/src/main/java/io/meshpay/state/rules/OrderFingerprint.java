@@ -43,7 +43,7 @@ final class OrderFingerprint {
     UnsafeBuffer bytes = record.buffer();
     if (!store.load(noAccount, 0, AccountStore.SALT_SLOT, record)) {
       record.reset(AccountStore.SALT_SLOT);
-      // Stores keep the rest of a record only if it is marked as pending.
+      // A store persists the rest of a record only if it is marked as pending.
       record.pendingKind(OrderKind.TRANSFER);
       bytes.putLong(KEY_OFFSET, salt.getAsLong(), ByteOrder.LITTLE_ENDIAN);
       bytes.putLong(KEY_OFFSET + Long.BYTES, salt.getAsLong(), ByteOrder.LITTLE_ENDIAN);

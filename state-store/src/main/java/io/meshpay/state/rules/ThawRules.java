@@ -33,7 +33,7 @@ final class ThawRules {
     this.rules = rules;
   }
 
-  /** Checks what does not depend on the payer's account. */
+  /** Runs the checks that do not depend on the payer's account. */
   boolean allowsOrders(ThawOrder thaw, LedgerVerdict verdict) {
     if (rules.refusesForeign(key(thaw.payer()), 0, verdict)) {
       return false;
@@ -57,7 +57,7 @@ final class ThawRules {
    */
   void decideVote(ThawOrder thaw, AccountCursor payer, LedgerVerdict verdict) {
     AccountRecord head = payer.head();
-    // The thaw is due while either of its two numbers is next.
+    // A thaw applies while the next sequence number is its own or that of its transfers.
     long due =
         Math.clamp(head.nextSequenceNumber(), thaw.thawedSequenceNumber(), thaw.sequenceNumber());
     if (!PaymentRules.isNext(payer, due, verdict)) {
@@ -76,7 +76,7 @@ final class ThawRules {
     }
   }
 
-  /** A thaw takes the one vote of its own number, so no other order may have or be owed that. */
+  /** A thaw uses the only vote for its sequence number, so no other order may be pending or carried under it. */
   private boolean allowsOwnNumber(ThawOrder thaw, AccountRecord head, LedgerVerdict verdict) {
     if (!isPartlyPaid(thaw, head)) {
       return true;

@@ -17,7 +17,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the thaw that an account has a vote for, and restores it byte for byte. It is valid while
+ * Stores an account's thaw for which this authority has voted, and restores it byte for byte. It is valid while
  * {@link AccountRecord#hasThawVote} is set in the head record; the next thaw reuses the entries.
  *
  * <p>The record in {@link AccountStore#THAW_VOTE_SLOT} holds the thaw's sequence number (offset 0),
@@ -44,7 +44,7 @@ final class ThawVoteStorage {
     }
   }
 
-  /** Returns the thaw that has the vote of the account with this head record, or null. */
+  /** Returns the thaw that has a vote, given the account's head record, or null. */
   static @Nullable ThawOrder load(
       AccountEntries accounts, DirectBuffer account, int offset, AccountRecord head) {
     if (!head.hasThawVote()) {

@@ -34,12 +34,12 @@ public interface AccountStore extends AccountEntries, AutoCloseable {
   int EXECUTED_THAW_SLOT = -5;
 
   /**
-   * The slot for the last thaw that an account had a vote for. The slots below it hold the orders
+   * The slot for an account's last thaw that received a vote. The slots below it hold the orders
    * that this thaw lists.
    */
   int THAW_VOTE_SLOT = -6;
 
-  /** The slot for what a sharded ledger knows about one shard. Its key is the shard's index. */
+  /** The slot for a sharded ledger's counters for one shard. Its key is the shard's index. */
   int SHARD_SLOT = -16;
 
   /**

@@ -13,7 +13,7 @@ import java.util.Arrays;
 
 /**
  * The layout of a WebSocket message: a node address (u16) followed by one protocol message. The low
- * byte of the address is a node index. The high byte names the epoch in which that index is meant,
+ * byte of the address is a node index. The high byte names the epoch to which that index refers,
  * because a committee change can give it to another node.
  */
 final class RelayFrame {

@@ -10,7 +10,7 @@ import io.meshpay.authority.change.plan.PlanId;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** What the coordinator has learned about other ballots. It keeps only what it has verified. */
+/** The other ballots and locks that the coordinator has seen and verified. */
 final class BallotHistory {
   /** The low bits of an attempt are random, so that two processes with one key rarely collide. */
   private static final int RANDOM_BITS = 24;

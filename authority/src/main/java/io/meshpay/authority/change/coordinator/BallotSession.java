@@ -27,11 +27,11 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The coordinator's conversation with all members in one ballot. It stops them, collects their
+ * The coordinator's exchange with all members in one ballot. It stops them, collects their
  * locks, and sends each further command to every member as soon as that member has promised.
  */
 final class BallotSession {
-  /** Thrown when the ballot cannot or need not go on. */
+  /** Thrown when the ballot cannot or need not continue. */
   static final class EndedException extends Exception {
     private static final long serialVersionUID = 1L;
   }
@@ -175,7 +175,7 @@ final class BallotSession {
   }
 
   /**
-   * Waits until a quorum has done something, for as long as the change may take.
+   * Waits until a quorum has completed a step, or until the deadline of the change.
    *
    * @param action what the members do, for the operator
    */
@@ -183,7 +183,7 @@ final class BallotSession {
     awaitQuorum(isDone, action, deadlineMicros - loop.nowMicros());
   }
 
-  /** Waits until a quorum has done something, and ends the ballot if that takes too long. */
+  /** Waits until a quorum has completed a step, and ends the ballot if that takes too long. */
   void awaitQuorum(IntPredicate isDone, String action, long micros)
       throws EndedException, InterruptedException {
     boolean hasQuorum = false;
@@ -206,7 +206,7 @@ final class BallotSession {
         .collect(Collectors.joining("; "));
   }
 
-  /** Returns whether the condition came true within the given time. */
+  /** Returns whether the condition was met within the given time. */
   boolean await(BooleanSupplier condition, long micros)
       throws EndedException, InterruptedException {
     long now = loop.nowMicros();

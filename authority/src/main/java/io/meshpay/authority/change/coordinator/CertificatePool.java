@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The verified certificates that one round of levelling has fetched, one per account and number.
+ * The verified certificates that one round of reconciliation has fetched, one per account and number.
  */
 final class CertificatePool {
   private final Map<PublicKey, NavigableMap<Long, Certificate>> accounts = new LinkedHashMap<>();
@@ -40,7 +40,7 @@ final class CertificatePool {
     }
   }
 
-  /** Returns the next number of an account that starts at {@code from} and executes the pool. */
+  /** Returns an account's next sequence number after executing the pool from {@code from}. */
   long reach(PublicKey account, long from) {
     NavigableMap<Long, Certificate> known = accounts.get(account);
     long next = from;

@@ -4,7 +4,7 @@ package io.meshpay.authority.change.coordinator;
 public enum ChangeStep {
   CHECKING,
   STOPPING,
-  LEVELLING,
+  RECONCILING,
   OPENING,
   SEALING,
   STARTING

@@ -58,7 +58,7 @@ final class CommandSender {
     return problem;
   }
 
-  /** Sends STOP or START, after the approvals that make the member listen. */
+  /** Sends STOP or START, preceded by the approvals that authorize it. */
   void sendFixed(Scope scope, long sequence, byte[] command, Consumer<Answer> done) {
     new Transfer(scope, () -> sequence, command, done, 0).authorize(0);
   }

@@ -15,7 +15,7 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the authorities say about themselves.
+ * The status that each authority reports.
  *
  * @param newest the newest committee to which any of them has a valid link
  * @param members that committee's members in order, followed by the new members of the plan, if any

@@ -32,7 +32,7 @@ final class CommitteeSurvey {
   /** How long a silent authority is waited for. */
   private static final long TIMEOUT_MICROS = 5_000_000;
 
-  /** How long the remaining authorities are waited for once enough have answered. */
+  /** How long to wait for the remaining authorities once enough have answered. */
   private static final long GRACE_MICROS = 700_000;
 
   private static final long LINK_POLL_MICROS = 200_000;

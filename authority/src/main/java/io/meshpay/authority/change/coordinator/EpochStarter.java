@@ -30,7 +30,7 @@ final class EpochStarter {
   private static final long POLL_MICROS_MIN = 10_000;
   private static final long POLL_MICROS_MAX = 250_000;
 
-  /** How long members beyond a quorum are waited for, if they are answering. */
+  /** How long to wait for further responsive members once a quorum votes. */
   private static final long GRACE_MICROS = 3_000_000;
 
   private final EventLoop loop;

@@ -22,7 +22,7 @@ final class EventLoop {
     return network.nowMicros();
   }
 
-  /** Returns whether the condition came true before the deadline. */
+  /** Returns whether the condition was met before the deadline. */
   boolean awaitUntil(BooleanSupplier condition, long deadlineMicros) throws InterruptedException {
     while (true) {
       long dueMicros = requests.tick();
@@ -39,7 +39,7 @@ final class EventLoop {
     }
   }
 
-  /** Returns whether the condition came true within the given time. */
+  /** Returns whether the condition was met within the given time. */
   boolean await(BooleanSupplier condition, long micros) throws InterruptedException {
     return awaitUntil(condition, nowMicros() + micros);
   }

@@ -52,7 +52,7 @@ final class LostReceipts {
   }
 
   /**
-   * Chooses the entries to restore: those that an honest member holds for certain.
+   * Chooses the entries to restore: those that at least one honest member is known to hold.
    *
    * @param turn if not negative, selects among entries that too few members hold, so that an honest
    *     member's entry is tried in one of the following rounds

@@ -114,7 +114,7 @@ final class PreflightCheck {
         warnIfCatchingUp(entry);
       } else {
         reasons.add(entry.member().name() + ": " + reason);
-        // That a leaving member has failed is the usual reason for a change.
+        // A leaving member is expected to be down: its failure is the usual reason for a change.
         if (plan.continues(entry.member().name())) {
           unexpected.add(reasons.getLast());
         }

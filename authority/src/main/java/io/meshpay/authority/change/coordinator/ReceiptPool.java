@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The verified settlement receipts in which the members' states differ.
  *
- * <p>Receipts of different rank are handed to the ledgers, which keep the one that prevails.
+ * <p>Receipts of different rank are delivered to the ledgers, which keep the one that prevails.
  * Receipts of equal rank have the same effect, but may differ in their bytes, and members may
  * disagree on whether a withdrawal is contested. Amendments remove these differences from the
  * reported states.
@@ -51,7 +51,7 @@ final class ReceiptPool {
   private final Map<Settlement, Boolean> verdicts = new HashMap<>();
   private final Set<Integer> forgers = new HashSet<>();
   private Map<Integer, EpochState> states = Map.of();
-  private boolean isCredulous;
+  private boolean acceptsSingleClaims;
 
   ReceiptPool(ChangeSignatures signatures) {
     base = signatures.committee();
@@ -62,18 +62,18 @@ final class ReceiptPool {
   /**
    * Forgets the previous round's receipts, but not its amendments.
    *
-   * @param isCredulous whether one member's word suffices to mark a withdrawal as contested. A
+   * @param acceptsSingleClaims whether a single member's claim suffices to mark a withdrawal as contested. A
    *     ledger does not keep the receipt that lost, so the mark cannot be proved. It moves no
    *     money, but it delays a payout, so it is first accepted only from more than f voting power.
    */
-  void startRound(Map<Integer, EpochState> known, boolean isCredulous) {
-    this.isCredulous = isCredulous;
+  void startRound(Map<Integer, EpochState> known, boolean acceptsSingleClaims) {
+    this.acceptsSingleClaims = acceptsSingleClaims;
     states = known;
     receipts.clear();
     verdicts.clear();
   }
 
-  /** Adds one member's side of its differences from another state. */
+  /** Adds a member's receipts for the withdrawals in which it differs from another state. */
   void add(int member, List<StateDifferences.ReceiptDifference> differences) {
     for (StateDifferences.ReceiptDifference difference : differences) {
       EndedWithdrawal own = difference.own();
@@ -106,7 +106,7 @@ final class ReceiptPool {
 
   /** Completes the amendments after all differences have been added. */
   void finishRound(int round) {
-    lost.choose(states, this::isGenuine, isCredulous ? round : -1);
+    lost.choose(states, this::isGenuine, acceptsSingleClaims ? round : -1);
     states = Map.of();
   }
 
@@ -124,7 +124,7 @@ final class ReceiptPool {
   }
 
   private boolean isContestCredible(Settlement receipt) {
-    return isCredulous
+    return acceptsSingleClaims
         || VotingPower.exceedsFaulty(
             base,
             index -> {

@@ -74,7 +74,7 @@ final class SealingAttempt {
 
   private AcceptQuorum proposeNew()
       throws BallotSession.EndedException, InterruptedException, InvalidChangeException {
-    Leveller.Agreement agreement = new Leveller(session, history, listener).run();
+    LedgerReconciler.Agreement agreement = new LedgerReconciler(session, history, listener).run();
     ReportQuorum reports = agreement.reports();
     Opening derived = Opening.derive(signatures, reports, agreement.state());
     opening = derived;

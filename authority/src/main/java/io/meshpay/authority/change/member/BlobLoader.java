@@ -30,7 +30,7 @@ final class BlobLoader {
   /**
    * Obtains a blob.
    *
-   * @param id must be vouched for by a quorum, since its length is allocated
+   * @param id must be attested by a quorum, because its length determines an allocation
    */
   void load(Scope scope, BlobId id, Collection<AuthorityMember> peers, Consumer<byte[]> done) {
     byte[] stored = null;

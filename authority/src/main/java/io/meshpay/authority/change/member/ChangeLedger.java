@@ -17,14 +17,14 @@ public interface ChangeLedger {
    */
   record Export(EpochState state, List<Order> pending, TreeHead head) {}
 
-  /** Stops voting and acknowledging for good. Idempotent. */
+  /** Stops voting and acknowledging permanently. Idempotent. */
   void stop();
 
   /** Executes certificates and receipts in order, and skips those that the ledger refuses. */
   void execute(List<Message.Request> requests, Runnable done);
 
   /**
-   * Exports the stopped ledger, including everything that it has ever signed for.
+   * Exports the stopped ledger, including every change for which it has signed a response.
    *
    * @param done receives null if the ledger cannot be exported at the moment
    */

@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * block on the disk.
  */
 public final class ChangeParticipant {
-  /** What only a member of the epoch's committee has. */
+  /** The components that exist only for a member of the epoch's committee. */
   private record Duties(SealingRecord record, CommandExecutor executor, CommandInbox inbox) {}
 
   private final Committee committee;
@@ -149,7 +149,7 @@ public final class ChangeParticipant {
     return follower.chain();
   }
 
-  /** Returns the authority's place in the change. Thread-safe. */
+  /** Returns the authority's phase in the change. Thread-safe. */
   public MemberPhase phase() {
     return phase;
   }
@@ -175,7 +175,7 @@ public final class ChangeParticipant {
   }
 
   /**
-   * Takes over a verified chain from another source, such as the committee file. A chain that is
+   * Adopts a verified chain from another source, such as the committee file. A chain that is
    * not longer has no effect.
    *
    * @throws InvalidLinkException if it has forked, or belongs to another ledger

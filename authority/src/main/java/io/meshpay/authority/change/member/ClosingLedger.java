@@ -16,7 +16,7 @@ final class ClosingLedger {
   private @Nullable EpochState reported;
   private boolean isStopped;
 
-  /** Counts the starts and ends of executions, which outdate an export that is in progress. */
+  /** Counts the starts and ends of executions, which invalidate an export that is in progress. */
   private long version;
 
   ClosingLedger(ChangeLedger ledger) {

@@ -82,7 +82,7 @@ final class CommandExecutor {
     return isLedgerBusy;
   }
 
-  /** Abandons the current proposal, because the link has made it pointless. */
+  /** Abandons the current proposal, because the link has made it obsolete. */
   void cancelDownload() {
     download.cancel();
   }
@@ -91,7 +91,7 @@ final class CommandExecutor {
       throws InvalidChangeException {
     switch (command) {
       case Command.Stop stop -> finish(done, () -> stop(ballot, stop));
-      case Command.Level level -> level(level, done);
+      case Command.Reconcile reconcile -> reconcile(reconcile, done);
       case Command.Propose propose -> propose(ballot, propose.reports(), done);
       case Command.Resume resume -> finish(done, () -> resume(ballot, resume.earlier()));
       case Command.Seal seal -> finish(done, () -> seal(seal.quorum()));
@@ -138,20 +138,20 @@ final class CommandExecutor {
     stop.mandate().verify(signatures);
   }
 
-  private void level(Command.Level level, Consumer<Answer> done) throws InvalidChangeException {
-    requireGenuineReceipts(level.amendments());
+  private void reconcile(Command.Reconcile reconcile, Consumer<Answer> done) throws InvalidChangeException {
+    requireGenuineReceipts(reconcile.amendments());
     isLedgerBusy = true;
     download.cancel();
-    if (!level.missing().isEmpty()) {
+    if (!reconcile.missing().isEmpty()) {
       blobs.release(BlobStore.Role.STATE); // Makes room for the next export.
     }
     ledger.execute(
-        level.missing(),
+        reconcile.missing(),
         () ->
             ledger.export(
                 export -> {
                   isLedgerBusy = false;
-                  finish(done, () -> report(export, level.amendments()));
+                  finish(done, () -> report(export, reconcile.amendments()));
                 }));
   }
 

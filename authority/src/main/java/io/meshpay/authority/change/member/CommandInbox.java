@@ -71,7 +71,7 @@ final class CommandInbox {
   private @Nullable Answer refusalOf(CommandChunk chunk) throws InvalidChangeException {
     SealingState state = record.state();
     Ballot ballot = chunk.ballot();
-    // A link is valid whatever has been promised since, so any approved coordinator may deliver it.
+    // A link is valid regardless of later promises, so any approved coordinator may deliver it.
     if (state != null && chunk.sequence() != CommandChunk.START && state.isSuperseded(ballot)) {
       return new Answer.Refused(
           Refusal.SUPERSEDED, "it has promised a higher ballot", state.promise());

@@ -11,7 +11,7 @@ import java.util.TreeSet;
 
 /**
  * Decides whose STOP and START commands a member buffers. A mandate can span many chunks, so the
- * member first needs a small proof that the sender's key is worth listening to: approvals from more
+ * member first needs a small proof that the sender's key is authorized: approvals from more
  * than f voting power. Every mandate has that many from honest members alone, and Byzantine members
  * cannot produce them.
  */

@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Moves an authority to the newest epoch. It pulls the link, the opening and the state from any old
  * or new member, and verifies each against the one before. New members, members that were down and
- * members whose coordinator died all take this path.
+ * members whose coordinator crashed all take this path.
  */
 final class EpochFollower {
   private static final Logger LOG = LoggerFactory.getLogger(EpochFollower.class);

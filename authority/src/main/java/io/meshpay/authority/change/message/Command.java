@@ -22,8 +22,8 @@ import java.util.List;
 public sealed interface Command {
   /**
    * The maximum length of a command from the coordinator of the promised ballot. A proposal holds
-   * each reporter's pending orders, of which any account can leave one. Exceeding this limit would
-   * halt the stopped committee for good, whereas operators can enlarge a heap that is too small.
+   * each reporter's pending orders, and every account can have one. Exceeding this limit would
+   * halt the stopped committee permanently, whereas operators can enlarge a heap that is too small.
    */
   int BYTES_MAX = 1 << 30;
 
@@ -34,13 +34,13 @@ public sealed interface Command {
   record Stop(SignedBallot ballot, Mandate mandate) implements Command {}
 
   /**
-   * Hands over what the member's ledger lacks, and asks for a report. Answered by {@link
+   * Delivers the certificates and receipts that the member's ledger lacks, and asks for a report. Answered by {@link
    * Answer.Reported}.
    *
    * @param missing CONFIRMATION_REQUEST and SETTLEMENT messages, in the order of execution
    * @param amendments applied to the reported state, but not to the ledger
    */
-  record Level(List<Message.Request> missing, List<Amendment> amendments) implements Command {}
+  record Reconcile(List<Message.Request> missing, List<Amendment> amendments) implements Command {}
 
   /** Proposes the successor that follows from the reports. Answered by an accept's signature. */
   record Propose(ReportQuorum reports) implements Command {}
@@ -51,7 +51,7 @@ public sealed interface Command {
   /** Asks for a seal. Answered by the seal's signature. */
   record Seal(AcceptQuorum quorum) implements Command {}
 
-  /** Hands over the link. Answered by {@link Answer.Done}. */
+  /** Delivers the link. Answered by {@link Answer.Done}. */
   record Start(CommitteeLink link) implements Command {}
 
   static Command parse(byte[] bytes) throws InvalidChangeException {
@@ -62,7 +62,7 @@ public sealed interface Command {
     return switch (in.u8()) {
       case 1 -> new Stop(SignedBallot.read(in), Mandate.read(in));
       case 2 ->
-          new Level(
+          new Reconcile(
               in.list(Integer.MAX_VALUE, Command::readMissing),
               in.list(Integer.MAX_VALUE, Command::readAmendment));
       case 3 -> new Propose(ReportQuorum.read(in));
@@ -103,10 +103,10 @@ public sealed interface Command {
         stop.ballot.write(out.u8(1));
         stop.mandate.write(out);
       }
-      case Level level -> {
-        out.u8(2).list(level.missing, (message, to) -> to.bytes(MessageCodec.encode(message)));
+      case Reconcile reconcile -> {
+        out.u8(2).list(reconcile.missing, (message, to) -> to.bytes(MessageCodec.encode(message)));
         out.list(
-            level.amendments,
+            reconcile.amendments,
             (each, to) ->
                 to.bytes(MessageCodec.encode(each.receipt()))
                     .flag(each.contested())

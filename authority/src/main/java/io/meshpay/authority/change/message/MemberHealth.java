@@ -4,7 +4,7 @@ import io.meshpay.authority.change.codec.FieldReader;
 import io.meshpay.authority.change.codec.FieldWriter;
 
 /**
- * What an authority knows about its own readiness for a change.
+ * An authority's own assessment of its readiness for a change.
  *
  * @param canVote whether it would vote if no change had stopped it
  * @param hasLostData whether its ledger may lack votes that it has cast; it then signs nothing

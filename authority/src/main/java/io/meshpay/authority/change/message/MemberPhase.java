@@ -1,10 +1,10 @@
 package io.meshpay.authority.change.message;
 
-/** An authority's place in a committee change. The wire code is the position in this list. */
+/** An authority's phase in a committee change. The wire code is the position in this list. */
 public enum MemberPhase {
   /** No change has stopped it. */
   VOTING,
-  /** It has stopped voting in this epoch, for good. */
+  /** It has stopped voting in this epoch, permanently. */
   STOPPED,
   /** It has sealed a successor, but has not seen the link. */
   LOCKED,

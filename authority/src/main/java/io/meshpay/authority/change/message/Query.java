@@ -24,10 +24,10 @@ public sealed interface Query
   /** Asks for the {@link Answer.BlobChunk} at an offset. */
   record Blob(Digest hash, int offset) implements Query {}
 
-  /** Says that a link to this epoch exists, so that the member polls for it at once. */
+  /** Announces that a link to this epoch exists, so that the member polls for it at once. */
   record Wake(long epoch) implements Query {}
 
-  /** Shows approvals, after which the member receives commands from their plan's coordinator. */
+  /** Presents approvals, after which the member accepts commands from their plan's coordinator. */
   record Authorize(List<Approval> approvals) implements Query {
     /** The number of approvals that fit into one payload. */
     public static final int APPROVALS_MAX = 5;

@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * What an epoch starts from: the previous epoch's final state (by hash), the carried orders, and
+ * The initial state of an epoch: the previous epoch's final state (by hash), the carried orders, and
  * the reporters' tree heads. The encoding is an {@link OpeningHeader} followed by the body.
  */
 public final class Opening {

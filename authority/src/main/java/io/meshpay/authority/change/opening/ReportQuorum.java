@@ -10,7 +10,7 @@ import io.meshpay.protocol.committee.Committee;
 import java.util.Comparator;
 import java.util.List;
 
-/** The reports on which an opening rests, each with the pending orders that it names. */
+/** The reports from which an opening is derived, each with the pending orders that it names. */
 public record ReportQuorum(List<Entry> entries) {
   /** One member's report and pending orders. */
   public record Entry(Report report, PendingList pending) {}

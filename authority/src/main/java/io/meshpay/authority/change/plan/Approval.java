@@ -12,7 +12,7 @@ import io.meshpay.protocol.value.Signature;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member's consent to a plan. The member goes on voting until it is shown a {@link Mandate}.
+ * A member's consent to a plan. The member continues to vote until it receives a {@link Mandate}.
  *
  * @param authority the member's index in the current committee
  * @param next the key of a continuing member in the next epoch, or null if it leaves or is replaced

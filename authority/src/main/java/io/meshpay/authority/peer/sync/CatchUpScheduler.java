@@ -25,7 +25,6 @@ import org.jspecify.annotations.Nullable;
  *       ever idle. A shorter period would be wasteful, because catch-up costs both sides some work
  *       for every payment.
  * </ul>
- *
  */
 final class CatchUpScheduler {
   private static final long DIVERGENCE_MICROS_MAX = TimeUnit.HOURS.toMicros(1);

@@ -28,25 +28,24 @@ import org.jspecify.annotations.Nullable;
  * Brings the stopped members to one state, and collects their reports.
  *
  * <p>In each round the coordinator downloads the reported states, fetches the certificates and
- * receipts by which they differ, and hands the same collection to every member. The collection is
- * closed before it is handed over, so a Byzantine member cannot keep honest ones apart by revealing
+ * receipts by which they differ, and sends the same collection to every member. The collection is fixed before it is sent, so a Byzantine member cannot keep honest ones apart by revealing
  * hidden certificates one by one. Every wait for more than a quorum is limited, and the limits
  * double from round to round until they suffice for the slowest honest member.
  */
-final class Leveller {
+final class LedgerReconciler {
   /** How long a first round waits for members beyond a quorum. */
   private static final long PATIENCE_MICROS = 150_000;
 
   /** How long a first round fetches certificates. */
   private static final long FETCH_MICROS = 1_000_000;
 
-  /** By how much a first round lets a blob exceed twice the usual length. */
+  /** By how much a first round lets a blob exceed twice the length that honest members report. */
   private static final long SLACK_BYTES = 1024 * 1024;
 
   private static final int DOUBLINGS_MAX = 10;
 
-  /** From this round on, one member's word suffices to mark a withdrawal as contested. */
-  private static final int CREDULOUS_ROUND = 2;
+  /** From this round on, a single member's claim suffices to mark a withdrawal as contested. */
+  private static final int SINGLE_CLAIM_ROUND = 2;
 
   /** The reports of a quorum, and the state that they name. */
   record Agreement(ReportQuorum reports, EpochState state) {}
@@ -61,7 +60,7 @@ final class Leveller {
   private final Map<Integer, Report> reports = new TreeMap<>();
   private int round;
 
-  Leveller(BallotSession session, BallotHistory history, ChangeListener listener) {
+  LedgerReconciler(BallotSession session, BallotHistory history, ChangeListener listener) {
     this.session = session;
     this.history = history;
     this.listener = listener;
@@ -73,7 +72,7 @@ final class Leveller {
   }
 
   Agreement run() throws BallotSession.EndedException, InterruptedException {
-    listener.onProgress(ChangeStep.LEVELLING, "collecting the reports of the stopped members");
+    listener.onProgress(ChangeStep.RECONCILING, "collecting the reports of the stopped members");
     IntFunction<List<Message.Request>> missing = _ -> List.of();
     for (; ; round++) {
       collectReports(missing);
@@ -103,7 +102,7 @@ final class Leveller {
     List<Amendment> amendments = receipts.amendments();
     reports.clear();
     session.broadcast(
-        index -> new Command.Level(missing.apply(index), amendments).toBytes(),
+        index -> new Command.Reconcile(missing.apply(index), amendments).toBytes(),
         (index, answer) -> {
           if (answer instanceof Answer.Reported(Report report)
               && report.authority() == index
@@ -123,7 +122,7 @@ final class Leveller {
     pendingLists.retain(reports.values());
   }
 
-  /** Gives the others as long again as the quorum has taken. */
+  /** Waits for the other members for as long as the quorum took. */
   private void awaitStragglers(BooleanSupplier isComplete, long startMicros)
       throws BallotSession.EndedException, InterruptedException {
     long elapsedMicros = session.requests().nowMicros() - startMicros;
@@ -182,20 +181,20 @@ final class Leveller {
     return scaled(FETCH_MICROS + VotingPower.vouched(base, lengths) / 2);
   }
 
-  /** Returns what to hand to each member in the next round. */
+  /** Returns the messages to send to each member in the next round. */
   private IntFunction<List<Message.Request>> findMissing()
       throws BallotSession.EndedException, InterruptedException {
     Map<Integer, EpochState> known = downloadStates();
     CertificatePool certificates = new CertificatePool();
-    CertificateHarvest harvest = new CertificateHarvest(session, certificates);
-    receipts.startRound(known, round >= CREDULOUS_ROUND);
-    harvest.start(known, receipts::add);
+    CertificateCollector collector = new CertificateCollector(session, certificates);
+    receipts.startRound(known, round >= SINGLE_CLAIM_ROUND);
+    collector.start(known, receipts::add);
     receipts.finishRound(round);
-    var _ = session.await(harvest::isFinished, scaled(FETCH_MICROS));
-    harvest.cancel();
+    var _ = session.await(collector::isFinished, scaled(FETCH_MICROS));
+    collector.cancel();
     listener.onProgress(
-        ChangeStep.LEVELLING,
-        "the ledgers differ; handing over %d certificates and %d receipts"
+        ChangeStep.RECONCILING,
+        "the ledgers differ; delivering %d certificates and %d receipts"
             .formatted(certificates.size(), receipts.size()));
     Map<Integer, List<Message.Request>> missing = new HashMap<>();
     known.forEach((index, state) -> missing.put(index, missingFrom(state, certificates)));

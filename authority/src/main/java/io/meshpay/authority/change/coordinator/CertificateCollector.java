@@ -21,10 +21,9 @@ import java.util.function.BiConsumer;
 
 /**
  * Fetches, by SYNC_REQUEST, the certificates that one member has executed and another has not. Each
- * pair of a source and a differing state has its own window and budget, so whatever a Byzantine
- * member claims to have or to lack, the pairs of honest members proceed.
+ * pair of a source and a differing state has its own window and budget, so the claims of a Byzantine member cannot delay the pairs of honest members.
  */
-final class CertificateHarvest {
+final class CertificateCollector {
   /** The certificates that one round fetches, shared equally between the pairs. */
   private static final int CERTIFICATES_MAX = 60_000;
 
@@ -47,7 +46,7 @@ final class CertificateHarvest {
   private final Scope scope;
   private int activeWorkers;
 
-  CertificateHarvest(BallotSession session, CertificatePool pool) {
+  CertificateCollector(BallotSession session, CertificatePool pool) {
     this.pool = pool;
     requests = session.requests();
     base = session.signatures().committee();
