@@ -33,13 +33,15 @@ final class CatchUpRecorder {
 
   /** Restores a checkpoint, except for keys that are not members. Event loop only. */
   void restore(Checkpoint checkpoint, AntiEntropy antiEntropy) {
-    checkpoint.positions().forEach(
-        (key, position) -> {
-          int authority = committee.indexOf(key);
-          if (authority >= 0) {
-            antiEntropy.resume(authority, position);
-          }
-        });
+    checkpoint
+        .positions()
+        .forEach(
+            (key, position) -> {
+              int authority = committee.indexOf(key);
+              if (authority >= 0) {
+                antiEntropy.resume(authority, position);
+              }
+            });
     checkpoint.furthest().forEach(antiEntropy::resume);
   }
 

@@ -37,7 +37,8 @@ public record EpochContext(
     /** The authority has followed a change that may have happened long ago. */
     FOLLOWED,
     /**
-     * This process saw the previous epoch still running. The new key therefore cannot have voted, and there is no need to wait for the peers' evidence of data loss.
+     * This process saw the previous epoch still running. The new key therefore cannot have voted,
+     * and there is no need to wait for the peers' evidence of data loss.
      */
     WITNESSED
   }

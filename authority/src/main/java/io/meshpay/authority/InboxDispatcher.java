@@ -8,7 +8,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
-/** Queues the peers' messages in a {@link PeerInbox}, and delivers them on the event loop in bounded batches. Thread-safe. */
+/**
+ * Queues the peers' messages in a {@link PeerInbox}, and delivers them on the event loop in bounded
+ * batches. Thread-safe.
+ */
 final class InboxDispatcher {
   /** Each delivery takes about 0.1 ms, and clients share this event loop. */
   private static final int DELIVERIES_PER_TURN = 32;

@@ -100,7 +100,9 @@ public final class PeerComponent {
     this.nanoClock = nanoClock;
     this.onOutdated = onOutdated;
     context = network.loops().getFirst();
-    catchUpRecorder = new CatchUpRecorder(files.committee(), new CatchUpCheckpointFile(directory, writer), context);
+    catchUpRecorder =
+        new CatchUpRecorder(
+            files.committee(), new CatchUpCheckpointFile(directory, writer), context);
     equivocationRecorder =
         new EquivocationRecorder(config.name(), new EquivocationFile(directory, writer), context);
     SignatureVerifier verifier = SignatureVerifiers.best();

@@ -117,9 +117,10 @@ public final class Pipeline implements AutoCloseable {
   }
 
   /**
-   * Returns the receiver for the certificates and receipts with which a coordinator brings the members into sync. They are executed even after {@link #stopEpoch} or while voting is disabled. The
-   * acknowledgements must not leave the process: an acknowledgement promises that a change is part
-   * of every later report.
+   * Returns the receiver for the certificates and receipts with which a coordinator brings the
+   * members into sync. They are executed even after {@link #stopEpoch} or while voting is disabled.
+   * The acknowledgements must not leave the process: an acknowledgement promises that a change is
+   * part of every later report.
    */
   public FrameReceiver coordinatorReceiver() {
     return new FrameRouter(ingress, Map.of(), messageBytesMax, RequestOrigin.COORDINATOR, counters);

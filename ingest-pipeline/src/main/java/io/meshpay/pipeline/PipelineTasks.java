@@ -20,7 +20,11 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Runs other threads' operations on the ledger and the journal as {@link PipelineTask}s, and returns their results as futures. Thread-safe. The {@link Pipeline} methods of the same names state the contracts. */
+/**
+ * Runs other threads' operations on the ledger and the journal as {@link PipelineTask}s, and
+ * returns their results as futures. Thread-safe. The {@link Pipeline} methods of the same names
+ * state the contracts.
+ */
 final class PipelineTasks {
   private final Ingress ingress;
   private final ApplyStage applyStage;
@@ -28,7 +32,12 @@ final class PipelineTasks {
   private final CommitPort port;
   private final LongSupplier clockMicros;
 
-  PipelineTasks(Ingress ingress, ApplyStage applyStage, Journal journal, CommitPort port, LongSupplier clockMicros) {
+  PipelineTasks(
+      Ingress ingress,
+      ApplyStage applyStage,
+      Journal journal,
+      CommitPort port,
+      LongSupplier clockMicros) {
     this.ingress = ingress;
     this.applyStage = applyStage;
     this.journal = journal;

@@ -15,7 +15,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Audits one epoch of an authority: each shard's journal, and then the invariants that span all shards. A single machine has one shard.
+ * Audits one epoch of an authority: each shard's journal, and then the invariants that span all
+ * shards. A single machine has one shard.
  */
 final class EpochAudit {
   private final AuditedEpoch epoch;

@@ -42,7 +42,8 @@ public final class AccountMap {
   }
 
   /**
-   * Loads and initialises the map's library, which takes about a second, so that a standby does not delay payments when its epoch starts.
+   * Loads and initialises the map's library, which takes about a second, so that a standby does not
+   * delay payments when its epoch starts.
    */
   public static void warmUp(AuthorityConfig.Limits limits) {
     try (AccountStore _ = ChronicleAccountStore.inMemory(Math.min(limits.accountsMax(), 64))) {

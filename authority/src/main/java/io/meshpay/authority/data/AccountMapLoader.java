@@ -21,7 +21,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Brings the account map to the journal's last position. An on-disk map is reused after a clean stop. After any other stop it is rebuilt, because it is unknown which of its pages reached the disk. */
+/**
+ * Brings the account map to the journal's last position. An on-disk map is reused after a clean
+ * stop. After any other stop it is rebuilt, because it is unknown which of its pages reached the
+ * disk.
+ */
 final class AccountMapLoader {
   /** Operators find all messages about loading the state under one logger name. */
   private static final Logger LOG = LoggerFactory.getLogger(StateLoader.class);
@@ -33,7 +37,13 @@ final class AccountMapLoader {
   private final JournalIdentity identity;
   private final @Nullable EpochOpening opening;
 
-  AccountMapLoader(DataDirectory directory, AuthorityConfig config, Committee committee, Shard shard, JournalIdentity identity, @Nullable EpochOpening opening) {
+  AccountMapLoader(
+      DataDirectory directory,
+      AuthorityConfig config,
+      Committee committee,
+      Shard shard,
+      JournalIdentity identity,
+      @Nullable EpochOpening opening) {
     this.directory = directory;
     this.config = config;
     this.committee = committee;
@@ -47,8 +57,8 @@ final class AccountMapLoader {
    *
    * @param cleanStop the clean-stop marker, or null after an unclean stop
    */
-  RebuiltState load(
-      @Nullable CleanStop cleanStop, Journal journal, StateRebuilder rebuild) throws IOException {
+  RebuiltState load(@Nullable CleanStop cleanStop, Journal journal, StateRebuilder rebuild)
+      throws IOException {
     boolean wasInFile = Files.exists(directory.accounts());
     if (!config.limits().accountsOnDisk() || (cleanStop != null && !wasInFile)) {
       LOG.info("building the account map, because it is or was kept in memory only");
@@ -64,8 +74,8 @@ final class AccountMapLoader {
   }
 
   /** Migrates a reused map from an earlier version. A rebuild does this implicitly. */
-  private RebuiltState withReceipts(
-      RebuiltState reused, StateRebuilder rebuild) throws IOException {
+  private RebuiltState withReceipts(RebuiltState reused, StateRebuilder rebuild)
+      throws IOException {
     try (JournalReader reader = JournalReader.open(rebuild.journal(), identity)) {
       ReceiptMigration.run(reused.ledger(), reader);
       return reused;
@@ -76,8 +86,7 @@ final class AccountMapLoader {
   }
 
   /** Builds a new map from the newest snapshot and the journal. */
-  RebuiltState build(Journal journal, StateRebuilder rebuild)
-      throws IOException {
+  RebuiltState build(Journal journal, StateRebuilder rebuild) throws IOException {
     long startedNanos = System.nanoTime();
     RebuiltState built =
         rebuild.rebuildAt(
@@ -111,8 +120,7 @@ final class AccountMapLoader {
       Ledger ledger = openLedger(store);
       if (cleanStop.equals(CleanStop.of(ledger, store))) {
         LOG.info("reusing the account map from the last clean stop");
-        return new RebuiltState(
-            store, ledger, RebuiltState.FROM_GENESIS);
+        return new RebuiltState(store, ledger, RebuiltState.FROM_GENESIS);
       }
       LOG.warn("rebuilding the account map: it does not match the last clean stop");
     } catch (RuntimeException e) {

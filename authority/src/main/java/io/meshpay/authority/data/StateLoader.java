@@ -32,7 +32,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Loads an authority's state at startup, with crash recovery: opens the journal, then has the {@link AccountMapLoader} bring the ledger to the journal's last position.
+ * Loads an authority's state at startup, with crash recovery: opens the journal, then has the
+ * {@link AccountMapLoader} bring the ledger to the journal's last position.
  */
 public final class StateLoader {
   private static final Logger LOG = LoggerFactory.getLogger(StateLoader.class);
@@ -76,7 +77,8 @@ public final class StateLoader {
                 files.committee().epoch(), files.committee().id(), files.key().publicKey())
             .ofShard(shard);
     certificateBytesMax = MessageLimits.of(files.committee()).certificateBytesMax();
-    accountMap = new AccountMapLoader(directory, config, files.committee(), shard, identity, opening);
+    accountMap =
+        new AccountMapLoader(directory, config, files.committee(), shard, identity, opening);
     segments =
         new DeferredExecutor(
             task -> Thread.ofPlatform().name(config.name() + "-segments").start(task));
@@ -94,7 +96,8 @@ public final class StateLoader {
       AuthorityConfig config,
       DataLossGuard dataLossGuard)
       throws OperatorException {
-    return new StateLoader(directory, files, config, dataLossGuard, Shard.WHOLE, config.data()).load();
+    return new StateLoader(directory, files, config, dataLossGuard, Shard.WHOLE, config.data())
+        .load();
   }
 
   /**
@@ -110,7 +113,8 @@ public final class StateLoader {
       AuthorityConfig config,
       DataLossGuard dataLossGuard)
       throws OperatorException {
-    return new StateLoader(directory, files, config, dataLossGuard, Shard.WHOLE, config.data()).check();
+    return new StateLoader(directory, files, config, dataLossGuard, Shard.WHOLE, config.data())
+        .check();
   }
 
   /**
@@ -190,7 +194,11 @@ public final class StateLoader {
             opening != null
                 ? opening
                 : new OpeningBalances(
-                    config.genesis(), files.committee(), tokens, config.limits().accountsMax(), shard));
+                    config.genesis(),
+                    files.committee(),
+                    tokens,
+                    config.limits().accountsMax(),
+                    shard));
     return directory.isReadOnly() ? openToRead(checks, rebuild) : openToVote(checks, rebuild);
   }
 
@@ -274,7 +282,8 @@ public final class StateLoader {
             checks.requireReplayable(newestSnapshot, journal.position());
           }
           directory.markers().removeCleanStop();
-          StateRebuilder.RebuiltState built = accountMap.load(wasClean ? cleanStop : null, journal, rebuild);
+          StateRebuilder.RebuiltState built =
+              accountMap.load(wasClean ? cleanStop : null, journal, rebuild);
           // A later epoch needs no snapshot: its state file loads as fast, and payments are
           // waiting.
           if (directory.isNew() && opening == null) {

@@ -20,9 +20,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An authority's role and epoch, according to its committee file, keys and data. Reading it changes nothing.
- * A restart and a move to the next epoch both begin here, so a crash during the move needs no
- * recovery code of its own.
+ * An authority's role and epoch, according to its committee file, keys and data. Reading it changes
+ * nothing. A restart and a move to the next epoch both begin here, so a crash during the move needs
+ * no recovery code of its own.
  *
  * @param committee the epoch that the authority runs in, or for {@link Role#STANDBY} the epoch
  *     before the one that it waits for

@@ -18,8 +18,8 @@ import org.slf4j.LoggerFactory;
  * Reloads the members' endpoints from the committee file while the authority runs. The committee id
  * does not cover endpoints, so they can change without affecting anything that is signed.
  *
- * <p>A file of a later epoch is passed to a listener, so that the authority follows it. A file of an earlier
- * epoch is brought up to date, and any other committee is ignored.
+ * <p>A file of a later epoch is passed to a listener, so that the authority follows it. A file of
+ * an earlier epoch is brought up to date, and any other committee is ignored.
  */
 public final class CommitteeFileWatcher {
   public static final long PERIOD_MILLIS = 2_000;

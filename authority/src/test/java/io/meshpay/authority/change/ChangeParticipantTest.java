@@ -251,7 +251,9 @@ class ChangeParticipantTest {
     network.node(0).hasLostData = true;
 
     assertRefused(
-        Refusal.INVALID, "lost data", () -> send(0, 1, new Command.Reconcile(List.of(), List.of())));
+        Refusal.INVALID,
+        "lost data",
+        () -> send(0, 1, new Command.Reconcile(List.of(), List.of())));
     assertRefused(
         Refusal.INVALID, "lost data", () -> send(0, 1, new Command.Propose(reports(1, 2, 3))));
     assertRefused(Refusal.INVALID, "lost data", () -> send(0, 1, new Command.Seal(quorum)));

@@ -1,6 +1,6 @@
 package io.meshpay.cli.clusteradmin;
 
-import io.meshpay.cli.console.OperatorCommand;
+import io.meshpay.cli.committee.OperatorCommand;
 import io.meshpay.client.command.CommandFailure;
 import io.meshpay.client.command.Output;
 import io.meshpay.node.run.OperatorException;
@@ -17,14 +17,17 @@ abstract class ClusterSubcommand extends OperatorCommand {
       throws CommandFailure, OperatorException, IOException, InterruptedException;
 
   @Override
-  protected final int execute(Output output) throws CommandFailure, OperatorException, IOException, InterruptedException {
+  protected final int execute(Output output)
+      throws CommandFailure, OperatorException, IOException, InterruptedException {
     return run(output);
   }
 
   @Override
   protected final CommandFailure failureOf(OperatorException problem) {
     String message = String.valueOf(problem.getMessage());
-    return problem.isConfiguration() ? CommandFailure.usage(message) : CommandFailure.refused("REFUSED", message);
+    return problem.isConfiguration()
+        ? CommandFailure.usage(message)
+        : CommandFailure.refused("REFUSED", message);
   }
 
   final Progress progress() {

@@ -2,7 +2,6 @@ package io.meshpay.cli.committee;
 
 import io.meshpay.authority.change.InvalidChangeException;
 import io.meshpay.authority.change.plan.ChangePlan;
-import io.meshpay.cli.console.OperatorCommand;
 import io.meshpay.client.command.CommandFailure;
 import io.meshpay.client.command.Output;
 import io.meshpay.node.run.OperatorException;
@@ -26,18 +25,21 @@ abstract class ChangeSubcommand extends OperatorCommand {
           OperatorException;
 
   @Override
-  protected final int execute(Output output) throws CommandFailure, OperatorException, IOException, InterruptedException {
+  protected final int execute(Output output)
+      throws CommandFailure, OperatorException, IOException, InterruptedException {
     try {
- return run(output);
- } catch (InvalidChangeException e) {
- throw CommandFailure.refused("INVALID_CHANGE", FailureText.describe(e));
- }
+      return run(output);
+    } catch (InvalidChangeException e) {
+      throw CommandFailure.refused("INVALID_CHANGE", FailureText.describe(e));
+    }
   }
 
   @Override
   protected final CommandFailure failureOf(OperatorException problem) {
     String message = String.valueOf(problem.getMessage());
-    return problem.isConfiguration() ? CommandFailure.input("BAD_FILE", message) : CommandFailure.refused("FAILED", message);
+    return problem.isConfiguration()
+        ? CommandFailure.input("BAD_FILE", message)
+        : CommandFailure.refused("FAILED", message);
   }
 
   /** Asks the operator on the terminal, and returns only if the answer is yes. */

@@ -1,4 +1,4 @@
-/** Code shared by commands: error reporting, result files and temporary directories. */
+/** Helpers shared by commands: result files and temporary directories. */
 @NullMarked
 package io.meshpay.cli.console;
 

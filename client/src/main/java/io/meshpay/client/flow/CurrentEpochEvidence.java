@@ -5,7 +5,10 @@ import io.meshpay.protocol.certificate.ThawCertificate;
 import io.meshpay.protocol.value.PublicKey;
 import org.jspecify.annotations.Nullable;
 
-/** The certificates that can bring a lagging authority up to date in one epoch. Authorities never execute those of earlier epochs. */
+/**
+ * The certificates that can bring a lagging authority up to date in one epoch. Authorities never
+ * execute those of earlier epochs.
+ */
 record CurrentEpochEvidence(Evidence held, long epoch) implements Evidence {
   /** Returns the certificate with this number, or else the thaw that spends the number. */
   @Override

@@ -14,12 +14,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the order that used a payment's sequence number, by asking the authorities that report it as
- * spent. It may have been the payment itself: executed in an earlier epoch, finished by the
+ * Finds the order that used a payment's sequence number, by asking the authorities that report it
+ * as spent. It may have been the payment itself: executed in an earlier epoch, finished by the
  * coordinator of a change, or paid by a thaw.
  *
- * <p>A certificate of the current epoch is sufficient proof. One of an earlier epoch is not, because
- * the keys of that epoch may have leaked, so more than f voting power must return it.
+ * <p>A certificate of the current epoch is sufficient proof. One of an earlier epoch is not,
+ * because the keys of that epoch may have leaked, so more than f voting power must return it.
  */
 final class SpentNumberRound {
   /** The certificate with the number, and the thaw that may follow it. */
@@ -29,7 +29,9 @@ final class SpentNumberRound {
   private enum State {
     NOT_ASKED,
     ASKED,
-    /** Asked whether a thaw follows, because the first page ended before the next sequence number. */
+    /**
+     * Asked whether a thaw follows, because the first page ended before the next sequence number.
+     */
     ASKED_FOR_THAW,
     EXECUTED,
     OTHER_ORDER,
@@ -82,7 +84,9 @@ final class SpentNumberRound {
     return authorities;
   }
 
-  /** Handles an authority's claim that the number is spent, with the account's next sequence number. */
+  /**
+   * Handles an authority's claim that the number is spent, with the account's next sequence number.
+   */
   void onSpent(int authority, long nextNumber, long nowMicros) {
     nextNumberMin = Math.min(nextNumberMin, Math.max(nextNumber, order.sequenceNumber() + 1));
     if (states[authority] == State.NOT_ASKED) {

@@ -40,7 +40,13 @@ final class ClientLinks implements FlowRunner.Outlet {
    * @param eventsOfEpoch creates the listener for the connections of an epoch
    * @param afterSwitch runs in a later event loop iteration after each committee change
    */
-  ClientLinks(ClientLoop loop, ClientOptions options, ClientCounters counters, @Nullable LinkConnector customConnector, LongFunction<AuthorityLink.Events> eventsOfEpoch, Runnable afterSwitch) {
+  ClientLinks(
+      ClientLoop loop,
+      ClientOptions options,
+      ClientCounters counters,
+      @Nullable LinkConnector customConnector,
+      LongFunction<AuthorityLink.Events> eventsOfEpoch,
+      Runnable afterSwitch) {
     this.loop = loop;
     this.counters = counters;
     this.customConnector = customConnector;

@@ -31,9 +31,8 @@ import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An asynchronous client that follows a committee from epoch to epoch. It keeps
- * connections to all authorities, and runs any number of concurrent payments and queries on one
- * event loop.
+ * An asynchronous client that follows a committee from epoch to epoch. It keeps connections to all
+ * authorities, and runs any number of concurrent payments and queries on one event loop.
  *
  * <p>This class is thread-safe. Listeners are called on the event loop and may start further flows.
  * To use more than one core, open several clients; large numbers of clients should share {@link
@@ -67,7 +66,9 @@ public final class CommitteeClient implements CommitteeFlows, AutoCloseable {
     ClientMetrics metrics = options.metrics();
     counters = metrics == null ? new ClientCounters() : metrics.counters();
     long flowSeed = options.random().nextLong();
-    links = new ClientLinks(loop, options, counters, customConnector, LinkEvents::new, this::onLaterEpochNodes);
+    links =
+        new ClientLinks(
+            loop, options, counters, customConnector, LinkEvents::new, this::onLaterEpochNodes);
     runner =
         new FlowRunner(
             committee,
@@ -154,7 +155,9 @@ public final class CommitteeClient implements CommitteeFlows, AutoCloseable {
     }
   }
 
-  /** Requests committee links from the later-epoch nodes that discovery has found. Event loop only. */
+  /**
+   * Requests committee links from the later-epoch nodes that discovery has found. Event loop only.
+   */
   void onLaterEpochNodes() {
     if (!isClosed && links.usesMesh()) {
       links.current().addLaterEpochNodes(runner::onLaterEpochNode);

@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>A node that claims a later epoch, or sends a response that fails verification, is asked for
  *       the link.
- *   <li>While too few authorities vote to form a quorum, all nodes are asked five times a
- *       second. The non-voting authorities are also probed, so that flows resume as soon as they vote again
+ *   <li>While too few authorities vote to form a quorum, all nodes are asked five times a second.
+ *       The non-voting authorities are also probed, so that flows resume as soon as they vote again
  *       and not only after their backoff.
  *   <li>While a flow is delayed for another reason, all nodes are asked with backoff.
  *   <li>An arrival watch may get no response for a long time, so it causes a slow periodic poll.

@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Records a receipt that a payer presents, and delivers it to the committee.
  *
- * <p>A receipt of the current epoch is sufficient proof, so it is recorded first. One of an earlier epoch
- * may have been forged with retired keys, so it is recorded only after the current committee has
- * confirmed it, unless the wallet recorded it earlier. In either case, it is not reported as paid
- * without that confirmation.
+ * <p>A receipt of the current epoch is sufficient proof, so it is recorded first. One of an earlier
+ * epoch may have been forged with retired keys, so it is recorded only after the current committee
+ * has confirmed it, unless the wallet recorded it earlier. In either case, it is not reported as
+ * paid without that confirmation.
  */
 final class ReceiptAcceptance {
   private final Wallet wallet;

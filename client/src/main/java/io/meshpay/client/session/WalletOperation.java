@@ -320,8 +320,9 @@ final class WalletOperation {
   }
 
   /**
-   * Returns whether the committee has used the sequence number of a certificate that this wallet obtained in an earlier epoch. That epoch was current at the time, so no other order can have used the
-   * number, and no history is needed.
+   * Returns whether the committee has used the sequence number of a certificate that this wallet
+   * obtained in an earlier epoch. That epoch was current at the time, so no other order can have
+   * used the number, and no history is needed.
    */
   private boolean wasExecutedInEarlierEpoch(Certificate own) throws IOException {
     return own.epoch() < calls.committee().epoch()

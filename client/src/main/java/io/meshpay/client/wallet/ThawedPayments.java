@@ -14,9 +14,9 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Determines the payments that a sent certificate represents. A payment that a thaw has paid normally gets
- * its own certificate too, but has none if the committee changed first. Only the thaw then records
- * it, and it must still count as paid.
+ * Determines the payments that a sent certificate represents. A payment that a thaw has paid
+ * normally gets its own certificate too, but has none if the committee changed first. Only the thaw
+ * then records it, and it must still count as paid.
  */
 public final class ThawedPayments {
   private final Set<Order> withoutReceipt = new HashSet<>();

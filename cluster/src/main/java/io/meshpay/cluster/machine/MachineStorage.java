@@ -274,7 +274,8 @@ final class MachineStorage {
         DataDirectory.inspect(replica.folder(), StorageComponent.identity(own, files))) {
       long position =
           StateLoader.ofReplica(
-              directory, files, own, Shard.of(map, replica.shard()), config.data()).check();
+                  directory, files, own, Shard.of(map, replica.shard()), config.data())
+              .check();
       Checkpoint checkpoint = replica.readCheckpoint();
       if (checkpoint != null) {
         replica.requireReached(checkpoint, position);

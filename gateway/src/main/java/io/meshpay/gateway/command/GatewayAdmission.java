@@ -24,8 +24,9 @@ final class GatewayAdmission {
   private GatewayAdmission() {}
 
   /**
-   * Waits until the wallet is a gateway of the committee, provided that its directory contains a plan.
-   * Without one, an unknown wallet is a configuration error. The wallet is not locked meanwhile.
+   * Waits until the wallet is a gateway of the committee, provided that its directory contains a
+   * plan. Without one, an unknown wallet is a configuration error. The wallet is not locked
+   * meanwhile.
    *
    * @return the newest known committee, or null if a stop was requested first
    */

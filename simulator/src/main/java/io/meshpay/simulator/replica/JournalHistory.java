@@ -65,7 +65,8 @@ public final class JournalHistory {
       return unavailable(asked, next);
     }
     List<Certificate> found = new ArrayList<>();
-    for (ExecutedPayment payment : sent(storedEpoch.storage, storedEpoch.lastPosition, asked.account())) {
+    for (ExecutedPayment payment :
+        sent(storedEpoch.storage, storedEpoch.lastPosition, asked.account())) {
       long number = payment.certificate().order().sequenceNumber();
       // The certificates that follow a thaw have a lower number, and are left out.
       if (number >= Math.max(next, asked.firstSequenceNumber()) && found.isEmpty()) {
@@ -79,7 +80,9 @@ public final class JournalHistory {
 
   public Message.Response answer(HistoryRequest asked) throws IOException {
     long before = asked.beforePosition() == 0 ? Long.MAX_VALUE : asked.beforePosition();
-    for (int index = (int) Math.min(storedEpochs.size() - 1, (before - 1) >> POSITION_BITS); ; index--) {
+    for (int index = (int) Math.min(storedEpochs.size() - 1, (before - 1) >> POSITION_BITS);
+        ;
+        index--) {
       StoredEpoch storedEpoch = storedEpochs.get(index);
       if (storedEpoch.storage == null || asked.roles() != HistoryRoles.SENT) {
         return unavailable(asked, 0);

@@ -86,7 +86,8 @@ public final class SimulatedHistoryService implements MessageHandler {
 
   private JournalHistory history() {
     List<JournalHistory.StoredEpoch> storedEpochs = new ArrayList<>(earlierEpochs);
-    storedEpochs.add(new JournalHistory.StoredEpoch(storage.start(), storage, pipeline.durablePosition()));
+    storedEpochs.add(
+        new JournalHistory.StoredEpoch(storage.start(), storage, pipeline.durablePosition()));
     return new JournalHistory(storedEpochs);
   }
 

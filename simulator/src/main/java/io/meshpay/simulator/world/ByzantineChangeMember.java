@@ -24,8 +24,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The behaviour of a {@link ByzantineAuthority} during a change. Production code prepares each answer, so
- * that it is plausible; this class then withholds it, or alters it and signs it again.
+ * The behaviour of a {@link ByzantineAuthority} during a change. Production code prepares each
+ * answer, so that it is plausible; this class then withholds it, or alters it and signs it again.
  */
 final class ByzantineChangeMember {
   private final Committee committee;

@@ -154,7 +154,9 @@ final class WalletNode implements Node {
     }
   }
 
-  /** Switches the device off after the given number of messages, until the last change is complete. */
+  /**
+   * Switches the device off after the given number of messages, until the last change is complete.
+   */
   void sleepThroughChanges(int messages) {
     messagesUntilSleep = messages;
     world

@@ -176,7 +176,10 @@ public final class EpochState {
     return hash;
   }
 
-  /** Returns the SHA-256 of the accounts alone: their sequence numbers, balances and open withdrawals. */
+  /**
+   * Returns the SHA-256 of the accounts alone: their sequence numbers, balances and open
+   * withdrawals.
+   */
   public Digest accountsHash() {
     return sha256(StateFormat.HEADER_BYTES, endedOffset);
   }

@@ -70,7 +70,10 @@ public final class AccountView {
     return journalPosition;
   }
 
-  /** Returns whether orders are carried under the next sequence number; see {@link Ledger#carriedOrders}. */
+  /**
+   * Returns whether orders are carried under the next sequence number; see {@link
+   * Ledger#carriedOrders}.
+   */
   public boolean carriesOrders() {
     return isKnown && head.carriesOrders();
   }

@@ -44,7 +44,10 @@ final class ExecutedThawEntry {
     return exists;
   }
 
-  /** Returns whether the thaw has spent this sequence number, either as its own or as that of its transfers. */
+  /**
+   * Returns whether the thaw has spent this sequence number, either as its own or as that of its
+   * transfers.
+   */
   boolean covers(long sequenceNumber) {
     long own = record.nextSequenceNumber();
     return own != 0 && (sequenceNumber == own || sequenceNumber == own - 1);

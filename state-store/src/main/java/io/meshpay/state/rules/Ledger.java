@@ -146,7 +146,8 @@ public final class Ledger {
         new LedgerWithdrawals(store, rules, digest, equivocations, reservations, credits, changes);
     supply = new SupplyLimit(store, issuers, rules.carried());
     thaws = new LedgerThaws(store, rules, digest, reservations, supply, credits, changes);
-    initializer = new LedgerInitializer(store, rules, digest, reservations, withdrawals, credits, changes);
+    initializer =
+        new LedgerInitializer(store, rules, digest, reservations, withdrawals, credits, changes);
     initializer.open();
   }
 
@@ -258,9 +259,7 @@ public final class Ledger {
     }
   }
 
-  /**
-   * Returns whether this is the first certificate of an order that a thaw has already paid.
-   */
+  /** Returns whether this is the first certificate of an order that a thaw has already paid. */
   private boolean isReceiptOfThaw(TransferOrderDecoder order, LedgerVerdict verdict) {
     return verdict.isAccepted()
         && !verdict.hasChanged()
@@ -385,7 +384,9 @@ public final class Ledger {
     return rules.shard();
   }
 
-  /** Returns the orders that are carried under an account's next sequence number, sorted by digest. */
+  /**
+   * Returns the orders that are carried under an account's next sequence number, sorted by digest.
+   */
   public List<Order> carriedOrders(PublicKey account) {
     changes.requireIntact();
     UnsafeBuffer key = new UnsafeBuffer(account.toBytes());

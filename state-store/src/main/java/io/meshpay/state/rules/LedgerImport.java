@@ -105,7 +105,8 @@ public final class LedgerImport {
   }
 
   /**
-   * Restricts each payer's next vote to its carried orders. A payer's only carried order becomes the pending order.
+   * Restricts each payer's next vote to its carried orders. A payer's only carried order becomes
+   * the pending order.
    *
    * @throws IllegalArgumentException if an order does not have its payer's next sequence number
    */

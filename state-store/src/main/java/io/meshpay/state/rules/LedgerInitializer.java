@@ -9,7 +9,10 @@ import io.meshpay.state.store.EntryReservations;
 import io.meshpay.state.store.Int128;
 import org.agrona.DirectBuffer;
 
-/** Prepares a {@link Ledger} for its first request: derives the counters and the state digest from the store, creates the issuers' entries, and credits the opening balances. */
+/**
+ * Prepares a {@link Ledger} for its first request: derives the counters and the state digest from
+ * the store, creates the issuers' entries, and credits the opening balances.
+ */
 final class LedgerInitializer {
   private final AccountStore store;
   private final PaymentRules rules;
@@ -19,7 +22,14 @@ final class LedgerInitializer {
   private final LedgerCredits credits;
   private final LedgerChangeTracker changes;
 
-  LedgerInitializer(AccountStore store, PaymentRules rules, StateDigest digest, EntryReservations reservations, LedgerWithdrawals withdrawals, LedgerCredits credits, LedgerChangeTracker changes) {
+  LedgerInitializer(
+      AccountStore store,
+      PaymentRules rules,
+      StateDigest digest,
+      EntryReservations reservations,
+      LedgerWithdrawals withdrawals,
+      LedgerCredits credits,
+      LedgerChangeTracker changes) {
     this.store = store;
     this.rules = rules;
     this.digest = digest;

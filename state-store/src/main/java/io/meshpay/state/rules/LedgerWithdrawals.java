@@ -162,7 +162,9 @@ public final class LedgerWithdrawals {
 
   /**
    * Returns whether the order is the loaded payer's executed, open withdrawal, and the committee
-   * requires epochs. Ending a withdrawal requires its certificate, and after a committee change it is possible that no member has that certificate in its history. Voting again is safe, because the order is already final.
+   * requires epochs. Ending a withdrawal requires its certificate, and after a committee change it
+   * is possible that no member has that certificate in its history. Voting again is safe, because
+   * the order is already final.
    */
   private boolean isOpen(WithdrawalOrderDecoder order) {
     if (!rules.fingerprints().isEnabled()

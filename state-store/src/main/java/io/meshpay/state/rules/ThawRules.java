@@ -76,7 +76,10 @@ final class ThawRules {
     }
   }
 
-  /** A thaw uses the only vote for its sequence number, so no other order may be pending or carried under it. */
+  /**
+   * A thaw uses the only vote for its sequence number, so no other order may be pending or carried
+   * under it.
+   */
   private boolean allowsOwnNumber(ThawOrder thaw, AccountRecord head, LedgerVerdict verdict) {
     if (!isPartlyPaid(thaw, head)) {
       return true;

@@ -17,8 +17,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores an account's thaw for which this authority has voted, and restores it byte for byte. It is valid while
- * {@link AccountRecord#hasThawVote} is set in the head record; the next thaw reuses the entries.
+ * Stores an account's thaw for which this authority has voted, and restores it byte for byte. It is
+ * valid while {@link AccountRecord#hasThawVote} is set in the head record; the next thaw reuses the
+ * entries.
  *
  * <p>The record in {@link AccountStore#THAW_VOTE_SLOT} holds the thaw's sequence number (offset 0),
  * signature (120) and number of orders (184). The slots below it hold one listed transfer each, in

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A link of ballot b shows that honest members with more than f power are locked on its
  * successor since b. Every accept quorum of a later ballot includes one of them, and that member
- * accepts another successor only when shown an earlier such quorum above b. By induction, no such quorum can be the first, so all links name the same successor.
+ * accepts another successor only when shown an earlier such quorum above b. By induction, no such
+ * quorum can be the first, so all links name the same successor.
  *
  * @param promise the highest ballot seen; the member signs nothing for a lower one
  * @param accepted the digest of the successor accepted in the promised ballot, if any

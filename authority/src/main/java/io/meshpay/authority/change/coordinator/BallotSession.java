@@ -27,8 +27,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The coordinator's exchange with all members in one ballot. It stops them, collects their
- * locks, and sends each further command to every member as soon as that member has promised.
+ * The coordinator's exchange with all members in one ballot. It stops them, collects their locks,
+ * and sends each further command to every member as soon as that member has promised.
  */
 final class BallotSession {
   /** Thrown when the ballot cannot or need not continue. */

@@ -21,7 +21,8 @@ import java.util.function.BiConsumer;
 
 /**
  * Fetches, by SYNC_REQUEST, the certificates that one member has executed and another has not. Each
- * pair of a source and a differing state has its own window and budget, so the claims of a Byzantine member cannot delay the pairs of honest members.
+ * pair of a source and a differing state has its own window and budget, so the claims of a
+ * Byzantine member cannot delay the pairs of honest members.
  */
 final class CertificateCollector {
   /** The certificates that one round fetches, shared equally between the pairs. */

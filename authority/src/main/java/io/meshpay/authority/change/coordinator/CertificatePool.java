@@ -14,7 +14,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The verified certificates that one round of reconciliation has fetched, one per account and number.
+ * The verified certificates that one round of reconciliation has fetched, one per account and
+ * number.
  */
 final class CertificatePool {
   private final Map<PublicKey, NavigableMap<Long, Certificate>> accounts = new LinkedHashMap<>();

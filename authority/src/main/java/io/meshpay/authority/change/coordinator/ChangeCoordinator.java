@@ -32,7 +32,10 @@ import org.jspecify.annotations.Nullable;
 public final class ChangeCoordinator {
   private static final long LINK_POLL_MICROS = 1_000_000;
 
-  /** The mean pause before a second attempt. It doubles, so that one of two competing coordinators succeeds. */
+  /**
+   * The mean pause before a second attempt. It doubles, so that one of two competing coordinators
+   * succeeds.
+   */
   private static final long BACKOFF_MICROS = 100_000;
 
   private static final int BACKOFF_DOUBLINGS_MAX = 9;

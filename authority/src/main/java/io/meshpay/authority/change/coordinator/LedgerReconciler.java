@@ -28,9 +28,10 @@ import org.jspecify.annotations.Nullable;
  * Brings the stopped members to one state, and collects their reports.
  *
  * <p>In each round the coordinator downloads the reported states, fetches the certificates and
- * receipts by which they differ, and sends the same collection to every member. The collection is fixed before it is sent, so a Byzantine member cannot keep honest ones apart by revealing
- * hidden certificates one by one. Every wait for more than a quorum is limited, and the limits
- * double from round to round until they suffice for the slowest honest member.
+ * receipts by which they differ, and sends the same collection to every member. The collection is
+ * fixed before it is sent, so a Byzantine member cannot keep honest ones apart by revealing hidden
+ * certificates one by one. Every wait for more than a quorum is limited, and the limits double from
+ * round to round until they suffice for the slowest honest member.
  */
 final class LedgerReconciler {
   /** How long a first round waits for members beyond a quorum. */

@@ -62,9 +62,10 @@ final class ReceiptPool {
   /**
    * Forgets the previous round's receipts, but not its amendments.
    *
-   * @param acceptsSingleClaims whether a single member's claim suffices to mark a withdrawal as contested. A
-   *     ledger does not keep the receipt that lost, so the mark cannot be proved. It moves no
-   *     money, but it delays a payout, so it is first accepted only from more than f voting power.
+   * @param acceptsSingleClaims whether a single member's claim suffices to mark a withdrawal as
+   *     contested. A ledger does not keep the receipt that lost, so the mark cannot be proved. It
+   *     moves no money, but it delays a payout, so it is first accepted only from more than f
+   *     voting power.
    */
   void startRound(Map<Integer, EpochState> known, boolean acceptsSingleClaims) {
     this.acceptsSingleClaims = acceptsSingleClaims;

@@ -175,8 +175,8 @@ public final class ChangeParticipant {
   }
 
   /**
-   * Adopts a verified chain from another source, such as the committee file. A chain that is
-   * not longer has no effect.
+   * Adopts a verified chain from another source, such as the committee file. A chain that is not
+   * longer has no effect.
    *
    * @throws InvalidLinkException if it has forked, or belongs to another ledger
    */

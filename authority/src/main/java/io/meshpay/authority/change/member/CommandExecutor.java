@@ -138,7 +138,8 @@ final class CommandExecutor {
     stop.mandate().verify(signatures);
   }
 
-  private void reconcile(Command.Reconcile reconcile, Consumer<Answer> done) throws InvalidChangeException {
+  private void reconcile(Command.Reconcile reconcile, Consumer<Answer> done)
+      throws InvalidChangeException {
     requireGenuineReceipts(reconcile.amendments());
     isLedgerBusy = true;
     download.cancel();

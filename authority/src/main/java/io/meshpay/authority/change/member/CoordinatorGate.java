@@ -11,9 +11,9 @@ import java.util.TreeSet;
 
 /**
  * Decides whose STOP and START commands a member buffers. A mandate can span many chunks, so the
- * member first needs a small proof that the sender's key is authorized: approvals from more
- * than f voting power. Every mandate has that many from honest members alone, and Byzantine members
- * cannot produce them.
+ * member first needs a small proof that the sender's key is authorized: approvals from more than f
+ * voting power. Every mandate has that many from honest members alone, and Byzantine members cannot
+ * produce them.
  */
 final class CoordinatorGate {
   /** The number of plans remembered per approving member, those with the highest serials. */

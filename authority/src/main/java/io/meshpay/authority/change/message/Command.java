@@ -22,8 +22,8 @@ import java.util.List;
 public sealed interface Command {
   /**
    * The maximum length of a command from the coordinator of the promised ballot. A proposal holds
-   * each reporter's pending orders, and every account can have one. Exceeding this limit would
-   * halt the stopped committee permanently, whereas operators can enlarge a heap that is too small.
+   * each reporter's pending orders, and every account can have one. Exceeding this limit would halt
+   * the stopped committee permanently, whereas operators can enlarge a heap that is too small.
    */
   int BYTES_MAX = 1 << 30;
 
@@ -34,8 +34,8 @@ public sealed interface Command {
   record Stop(SignedBallot ballot, Mandate mandate) implements Command {}
 
   /**
-   * Delivers the certificates and receipts that the member's ledger lacks, and asks for a report. Answered by {@link
-   * Answer.Reported}.
+   * Delivers the certificates and receipts that the member's ledger lacks, and asks for a report.
+   * Answered by {@link Answer.Reported}.
    *
    * @param missing CONFIRMATION_REQUEST and SETTLEMENT messages, in the order of execution
    * @param amendments applied to the reported state, but not to the ledger

@@ -17,8 +17,9 @@ import java.util.function.Consumer;
  *
  * <p>All peers are asked for the first chunk, so a dead peer costs no time. Those that answer take
  * turns. A turn ends when the peer refuses, stalls or exceeds its time, and each peer's next turn
- * is twice as long, so a slow peer delays the download but cannot prevent it. Each turn resumes the previous one's download until a result has the wrong hash. From then on, every turn starts at the first byte, so that
- * one honest peer suffices.
+ * is twice as long, so a slow peer delays the download but cannot prevent it. Each turn resumes the
+ * previous one's download until a result has the wrong hash. From then on, every turn starts at the
+ * first byte, so that one honest peer suffices.
  */
 public final class BlobDownload {
   private static final int CHUNK_BYTES = Answer.BlobChunk.DATA_BYTES;

@@ -54,7 +54,9 @@ public final class CarryRule {
     return carried;
   }
 
-  /** The orders that an earlier opening carried stay carried, unchanged, until its number is spent. */
+  /**
+   * The orders that an earlier opening carried stay carried, unchanged, until its number is spent.
+   */
   private List<Order> carriedBefore() {
     return state.carried();
   }

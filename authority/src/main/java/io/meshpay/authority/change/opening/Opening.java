@@ -19,8 +19,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * The initial state of an epoch: the previous epoch's final state (by hash), the carried orders, and
- * the reporters' tree heads. The encoding is an {@link OpeningHeader} followed by the body.
+ * The initial state of an epoch: the previous epoch's final state (by hash), the carried orders,
+ * and the reporters' tree heads. The encoding is an {@link OpeningHeader} followed by the body.
  */
 public final class Opening {
   /**

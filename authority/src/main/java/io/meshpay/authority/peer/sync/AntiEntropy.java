@@ -19,9 +19,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The anti-entropy service: exchanges heartbeats with the other authorities, compares state
- * digests, and fetches missing certificates when the {@link CatchUpScheduler} finds that a peer may be ahead. Not thread-safe.
+ * digests, and fetches missing certificates when the {@link CatchUpScheduler} finds that a peer may
+ * be ahead. Not thread-safe.
  *
- * <p>Once the epoch is stopped for a committee change, this service initiates no messages. Only the coordinator may then change the ledger.
+ * <p>Once the epoch is stopped for a committee change, this service initiates no messages. Only the
+ * coordinator may then change the ledger.
  */
 public final class AntiEntropy implements ChainRelay.PeerStatus {
   /** The network, clock and event ports of the anti-entropy service. */
@@ -103,7 +105,9 @@ public final class AntiEntropy implements ChainRelay.PeerStatus {
     for (int i = 0; i < committee.members().size(); i++) {
       peers.add(new PeerState(i));
     }
-    catchUp = new CatchUpScheduler(self, peers, recentStates, local, settings, environment, () -> ++requestIds);
+    catchUp =
+        new CatchUpScheduler(
+            self, peers, recentStates, local, settings, environment, () -> ++requestIds);
   }
 
   /**

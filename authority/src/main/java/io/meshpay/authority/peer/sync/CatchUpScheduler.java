@@ -9,7 +9,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Decides when to catch up from which peer, and runs one {@link CatchUpSession} at a time. Not thread-safe.
+/**
+ * Decides when to catch up from which peer, and runs one {@link CatchUpSession} at a time. Not
+ * thread-safe.
  *
  * <p>Two authorities that have executed the same certificates have the same digest. Digests also
  * differ while payments are in flight, so a difference alone does not show that anything is
@@ -47,7 +49,14 @@ final class CatchUpScheduler {
   private int sessionPeer;
   private long certificatesFetched;
 
-  CatchUpScheduler(int self, List<PeerState> peers, RecentStates recentStates, LocalState local, PeerSettings settings, AntiEntropy.Environment environment, LongSupplier requestIds) {
+  CatchUpScheduler(
+      int self,
+      List<PeerState> peers,
+      RecentStates recentStates,
+      LocalState local,
+      PeerSettings settings,
+      AntiEntropy.Environment environment,
+      LongSupplier requestIds) {
     this.self = self;
     this.peers = peers;
     this.recentStates = recentStates;
@@ -85,7 +94,9 @@ final class CatchUpScheduler {
 
   private void rescanIfDue(PeerState peer) {
     Heartbeat beat = peer.last();
-    if (beat != null && !peer.hasMore() && peer.isAlive(environment.nowMicros(), settings.timeoutMicros())) {
+    if (beat != null
+        && !peer.hasMore()
+        && peer.isAlive(environment.nowMicros(), settings.timeoutMicros())) {
       peer.progress.rescanIfDue(
           peer.isIdle() && recentStates.isIdle() && recentStates.findEqual(beat) == null,
           environment.nowMicros(),

@@ -76,7 +76,9 @@ public final class JournalFormat {
   /** The length of the source shard and position in a CREDIT record. */
   public static final int CREDIT_SOURCE_BYTES = 1 + Long.BYTES;
 
-  /** The maximum length of the fields that follow the certificate or receipt in a shard's record. */
+  /**
+   * The maximum length of the fields that follow the certificate or receipt in a shard's record.
+   */
   public static final int TRAILER_BYTES_MAX = CREDIT_SOURCE_BYTES + Postings.BYTES_MAX + 1;
 
   static final int RECORD_BYTES_MAX = executionBytesMax(CERTIFICATE_BYTES_MAX) + TRAILER_BYTES_MAX;

@@ -1,4 +1,4 @@
-package io.meshpay.cli.console;
+package io.meshpay.cli.committee;
 
 import io.meshpay.client.command.CommandFailure;
 import io.meshpay.client.command.Output;
