@@ -3,6 +3,7 @@ package io.meshpay.cli.clusteradmin;
 import io.meshpay.client.command.CommandFailure;
 import io.meshpay.client.command.Output;
 import io.meshpay.cluster.admin.AdminRequest;
+import io.meshpay.cluster.admin.ReplicaStatus;
 import io.meshpay.cluster.config.ClusterFile;
 import io.meshpay.cluster.config.MachineConfig;
 import io.meshpay.node.run.OperatorException;
@@ -10,7 +11,7 @@ import io.meshpay.protocol.error.ExitCode;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Predicate;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -62,8 +63,18 @@ final class ClusterHandoverCommand extends ClusterSubcommand {
       description = "Instead, return every shard to its preferred leader, to spread the load.")
   boolean isBalancing;
 
-  /** One shard's change of leader; the target may be any machine. */
-  private record Move(int shard, int source, int target) {
+  /**
+   * One shard's change of leader; the target may be any machine.
+   *
+   * @param term the term in which the source leads
+   */
+  record Move(int shard, int source, long term, int target) {
+    /** Returns whether a later term has a leader, so that waiting longer changes nothing. */
+    boolean hasEnded(ClusterView view) {
+      ReplicaStatus leading = shard < view.shards() ? view.leading(shard) : null;
+      return isDone(view) || (leading != null && leading.term() > term);
+    }
+
     boolean isDone(ClusterView view) {
       int leader = shard < view.shards() ? view.leader(shard) : ClusterView.NO_LEADER;
       return target == AdminRequest.Handover.ANY_MACHINE
@@ -97,22 +108,38 @@ final class ClusterHandoverCommand extends ClusterSubcommand {
             connection.command(
                 move.source(), new AdminRequest.Handover(move.shard(), move.target()));
       }
-      Predicate<ClusterView> isDone = view -> moves.stream().allMatch(move -> move.isDone(view));
-      ClusterView view = connection.await(isDone, TAKEOVER_SECONDS, progress());
-      if (!isDone.test(view)) {
-        throw CommandFailure.noQuorum(
-            "the new leaders are not serving after %d s; see `meshpay cluster status`"
-                .formatted(TAKEOVER_SECONDS));
-      }
+      ClusterView view =
+          connection.await(
+              each -> moves.stream().allMatch(move -> move.hasEnded(each)),
+              TAKEOVER_SECONDS,
+              progress());
+      requireDone(view, moves);
       report(view, moves, output);
       return ExitCode.DONE;
+    }
+  }
+
+  static void requireDone(ClusterView view, List<Move> moves) throws CommandFailure {
+    for (Move move : moves) {
+      if (!move.hasEnded(view)) {
+        throw CommandFailure.noQuorum(
+            "the new leader of shard %d is not serving after %d s; see `meshpay cluster status`"
+                .formatted(move.shard(), TAKEOVER_SECONDS));
+      }
+      if (!move.isDone(view)) {
+        throw CommandFailure.refused(
+            "REFUSED",
+            ("shard %d was handed over, but another handover or an election has since made %s its"
+                    + " leader. Repeat the command if you still need it")
+                .formatted(move.shard(), view.name(view.leader(move.shard()))));
+      }
     }
   }
 
   /** Returns the necessary moves, and refuses all of them if one is impossible. */
   private List<Move> plan(ClusterView view, int source, int target) throws CommandFailure {
     if (view.shards() == 0) {
-      throw CommandFailure.noQuorum("no machine reports any shards; " + view.progress());
+      throw CommandFailure.noQuorum("no machine is reachable and in service; " + view.progress());
     }
     if (onlyShard != null) {
       requireRange("--shard", onlyShard, 0, view.shards() - 1);
@@ -133,7 +160,8 @@ final class ClusterHandoverCommand extends ClusterSubcommand {
           && leader != wanted
           && (onlyShard != null || isBalancing || leader == source)) {
         requireCandidate(view, shard, wanted);
-        moves.add(new Move(shard, leader, wanted));
+        long term = Objects.requireNonNull(view.leading(shard)).term();
+        moves.add(new Move(shard, leader, term, wanted));
       }
     }
     return moves;

@@ -106,8 +106,11 @@ final class StatusReport {
               .formatted(member);
       case UNAVAILABLE ->
           view.shards() == 0
-              ? "Unavailable: no machine of %s reports any shards.".formatted(member)
-              : "Unavailable: these shards of %s have no leader or no majority: %s."
+              ? ("Unavailable: no machine of %s is both reachable and in service. Check the problems"
+                      + " above and the machines' logs.")
+                  .formatted(member)
+              : ("Unavailable: these shards of %s have no leader or no majority: %s. Start or reconnect"
+                      + " their machines; if data is lost, see docs/cluster.md#two-of-three-lost.")
                   .formatted(
                       member,
                       view.unavailableShards().stream()

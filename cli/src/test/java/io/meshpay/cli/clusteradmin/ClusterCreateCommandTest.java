@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.authority.config.AuthorityConfig;
+import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.cli.CommandRun;
 import io.meshpay.cli.cluster.ClusterMemberFixture;
 import io.meshpay.cli.cluster.ClusterShape;
@@ -119,6 +120,7 @@ final class ClusterCreateCommandTest {
         assertThrows(
             OperatorException.class, () -> machine(1).readIdentity(machine(2).authority().data()));
     assertTrue(String.valueOf(copied.getMessage()).contains("belongs to machine machine-2"));
+    assertTrue(String.valueOf(copied.getMessage()).contains("If the setting cluster.machine is"));
   }
 
   @Test
@@ -128,7 +130,8 @@ final class ClusterCreateCommandTest {
     assertRefused(ExitCode.USAGE, "too small for 9 shards", "--shards", "9");
     assertRefused(ExitCode.USAGE, "number of machines", "--hosts", "a,b");
     assertRefused(ExitCode.USAGE, "used twice", "--hosts", "a:7400,a:7402,b");
-    assertRefused(ExitCode.USAGE, "is not empty", "--dir", folder.toString());
+    assertRefused(ExitCode.USAGE, "is not empty; choose another --dir", "--dir", folder.toString());
+    assertRefused(ExitCode.USAGE, "is not a directory", "--dir", config.toString());
     assertRefused(ExitCode.USAGE, "inside", "--dir", data.resolve("machines").toString());
     String valid = Files.readString(config);
     for (List<String> setting :
@@ -186,6 +189,9 @@ final class ClusterCreateCommandTest {
     // Killed after the commit point: the repeat publishes the same machines, whatever its options.
     Map<Path, Integer> written = contents(machines);
     Files.move(machines, draft);
+    try (var _ = DataDirectory.lockRoot(data)) { // Another run is about to publish the draft.
+      assertRefused(ExitCode.REFUSED, "in use");
+    }
     assertEquals(ExitCode.DONE, create("--dir", folder.resolve("other").toString()).exitCode());
     assertEquals(written, contents(machines));
     assertFalse(Files.exists(folder.resolve("other")));

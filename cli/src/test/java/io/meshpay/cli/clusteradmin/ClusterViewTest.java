@@ -1,8 +1,11 @@
 package io.meshpay.cli.clusteradmin;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.meshpay.cli.clusteradmin.ClusterHandoverCommand.Move;
 import io.meshpay.cli.clusteradmin.ClusterView.Health;
 import io.meshpay.cli.clusteradmin.ClusterView.Reply;
 import io.meshpay.client.command.CommandFailure;
@@ -89,6 +92,42 @@ final class ClusterViewTest {
     return assertThrows(
             CommandFailure.class, () -> ClusterReplaceCommand.requireReplaceable(view, 2))
         .exitCode();
+  }
+
+  @Test
+  void endsAHandoverThatAnotherOneHasOvertaken() throws CommandFailure {
+    Move toB = new Move(0, 0, 2, 1);
+    assertFalse(toB.hasEnded(view(A, B, C)));
+    assertFalse(toB.hasEnded(view(DOWN, B, C)));
+    assertFalse(toB.hasEnded(view(DOWN, DOWN, DOWN)));
+    assertEquals(ExitCode.NO_QUORUM, failureOf(toB, view(DOWN, B, C)).exitCode());
+
+    Reply a = reply("a", 1, ReplicaRole.FOLLOWER, 1, 3, 100_000);
+    ClusterView done = view(a, reply("b", 1, ReplicaRole.LEADER, 1, 3, 100_000), C);
+    ClusterHandoverCommand.requireDone(done, List.of(toB));
+
+    ClusterView overtaken = view(a, B, reply("c", 1, ReplicaRole.LEADER, 2, 4, 100_000));
+    assertTrue(toB.hasEnded(overtaken));
+    CommandFailure failure = failureOf(toB, overtaken);
+    assertEquals(ExitCode.REFUSED, failure.exitCode());
+    assertTrue(String.valueOf(failure.getMessage()).contains("made c its leader"));
+  }
+
+  private static CommandFailure failureOf(Move move, ClusterView view) {
+    return assertThrows(
+        CommandFailure.class, () -> ClusterHandoverCommand.requireDone(view, List.of(move)));
+  }
+
+  @Test
+  void saysWhatToDoWhenUnavailable() {
+    assertEquals(
+        "Unavailable: no machine of authority-1 is both reachable and in service. Check the problems"
+            + " above and the machines' logs.",
+        List.of(new StatusReport(view(DOWN, DOWN, DOWN)).lines()).getLast());
+    assertEquals(
+        "Unavailable: these shards of authority-1 have no leader or no majority: 0. Start or"
+            + " reconnect their machines; if data is lost, see docs/cluster.md#two-of-three-lost.",
+        List.of(new StatusReport(view(DOWN, DOWN, C)).lines()).getLast());
   }
 
   @Test

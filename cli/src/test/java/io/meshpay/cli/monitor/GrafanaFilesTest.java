@@ -137,6 +137,19 @@ final class GrafanaFilesTest {
     }
   }
 
+  /** PromQL matches all labels, so such arithmetic has no result for a cluster's machines. */
+  @Test
+  void noQueryCombinesAMachineGaugeWithAShardGauge() throws IOException {
+    String machine = "meshpay_journal_(position|folder_bytes)(\\{[^}]*})?";
+    String shard = "meshpay_((journal_durable|snapshot|history)_position|map_bytes)(\\{[^}]*})?";
+    Pattern mixed = Pattern.compile("%1$s [-+/] %2$s|%2$s [-+/] %1$s".formatted(machine, shard));
+    List<Query> found =
+        queries().stream().filter(query -> mixed.matcher(query.expression()).find()).toList();
+    // This panel's description says that it is for single machines.
+    assertEquals(1, found.size(), found.toString());
+    assertTrue(found.getFirst().where().contains("Not yet durable"), found.toString());
+  }
+
   @Test
   void everyMetricIsUsedOrListedAsUnused() throws IOException {
     Set<String> used = new TreeSet<>();

@@ -84,11 +84,11 @@ public record MachineConfig(
   public MachineIdentity readIdentity(Path data) throws OperatorException {
     Path file = ClusterLayout.identity(data);
     String advice =
-        "Mount this machine's data disk. If its data is lost, run `meshpay cluster replace` here"
+        "mount this machine's data disk or, if its data is lost, run `meshpay cluster replace` here"
             + " with an empty data directory";
     if (!Files.exists(file)) {
       throw OperatorException.configuration(
-          "data directory %s has no %s, so it is not the data of machine %s. %s"
+          "data directory %s has no %s, so it is not the data of machine %s; %s"
               .formatted(data, file.getFileName(), section.machine(), advice));
     }
     MachineIdentity identity;
@@ -99,12 +99,14 @@ public record MachineConfig(
     }
     if (!identity.clusterId().equals(cluster.id())) {
       throw OperatorException.configuration(
-          "data directory %s belongs to cluster %s, but %s describes cluster %s. %s"
+          ("data directory %s belongs to cluster %s, but %s describes cluster %s. If that file is"
+                  + " wrong, copy it from another machine. Otherwise, %s")
               .formatted(data, identity.clusterId(), section.file(), cluster.id(), advice));
     }
     if (!identity.machine().equals(section.machine())) {
       throw OperatorException.configuration(
-          "data directory %s belongs to machine %s, not to %s, and a replica must not be copied. %s"
+          ("data directory %s belongs to machine %s, not to %s, and a replica must not be copied."
+                  + " If the setting cluster.machine is wrong, correct it. Otherwise, %s")
               .formatted(data, identity.machine(), section.machine(), advice));
     }
     return identity;

@@ -105,11 +105,12 @@ public final class ClusterCreator {
               + " approve --shards`; to rebuild a machine, use `meshpay cluster replace`");
     }
     try (KeyRing keys = new KeyRing(config.key(), passphrase)) {
-      boolean isRepeat = Files.exists(record());
-      if (!isRepeat) {
-        convert(plan, directory.toAbsolutePath().normalize(), keys);
+      if (!Files.exists(record())) {
+        return convert(plan, directory.toAbsolutePath().normalize(), keys);
       }
-      return publish(keys, isRepeat);
+      try (var _ = DataDirectory.lockRoot(config.data())) {
+        return publish(keys, true);
+      }
     } finally {
       progress.clear();
     }
@@ -123,7 +124,7 @@ public final class ClusterCreator {
     return directory.resolveSibling("." + directory.getFileName() + DurableFiles.DRAFT_SUFFIX);
   }
 
-  private void convert(ClusterPlan plan, Path directory, KeyRing keys)
+  private Created convert(ClusterPlan plan, Path directory, KeyRing keys)
       throws OperatorException, IOException {
     ClusterSection.requireCompatible(config, config.name());
     ClusterFile cluster;
@@ -153,7 +154,7 @@ public final class ClusterCreator {
     // An authority locks the data directory in every epoch.
     try (var _ = DataDirectory.lockRoot(config.data())) {
       if (Files.exists(record())) {
-        return; // Another run of this command finished in the meantime.
+        return publish(keys, true); // Another run of this command finished in the meantime.
       }
       requireConvertible(data, plan);
       requireRoom(data, plan, directory);
@@ -166,6 +167,7 @@ public final class ClusterCreator {
           directory = %s
           """
               .formatted(TomlText.quoted(directory.toString())));
+      return publish(keys, false);
     }
   }
 
@@ -174,7 +176,8 @@ public final class ClusterCreator {
       String holder = DataDirectory.lockHolder(folder);
       if (holder != null) {
         throw OperatorException.refused(
-            "%s is running (process %s). Stop it, then run this command again"
+            ("%s is running, or another command is using its data (process %s). Stop the authority"
+                    + " or wait for that command, then run this command again")
                 .formatted(config.name(), holder));
       }
     }
@@ -271,6 +274,7 @@ public final class ClusterCreator {
     return cluster.machines().stream().map(Machine::client).toList();
   }
 
+  /** Requires the data directory's lock, so that two runs do not write the same files at once. */
   private Created publish(KeyRing keys, boolean isRepeat) throws OperatorException, IOException {
     Path directory = TomlTable.read(record()).path("directory", config.data());
     if (Files.exists(draftOf(directory))) {

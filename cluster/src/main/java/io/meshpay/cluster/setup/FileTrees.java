@@ -1,9 +1,9 @@
 package io.meshpay.cluster.setup;
 
+import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.file.DurableFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -50,16 +50,18 @@ final class FileTrees {
     }
   }
 
-  /** Requires that a path does not exist, or is an empty directory. */
-  static void requireFree(Path folder) throws IOException {
+  /** Requires that the path of a {@code --dir} option does not exist, or is an empty directory. */
+  static void requireFree(Path folder) throws OperatorException, IOException {
     if (Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS)) {
       try (Stream<Path> children = Files.list(folder)) {
         if (children.findAny().isPresent()) {
-          throw new FileAlreadyExistsException(folder + ", and is not empty");
+          throw OperatorException.configuration(
+              "directory %s is not empty; choose another --dir".formatted(folder));
         }
       }
     } else if (Files.exists(folder, LinkOption.NOFOLLOW_LINKS)) {
-      throw new FileAlreadyExistsException(folder.toString());
+      throw OperatorException.configuration(
+          "%s exists and is not a directory; choose another --dir".formatted(folder));
     }
   }
 
