@@ -42,6 +42,11 @@ import org.jspecify.annotations.Nullable;
  *       skips an entry that it already has, without waiting for that entry's fsync.
  *   <li><b>A group appends one request at a time.</b> {@code RaftLogSequentialOps.Runner} throws if
  *       the requests of an old and a new stream overlap.
+ *   <li><b>A heartbeat repeats a lost acknowledgement.</b> After a broken stream, {@code
+ *       GrpcLogAppender.resetClient} resends nothing, and {@code RaftServerImpl.appendEntriesAsync}
+ *       answers heartbeats without a match index. The leader would learn of a stored entry only by
+ *       appending another, but it waits for the commit first. A successful heartbeat shows that the
+ *       logs match up to its previous entry (Raft paper, section 5.3), so its reply says so.
  * </ul>
  */
 final class PeerRequestGuard implements ServerInterceptor {
@@ -90,6 +95,9 @@ final class PeerRequestGuard implements ServerInterceptor {
             super.onMessage(request);
           }
         } else {
+          if (request instanceof AppendEntriesRequestProto heartbeat) {
+            guarded.lastHeartbeat = heartbeat;
+          }
           super.onMessage(request);
         }
       }
@@ -105,6 +113,7 @@ final class PeerRequestGuard implements ServerInterceptor {
 
   /** A call that both this class and Ratis's threads may close. */
   private final class GuardedCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
+    volatile @Nullable AppendEntriesRequestProto lastHeartbeat;
     private boolean closed;
 
     GuardedCall(ServerCall<Q, R> call) {
@@ -119,23 +128,44 @@ final class PeerRequestGuard implements ServerInterceptor {
     }
 
     @Override
+    @SuppressWarnings("unchecked") // A reply is replaced by one of the same class.
     public void sendMessage(R reply) {
+      R sent = reply;
       if (reply instanceof RequestVoteReplyProto vote && vote.getServerReply().getSuccess()) {
         sync(ProtoUtils.toRaftGroupId(vote.getServerReply().getRaftGroupId()));
-      }
-      if (reply instanceof AppendEntriesReplyProto append
-          && append.getResult() == AppendEntriesReplyProto.AppendResult.SUCCESS
-          && !append.getIsHearbeat()) {
-        awaitFlush(append);
+      } else if (reply instanceof AppendEntriesReplyProto append
+          && append.getResult() == AppendEntriesReplyProto.AppendResult.SUCCESS) {
+        if (append.getIsHearbeat()) {
+          sent = (R) withMatchIndex(append);
+        } else {
+          awaitFlush(append);
+        }
       }
       synchronized (this) {
         if (!closed) {
-          super.sendMessage(reply);
+          super.sendMessage(sent);
         }
       }
     }
 
-    /** Returns once the entries are durable or the call is closed. Only a repetition must wait. */
+    /** Adds the last entry that both matches and is durable to the reply to a heartbeat. */
+    private AppendEntriesReplyProto withMatchIndex(AppendEntriesReplyProto reply) {
+      AppendEntriesRequestProto heartbeat = lastHeartbeat;
+      RaftGroupId group = ProtoUtils.toRaftGroupId(reply.getServerReply().getRaftGroupId());
+      if (heartbeat == null
+          || heartbeat.getServerRequest().getCallId() != reply.getServerReply().getCallId()
+          || !heartbeat.hasPreviousLog()) {
+        return reply;
+      }
+      try {
+        long index = Math.min(heartbeat.getPreviousLog().getIndex(), storage.flushIndex(group));
+        return reply.toBuilder().setMatchIndex(index).build();
+      } catch (IOException stopped) {
+        return reply;
+      }
+    }
+
+    /** Returns once the entries are durable or the call is closed. */
     private void awaitFlush(AppendEntriesReplyProto reply) {
       RaftGroupId group = ProtoUtils.toRaftGroupId(reply.getServerReply().getRaftGroupId());
       try {

@@ -313,7 +313,7 @@ public final class RaftNode implements AutoCloseable {
    * first waits 3 s per connection for a peer that does not answer, unless the thread is
    * interrupted.
    */
-  private void disconnect(String peerId) {
+  void disconnect(String peerId) {
     boolean interrupted = Thread.interrupted();
     Thread.currentThread().interrupt();
     try {

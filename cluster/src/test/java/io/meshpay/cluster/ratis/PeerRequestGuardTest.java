@@ -1,5 +1,11 @@
 package io.meshpay.cluster.ratis;
 
+import static org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult.SUCCESS;
+import static org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult.INCONSISTENCY;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.TermIndexProto;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
@@ -20,6 +26,10 @@ import org.junit.jupiter.api.Test;
 
 final class PeerRequestGuardTest {
   private static final RaftGroupId GROUP = RaftGroupId.randomId();
+  private static final RaftGroupIdProto GROUP_ID =
+      RaftGroupIdProto.newBuilder().setId(GROUP.toByteString()).build();
+  private static final RaftPeerId SELF = RaftPeerId.valueOf("self");
+  private static final long NO_INDEX = -1;
 
   private final List<String> events = new ArrayList<>();
 
@@ -35,8 +45,29 @@ final class PeerRequestGuardTest {
     assertEquals(List.of("flushed 6", "UNAVAILABLE"), events);
   }
 
-  /** The group stops after it has reported the given flush indexes. */
+  @Test
+  void aHeartbeatAcknowledgesOnlyWhatMatchesAndIsDurable() {
+    Stream heartbeats = new Stream(guard(List.of(9L, 5L)));
+    assertEquals(7, heartbeats.beat(7, SUCCESS));
+    assertEquals(5, heartbeats.beat(7, SUCCESS));
+    assertEquals(NO_INDEX, heartbeats.beat(7, INCONSISTENCY));
+    assertEquals(NO_INDEX, heartbeats.beat(7, SUCCESS), "the group has stopped");
+  }
+
+  @Test
+  void aLateReplyDoesNotAcknowledgeALaterHeartbeat() {
+    Stream heartbeats = new Stream(guard(List.of(9L)));
+    heartbeats.listener.onMessage(request(1, 5).build());
+    heartbeats.listener.onMessage(request(2, 7).build());
+    assertEquals(NO_INDEX, heartbeats.reply(1, SUCCESS, NO_INDEX));
+  }
+
   private void acknowledge(long index, List<Long> flushIndexes) {
+    new Stream(guard(flushIndexes)).reply(0, SUCCESS, index);
+  }
+
+  /** The group stops after it has reported the given flush indexes. */
+  private PeerRequestGuard guard(List<Long> flushIndexes) {
     Iterator<Long> flushed = flushIndexes.iterator();
     PeerRequestGuard.Storage storage =
         new PeerRequestGuard.Storage() {
@@ -53,26 +84,58 @@ final class PeerRequestGuardTest {
             return next;
           }
         };
-    AppendEntriesReplyProto reply =
-        AppendEntriesReplyProto.newBuilder()
-            .setServerReply(
-                RaftRpcReplyProto.newBuilder()
-                    .setRaftGroupId(RaftGroupIdProto.newBuilder().setId(GROUP.toByteString())))
-            .setResult(AppendEntriesReplyProto.AppendResult.SUCCESS)
-            .setMatchIndex(index)
-            .build();
-    var _ =
-        new PeerRequestGuard(RaftPeerId.valueOf("self"), Set.of(GROUP), storage)
-            .interceptCall(
-                new RecordedCall(),
-                new Metadata(),
-                (call, _) -> {
-                  call.sendMessage(reply);
-                  return new ServerCall.Listener<>() {};
-                });
+    return new PeerRequestGuard(SELF, Set.of(GROUP), storage);
+  }
+
+  private static AppendEntriesRequestProto.Builder request(long callId, long previousIndex) {
+    return AppendEntriesRequestProto.newBuilder()
+        .setServerRequest(
+            RaftRpcRequestProto.newBuilder()
+                .setReplyId(SELF.toByteString())
+                .setRaftGroupId(GROUP_ID)
+                .setCallId(callId))
+        .setPreviousLog(TermIndexProto.newBuilder().setIndex(previousIndex));
+  }
+
+  /** A call through the guard, in which the test plays both the leader and Ratis's server. */
+  private final class Stream {
+    final RecordedCall wire = new RecordedCall();
+    final ServerCall.Listener<Object> listener;
+    ServerCall<Object, Object> call = wire;
+
+    Stream(PeerRequestGuard guard) {
+      listener =
+          guard.interceptCall(
+              wire,
+              new Metadata(),
+              (guarded, _) -> {
+                call = guarded;
+                return new ServerCall.Listener<>() {};
+              });
+    }
+
+    /** Returns the match index that the leader gets for a heartbeat. */
+    long beat(long previousIndex, AppendResult result) {
+      listener.onMessage(request(1, previousIndex).build());
+      return reply(1, result, NO_INDEX);
+    }
+
+    long reply(long callId, AppendResult result, long matchIndex) {
+      call.sendMessage(
+          AppendEntriesReplyProto.newBuilder()
+              .setServerReply(
+                  RaftRpcReplyProto.newBuilder().setRaftGroupId(GROUP_ID).setCallId(callId))
+              .setResult(result)
+              .setIsHearbeat(matchIndex == NO_INDEX)
+              .setMatchIndex(matchIndex)
+              .build());
+      return wire.matchIndex;
+    }
   }
 
   private final class RecordedCall extends ServerCall<Object, Object> {
+    long matchIndex;
+
     @Override
     public void request(int messages) {}
 
@@ -82,6 +145,7 @@ final class PeerRequestGuardTest {
     @Override
     public void sendMessage(Object message) {
       events.add("sent");
+      matchIndex = ((AppendEntriesReplyProto) message).getMatchIndex();
     }
 
     @Override

@@ -1,5 +1,11 @@
 package io.meshpay.cluster.ratis;
 
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.thirdparty.io.grpc.Context;
+import org.apache.ratis.util.CodeInjectionForTesting;
+import org.jspecify.annotations.Nullable;
 import static io.meshpay.cluster.ratis.TestMachine.SEGMENT_BYTES;
 import static io.meshpay.cluster.ratis.TestMachine.awaitLeader;
 import static java.util.concurrent.TimeUnit.SECONDS;
@@ -30,6 +36,11 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 final class RaftGroupTest {
   private static final int LARGE_BYTES = SEGMENT_BYTES * 3 / 4;
+
+  /** The injection points RaftServerImpl.APPEND_ENTRIES and LOG_SYNC. */
+  private static final String BEFORE_APPEND = "RaftServerImpl.appendEntries";
+
+  private static final String BEFORE_REPLY = BEFORE_APPEND + ".logComplete";
 
   @TempDir Path root;
   private final List<TestMachine> machines = new ArrayList<>();
@@ -95,6 +106,38 @@ final class RaftGroupTest {
     } finally {
       release.release(workers);
     }
+  }
+
+  @Test
+  void anEntryCommitsAlthoughItsOnlyAcknowledgementIsLost() throws Exception {
+    third.replica.stop();
+    long term = leader.replica.status().term();
+    AtomicReference<@Nullable Thread> appender = new AtomicReference<>();
+    CompletableFuture<Void> lost = new CompletableFuture<>();
+    CodeInjectionForTesting.put(
+        BEFORE_APPEND,
+        (_, _, arguments) ->
+            arguments[1] instanceof AppendEntriesRequestProto request
+                && request.getEntriesCount() > 0
+                && appender.compareAndSet(null, Thread.currentThread()));
+    CodeInjectionForTesting.put(
+        BEFORE_REPLY,
+        (_, _, _) -> {
+          if (Thread.currentThread().equals(appender.get()) && !lost.isDone()) {
+            leader.disconnect(second);
+            Await.until(Context.current()::isCancelled);
+            lost.complete(null);
+          }
+          return true;
+        });
+    try {
+      leader.commit(2, 2, 8);
+      lost.get(60, SECONDS);
+    } finally {
+      CodeInjectionForTesting.remove(BEFORE_APPEND);
+      CodeInjectionForTesting.remove(BEFORE_REPLY);
+    }
+    assertEquals(term, leader.replica.status().term());
   }
 
   @Test

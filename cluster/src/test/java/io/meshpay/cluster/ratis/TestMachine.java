@@ -127,6 +127,11 @@ final class TestMachine implements ReplicaOwner, AutoCloseable {
     Await.until(() -> listener.numbers().contains(number), () -> replica.status().toString());
   }
 
+  /** Breaks this machine's streams to another one. */
+  void disconnect(TestMachine other) {
+    node.disconnect(other.peer.id());
+  }
+
   long lastIndex() {
     return listener.entries().getLast().index();
   }
