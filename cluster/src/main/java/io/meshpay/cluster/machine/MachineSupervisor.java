@@ -160,7 +160,7 @@ final class MachineSupervisor {
 
   private boolean store(boolean isCounting, boolean hasFailedBefore) {
     try {
-      parts.runs().store(isCounting);
+      parts.runs().store(isCounting, System.currentTimeMillis());
       return true;
     } catch (IOException e) {
       if (!hasFailedBefore) {

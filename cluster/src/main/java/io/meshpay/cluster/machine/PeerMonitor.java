@@ -1,5 +1,6 @@
 package io.meshpay.cluster.machine;
 
+import java.nio.ByteBuffer;
 import io.meshpay.authority.change.InvalidChangeException;
 import io.meshpay.cluster.admin.MachineStatus;
 import io.meshpay.cluster.admin.ReplicaRole;
@@ -21,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 /** Polls the status of the other machines, and answers their polls. Thread-safe. */
 final class PeerMonitor {
   private static final long TIMEOUT_MILLIS = 1_500;
+
+  /** The verdict and the generation, which precede the status in the response to a claim. */
+  private static final int PREFIX_BYTES = 1 + Long.BYTES;
 
   /**
    * The result of the latest poll of a machine.
@@ -70,10 +74,12 @@ final class PeerMonitor {
         if (claim.machine() >= machines) {
           throw new InvalidChangeException("the cluster has no machine " + claim.machine());
         }
-        byte[] response = new byte[1 + own.length];
-        response[0] = (byte) runs.judge(claim).ordinal();
-        System.arraycopy(own, 0, response, 1, own.length);
-        return CompletableFuture.completedFuture(response);
+        return CompletableFuture.completedFuture(
+            ByteBuffer.allocate(PREFIX_BYTES + own.length)
+                .put((byte) runs.judge(claim).ordinal())
+                .putLong(runs.generationOf(claim.machine()))
+                .put(own)
+                .array());
       } catch (InvalidChangeException e) {
         return CompletableFuture.failedFuture(e);
       }
@@ -116,15 +122,16 @@ final class PeerMonitor {
     String name = "machine " + machines.get(machine);
     MachineStatus status;
     try {
-      if (response.length == 0 || Byte.toUnsignedInt(response[0]) >= Verdict.values().length) {
+      if (response.length < PREFIX_BYTES || Byte.toUnsignedInt(response[0]) >= Verdict.values().length) {
         throw new InvalidChangeException("its verdict is unknown");
       }
-      status = MachineStatus.parse(Arrays.copyOfRange(response, 1, response.length));
+      status = MachineStatus.parse(Arrays.copyOfRange(response, PREFIX_BYTES, response.length));
     } catch (InvalidChangeException e) {
       String problem = "%s runs an incompatible version: %s".formatted(name, e.getMessage());
       return new Report(null, Verdict.ACCEPTED, problem, true);
     }
     Verdict verdict = Verdict.values()[response[0]];
+    runs.onGenerationReported(ByteBuffer.wrap(response).getLong(1));
     if (status.shards() == 0 || status.epoch() != committee.epoch()) {
       String problem = "%s does not run epoch %d".formatted(name, committee.epoch());
       return new Report(null, verdict, problem, false);

@@ -25,6 +25,12 @@ import java.util.TreeMap;
  * the key's marker, this is a safety net: it needs a running machine that has heard the higher
  * count.
  *
+ * <p>A machine that was down or is new has not heard every incarnation of another, so the order in
+ * which it hears them proves nothing. When a replacement is first admitted, it therefore takes a
+ * <i>generation</i> above all that the others report for its machine, and at least the time in
+ * milliseconds (a hybrid logical clock). Either a witness or correct clocks suffice to put it
+ * after its predecessors.
+ *
  * <p>Thread-safe, but {@link #store} must not be called concurrently.
  */
 final class RunLog {
@@ -35,7 +41,7 @@ final class RunLog {
   /** Bounds the file. A machine's first incarnation is always recognised, because it is empty. */
   private static final int REPLACED_MAX = 256;
 
-  private record Heard(String incarnation, long run, long count) {}
+  private record Heard(String incarnation, long generation, long run, long count) {}
 
   private final Path file;
   private final int self;
@@ -43,6 +49,8 @@ final class RunLog {
   private final long run = new SecureRandom().nextLong(1_000_000_000_000_000_000L);
   private final Map<Integer, Heard> heard = new TreeMap<>();
   private final Set<String> replaced = new LinkedHashSet<>();
+  private long generation;
+  private long reportedGeneration;
   private long firstCount;
   private long count;
   private boolean hasNews;
@@ -69,10 +77,12 @@ final class RunLog {
     String[] words = line.split(" ", -1);
     if (line.matches("count " + NUMBER)) {
       count = Long.parseLong(words[1]);
-    } else if (line.matches("heard " + MACHINE + " " + NUMBER + " " + NUMBER)) {
+    } else if (line.matches("generation " + NUMBER)) {
+      generation = Long.parseLong(words[1]);
+    } else if (line.matches("heard " + MACHINE + "( " + NUMBER + "){3}")) {
       heard.put(
           Integer.valueOf(words[1]),
-          new Heard(words[2].substring(1), Long.parseLong(words[3]), Long.parseLong(words[4])));
+          new Heard(words[2].substring(1), Long.parseLong(words[3]), Long.parseLong(words[4]), Long.parseLong(words[5])));
     } else if (line.matches("replaced " + MACHINE)) {
       replaced.add(words[1] + " " + words[2]);
     } else {
@@ -83,7 +93,18 @@ final class RunLog {
 
   /** Returns what this machine tells the others. */
   synchronized RunClaim claim() {
-    return new RunClaim(self, incarnation, run, firstCount, count);
+    return new RunClaim(self, incarnation, generation, run, firstCount, count);
+  }
+
+  /** Returns the highest generation that this machine has heard from another. */
+  synchronized long generationOf(int machine) {
+    Heard known = heard.get(machine);
+    return known == null ? 0 : known.generation();
+  }
+
+  /** Takes another machine's {@link #generationOf} this one. */
+  synchronized void onGenerationReported(long reported) {
+    reportedGeneration = Math.max(reportedGeneration, reported);
   }
 
   /** Judges another machine's claim, and remembers it if it is accepted. */
@@ -91,6 +112,7 @@ final class RunLog {
     Heard known = heard.get(claim.machine());
     if (known != null && !known.incarnation().equals(claim.incarnation())) {
       if (claim.incarnation().isEmpty()
+          || (claim.generation() > 0 && claim.generation() < known.generation())
           || replaced.contains(claim.machine() + " #" + claim.incarnation())) {
         return Verdict.REPLACED;
       }
@@ -105,8 +127,9 @@ final class RunLog {
       // verdict.
       return Verdict.OLDER_COPY;
     }
-    hasNews |= known == null || known.run() != claim.run();
-    heard.put(claim.machine(), new Heard(claim.incarnation(), claim.run(), claim.count()));
+    long highest = Math.max(claim.generation(), generationOf(claim.machine()));
+    hasNews |= known == null || known.run() != claim.run() || known.generation() != highest;
+    heard.put(claim.machine(), new Heard(claim.incarnation(), highest, claim.run(), claim.count()));
     return Verdict.ACCEPTED;
   }
 
@@ -119,21 +142,26 @@ final class RunLog {
    * Durably stores what this machine has heard, and increases its count if it is admitted.
    * Otherwise an older copy would catch up with the announced count by being started often enough.
    */
-  void store(boolean isAdmitted) throws IOException {
+  void store(boolean isAdmitted, long nowMillis) throws IOException {
     int step = isAdmitted ? 1 : 0;
     StringBuilder text = new StringBuilder();
+    long nextGeneration;
     synchronized (this) {
       hasNews = false;
+      boolean isNew = isAdmitted && generation == 0 && !incarnation.isEmpty();
+      nextGeneration = isNew ? Math.max(reportedGeneration + 1, nowMillis) : generation;
+      text.append("generation ").append(nextGeneration).append('\n');
       text.append("count ").append(count + step).append('\n');
       heard.forEach(
           (machine, last) ->
               text.append("heard " + machine + " #" + last.incarnation())
-                  .append(" " + last.run() + " " + last.count() + "\n"));
+                  .append(" " + last.generation() + " " + last.run() + " " + last.count() + "\n"));
       replaced.forEach(each -> text.append("replaced ").append(each).append('\n'));
     }
     DurableFiles.replace(file, text.toString());
     synchronized (this) {
       count += step;
+      generation = nextGeneration;
     }
   }
 }

@@ -33,7 +33,7 @@ final class MachineMessagesTest {
     MachineStatus status =
         new MachineStatus("a", "a-1", "0.1", 5, digest, 6, "VOTING", "", List.of(replica));
     fuzz(status, status.toBytes(), MachineStatus::parse);
-    RunClaim claim = new RunClaim(1, "ab", 2, 3, 4);
+    RunClaim claim = new RunClaim(1, "ab", 5, 2, 3, 4);
     fuzz(claim, claim.toBytes(), RunClaim::parse);
   }
 

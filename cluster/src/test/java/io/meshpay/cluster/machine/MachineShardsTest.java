@@ -1,5 +1,6 @@
 package io.meshpay.cluster.machine;
 
+import io.meshpay.cluster.admin.RunClaim;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.meshpay.cluster.admin.MachineStatus;
@@ -32,7 +33,12 @@ final class MachineShardsTest {
 
   /** Returns the machine from which the first of three copies, given the others that respond. */
   private int copySource(Map<Integer, MachineStatus> running) throws Exception {
-    RunLog witness = RunLog.read(data, 1, "");
+    PeerMonitor peers = poll(RunLog.read(data, 0, ""), RunLog.read(data, 1, ""), running);
+    return new MachineShards(ShardMap.of(COMMITTEE, 1), new Placement(3, 1, 3), 0, peers)
+        .copySource(0);
+  }
+
+  private static PeerMonitor poll(RunLog own, RunLog witness, Map<Integer, MachineStatus> running) {
     MachineCalls calls =
         new MachineCalls() {
           @Override
@@ -50,10 +56,19 @@ final class MachineShardsTest {
           }
         };
     PeerMonitor peers =
-        new PeerMonitor(List.of("a", "b", "c"), 0, COMMITTEE, 1, calls, RunLog.read(data, 0, ""));
+        new PeerMonitor(List.of("a", "b", "c"), 0, COMMITTEE, 1, calls, own);
     peers.poll().join();
-    return new MachineShards(ShardMap.of(COMMITTEE, 1), new Placement(3, 1, 3), 0, peers)
-        .copySource(0);
+    return peers;
+  }
+
+  @Test
+  void aPollTellsAReplacementTheGenerationOfItsPredecessor() throws Exception {
+    RunLog witness = RunLog.read(data, 1, "");
+    var _ = witness.judge(new RunClaim(0, "aa", 70, 1, 5, 9));
+    RunLog own = RunLog.read(data, 0, "bb");
+    var _ = poll(own, witness, Map.of(1, machine(ReplicaRole.LEADER, 0)));
+    own.store(true, 0);
+    assertEquals(71, own.claim().generation());
   }
 
   /** The only other replica cannot lead until this one has caught up, so waiting would not end. */
