@@ -86,7 +86,6 @@ final class ArrivalHub {
 
   private final int node;
   private final int address;
-  private final boolean isSharded;
   private final int waitersMax;
   private final Upstream upstream;
   private final PhoneTable phones;
@@ -101,9 +100,6 @@ final class ArrivalHub {
   private final FairShare longPollShare = new FairShare(Lane.LONG_POLL.window());
   private long longPollsResumeAtMillis;
 
-  /** The highest nextPosition that the authority has reported. No future payment is below it. */
-  private long futurePosition = 1;
-
   private long serials;
   private int waiters;
 
@@ -111,12 +107,10 @@ final class ArrivalHub {
    * Creates an empty hub.
    *
    * @param address the authority's {@link RelayFrame#address}
-   * @param isSharded whether positions of different accounts may come from different journals
    * @param waitersMax at this many polls, only phones without a poll are admitted
    */
   ArrivalHub(
       int address,
-      boolean isSharded,
       int waitersMax,
       Upstream upstream,
       PhoneTable phones,
@@ -124,7 +118,6 @@ final class ArrivalHub {
       RandomGenerator random) {
     this.address = address;
     node = RelayFrame.node(address);
-    this.isSharded = isSharded;
     this.waitersMax = waitersMax;
     this.upstream = upstream;
     this.phones = phones;
@@ -146,10 +139,9 @@ final class ArrivalHub {
       return Refusal.LONG_POLLS;
     }
     Watch watch = watches.computeIfAbsent(request.account(), key -> new Watch(key, serials++));
-    long firstPosition =
-        request.firstPosition() > 0
-            ? request.firstPosition()
-            : Math.max(futurePosition, watch.position + 1);
+    // Only this account's positions count. Those of other accounts may be from another shard's
+    // journal, and a committee file need not show that the authority has shards.
+    long firstPosition = request.firstPosition() > 0 ? request.firstPosition() : watch.position + 1;
     watch.usedAtMillis = milliClock.getAsLong();
     if (watch.position >= firstPosition) {
       phones.send(phone, RelayFrame.of(address, arrival(request.requestId(), watch)));
@@ -256,9 +248,6 @@ final class ArrivalHub {
   }
 
   private void onArrivalResponse(Watch watch, ArrivalResponse response) {
-    if (!isSharded) {
-      futurePosition = Math.max(futurePosition, response.nextPosition());
-    }
     if (response.position() > watch.position) {
       watch.position = response.position();
       watch.arrivals++;
@@ -356,7 +345,6 @@ final class ArrivalHub {
 
   /** Forgets all positions, because the authority may return with a restored journal. */
   void onDisconnected() {
-    futurePosition = 1;
     refreshes.clear();
     watches.values().forEach(watch -> watch.position = 0);
   }

@@ -104,10 +104,9 @@ final class RelayRouter {
       upstreams.add(upstream);
       if (isAuthority(node)) {
         int address = RelayFrame.address(committee, node);
-        boolean isSharded = !committee.machines(node).isEmpty();
         hubs.add(
             new ArrivalHub(
-                address, isSharded, limits.phonesMax(), upstream, phones, milliClock, random));
+                address, limits.phonesMax(), upstream, phones, milliClock, random));
       }
     }
   }

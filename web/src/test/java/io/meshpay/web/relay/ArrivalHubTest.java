@@ -6,7 +6,6 @@ import static io.meshpay.web.relay.RouterRig.refusal;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.meshpay.protocol.committee.Endpoint;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.message.ArrivalRequest;
 import io.meshpay.protocol.message.ArrivalResponse;
@@ -59,21 +58,16 @@ class ArrivalHubTest {
   }
 
   @Test
-  void positionOfOneShardDoesNotHidePaymentsInAnother() {
-    List<Endpoint> machines = List.of(new Endpoint("127.0.0.1", 1), new Endpoint("127.0.0.1", 2));
-    RouterRig sharded =
-        new RouterRig(COMMITTEE.committee().withMachines(0, machines), RelayLimits.DEFAULT, SEED);
-    ModelNode cluster = sharded.nodes.getFirst();
-    TestPhone till = sharded.phone();
-    till.request(0, poll(1, 1, 0));
-    cluster.creditAt(account(1), 900);
-    sharded.roundTrip();
-    assertEquals(new ArrivalResponse(1, 900, 901), till.takeOne());
+  void positionOfOneShardDoesNotHidePaymentsInAnotherWhateverTheCommitteeFileSays() {
+    phone.request(0, poll(1, 1, 0));
+    authority.creditAt(account(1), 900);
+    rig.roundTrip();
+    assertEquals(new ArrivalResponse(1, 900, 901), phone.takeOne());
 
-    till.request(0, poll(2, 2, 0));
-    cluster.creditAt(account(2), 5);
-    sharded.roundTrip();
-    assertEquals(new ArrivalResponse(2, 5, 6), till.takeOne());
+    phone.request(0, poll(2, 2, 0));
+    authority.creditAt(account(2), 5);
+    rig.roundTrip();
+    assertEquals(new ArrivalResponse(2, 5, 6), phone.takeOne());
   }
 
   @Test
