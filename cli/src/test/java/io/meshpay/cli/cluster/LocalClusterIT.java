@@ -1,5 +1,7 @@
 package io.meshpay.cli.cluster;
 
+import java.util.ArrayList;
+import io.meshpay.authority.Authority;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -74,13 +76,16 @@ final class LocalClusterIT {
   }
 
   @Test
-  void authorityExitsWhenParentIsKilled() throws Exception {
+  void singleMachineAuthorityLoadsNoRatisClassAndExitsWhenParentIsKilled() throws Exception {
     CommitteeFixture committee = CommitteeFixture.create(folder.resolve("committee"), 0);
     Process parent = new ProcessBuilder("sleep", "600").start();
     String own = "-D" + JavaCommand.PARENT_PROPERTY + "=" + ProcessHandle.current().pid();
     String config = committee.files().authorityConfig(1).toString();
+    Path classes = folder.resolve("classes");
+    List<String> options = new ArrayList<>(JavaCommand.SMALL_PROCESS);
+    options.add("-Xlog:class+load:file=" + classes + ":none:filecount=0");
     List<String> command =
-        JavaCommand.of(List.of("authority", "run", "--config", config)).stream()
+        JavaCommand.of(List.of("authority", "run", "--config", config), options).stream()
             .map(
                 word ->
                     word.equals(own)
@@ -104,6 +109,10 @@ final class LocalClusterIT {
       parent.destroyForcibly();
       authority.destroyForcibly();
     }
+    List<String> loaded = Files.readAllLines(classes);
+    assertTrue(loaded.stream().anyMatch(line -> line.startsWith(Authority.class.getName() + " ")));
+    assertEquals(
+        List.of(), loaded.stream().filter(line -> line.startsWith("org.apache.ratis.")).toList());
   }
 
   private static String messageOf(Exception failure) {
