@@ -44,6 +44,7 @@ final class ListenerAdapter extends BaseStateMachine {
   private final Semaphore backlogRoom = new Semaphore(BACKLOG_BYTES_MAX);
   private final AtomicBoolean reportedBehind = new AtomicBoolean();
   private final AtomicBoolean stopped = new AtomicBoolean();
+  private final PendingTruncations truncations = new PendingTruncations();
   private final Object leadershipLock = new Object();
 
   private volatile TermIndex checkpoint;
@@ -137,6 +138,29 @@ final class ListenerAdapter extends BaseStateMachine {
     } catch (RuntimeException | Error e) {
       fail(e);
     }
+  }
+
+  /** SegmentedRaftLog.truncateImpl calls this before it appends the replacing entries. */
+  @Override
+  public CompletableFuture<@Nullable Void> truncate(long firstIndex) {
+    return truncations.onQueued(firstIndex);
+  }
+
+  /** SegmentedRaftLogWorker.flushIfNecessary calls this before each fsync. */
+  @Override
+  public CompletableFuture<@Nullable Void> flush(long lastIndex) {
+    truncations.onFlush();
+    return CompletableFuture.completedFuture(null);
+  }
+
+  /** Returns the index up to which the log's current entries are fsynced. */
+  long durableIndex() throws IOException {
+    RaftServer.Division current = division;
+    if (current == null || !current.getInfo().isAlive()) {
+      throw new IOException("this replica is not running");
+    }
+    long trustedIndexMax = truncations.trustedIndexMax();
+    return Math.min(trustedIndexMax, current.getRaftLog().getFlushIndex());
   }
 
   /** LeaderStateImpl.checkReady calls this once all entries of earlier terms are delivered. */

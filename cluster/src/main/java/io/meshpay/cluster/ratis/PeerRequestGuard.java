@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  *       RaftServerProxy.groupAddAsync} publishes it earlier, and a snapshot notification then makes
  *       {@code RaftServerImpl.start} fail.
  *   <li><b>An entry is durable before it is acknowledged.</b> {@code SegmentedRaftLog.appendImpl}
- *       skips an entry that it already has, without waiting for that entry's fsync.
+ *       skips an entry that it already has, without waiting for that entry's fsync. Ratis's flush index alone does not show it; see {@link PendingTruncations}.
  *   <li><b>A group appends one request at a time.</b> {@code RaftLogSequentialOps.Runner} throws if
  *       the requests of an old and a new stream overlap.
  *   <li><b>A heartbeat repeats a lost acknowledgement.</b> After a broken stream, {@code
@@ -58,7 +58,7 @@ final class PeerRequestGuard implements ServerInterceptor {
     void sync(RaftGroupId group) throws IOException;
 
     /** Returns the index of a group's last fsynced entry, and fails if the group has stopped. */
-    long flushIndex(RaftGroupId group) throws IOException;
+    long durableIndex(RaftGroupId group) throws IOException;
   }
 
   private final RaftPeerId self;
@@ -158,7 +158,7 @@ final class PeerRequestGuard implements ServerInterceptor {
         return reply;
       }
       try {
-        long index = Math.min(heartbeat.getPreviousLog().getIndex(), storage.flushIndex(group));
+        long index = Math.min(heartbeat.getPreviousLog().getIndex(), storage.durableIndex(group));
         return reply.toBuilder().setMatchIndex(index).build();
       } catch (IOException stopped) {
         return reply;
@@ -169,7 +169,7 @@ final class PeerRequestGuard implements ServerInterceptor {
     private void awaitFlush(AppendEntriesReplyProto reply) {
       RaftGroupId group = ProtoUtils.toRaftGroupId(reply.getServerReply().getRaftGroupId());
       try {
-        while (storage.flushIndex(group) < reply.getMatchIndex()) {
+        while (storage.durableIndex(group) < reply.getMatchIndex()) {
           if (isCancelled()) {
             throw new IOException("the leader has cancelled the call");
           }

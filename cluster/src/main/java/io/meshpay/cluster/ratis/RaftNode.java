@@ -108,12 +108,12 @@ public final class RaftNode implements AutoCloseable {
     }
 
     @Override
-    public long flushIndex(RaftGroupId group) throws IOException {
-      RaftServer.Division division = server.getDivision(group);
-      if (!division.getInfo().isAlive()) {
+    public long durableIndex(RaftGroupId group) throws IOException {
+      ListenerAdapter adapter = adapters.get(group);
+      if (adapter == null) {
         throw new IOException("this replica is not running");
       }
-      return division.getRaftLog().getFlushIndex();
+      return adapter.durableIndex();
     }
   }
 

@@ -75,7 +75,7 @@ final class PeerRequestGuardTest {
           public void sync(RaftGroupId group) {}
 
           @Override
-          public long flushIndex(RaftGroupId group) throws IOException {
+          public long durableIndex(RaftGroupId group) throws IOException {
             if (!flushed.hasNext()) {
               throw new IOException("stopped");
             }

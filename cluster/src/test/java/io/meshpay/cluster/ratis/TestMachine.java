@@ -34,6 +34,7 @@ final class TestMachine implements ReplicaOwner, AutoCloseable {
   private static final LogRetention RETENTION = new LogRetention(SEGMENT_BYTES, 4 * SEGMENT_BYTES);
 
   final Peer peer;
+  final RaftNode node;
   final RaftReplica replica;
   final CompletableFuture<Void> tooFarBehind = new CompletableFuture<>();
   final CompletableFuture<Throwable> failure = new CompletableFuture<>();
@@ -48,7 +49,6 @@ final class TestMachine implements ReplicaOwner, AutoCloseable {
   volatile boolean diskFull;
 
   private final Path directory;
-  private final RaftNode node;
 
   TestMachine(Path root, Peer peer, List<Peer> founders, ClusterTls tls) throws IOException {
     this.peer = peer;
