@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.authority.AuditFixture.Outcome;
@@ -178,6 +179,22 @@ final class AuditShardsTest {
     assertTrue(DataDirectory.isBackup(backup.resolve("shards/0")));
     assertTrue(DataDirectory.isBackup(backup.resolve("shards/1")));
     assertEquals(json, verify(0, backup));
+  }
+
+  @Test
+  void backupOfAnotherMachineIsRefusedWithoutAdviceToRestore() throws Exception {
+    Path first = temporary.resolve("a");
+    Path second = temporary.resolve("b");
+    Path backup = temporary.resolve("backup");
+    write(first, source, payment(0, 10), payment(1, 7));
+    write(second, source, payment(0, 10));
+    assertEquals(4, DataBackup.update(first, backup, folder.committee).journalPosition());
+    IOException refusal =
+        assertThrows(IOException.class, () -> DataBackup.update(second, backup, folder.committee));
+    String message = String.valueOf(refusal.getMessage());
+    assertTrue(message.endsWith("start a new backup"), message);
+    assertFalse(message.contains("restore"), message);
+    assertEquals(4, DataBackup.update(first, backup, folder.committee).journalPosition());
   }
 
   @Test

@@ -178,10 +178,15 @@ public record DataBackup(Path folder, long epoch, SequencedMap<JournalCopy, Long
           replica.folder().resolve(JournalCopy.FILES), folder.resolve(JournalCopy.FILES));
       return updateJournal(replica.folder(), folder, replica.identity(epoch, owner));
     } catch (IOException e) {
+      // The usual advice is to restore the data, which a cluster's machine must never do.
+      String reason =
+          e instanceof JournalBackup.DivergedException
+              ? "the journal does not continue its backup"
+              : FailureText.describe(e);
       throw new IOException(
           ("%s: %s. Replicas differ in their bytes, so if the backup is of another machine, or this"
-                  + " replica was copied from one since, just start a new backup")
-              .formatted(replica.folder(), FailureText.describe(e)));
+                  + " replica was copied from one since, start a new backup")
+              .formatted(replica.folder(), reason));
     }
   }
 

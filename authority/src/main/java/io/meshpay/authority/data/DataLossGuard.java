@@ -51,6 +51,7 @@ public final class DataLossGuard implements AutoCloseable {
   /** The file with the ids, in the data directory. */
   public static final String IDS = "ids";
 
+  private static final String RESTORE_ADVICE = "Restore the newest data";
   private static final String SUFFIX = ".used";
   private static final String ID = " [0-9a-f-]{36}";
   private static final int ID_LENGTH = 1 + 36;
@@ -86,6 +87,13 @@ public final class DataLossGuard implements AutoCloseable {
 
   private static Path beside(Path key) {
     return key.resolveSibling(key.getFileName() + SUFFIX);
+  }
+
+  /** Returns why this guard refused, without the advice that suits only a single machine. */
+  public static String reasonOf(OperatorException refusal) {
+    return String.valueOf(refusal.getMessage())
+        .replace(". " + RESTORE_ADVICE, "")
+        .replace(". " + DataDirectory.DATA_LOSS_ADVICE, "");
   }
 
   /** Rejects a new data directory if the key has already voted. */
@@ -169,8 +177,8 @@ public final class DataLossGuard implements AutoCloseable {
     if (last != null && !ids.contains(last)) {
       throw OperatorException.configuration(
           ("data directory %s is an older copy: this key has voted since, according to"
-                  + " %s. Restore the newest data. %s")
-              .formatted(data, effectiveMarker().file(), DataDirectory.DATA_LOSS_ADVICE));
+                  + " %s. %s. %s")
+              .formatted(data, effectiveMarker().file(), RESTORE_ADVICE, DataDirectory.DATA_LOSS_ADVICE));
     }
   }
 

@@ -82,6 +82,8 @@ final class DataLossGuardTest {
     OperatorException refused = assertThrows(OperatorException.class, folder::start);
     String message = String.valueOf(refused.getMessage());
     assertTrue(message.contains("data is an older copy: this key has voted since"), message);
+    assertTrue(message.contains("Restore the newest data"), message);
+    assertTrue(DataLossGuard.reasonOf(refused).endsWith(".used"), DataLossGuard.reasonOf(refused));
     assertEquals(before, DirectoryContents.of(folder.config.data()));
   }
 

@@ -327,7 +327,7 @@ final class EpochSync {
               try {
                 answers.put(machine, Pieces.parse(waiter.await(response), Inventory::read));
               } catch (IOException e) {
-                LOG.trace("machine {} did not send its inventory", machines.get(machine), e);
+                LOG.trace("{} did not send its inventory", machines.get(machine), e);
               }
             });
     return answers;
@@ -437,7 +437,7 @@ final class EpochSync {
       String problem = FailureText.describe(e);
       if (!waiter.isClosed() && !problem.equals(problems.put(machine, problem))) {
         LOG.warn(
-            "Cannot exchange the files of a committee change with machine {}, and will retry: {}",
+            "Cannot exchange the files of a committee change with {}, and will retry: {}",
             machines.get(machine),
             problem);
       }

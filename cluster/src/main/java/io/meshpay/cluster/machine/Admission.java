@@ -78,7 +78,7 @@ record Admission(
     // A machine that disagrees with only a few others may be the one that is right.
     if (mismatches.size() > machines.size() / 2) {
       throw OperatorException.configuration(
-          "machine %s does not match the rest of its cluster: %s"
+          "%s does not match the rest of its cluster: %s"
               .formatted(machines.get(self), mismatches.getFirst()));
     }
     boolean isWitnessed =

@@ -375,7 +375,7 @@ final class ClusterAssembly implements Assembly {
   private void log(MachineStorage storage, MeshVertx mesh, AuthorityFiles files) {
     AuthorityConfig config = storage.config();
     LOG.info(
-        "machine {} of {} has replicas of the shards {} of {}: MeshPay {}, epoch {}, committee {}",
+        "{} of {} has replicas of the shards {} of {}: MeshPay {}, epoch {}, committee {}",
         storage.peerId(),
         config.name(),
         storage.placement().shardsOf(machine.index()),

@@ -96,7 +96,7 @@ public final class ClusterAssemblyProvider implements AssemblyProvider {
     var _ = MachinePorts.resolve(machine.internalBind());
     var _ = readRuns(machine, identity);
     if (IdleAssembly.isNeeded(config, membership)) {
-      return "%s has no epoch yet: machine %s will fetch it from the other machines"
+      return "%s has no epoch yet: %s will fetch it from the other machines"
           .formatted(config.data(), identity.machine());
     }
     try {

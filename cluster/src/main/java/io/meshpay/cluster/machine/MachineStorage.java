@@ -143,9 +143,7 @@ final class MachineStorage {
         dataLossGuard.requireNewest(ids);
       }
     } catch (OperatorException e) {
-      // The usual advice about backups is for a single machine.
-      throw unusable(
-          String.valueOf(e.getMessage()).replace(". " + DataDirectory.DATA_LOSS_ADVICE, ""));
+      throw unusable(DataLossGuard.reasonOf(e));
     }
   }
 
@@ -251,7 +249,7 @@ final class MachineStorage {
     for (ReplicaDirectory replica : replicas) {
       parts.add("shard " + replica.shard() + " " + preflight(replica, map, warnings));
     }
-    return "%s is the data of machine %s: %s"
+    return "%s is the data of %s: %s"
         .formatted(
             data, peerId(), parts.isEmpty() ? "it has no replica" : String.join(", ", parts));
   }

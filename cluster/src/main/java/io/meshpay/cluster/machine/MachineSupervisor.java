@@ -129,7 +129,7 @@ final class MachineSupervisor {
     if (next.state() != before || isReminderDue) {
       remindedNanos = nowNanos;
       LOG.info(
-          "machine {} of {} is {}{}",
+          "{} of {} is {}{}",
           parts.storage().peerId(),
           context.config().name(),
           next.state(),

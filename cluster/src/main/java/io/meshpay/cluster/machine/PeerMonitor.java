@@ -119,7 +119,7 @@ final class PeerMonitor {
   }
 
   private Report parse(int machine, byte[] response) {
-    String name = "machine " + machines.get(machine);
+    String name = machines.get(machine);
     MachineStatus status;
     try {
       if (response.length < PREFIX_BYTES || Byte.toUnsignedInt(response[0]) >= Verdict.values().length) {

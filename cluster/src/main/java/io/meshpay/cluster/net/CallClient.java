@@ -106,7 +106,9 @@ final class CallClient implements Dialer.User, Receiver {
   public Receiver onConnected(Connection connection, Handshake remote) {
     String mismatch = self.epochMismatch(remote);
     if (mismatch != null) {
-      report(new Problem(Kind.MISMATCH, "cannot work with " + address + ": " + mismatch));
+      // A machine has no epoch for a moment at every start.
+      boolean isWarning = self.epoch() != null && remote.epoch() != null;
+      report(new Problem(Kind.MISMATCH, "cannot work with " + address + ": " + mismatch), isWarning);
     } else if (problem != null) {
       problem = null;
       log("connected to " + address, false);
@@ -125,7 +127,7 @@ final class CallClient implements Dialer.User, Receiver {
   public void onFailure(Kind kind, String reason) {
     String prefix = kind == Kind.MISMATCH ? "cannot work with " : "cannot reach ";
     Problem failure = new Problem(kind, prefix + address + ": " + reason);
-    report(failure);
+    report(failure, true);
     failAll(failure);
   }
 
@@ -142,13 +144,13 @@ final class CallClient implements Dialer.User, Receiver {
   }
 
   /** Logs a problem once, not on every attempt. */
-  private void report(Problem next) {
+  private void report(Problem next, boolean isWarning) {
     Problem previous = problem;
     problem = next;
     if (previous == null
         || previous.kind != next.kind
         || (next.kind == Kind.MISMATCH && !previous.equals(next))) {
-      log(next.text, true);
+      log(next.text, isWarning);
     }
   }
 
@@ -170,7 +172,7 @@ final class CallClient implements Dialer.User, Receiver {
   void onResponse(CallMessage response) {
     if (response.code() != CallMessage.SUCCEEDED) {
       String reason = new String(response.body(), StandardCharsets.UTF_8);
-      fail(response.id(), Kind.FAILED, "machine " + address.name() + ": " + reason);
+      fail(response.id(), Kind.FAILED, address.name() + ": " + reason);
       return;
     }
     Call call = remove(response.id());

@@ -6,6 +6,6 @@ import io.meshpay.protocol.committee.Endpoint;
 public record MachineAddress(String name, Endpoint endpoint) {
   @Override
   public String toString() {
-    return "machine " + name + " at " + endpoint;
+    return name + " at " + endpoint;
   }
 }

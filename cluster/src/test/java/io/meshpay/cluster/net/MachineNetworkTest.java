@@ -152,12 +152,12 @@ final class MachineNetworkTest {
   void failuresNameTheirCause() {
     start(0);
     MachineNetwork caller = command(EPOCH);
-    assertFails(Kind.FAILED, "machine m0: no disk", call(caller, Service.ADMIN));
+    assertFails(Kind.FAILED, "m0: no disk", call(caller, Service.ADMIN));
     assertFails(Kind.FAILED, "CHANGE is not running", call(caller, Service.CHANGE));
     assertFails(Kind.TIMEOUT, "in 20 ms", caller.call(0, Service.TRANSFER, REQUEST, 20));
     assertFails(
         Kind.UNREACHABLE,
-        "cannot reach machine m1",
+        "cannot reach m1",
         caller.call(1, Service.STATUS, REQUEST, TIMEOUT_MILLIS));
     byte[] tooLarge = new byte[MachineCalls.MESSAGE_BYTES_MAX + 1];
     assertFails(Kind.FAILED, "too large", caller.call(0, Service.STATUS, tooLarge, 1));
@@ -221,7 +221,7 @@ final class MachineNetworkTest {
         Stream.generate(() -> call(caller, Service.TRANSFER)).limit(CallClient.CALLS_MAX).toList();
     assertFails(Kind.OVERLOADED, "too many calls", call(caller, Service.STATUS));
     machine.shutdown().join();
-    open.forEach(call -> assertFails(Kind.UNREACHABLE, "machine m0", call));
+    open.forEach(call -> assertFails(Kind.UNREACHABLE, "m0", call));
     assertFalse(caller.isConnected(0));
 
     start(0);

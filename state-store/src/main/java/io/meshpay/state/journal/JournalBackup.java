@@ -83,19 +83,22 @@ public final class JournalBackup {
     // Segments are pruned oldest first, so a journal that starts earlier never had this segment.
     List<String> all = segments(journal);
     if (all.isEmpty() || all.getFirst().compareTo(last) < 0) {
-      throw olderThanBackup(last);
+      throw new DivergedException(last);
     }
     throw new IOException(
         "the backup ends with %s, which is no longer in the journal: start a new backup"
             .formatted(last));
   }
 
-  private static IOException olderThanBackup(String name) {
-    return new IOException(
-        ("the backup has changes in %s that the journal lacks: the data is older than"
-                + " its backup, or was continued from an older copy. Stop the authority, because"
-                + " it may vote twice, and restore the newest data")
-            .formatted(name));
+  /** The backup has changes that the journal lacks. */
+  public static final class DivergedException extends IOException {
+    private DivergedException(String segment) {
+      super(
+          ("the backup has changes in %s that the journal lacks: the data is older than"
+                  + " its backup, or was continued from an older copy. Stop the authority, because"
+                  + " it may vote twice, and restore the newest data")
+              .formatted(segment));
+    }
   }
 
   private static List<String> segments(Disk disk) throws IOException {
@@ -200,7 +203,7 @@ public final class JournalBackup {
         before.readFully(chunk.clear().limit(length), offset);
         now.readFully(otherChunk.clear().limit(length), offset);
         if (!chunk.flip().equals(otherChunk.flip())) {
-          throw olderThanBackup(name);
+          throw new DivergedException(name);
         }
       }
     }
