@@ -178,7 +178,8 @@ public final class DataLossGuard implements AutoCloseable {
       throw OperatorException.configuration(
           ("data directory %s is an older copy: this key has voted since, according to"
                   + " %s. %s. %s")
-              .formatted(data, effectiveMarker().file(), RESTORE_ADVICE, DataDirectory.DATA_LOSS_ADVICE));
+              .formatted(
+                  data, effectiveMarker().file(), RESTORE_ADVICE, DataDirectory.DATA_LOSS_ADVICE));
     }
   }
 

@@ -5,7 +5,8 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an authority has kept of the epochs before its current one. Used by the history thread only.
+ * An authority's stored history of the epochs before its current one. Used by the history thread
+ * only.
  */
 public interface EarlierEpochs {
   /** The result of {@link #openingSequenceNumber} for an account that did not exist yet. */

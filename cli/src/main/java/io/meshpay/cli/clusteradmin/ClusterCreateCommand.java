@@ -110,7 +110,7 @@ final class ClusterCreateCommand extends ClusterSubcommand {
    */
   private static List<ClusterPlan.Place> onHosts(List<String> hosts, Endpoint endpoint) {
     List<AuthorityAddresses> addresses = HostList.addresses(hosts, endpoint.port());
-    // An endpoint that is no machine's own is a floating address, which any machine may be given.
+    // An endpoint that belongs to no machine is a floating address, which any machine may be given.
     boolean isFloating =
         addresses.stream()
             .noneMatch(each -> each.isLocalOnly() || each.endpoint().equals(endpoint));

@@ -127,7 +127,10 @@ record ClusterView(ClusterFile cluster, List<Reply> replies) {
         && (leading == null || leading.peers().contains(status.peerId()));
   }
 
-  /** Returns whether a shard has a leader, and a majority that does not count {@code without}. */
+  /**
+   * Returns whether a shard has a leader, and a majority in service apart from the machine {@code
+   * without}.
+   */
   boolean hasMajority(int shard, int without) {
     int leader = leader(shard);
     long inService =

@@ -5,20 +5,23 @@ import io.meshpay.authority.change.codec.FieldReader;
 import io.meshpay.authority.change.codec.FieldWriter;
 
 /**
- * A machine's request to the STATUS service, which says what data it is running on. The response is
- * a {@link Verdict} byte, the highest generation known for the machine as an i64, and the {@link MachineStatus}.
+ * A machine's request to the STATUS service, which identifies the data that it is running on. The
+ * response is a {@link Verdict} byte, the highest generation known for the machine as an i64, and
+ * the {@link MachineStatus}.
  *
  * @param incarnation from the machine's identity file
- * @param generation orders the machine's incarnations; 0 for the first one, and for a replacement until it is admitted
+ * @param generation orders the machine's incarnations; 0 for the first one, and for a replacement
+ *     until it is admitted
  * @param run a random number that identifies this opening of the data
  * @param firstCount the count that the data had when it was opened
  * @param count the count that is durable now
  */
-public record RunClaim(int machine, String incarnation, long generation, long run, long firstCount, long count) {
-  /** What another machine knows about a claim. The ordinal is sent on the wire. */
+public record RunClaim(
+    int machine, String incarnation, long generation, long run, long firstCount, long count) {
+  /** Another machine's assessment of a claim. The ordinal is sent on the wire. */
   public enum Verdict {
     ACCEPTED,
-    /** Another run of the same machine had got further than this one's data. */
+    /** Another run of the same machine had reached a higher count than this run's data. */
     OLDER_COPY,
     /** The machine has been replaced since. */
     REPLACED
@@ -40,7 +43,8 @@ public record RunClaim(int machine, String incarnation, long generation, long ru
         bytes,
         "run claim",
         in -> {
-          RunClaim claim = new RunClaim(in.i32(), in.text(), in.i64(), in.i64(), in.i64(), in.i64());
+          RunClaim claim =
+              new RunClaim(in.i32(), in.text(), in.i64(), in.i64(), in.i64(), in.i64());
           FieldReader.require(
               claim.incarnation.matches("[0-9a-f]{0,16}"), "its incarnation is invalid");
           return claim;

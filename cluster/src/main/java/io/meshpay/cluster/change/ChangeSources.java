@@ -7,10 +7,10 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * What a committee change needs from the other services of a machine.
+ * The machine's services on which a committee change depends.
  *
  * @param view the member's contact with the other members
- * @param stats the ledger's figures, summed over all shards
+ * @param stats the ledger statistics, summed over all shards
  */
 public record ChangeSources(
     Supplier<CommitteeView> view,

@@ -170,7 +170,7 @@ public final class ClusterChange implements LeaderService {
     return running == null ? 0 : running.service().refusedRequests();
   }
 
-  /** Follows a later committee that this machine's committee file has revealed. */
+  /** Follows a later committee that was found in this machine's committee file. */
   public void adopt(Committee later) {
     if (later.epoch() > newest.epoch()) {
       newest = later;
@@ -186,7 +186,7 @@ public final class ClusterChange implements LeaderService {
     return sync.isStopped();
   }
 
-  /** Returns whether the next epoch is stored, so that this one is being closed for good. */
+  /** Returns whether the next epoch is stored, so that this one is being closed permanently. */
   public boolean hasEnded() {
     return sync.epochs().next() != null;
   }

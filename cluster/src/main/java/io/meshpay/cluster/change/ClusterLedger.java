@@ -35,9 +35,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>An export must be a consistent cut, in which no credit is in flight. It takes two rounds.
  * First, each shard names a position up to which its outgoing credits are confirmed. Then each
- * shard exports, but only if it is still at that position. If all are, they were there together
- * between the rounds. Otherwise both rounds are repeated. This also holds if a deposed primary's
- * levelling arrives late.
+ * shard exports, but only if it is still at that position. If all are, they were at those positions
+ * simultaneously between the rounds. Otherwise both rounds are repeated. This also holds if a
+ * deposed primary's RECONCILE command arrives late.
  */
 final class ClusterLedger implements ChangeLedger {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterLedger.class);

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 record EpochDescription(String committeeJson, @Nullable Seat seat, @Nullable EpochEnd end) {
   /**
-   * The cluster's part in an epoch.
+   * The cluster's membership in an epoch.
    *
    * @param keyDocument the content of the key file, which is encrypted if the member's key is
    * @param openingBytes 0 in the genesis epoch, like {@code stateBytes}

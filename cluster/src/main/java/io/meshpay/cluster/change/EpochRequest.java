@@ -17,7 +17,7 @@ record EpochRequest(Kind kind, long epoch, int offset, @Nullable Digest offer) {
   enum Kind {
     /** Returns the {@link Inventory}. */
     INVENTORY,
-    /** Says that the caller's inventory has changed. The response is empty. */
+    /** Announces that the caller's inventory has changed. The response is empty. */
     WAKE,
     /** Returns an {@link Offer} and the content of its key file. */
     OFFER,

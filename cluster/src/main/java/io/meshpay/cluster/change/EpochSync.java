@@ -333,7 +333,10 @@ final class EpochSync {
     return answers;
   }
 
-  /** Tries the newest epoch first. A retirement erases keys, so it counts only if undisputed. */
+  /**
+   * Tries the newest epoch first. A retirement erases keys, so it is accepted only if no machine
+   * contradicts it.
+   */
   private void fetchEpoch(Map<Integer, Inventory> others, long epochMin) {
     List<Integer> sources = new ArrayList<>(others.keySet());
     sources.removeIf(machine -> !Objects.requireNonNull(others.get(machine)).hasReached(epochMin));

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A machine without replicas. Either it waits for an epoch from the other machines, as after {@code
- * cluster replace}, or its cluster has retired and it informs the machines that were away.
+ * cluster replace}, or its cluster has retired and it informs the machines that were down.
  */
 public final class IdleAssembly implements Assembly {
   /** Opens the network between the machines, without an epoch. */

@@ -7,7 +7,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a machine has stored, as it tells the other machines.
+ * The epochs and offers that a machine reports to the other machines.
  *
  * @param epoch the newest epoch that it has stored, or null if it waits for its first
  * @param isMember whether the cluster is a member of that epoch

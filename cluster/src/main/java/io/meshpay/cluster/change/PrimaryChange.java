@@ -43,7 +43,7 @@ import org.slf4j.LoggerFactory;
 final class PrimaryChange implements ChangeHost, ChangeService.Listener {
   private static final Logger LOG = LoggerFactory.getLogger(PrimaryChange.class);
 
-  /** Outlasts an election and the rebuild of a small replica. */
+  /** Longer than an election and the rebuild of a small replica. */
   private static final Duration LEDGER_PATIENCE = Duration.ofSeconds(15);
 
   private static final long STATS_MILLIS = 1_000;
@@ -128,7 +128,7 @@ final class PrimaryChange implements ChangeHost, ChangeService.Listener {
     return participant.chain();
   }
 
-  /** Follows a later committee that a committee file has revealed. Thread-safe. */
+  /** Follows a later committee that was found in a committee file. Thread-safe. */
   void adopt(Committee later) {
     service.execute(
         () -> {
@@ -165,7 +165,9 @@ final class PrimaryChange implements ChangeHost, ChangeService.Listener {
     phase = now;
     context.changeProgress().set(ChangeReadiness.progress(now));
     if (now != MemberPhase.FOLLOWING && !waiter.isClosed()) {
-      machine.replicas().renewDataId(); // A copy from before this step would forget it.
+      machine
+          .replicas()
+          .renewDataId(); // Invalidates earlier copies of the data, which lack this step.
     }
   }
 

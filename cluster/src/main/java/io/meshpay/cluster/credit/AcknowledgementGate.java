@@ -131,7 +131,7 @@ final class AcknowledgementGate {
   /**
    * Queues a response at the next shard that it waits for.
    *
-   * @return false if the frame is finished instead: its response is either free to go or dropped
+   * @return false if the frame is finished instead: its response is either released or dropped
    */
   private synchronized boolean hold(GatedFrame frame) {
     for (; frame.awaitedShards != 0; frame.awaitedShards &= frame.awaitedShards - 1) {

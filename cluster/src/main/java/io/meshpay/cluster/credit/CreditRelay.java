@@ -6,15 +6,15 @@ import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Delivers the credits in a leader's journal to the other shards: messages and time in, effects
- * out. Not thread-safe.
+ * Delivers the credits in a leader's journal to the other shards. It is a state machine without I/O
+ * or a clock. Not thread-safe.
  *
  * <p>Each destination has one request in flight, so batches grow with the load. Every response
  * carries the destination's watermark, the source position of the last credit that it has
  * committed. The first request is empty and only asks for it, so the relay has no persistent state.
  *
  * <p>Each destination has its own bounded queue and read position. When a queue is full, the relay
- * reads on for the others, and returns to that part of the journal later.
+ * continues to read for the others, and returns to that part of the journal later.
  */
 final class CreditRelay {
   static final long RETRY_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(10);
@@ -25,7 +25,10 @@ final class CreditRelay {
   /** The result of {@link #poll} if no timer is running. */
   static final long NEVER = Long.MAX_VALUE;
 
-  /** What the relay asks of its driver. None of these methods may call back into the relay. */
+  /**
+   * The effects that the relay's driver performs. None of these methods may call back into the
+   * relay.
+   */
   interface Effects {
     /** Sends a request, whose outcome must be reported at least once with the same id. */
     void send(int destination, long requestId, CreditQueue.Batch batch);
@@ -136,7 +139,10 @@ final class CreditRelay {
     return readers;
   }
 
-  /** Reads one range for the candidate that is furthest behind, and returns all who shared it. */
+  /**
+   * Reads one range for the candidate that is furthest behind, and returns all destinations that it
+   * served.
+   */
   private long read(long candidates) throws IOException {
     long before = Long.MAX_VALUE;
     for (long rest = candidates; rest != 0; rest &= rest - 1) {

@@ -93,7 +93,7 @@ public final class CreditService implements LeaderService {
         : credits.delivered(position);
   }
 
-  /** Returns the figures of a shard, or null if this machine does not lead it. */
+  /** Returns the statistics of a shard, or null if this machine does not lead it. */
   public @Nullable CreditStatistics statistics(int shard) {
     ShardCredits credits = leading.get(shard);
     return credits == null ? null : credits.statistics();

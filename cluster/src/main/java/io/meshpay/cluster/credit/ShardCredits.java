@@ -43,7 +43,7 @@ public final class ShardCredits implements Closeable {
   }
 
   /**
-   * The surroundings of a leadership.
+   * The environment of a leadership.
    *
    * @param wake asks for a call of {@link #poll}; called on any thread
    * @param onDataLoss receives proof that a shard has lost committed changes
@@ -63,7 +63,10 @@ public final class ShardCredits implements Closeable {
   private final JournalTail journal;
   private final AcknowledgementGate gate;
 
-  /** Outcomes of calls, which take the time. At most two per destination are outstanding. */
+  /**
+   * The completed calls; each is passed the current time. At most two per destination are
+   * outstanding.
+   */
   private final Queue<LongConsumer> events = new ConcurrentLinkedQueue<>();
 
   private final List<Waiter> waiters = new ArrayList<>();
@@ -258,12 +261,12 @@ public final class ShardCredits implements Closeable {
     }
   }
 
-  /** Returns figures that are at most a tenth of a second old. */
+  /** Returns statistics that are at most a tenth of a second old. */
   public CreditStatistics statistics() {
     return statistics;
   }
 
-  /** Ends the leadership: drops the held acknowledgements and fails all who wait. */
+  /** Ends the leadership: drops the held acknowledgements and fails all waiting futures. */
   @Override
   public void close() throws IOException {
     List<Waiter> failed;
@@ -309,7 +312,9 @@ public final class ShardCredits implements Closeable {
       gate.confirm(destination, position);
     }
 
-    /** A deposed leader sees the same, so only a later linearizable read proves a loss. */
+    /**
+     * A deposed leader observes the same symptom, so only a later linearizable read proves a loss.
+     */
     @Override
     public void ahead(int destination, long watermark) {
       if (isVerifyingWatermark) {

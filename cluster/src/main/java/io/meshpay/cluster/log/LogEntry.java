@@ -23,7 +23,7 @@ sealed interface LogEntry {
 
   /**
    * Starts a leadership. Its index is the fencing token of that leadership's entries. The Raft term
-   * would not do, because a replica that has rebuilt its ledger may lead twice in one term.
+   * is not sufficient, because a replica that has rebuilt its ledger may lead twice in one term.
    *
    * @param nonce a random number by which the proposer recognizes the entry
    * @param position the proposer's journal position, which shows whether all replicas of a new

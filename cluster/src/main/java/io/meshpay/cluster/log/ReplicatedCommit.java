@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The commit port of a replica. A leader's slots wait until the group has accepted their entry.
- * Only then are their changes appended to the local journal, which therefore holds nothing but
- * committed changes, at the same positions on every replica.
+ * Only then are their changes appended to the local journal, which therefore holds only committed
+ * changes, at the same positions on every replica.
  *
  * <p>Reads wait for an entry too. A deposed leader cannot commit one, so it signs nothing, and no
  * clock or lease is involved.

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides from the other machines' reports whether this machine may take part in Raft. Every
  * machine must have responded or failed to, and each local shard needs another replica that accepts
- * this machine's data. That delays nothing, because a group cannot commit without a second replica.
+ * this machine's data. That adds no delay, because a group cannot commit without a second replica.
  */
 record Admission(
     List<String> machines, int self, Placement placement, IntFunction<@Nullable Report> reports) {
@@ -75,7 +75,8 @@ record Admission(
         (report.isMismatch() ? mismatches : problems).add(report.problem());
       }
     }
-    // A machine that disagrees with only a few others may be the one that is right.
+    // A machine that disagrees with only a few others may be the one with the correct
+    // configuration.
     if (mismatches.size() > machines.size() / 2) {
       throw OperatorException.configuration(
           "%s does not match the rest of its cluster: %s"

@@ -353,7 +353,7 @@ final class ClusterAssembly implements Assembly {
         shards.replicas().stream().map(Replica::status).toList());
   }
 
-  /** Spares the clients an election. If it fails, the others elect a leader as after a crash. */
+  /** Avoids the pause of an election. If it fails, the others elect a leader as after a crash. */
   private void handOverAll(AdminService admin, MachineShards shards, long millis)
       throws InterruptedException {
     if (!isStopping() || shards.placement().replicas() == 1) {

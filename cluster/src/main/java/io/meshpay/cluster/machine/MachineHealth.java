@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Derives a machine's {@link AuthorityState}. It is ready when it can serve every account, itself
  * or by forwarding. The first time, its replicas must also have caught up, so that readiness tells
- * a rolling restart when to go on. Used by the supervisor's thread.
+ * a rolling restart when to proceed. Used by the supervisor's thread.
  */
 final class MachineHealth {
   private final MachineShards shards;

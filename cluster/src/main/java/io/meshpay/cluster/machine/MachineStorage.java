@@ -212,7 +212,10 @@ final class MachineStorage {
     }
   }
 
-  /** Keeps the data from starting again while the witness is away, and returns the refusal. */
+  /**
+   * Keeps the data from starting again while the machine that reported it is down, and returns the
+   * refusal.
+   */
   OperatorException markOutdated(String evidence) {
     OperatorException refusal = outdated(evidence);
     try {
@@ -227,7 +230,7 @@ final class MachineStorage {
     return unusable("data directory " + data + " " + evidence);
   }
 
-  /** Returns why voting is disabled for good, or an empty string. */
+  /** Returns why voting is disabled permanently, or an empty string. */
   String readRevocation() throws IOException {
     Path file = config.data().resolve(REVOKED);
     return Files.exists(file) ? "voting is disabled: " + Files.readString(file).strip() : "";

@@ -81,7 +81,7 @@ final class MachineSupervisor {
       return;
     }
     String waitReason = isAdmitted ? null : obstacle();
-    // After the obstacle, so that it covers every report that was counted there.
+    // Read after the obstacle, so that it covers every report on which the obstacle was based.
     String rejection = parts.admission().rejection();
     if (rejection != null) {
       throw parts.storage().markOutdated(rejection);

@@ -17,7 +17,7 @@ import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 
 /**
- * Adds up the ledger figures of all shards, for status and metrics. It asks each shard's leader,
+ * Sums the ledger statistics of all shards, for status and metrics. It asks each shard's leader,
  * and falls back to the local replica. The shards are not read at one instant, so the digest is
  * comparable with another member's only while no payment is in flight.
  */
@@ -74,7 +74,7 @@ final class MemberLedger implements MachineCalls.Handler {
     this.accountsMax = accountsMax;
   }
 
-  /** Serves the figures of the local replica of the shard in the request's one byte. */
+  /** Serves the statistics of a local replica. The request is one byte, the shard. */
   @Override
   public CompletableFuture<byte[]> handle(byte[] request) {
     return readLocal(request.length == 1 ? request[0] : -1).thenApply(Part::toBytes);

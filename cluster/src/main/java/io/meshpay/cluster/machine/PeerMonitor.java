@@ -1,6 +1,5 @@
 package io.meshpay.cluster.machine;
 
-import java.nio.ByteBuffer;
 import io.meshpay.authority.change.InvalidChangeException;
 import io.meshpay.cluster.admin.MachineStatus;
 import io.meshpay.cluster.admin.ReplicaRole;
@@ -12,6 +11,7 @@ import io.meshpay.cluster.net.MachineCalls;
 import io.meshpay.cluster.net.MachineCalls.Service;
 import io.meshpay.cluster.shard.Shards;
 import io.meshpay.protocol.committee.Committee;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -122,7 +122,8 @@ final class PeerMonitor {
     String name = machines.get(machine);
     MachineStatus status;
     try {
-      if (response.length < PREFIX_BYTES || Byte.toUnsignedInt(response[0]) >= Verdict.values().length) {
+      if (response.length < PREFIX_BYTES
+          || Byte.toUnsignedInt(response[0]) >= Verdict.values().length) {
         throw new InvalidChangeException("its verdict is unknown");
       }
       status = MachineStatus.parse(Arrays.copyOfRange(response, PREFIX_BYTES, response.length));

@@ -29,7 +29,7 @@ final class ReplicaGuard implements LocalReplicas {
     return isInformed && !isHalted && revocation.isEmpty();
   }
 
-  /** Returns why voting is disabled for good, or an empty string. */
+  /** Returns why voting is disabled permanently, or an empty string. */
   String revocation() {
     return revocation;
   }

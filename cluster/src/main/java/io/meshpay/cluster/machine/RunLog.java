@@ -28,8 +28,8 @@ import java.util.TreeMap;
  * <p>A machine that was down or is new has not heard every incarnation of another, so the order in
  * which it hears them proves nothing. When a replacement is first admitted, it therefore takes a
  * <i>generation</i> above all that the others report for its machine, and at least the time in
- * milliseconds (a hybrid logical clock). Either a witness or correct clocks suffice to put it
- * after its predecessors.
+ * milliseconds (a hybrid logical clock). Either a witness or correct clocks suffice to put it after
+ * its predecessors.
  *
  * <p>Thread-safe, but {@link #store} must not be called concurrently.
  */
@@ -82,7 +82,11 @@ final class RunLog {
     } else if (line.matches("heard " + MACHINE + "( " + NUMBER + "){3}")) {
       heard.put(
           Integer.valueOf(words[1]),
-          new Heard(words[2].substring(1), Long.parseLong(words[3]), Long.parseLong(words[4]), Long.parseLong(words[5])));
+          new Heard(
+              words[2].substring(1),
+              Long.parseLong(words[3]),
+              Long.parseLong(words[4]),
+              Long.parseLong(words[5])));
     } else if (line.matches("replaced " + MACHINE)) {
       replaced.add(words[1] + " " + words[2]);
     } else {
@@ -107,7 +111,7 @@ final class RunLog {
     reportedGeneration = Math.max(reportedGeneration, reported);
   }
 
-  /** Judges another machine's claim, and remembers it if it is accepted. */
+  /** Checks another machine's claim, and remembers it if it is accepted. */
   synchronized Verdict judge(RunClaim claim) {
     Heard known = heard.get(claim.machine());
     if (known != null && !known.incarnation().equals(claim.incarnation())) {

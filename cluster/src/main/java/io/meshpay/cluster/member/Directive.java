@@ -9,10 +9,10 @@ import io.meshpay.protocol.order.TransferOrder;
 import java.util.List;
 
 /**
- * What the primary tells every machine once per heartbeat interval.
+ * The instructions that the primary sends to every machine once per heartbeat interval.
  *
  * @param isWithdrawing whether the shards may vote for withdrawals
- * @param isInformed whether the peers' evidence of data loss has been awaited and refuted
+ * @param isInformed whether the peers' evidence of data loss has been checked, and shows no loss
  * @param unavailableShards the shards that the primary could not read
  * @param preferred the orders to vote for where a payer has signed several
  */

@@ -21,9 +21,9 @@ import org.slf4j.LoggerFactory;
  * cut, and sends every machine a {@link Directive}. Confined to the peer protocols' thread.
  *
  * <p><b>Data loss.</b> A position that was reported or cut earlier was committed, so a linearizable
- * read that starts later cannot be below it. A round therefore judges only the evidence that it had
- * before it started. A deposed primary or an unavailable shard makes the read fail, which proves
- * nothing.
+ * read that starts later cannot be below it. A round therefore evaluates only the evidence that it
+ * had before it started. A deposed primary or an unavailable shard makes the read fail, which
+ * proves nothing.
  *
  * <p><b>An unavailable shard.</b> The member then sends no heartbeats and refuses withdrawals, so
  * the committee counts it as down. The other shards continue to serve transfers.

@@ -55,7 +55,7 @@ final class Primary implements AutoCloseable {
                     leader.pipeline()::isStopped,
                     thread),
             ClusterLayout.files(context.config().data(), Shards.PRIMARY),
-            // Both files only save work, so a write that the end of the leadership cancels is lost.
+            // Both files are only an optimization, so a write may be lost when the leadership ends.
             (file, text) -> {
               var _ =
                   leader
@@ -64,7 +64,8 @@ final class Primary implements AutoCloseable {
             },
             context.network(),
             context.security(),
-            // This suspicion rests on a read from before the evidence. HeartbeatRounds decides.
+            // This suspicion is based on a read that preceded the evidence. HeartbeatRounds
+            // decides.
             suspicion -> LOG.debug("ignoring an unconfirmed suspicion: {}", suspicion));
     executions =
         cuts == null

@@ -108,7 +108,8 @@ final class CallClient implements Dialer.User, Receiver {
     if (mismatch != null) {
       // A machine has no epoch for a moment at every start.
       boolean isWarning = self.epoch() != null && remote.epoch() != null;
-      report(new Problem(Kind.MISMATCH, "cannot work with " + address + ": " + mismatch), isWarning);
+      report(
+          new Problem(Kind.MISMATCH, "cannot work with " + address + ": " + mismatch), isWarning);
     } else if (problem != null) {
       problem = null;
       log("connected to " + address, false);

@@ -25,7 +25,8 @@ import org.slf4j.LoggerFactory;
  * and failure detection. Any thread may send; everything else runs on the network's event loop.
  *
  * <p>Both sides send a keepalive on every tick, and close a connection that stays silent. Silence
- * is counted in ticks and not in time, so a process that was itself paused does not blame its peer.
+ * is counted in ticks and not in time, so a process that was itself paused does not declare its
+ * peer dead.
  */
 final class Connection implements MachineStreams.Stream {
   static final long TICK_MILLIS = 250;

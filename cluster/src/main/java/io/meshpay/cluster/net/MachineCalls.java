@@ -25,7 +25,7 @@ public interface MachineCalls {
      * The files of later epochs, approvals and next keys. It is served whatever the caller's epoch.
      */
     EPOCHS,
-    /** The figures of a shard's ledger, for status and metrics. */
+    /** The statistics of a shard's ledger, for status and metrics. */
     STATISTICS
   }
 

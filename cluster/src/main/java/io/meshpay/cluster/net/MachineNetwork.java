@@ -160,7 +160,7 @@ public final class MachineNetwork implements MachineCalls, MachineStreams, AutoC
     return CompletableFuture.failedFuture(new MachineCallException(kind, message));
   }
 
-  /** Starts to keep a connection open, if that has not happened yet. */
+  /** Opens a persistent connection, unless there already is one. */
   private void connect(int machine, Lane lane) {
     Route route = new Route(machine, lane);
     if (isClosed || machine == self.machine() || dialers.containsKey(route)) {

@@ -10,7 +10,8 @@ final class FlushWatchdog {
   private long waitingAtIndex = NOTHING_PENDING;
 
   /**
-   * Returns whether entries were waiting for an fsync at the last call, and none has had it since.
+   * Returns whether entries were waiting for an fsync at the last call, and none has been fsynced
+   * since.
    */
   boolean isStalled(long flushIndex, long lastIndex) {
     boolean isPending = lastIndex > flushIndex;

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * leadership to a {@link ReplicatedLog.Listener}, and presents the stored checkpoint as a snapshot.
  */
 final class ListenerAdapter extends BaseStateMachine {
-  /** The most that the listener may hold of entries that are not yet durable. */
+  /** The maximum size of the delivered entries that are not yet durable. */
   static final int BACKLOG_BYTES_MAX = 32 << 20;
 
   /** Counted for each entry, so that the number of small entries is bounded too. */

@@ -27,7 +27,7 @@ final class PeerProbes {
   static final long INTERVAL_MILLIS = 1_000;
   static final RaftGroupId GROUP = RaftGroupId.valueOf(new UUID(0, 1));
 
-  /** Each attempt waits 3 s. A second one spares a handshake that is merely slow. */
+  /** Each attempt waits 3 s. The second attempt gives a slow handshake time to finish. */
   private static final int ATTEMPTS_MAX = 2;
 
   private final RaftServer server;

@@ -39,7 +39,8 @@ import org.jspecify.annotations.Nullable;
  *       RaftServerProxy.groupAddAsync} publishes it earlier, and a snapshot notification then makes
  *       {@code RaftServerImpl.start} fail.
  *   <li><b>An entry is durable before it is acknowledged.</b> {@code SegmentedRaftLog.appendImpl}
- *       skips an entry that it already has, without waiting for that entry's fsync. Ratis's flush index alone does not show it; see {@link PendingTruncations}.
+ *       skips an entry that it already has, without waiting for that entry's fsync. Ratis's flush
+ *       index alone does not show it; see {@link PendingTruncations}.
  *   <li><b>A group appends one request at a time.</b> {@code RaftLogSequentialOps.Runner} throws if
  *       the requests of an old and a new stream overlap.
  *   <li><b>A heartbeat repeats a lost acknowledgement.</b> After a broken stream, {@code

@@ -122,7 +122,8 @@ public final class RaftNode implements AutoCloseable {
    *
    * @param directory the epoch's Raft storage, which is created if necessary
    * @param peerId this machine's id in all groups of the epoch
-   * @param electionTimeoutMillis the least silence after which a follower starts an election
+   * @param electionTimeoutMillis the minimum time without a heartbeat after which a follower starts
+   *     an election
    */
   public static RaftNode start(
       Path directory,

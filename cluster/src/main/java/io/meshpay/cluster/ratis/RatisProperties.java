@@ -75,9 +75,8 @@ final class RatisProperties {
   private static void elections(RaftProperties properties, long timeoutMillis) {
     // FollowerState.runImpl sleeps for a random timeout and then checks whether the leader has been
     // silent that long, so it notices a failure after one to two timeouts. A leader sends
-    // heartbeats
-    // after half the minimum (LogAppender.getHeartbeatWaitTimeMs), and steps down when it has not
-    // heard a majority for the maximum (LeaderStateImpl.checkLeadership).
+    // heartbeats after half the minimum (LogAppender.getHeartbeatWaitTimeMs), and steps down when
+    // it has not heard a majority for the maximum (LeaderStateImpl.checkLeadership).
     Rpc.setTimeoutMin(properties, millis(timeoutMillis));
     Rpc.setTimeoutMax(properties, millis(timeoutMillis * 3 / 2));
     // With pre-votes, a replica that starts or returns cannot depose a working leader
@@ -90,8 +89,7 @@ final class RatisProperties {
     // win. The default is 10 s.
     LeaderElection.setLeaderStepDownWaitTime(properties, millis(2 * timeoutMillis));
     // By default, RaftServerProxy.handleJvmPause closes the server after a pause of a minute.
-    // Safety
-    // does not depend on time, so a machine may resume after any pause.
+    // Safety does not depend on time, so a machine may resume after any pause.
     RaftServerConfigKeys.setCloseThreshold(properties, TimeDuration.valueOf(36_500, TimeUnit.DAYS));
   }
 

@@ -3,7 +3,7 @@ package io.meshpay.cluster.ratis;
 import io.meshpay.cluster.log.Checkpoint;
 import java.io.IOException;
 
-/** What a {@link RaftReplica} needs from the owner of the shard's data. */
+/** The callbacks from a {@link RaftReplica} to the owner of the shard's data. */
 public interface ReplicaOwner {
   /**
    * Durably stores the state machine's latest checkpoint and returns it. The log is purged only up

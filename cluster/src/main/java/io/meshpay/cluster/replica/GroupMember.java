@@ -97,7 +97,10 @@ final class GroupMember implements ReplicaStateMachine.Observer, ReplicaOwner {
     return isTooFarBehind;
   }
 
-  /** Commits the accepted requests and makes another peer the leader, or else leads on. */
+  /**
+   * Commits the accepted requests and makes another peer the leader, or remains the leader if that
+   * fails.
+   */
   CompletableFuture<Void> handOver(String peerId, long timeoutMillis) {
     String context = "cannot hand shard %d over to %s: ".formatted(directory.shard(), peerId);
     // Each step has its own limit, so that no transfer starts after the handover has failed.
@@ -142,7 +145,7 @@ final class GroupMember implements ReplicaStateMachine.Observer, ReplicaOwner {
             });
   }
 
-  /** Commits the accepted requests if a majority responds in time, which spares a rebuild. */
+  /** Commits the accepted requests if a majority responds in time, which avoids a rebuild. */
   void drain(long millis) throws InterruptedException {
     try {
       stateMachine.resign().get(millis, TimeUnit.MILLISECONDS);

@@ -36,8 +36,8 @@ import org.slf4j.LoggerFactory;
  * Callbacks only change state and wake that thread, so steps never overlap. Other methods are
  * thread-safe.
  *
- * <p>A replica whose disk fails leaves its group, and the machine goes on routing. As on a single
- * machine, a failed disk is not retried, but a full one is.
+ * <p>A replica whose disk fails leaves its group, and the machine continues to route. As on a
+ * single machine, a failed disk is not retried, but a full one is.
  */
 public final class Replica implements TransferService.Source {
   private static final Logger LOG = LoggerFactory.getLogger(Replica.class);
@@ -346,7 +346,7 @@ public final class Replica implements TransferService.Source {
     }
   }
 
-  /** Makes another peer the leader. If that fails, this replica goes on leading. */
+  /** Makes another peer the leader. If that fails, this replica remains the leader. */
   public CompletableFuture<Void> handOver(String peerId) {
     GroupMember member = group;
     return member == null

@@ -12,7 +12,7 @@ import java.util.function.IntFunction;
 import java.util.function.IntUnaryOperator;
 
 /**
- * What the replicas of a machine share during one epoch.
+ * The services and settings that the replicas of a machine share during one epoch.
  *
  * @param peerId the machine's Raft peer id
  * @param services started in this order for each leadership, and stopped in reverse

@@ -13,9 +13,9 @@ import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Spreads the knowledge of which links belong to other members, so that their reserved capacity
- * works in every shard. Only the primary can tell, because it verifies the heartbeats. On every
- * tick it informs the machine at which such a link ends, and that machine marks the frames that it
+ * Tells the machines which links belong to other members, so that their reserved capacity works in
+ * every shard. Only the primary can tell, because it verifies the heartbeats. On every tick it
+ * informs the machine at which such a link ends, and that machine marks the frames that it
  * forwards. A mark that is not renewed expires. Thread-safe.
  */
 final class MemberLinks {

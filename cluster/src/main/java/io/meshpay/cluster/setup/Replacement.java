@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * other machines, and their leaders then put it in the place of the lost replicas.
  */
 public final class Replacement {
-  /** What a mounted, empty disk or an interrupted or repeated preparation leaves. */
+  /** The files that may exist on an empty disk, or after an earlier preparation. */
   private static final Set<String> HARMLESS =
       Set.of(
           "lost+found",

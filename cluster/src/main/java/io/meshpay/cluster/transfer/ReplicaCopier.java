@@ -166,7 +166,8 @@ public final class ReplicaCopier {
             source.call(request.toBytes()),
             "segment end",
             in -> new SegmentEnd(in.i64(), in.i32()));
-    // The journal goes on writing to the last segment, so only that one needs its space reserved.
+    // The journal continues to write to the last segment, so only that one needs its space
+    // reserved.
     try (DiskFile file = to.create(name, next == 0 ? end.segmentBytes() : 0)) {
       file.writeFully(ByteBuffer.allocate(1), end.segmentBytes() - 1L);
       boolean exists = download(Area.JOURNAL, name, file, end.offset());

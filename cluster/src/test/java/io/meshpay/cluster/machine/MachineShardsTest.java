@@ -1,11 +1,11 @@
 package io.meshpay.cluster.machine;
 
-import io.meshpay.cluster.admin.RunClaim;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.meshpay.cluster.admin.MachineStatus;
 import io.meshpay.cluster.admin.ReplicaRole;
 import io.meshpay.cluster.admin.ReplicaStatus;
+import io.meshpay.cluster.admin.RunClaim;
 import io.meshpay.cluster.config.Placement;
 import io.meshpay.cluster.net.MachineCalls;
 import io.meshpay.cluster.shard.Shards;
@@ -55,8 +55,7 @@ final class MachineShardsTest {
                 : PeerMonitor.handler(witness, 3, () -> status).handle(request);
           }
         };
-    PeerMonitor peers =
-        new PeerMonitor(List.of("a", "b", "c"), 0, COMMITTEE, 1, calls, own);
+    PeerMonitor peers = new PeerMonitor(List.of("a", "b", "c"), 0, COMMITTEE, 1, calls, own);
     peers.poll().join();
     return peers;
   }

@@ -73,7 +73,8 @@ final class RunLogTest {
   }
 
   @Test
-  void anOldReplacementThatTheWitnessNeverHeardCannotDisplaceTheCurrentOne(@TempDir Path newer) throws Exception {
+  void anOldReplacementThatTheWitnessNeverHeardCannotDisplaceTheCurrentOne(@TempDir Path newer)
+      throws Exception {
     RunLog.read(own, 0, "aa").store(true, NOW_MILLIS);
     RunLog current = RunLog.read(newer, 0, "bb");
     current.store(true, NOW_MILLIS + 1);

@@ -1,11 +1,5 @@
 package io.meshpay.cluster.ratis;
 
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicReference;
-import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
-import org.apache.ratis.thirdparty.io.grpc.Context;
-import org.apache.ratis.util.CodeInjectionForTesting;
-import org.jspecify.annotations.Nullable;
 import static io.meshpay.cluster.ratis.TestMachine.SEGMENT_BYTES;
 import static io.meshpay.cluster.ratis.TestMachine.awaitLeader;
 import static java.util.concurrent.TimeUnit.SECONDS;
@@ -23,9 +17,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicReference;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.thirdparty.io.grpc.Context;
+import org.apache.ratis.util.CodeInjectionForTesting;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;

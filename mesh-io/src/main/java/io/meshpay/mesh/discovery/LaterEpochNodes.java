@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
  * <p>The announcements cannot be verified, so their effect is limited. An announcement counts only
  * if it comes from the address that it announces, which keeps it from directing connections to
  * third parties. A full list replaces its oldest entry at most once a second, so that useless
- * entries neither stay for ever nor cause a flood of connections.
+ * entries neither stay forever nor cause a flood of connections.
  */
 final class LaterEpochNodes {
   static final int ENDPOINTS_MAX = 8;

@@ -137,7 +137,7 @@ public final class CommitteeLinks {
     links.stream().filter(Objects::nonNull).forEach(AuthorityLink::stop);
   }
 
-  /** Closes all links for good. */
+  /** Closes all links permanently. */
   public Future<Void> close() {
     stop();
     return Future.join(links.stream().filter(Objects::nonNull).map(AuthorityLink::close).toList())

@@ -31,7 +31,7 @@ public final class LinkPoller {
   /** The minimum interval between two polls of one node. */
   static final long POLL_MICROS_MIN = TimeUnit.MILLISECONDS.toMicros(100);
 
-  /** How long a node is left alone after it has sent an error or an invalid link. */
+  /** How long a node is not polled after it has sent an error or an invalid link. */
   static final long PENALTY_MICROS = TimeUnit.SECONDS.toMicros(1);
 
   /** How long a valid link is held back while other nodes have not responded. */

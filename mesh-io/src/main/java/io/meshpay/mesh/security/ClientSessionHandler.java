@@ -25,9 +25,9 @@ import org.jspecify.annotations.Nullable;
  * meantime are lost.
  *
  * <p>The key of a node in another epoch cannot be verified. The link then opens with an
- * unauthenticated session that carries only link requests and their responses, which prove
- * themselves. It keeps requesting the key, and starts a normal session once that is authentic. An
- * unverified key never replaces an authenticated session.
+ * unauthenticated session that carries only link requests and their responses, which are
+ * self-authenticating. It keeps requesting the key, and starts a normal session once that is
+ * authentic. An unverified key never replaces an authenticated session.
  */
 final class ClientSessionHandler implements FrameReceiver {
   private static final long KEY_RETRY_MILLIS_MIN = 250;

@@ -40,7 +40,7 @@ final class ForeignCapacity {
     Arrays.setAll(destinations, Destination::new);
   }
 
-  /** Adds to the votes for a shard's payees; ignores {@link Shard#OWN}. */
+  /** Adjusts the number of pending votes for a shard's payees; ignores {@link Shard#OWN}. */
   void countVotes(int destination, int votes) {
     if (destination != Shard.OWN) {
       voted[destination] += votes;

@@ -269,7 +269,7 @@ public final class LedgerCredits {
     countVotes(thaw, 1);
   }
 
-  /** Stops counting the votes that spending the account's next sequence number ends. */
+  /** Stops counting the account's votes that end when its next sequence number is spent. */
   void endVotes(DirectBuffer account, int offset, AccountRecord head) {
     if (shard.isWhole()) {
       return;
@@ -339,7 +339,10 @@ public final class LedgerCredits {
         entries.ownGenesis());
   }
 
-  /** Counts an opening balance of any shard, after it was stored if it is this shard's. */
+  /**
+   * Counts an opening balance of any shard, which must already be stored if it belongs to this
+   * shard.
+   */
   void countOpeningBalance() {
     if (!shard.isWhole()) {
       entries.addToGenesis(1);

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The thaw state machine of a {@link Ledger}. A thaw unfreezes an account whose payer has signed
- * conflicting transfers: it pays all of them, because any may have a hidden certificate. {@link
- * ThawRules} explains the votes.
+ * conflicting transfers: it pays all of them, because any of them may have a certificate that no
+ * authority has seen. {@link ThawRules} explains the votes.
  *
  * <p>Once a thaw is final, each transfer that it paid can get an ordinary certificate as a receipt
  * for its payee. That certificate is journaled once and moves no money. A lagging authority may
@@ -259,7 +259,10 @@ public final class LedgerThaws {
     return TransferOrder.read(order.buffer(), order.offset()).digest();
   }
 
-  /** Returns the thaw that has an account's vote, or null. It is kept until its number is spent. */
+  /**
+   * Returns the account's thaw for which this authority has voted, or null. It is kept until its
+   * number is spent.
+   */
   public @Nullable ThawOrder voted(PublicKey account) {
     changes.requireIntact();
     AccountRecord head = new AccountRecord();

@@ -16,7 +16,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  *
  * <pre>
  *        for another shard                        for this shard
- * 56 i64 position of the last credit for it       genesis entries of the authority, at most
+ * 56 i64 position of the last credit for it       upper bound of the authority's genesis entries
  * 64 i64 number of postings for it                genesis entries of this shard
  * 72 i64 its position of the last credit from it  0
  * 80 i64 number of postings from it               0
@@ -59,7 +59,7 @@ final class ShardEntries {
       }
       if (!exists && !shard.isWhole()) {
         record.reset(SHARD_SLOT);
-        // Stores keep the rest of a record only if it is marked as pending.
+        // A store persists the rest of a record only if it is marked as pending.
         record.pendingKind(OrderKind.TRANSFER);
         record.buffer().putShort(OWNER, owner, LITTLE_ENDIAN);
         store(other, 0);

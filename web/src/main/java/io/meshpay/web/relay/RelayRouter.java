@@ -104,9 +104,7 @@ final class RelayRouter {
       upstreams.add(upstream);
       if (isAuthority(node)) {
         int address = RelayFrame.address(committee, node);
-        hubs.add(
-            new ArrivalHub(
-                address, limits.phonesMax(), upstream, phones, milliClock, random));
+        hubs.add(new ArrivalHub(address, limits.phonesMax(), upstream, phones, milliClock, random));
       }
     }
   }
