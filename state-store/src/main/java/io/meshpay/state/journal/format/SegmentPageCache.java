@@ -30,12 +30,17 @@ public final class SegmentPageCache {
       pages = ByteBuffer.allocateDirect(bytesWanted);
       pageNumbers = new int[(bytesWanted + PAGE_BYTES - 1) / PAGE_BYTES];
     }
-    invalidate();
+    Arrays.fill(pageNumbers, NONE);
   }
 
-  /** Discards the cached pages, because the file may have been appended to. */
-  public void invalidate() {
-    Arrays.fill(pageNumbers, NONE);
+  /** Discards the pages that an append at or after {@code offset} may have changed. */
+  public void invalidateFrom(long offset) {
+    long firstPage = offset / PAGE_BYTES;
+    for (int slot = 0; slot < pageNumbers.length; slot++) {
+      if (pageNumbers[slot] >= firstPage) {
+        pageNumbers[slot] = NONE;
+      }
+    }
   }
 
   int segmentBytes() {

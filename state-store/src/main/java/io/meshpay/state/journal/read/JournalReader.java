@@ -280,7 +280,8 @@ public final class JournalReader implements Closeable {
     RecordCursor walk = cursor;
     if (walk != null && open == header.firstPosition()) {
       if (wasWritten) {
-        pages.invalidate();
+        // The bytes before the cursor are final, and back-references will need them again.
+        pages.invalidateFrom(walk.nextOffset());
       }
       wasWritten = isWritten(index);
       return walk;
