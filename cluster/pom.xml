@@ -71,10 +71,8 @@
       <artifactId>ratis-grpc</artifactId>
     </dependency>
     <dependency>
-      <!-- Ratis does not start without an implementation of its metrics API. -->
       <groupId>org.apache.ratis</groupId>
-      <artifactId>ratis-metrics-default</artifactId>
-      <scope>runtime</scope>
+      <artifactId>ratis-metrics-api</artifactId>
     </dependency>
     <dependency>
       <groupId>org.bouncycastle</groupId>

@@ -77,6 +77,10 @@ public final class CreditRequest {
     return credits;
   }
 
+  int bytes() {
+    return buffer.capacity();
+  }
+
   byte[] query() {
     byte[] query = new byte[queryBytes];
     buffer.getBytes(QUERY_OFFSET, query);

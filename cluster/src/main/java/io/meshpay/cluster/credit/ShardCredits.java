@@ -122,6 +122,7 @@ public final class ShardCredits implements Closeable {
   /** Defers the exception for an invalid request, which would otherwise stop the pipeline. */
   private Supplier<byte[]> apply(CreditRequest request, Ledger ledger, ChangeBatch changes) {
     LedgerCredits credits = ledger.credits();
+    changes.reserve(request.credits(), request.bytes());
     try {
       request.forEachWhile(
           credit ->

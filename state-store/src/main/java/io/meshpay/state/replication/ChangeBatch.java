@@ -98,6 +98,11 @@ public final class ChangeBatch implements ChangeSink {
     bytes = HEADER_BYTES;
   }
 
+  /** Makes room for changes without postings, so that adding them allocates nothing. */
+  public void reserve(int changes, int payloadBytes) {
+    buffer.checkLimit(bytes + changes * PAYLOAD + payloadBytes);
+  }
+
   /** Returns the position before the first change. */
   public long previousPosition() {
     return buffer.getLong(0, ORDER);
