@@ -33,6 +33,8 @@ public final class JavaCommand {
       List.of(
           "-XX:+UseSerialGC",
           "-XX:-UseCompressedOops",
+          // Otherwise loading classes causes several full collections.
+          "-XX:MetaspaceSize=128m",
           "-Xms64m",
           "-Xmx" + SMALL_HEAP_MEGABYTES + "m",
           "-Xss512k");

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 public record ClusterMemberFixture(
     CommitteeFixture base, Committee committee, List<LocalAuthority> machines) {
   /** Three times the default, so that other tests' load does not cause elections. */
-  private static final int ELECTION_TIMEOUT_MILLIS = 1_500;
+  private static final int ELECTION_TIMEOUT_MILLIS = 1_200;
 
   /** Writes the files of a new committee with funded wallets and one gateway. */
   public static ClusterMemberFixture create(Path folder, int accounts, ClusterShape shape)

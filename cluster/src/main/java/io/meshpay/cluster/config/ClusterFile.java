@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param member the authority's name in the committee file
  * @param replicas the number of replicas of each shard: 3, or 1 for no redundancy
  * @param electionTimeoutMillis the shortest time for which a follower waits for its leader; the
- *     longest is 1.5 times that
+ *     longest is twice that
  * @param machines in the order that determines the {@link Placement}
  */
 public record ClusterFile(
@@ -34,7 +34,7 @@ public record ClusterFile(
   public static final int REPLICAS_DEFAULT = 3;
   public static final int ELECTION_TIMEOUT_MILLIS_LOW = 100;
   public static final int ELECTION_TIMEOUT_MILLIS_HIGH = 60_000;
-  public static final int ELECTION_TIMEOUT_MILLIS_DEFAULT = 500;
+  public static final int ELECTION_TIMEOUT_MILLIS_DEFAULT = 350;
 
   private static final String ID = "[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}";
 
@@ -180,7 +180,7 @@ public record ClusterFile(
             id = "%s"
             member = %s
             replicas = %d
-            electionTimeoutMillis = %d   # a follower waits 1 to 1.5 times this for its leader
+            electionTimeoutMillis = %d   # a follower waits 1 to 2 times this for its leader
             """
                 .formatted(id, TomlText.quoted(member), replicas, electionTimeoutMillis));
     for (Machine machine : machines) {

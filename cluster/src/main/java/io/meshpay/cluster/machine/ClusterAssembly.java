@@ -129,6 +129,9 @@ final class ClusterAssembly implements Assembly {
     } catch (IOException e) {
       throw StorageComponent.unusable(e);
     }
+    if (machine.cluster().replicas() > 1) {
+      ClassPreloader.start();
+    }
   }
 
   private void open(AuthorityFiles files, MachinePorts ports)

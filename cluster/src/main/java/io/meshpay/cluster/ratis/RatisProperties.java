@@ -78,7 +78,7 @@ final class RatisProperties {
     // heartbeats after half the minimum (LogAppender.getHeartbeatWaitTimeMs), and steps down when
     // it has not heard a majority for the maximum (LeaderStateImpl.checkLeadership).
     Rpc.setTimeoutMin(properties, millis(timeoutMillis));
-    Rpc.setTimeoutMax(properties, millis(timeoutMillis * 3 / 2));
+    Rpc.setTimeoutMax(properties, millis(2 * timeoutMillis));
     // With pre-votes, a replica that starts or returns cannot depose a working leader
     // (VoteContext.checkLeader), so it need not wait long before its first attempt.
     LeaderElection.setPreVote(properties, true);

@@ -29,7 +29,7 @@ final class TestMachine implements ReplicaOwner, AutoCloseable {
   static final ClusterTls TLS = ClusterTls.create();
   static final int SEGMENT_BYTES = 64 << 10;
 
-  private static final long ELECTION_TIMEOUT_MILLIS = 700;
+  private static final long ELECTION_TIMEOUT_MILLIS = 550;
   private static final long MAINTENANCE_MILLIS = 20;
   private static final LogRetention RETENTION = new LogRetention(SEGMENT_BYTES, 4 * SEGMENT_BYTES);
 
