@@ -95,13 +95,20 @@ public record AuthorityFiles(Committee committee, int index, SigningKey key) {
               .formatted(
                   config.key(),
                   config.name(),
-                  owner < 0 ? unknownOwner(config.committee()) : names.get(owner)));
+                  owner < 0
+                      ? unknownOwner(config.committee())
+                      : otherOwner(names.get(owner), config)));
     }
     return index;
   }
 
+  private static String otherOwner(String owner, AuthorityConfig config) {
+    return "%s. Set `key` in the configuration to the key file of %s, or correct `name`"
+        .formatted(owner, config.name());
+  }
+
   private static String unknownOwner(Path committee) {
-    return "a non-member. Either the key belongs to another committee, or "
+    return "a non-member. Set `key` in the configuration to this authority's key file. If it is the right file, "
         + committee
         + " is corrupt (one wrong digit is enough): compare it with the copy of any other"
         + " authority or wallet";

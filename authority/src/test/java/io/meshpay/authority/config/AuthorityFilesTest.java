@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.authority.AuthorityFixture;
 import io.meshpay.node.run.OperatorException;
+import io.meshpay.protocol.committee.CommitteeJson;
 import io.meshpay.protocol.crypto.KeyDocument;
 import io.meshpay.testing.TestCommittee;
 import java.io.IOException;
@@ -63,6 +64,16 @@ final class AuthorityFilesTest {
     Files.writeString(
         committee, Files.readString(committee).replace("\"authority-1\"", "\"authority-9\""));
     assertRefused("has no authority named authority-1; its members are authority-9");
+  }
+
+  @Test
+  void rejectsKeyOfAnotherMemberAndNamesTheSetting() throws IOException {
+    TestCommittee two = TestCommittee.atPorts(7400, 7410).openedWith(folder.genesis);
+    Files.writeString(folder.config.committee(), CommitteeJson.write(two.committee()));
+    folder.writeKey(KeyDocument.write(two.memberKey(1)));
+    assertRefused(
+        "it holds the key of authority-2",
+        "Set `key` in the configuration to the key file of authority-1");
   }
 
   @Test

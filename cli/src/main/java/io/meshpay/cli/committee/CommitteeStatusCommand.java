@@ -10,32 +10,23 @@ import io.meshpay.client.net.ReachabilityProbe;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.AuthorityMember;
 import io.meshpay.protocol.committee.Committee;
-import io.meshpay.protocol.committee.Endpoint;
 import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.protocol.text.SavedText;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -49,7 +40,8 @@ import tools.jackson.databind.node.ObjectNode;
       "Each authority is queried as a wallet would query it. Details come from its HTTP"
           + " status page, if reachable. The HTTP port is read from the authority's"
           + " authority.toml if its directory is next to the committee file; otherwise the"
-          + " endpoint's port + 1 is used."
+          + " endpoint's port + 1 is used. Every machine of a cluster is asked, and one that votes"
+          + " is shown."
     },
     mixinStandardHelpOptions = true,
     footer = {
@@ -57,9 +49,7 @@ import tools.jackson.databind.node.ObjectNode;
       "Exit codes: 0 healthy, 1 degraded but with a quorum, 2 usage error, 3 no quorum."
     })
 final class CommitteeStatusCommand implements Callable<Integer> {
-  private static final Duration HTTP_TIMEOUT = Duration.ofSeconds(3);
   private static final long FOLLOW_MILLIS = 2_000;
-  private static final int STATUS_BYTES_MAX = 1 << 20;
 
   @Spec CommandSpec spec;
   @Mixin CommitteeOption committeeOption;
@@ -87,10 +77,11 @@ final class CommitteeStatusCommand implements Callable<Integer> {
 
   private List<AuthorityHealthReport> survey(Committee committee)
       throws CommandFailure, IOException {
-    HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-    try {
-      List<CompletableFuture<JsonNode>> pages =
-          committee.members().stream().map(member -> statusPage(http, committee, member)).toList();
+    try (StatusPageClient client = new StatusPageClient(committee)) {
+      List<CompletableFuture<JsonNode>> pages = new ArrayList<>();
+      for (AuthorityMember member : committee.members()) {
+        pages.add(client.fetch(pages.size(), httpPort(member)));
+      }
       Set<Integer> answering =
           ReachabilityProbe.probe(committee, network.clientOptions(), network.flowSettings());
       List<AuthorityHealthReport> members = new ArrayList<>();
@@ -100,50 +91,16 @@ final class CommitteeStatusCommand implements Callable<Integer> {
                 committee.members().get(i), answering.contains(i), pages.get(i).join()));
       }
       return members;
-    } finally {
-      http.shutdownNow();
     }
   }
 
-  /**
-   * Fetches an authority's status page. Completes with a missing node if the page is unreachable or
-   * belongs to another authority.
-   */
-  private CompletableFuture<JsonNode> statusPage(
-      HttpClient http, Committee committee, AuthorityMember member) {
-    JsonNode missing = MissingNode.getInstance();
-    if (member.endpoint().isAnywhere()) {
-      return CompletableFuture.completedFuture(missing);
-    }
-    return CompletableFuture.completedFuture(member)
-        .thenApply(
-            each ->
-                HttpRequest.newBuilder(URI.create("http://" + httpEndpoint(each) + "/status"))
-                    .build())
-        .thenCompose(
-            request ->
-                http.sendAsync(
-                    request, BodyHandlers.limiting(BodyHandlers.ofString(), STATUS_BYTES_MAX)))
-        .thenApply(response -> JsonMapper.shared().readTree(response.body()))
-        .thenApply(
-            page ->
-                page.path("committeeId").asString("").equals(committee.id().toHex())
-                        && page.path("name").asString("").equals(member.name())
-                    ? page
-                    : missing)
-        .orTimeout(HTTP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-        .exceptionally(unreachable -> missing);
-  }
-
-  private Endpoint httpEndpoint(AuthorityMember member) {
+  private int httpPort(AuthorityMember member) {
     Path config = committeeOption.file().resolveSibling(member.name()).resolve("authority.toml");
     int port = member.endpoint().port() + 1;
     try {
-      return new Endpoint(
-          member.endpoint().host(),
-          Files.exists(config) ? AuthorityConfig.read(config).http().port() : port);
+      return Files.exists(config) ? AuthorityConfig.read(config).http().port() : port;
     } catch (OperatorException unreadable) {
-      return new Endpoint(member.endpoint().host(), port);
+      return port;
     }
   }
 

@@ -119,7 +119,8 @@ final class ClusterCreateCommandTest {
     OperatorException copied =
         assertThrows(
             OperatorException.class, () -> machine(1).readIdentity(machine(2).authority().data()));
-    assertTrue(String.valueOf(copied.getMessage()).contains("belongs to machine machine-2"));
+    assertTrue(
+        String.valueOf(copied.getMessage()).contains("belongs to machine-2, not to machine-"));
     assertTrue(String.valueOf(copied.getMessage()).contains("If the setting cluster.machine is"));
   }
 

@@ -62,7 +62,7 @@ public record ClusterFile(
       for (Endpoint address : List.of(machine.client(), machine.raft(), machine.internal())) {
         if (address.isAnywhere()) {
           throw new IllegalArgumentException(
-              "machine %s needs a fixed address instead of %s: a cluster does not use discovery"
+              "%s needs a fixed address instead of %s: a cluster does not use discovery"
                   .formatted(machine.name(), address));
         }
         if (!addresses.add(address)) {

@@ -88,7 +88,7 @@ public record MachineConfig(
             + " with an empty data directory";
     if (!Files.exists(file)) {
       throw OperatorException.configuration(
-          "data directory %s has no %s, so it is not the data of machine %s; %s"
+          "data directory %s has no %s, so it is not the data of %s; %s"
               .formatted(data, file.getFileName(), section.machine(), advice));
     }
     MachineIdentity identity;
@@ -105,7 +105,7 @@ public record MachineConfig(
     }
     if (!identity.machine().equals(section.machine())) {
       throw OperatorException.configuration(
-          ("data directory %s belongs to machine %s, not to %s, and a replica must not be copied."
+          ("data directory %s belongs to %s, not to %s, and a replica must not be copied."
                   + " If the setting cluster.machine is wrong, correct it. Otherwise, %s")
               .formatted(data, identity.machine(), section.machine(), advice));
     }

@@ -73,7 +73,7 @@ final class AdminService implements MachineCalls.Handler {
           : refuse("%s does not lead shard %d".formatted(name(shards.self()), request.shard()));
     }
     if (request.target() >= cluster.machines().size()) {
-      return refuse("the cluster has no machine " + request.target());
+      return refuse("the cluster has no machine named " + request.target());
     }
     int[] added = new int[cluster.machines().size()];
     List<CompletableFuture<String>> moves = new ArrayList<>();

@@ -72,7 +72,7 @@ final class PeerMonitor {
       try {
         RunClaim claim = RunClaim.parse(request);
         if (claim.machine() >= machines) {
-          throw new InvalidChangeException("the cluster has no machine " + claim.machine());
+          throw new InvalidChangeException("the cluster has no machine named " + claim.machine());
         }
         return CompletableFuture.completedFuture(
             ByteBuffer.allocate(PREFIX_BYTES + own.length)
