@@ -13,6 +13,7 @@ import io.meshpay.load.engine.LoadPhaseResult;
 import io.meshpay.load.flow.NoQuorumException;
 import io.meshpay.load.machine.MachineInfo;
 import io.meshpay.load.machine.OpenFileLimit;
+import io.meshpay.load.machine.OpenSslSpeed;
 import io.meshpay.load.machine.VerificationSpeed;
 import io.meshpay.load.metrics.LoadStatistics;
 import io.meshpay.load.report.AttackTotals;
@@ -70,14 +71,23 @@ final class AuthorityBench {
     if (obstacle != null) {
       throw new BenchException(obstacle);
     }
-    ThrowawayCommittee committee = TargetAuthority.createCommittee(plan.target(), progress);
+    // Measured before the authority starts, because its startup keeps the cores busy.
+    VerificationSpeed verification = VerificationSpeed.measure();
     Path kept = plan.target().folder();
+    Path given = plan.corpus();
     try (TemporaryDirectory temporary = TemporaryDirectory.create("meshpay-bench-", false)) {
       Path folder = kept == null ? temporary.path().resolve("committee") : kept;
-      try (OrderSupply orders = orders(committee, temporary.path());
+      Path corpus = given == null ? temporary.path().resolve("orders.corpus") : given;
+      BenchDiskSpace disk = new BenchDiskSpace(plan.target(), corpus, folder);
+      disk.require(
+          OrderBudget.of(plan.load(), AuthorityLoadTarget.expectedPaymentsPerSecond(verification)));
+      OpenSslSpeed openSsl =
+          plan.load().measuresOpenSsl() ? OpenSslSpeed.measure() : OpenSslSpeed.NOT_MEASURED;
+      ThrowawayCommittee committee = TargetAuthority.createCommittee(plan.target(), progress);
+      try (OrderSupply orders = orders(committee, corpus);
           TargetAuthority target =
               TargetAuthority.start(committee, plan.target(), folder, progress)) {
-        return run(target, orders);
+        return run(target, orders, disk, verification, openSsl);
       }
     } catch (CorpusException e) {
       throw new BenchException(e);
@@ -86,10 +96,8 @@ final class AuthorityBench {
     }
   }
 
-  private OrderSupply orders(ThrowawayCommittee throwaway, Path temporary)
+  private OrderSupply orders(ThrowawayCommittee throwaway, Path file)
       throws IOException, CorpusException {
-    Path given = plan.corpus();
-    Path file = given == null ? temporary.resolve("orders.corpus") : given;
     var committee = throwaway.committee(1);
     if (Files.isDirectory(file)) {
       throw new CorpusException("invalid --corpus: " + file + " is a directory");
@@ -119,13 +127,17 @@ final class AuthorityBench {
     return new GrowingOrderSupply(file, committee, writer);
   }
 
-  private LoadResult run(TargetAuthority target, OrderSupply orders)
+  private LoadResult run(
+      TargetAuthority target,
+      OrderSupply orders,
+      BenchDiskSpace disk,
+      VerificationSpeed verification,
+      OpenSslSpeed openSsl)
       throws IOException,
           ClusterException,
           BenchException,
           NoQuorumException,
           InterruptedException {
-    VerificationSpeed verification = VerificationSpeed.measure();
     try (SampledSignatureVerifier samples =
             new SampledSignatureVerifier(target.committee(), plan.verifyOneIn());
         LoadThreads threads =
@@ -140,7 +152,7 @@ final class AuthorityBench {
                 System::nanoTime)) {
       samples.start();
       AuthorityLoadTarget loaded =
-          new AuthorityLoadTarget(plan, target, orders, threads, verification, progress);
+          new AuthorityLoadTarget(plan, target, orders, disk, threads, verification, progress);
       LoadPhaseRunner.Measurement measured = measure(target, loaded);
       samples.finish();
       TargetStateCheck check =
@@ -152,7 +164,8 @@ final class AuthorityBench {
           loaded.hostile(),
           check,
           samples,
-          verification);
+          verification,
+          openSsl);
     }
   }
 
@@ -191,7 +204,8 @@ final class AuthorityBench {
       SequencedMap<String, AttackTotals> hostile,
       TargetStateCheck check,
       SampledSignatureVerifier samples,
-      VerificationSpeed verification) {
+      VerificationSpeed verification,
+      OpenSslSpeed openSsl) {
     LoadPhaseResult phaseResult = measured.stretch();
     LoadAggregator reading = phaseResult.reading();
     List<String> differences = new ArrayList<>(check.differences());
@@ -229,6 +243,7 @@ final class AuthorityBench {
             samples.good(),
             differences),
         verification,
+        openSsl,
         MachineInfo.current());
   }
 }

@@ -1,5 +1,6 @@
 package io.meshpay.cli.bench;
 
+import io.meshpay.cli.cluster.AuthorityHttpClient;
 import io.meshpay.cli.cluster.AuthorityProcess;
 import io.meshpay.load.corpus.ConflictingOrders;
 import io.meshpay.load.corpus.Corpus;
@@ -38,6 +39,7 @@ final class AuthorityLoadTarget implements LoadTarget {
   private final AuthorityBenchPlan plan;
   private final TargetAuthority target;
   private final OrderSupply orders;
+  private final BenchDiskSpace disk;
   private final LoadThreads threads;
   private final VerificationSpeed verification;
   private final Progress progress;
@@ -48,12 +50,14 @@ final class AuthorityLoadTarget implements LoadTarget {
       AuthorityBenchPlan plan,
       TargetAuthority target,
       OrderSupply orders,
+      BenchDiskSpace disk,
       LoadThreads threads,
       VerificationSpeed verification,
       Progress progress) {
     this.plan = plan;
     this.target = target;
     this.orders = orders;
+    this.disk = disk;
     this.threads = threads;
     this.verification = verification;
     this.progress = progress;
@@ -62,13 +66,25 @@ final class AuthorityLoadTarget implements LoadTarget {
 
   @Override
   public double expectedPaymentsPerSecond() {
+    return expectedPaymentsPerSecond(verification);
+  }
+
+  static double expectedPaymentsPerSecond(VerificationSpeed verification) {
     return PAYMENTS_PER_VERIFICATION * verification.perSecond();
   }
 
   @Override
+  public void requireSpace(OrderBudget budget) throws IOException, BenchException {
+    long unused = corpus().orders() - accountProgress.position();
+    disk.require(new OrderBudget(Math.max(0, budget.orders() - unused), budget.payments()));
+  }
+
+  @Override
   public void prepare(long payments) throws IOException, BenchException {
+    // Each thread pays from its own accounts, whose share of the orders is not exactly even.
+    long reserve = threads.threads() > 1 ? payments / 10 : 0;
     try {
-      var _ = orders.ensure(accountProgress.position() + payments);
+      var _ = orders.ensure(accountProgress.position() + payments + reserve);
     } catch (CorpusException e) {
       throw new BenchException(e);
     }
@@ -92,7 +108,8 @@ final class AuthorityLoadTarget implements LoadTarget {
   private long signersExpected() throws IOException, InterruptedException {
     long signers = 0;
     for (AuthorityProcess process : target.processes()) {
-      PrometheusScrape metrics = PrometheusScrape.parse(process.http().metrics());
+      PrometheusScrape metrics =
+          PrometheusScrape.parse(process.http().metrics(AuthorityHttpClient.UNDER_LOAD_TIMEOUT));
       signers += metrics.values().getOrDefault(SIGNERS_EXPECTED, 0.0).longValue();
     }
     return signers;

@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.lang.reflect.Field;
 import java.net.URI;
+import java.net.http.HttpTimeoutException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
@@ -142,6 +143,10 @@ public final class BenchCommand implements Callable<Integer> {
       return fail(e, ExitCode.NO_QUORUM);
     } catch (BenchException | ClusterException e) {
       return fail(e, ExitCode.REFUSED);
+    } catch (HttpTimeoutException e) {
+      String advice =
+          ", if necessary with fewer --authorities, --machines or --shards. --data DIR keeps the logs";
+      return fail(new BenchException(e.getMessage() + advice), ExitCode.REFUSED);
     } catch (FileAlreadyExistsException e) {
       throw usageError("file already exists: " + e.getMessage());
     } finally {
@@ -196,7 +201,8 @@ public final class BenchCommand implements Callable<Integer> {
     } catch (IllegalArgumentException e) {
       throw usageError(e.getMessage());
     }
-    CommitteeBench bench = new CommitteeBench(plan, statistics, progress);
+    CommitteeBench bench =
+        new CommitteeBench(plan, plan.load().measuresOpenSsl(), statistics, progress);
     if (running != null) {
       return measure(bench, running);
     }

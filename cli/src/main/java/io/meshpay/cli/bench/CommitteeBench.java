@@ -16,6 +16,7 @@ import io.meshpay.load.flow.PaymentFlowLoad;
 import io.meshpay.load.hostile.HostileConnectionPlan;
 import io.meshpay.load.machine.MachineInfo;
 import io.meshpay.load.machine.OpenFileLimit;
+import io.meshpay.load.machine.OpenSslSpeed;
 import io.meshpay.load.machine.VerificationSpeed;
 import io.meshpay.load.metrics.LoadStatistics;
 import io.meshpay.load.report.LoadResult;
@@ -44,6 +45,7 @@ public final class CommitteeBench {
   private static final int HEARTBEAT_WAIT_SECONDS = 2;
 
   private final CommitteeBenchPlan plan;
+  private final boolean measuresOpenSsl;
   private final LoadStatistics statistics;
   private final ClientMetrics clients;
   private final Progress progress;
@@ -51,14 +53,19 @@ public final class CommitteeBench {
   /**
    * @param statistics live statistics, updated during the run
    */
-  CommitteeBench(CommitteeBenchPlan plan, LoadStatistics statistics, Progress progress) {
+  CommitteeBench(
+      CommitteeBenchPlan plan,
+      boolean measuresOpenSsl,
+      LoadStatistics statistics,
+      Progress progress) {
     this.plan = plan;
+    this.measuresOpenSsl = measuresOpenSsl;
     this.statistics = statistics;
     this.progress = progress;
     clients = new ClientMetrics(statistics.meters());
   }
 
-  /** Creates a closed-loop test with one client. */
+  /** Creates a closed-loop test with one client, which does not pause to measure V. */
   public static CommitteeBench closedLoop(
       int inFlight,
       double durationSeconds,
@@ -76,6 +83,7 @@ public final class CommitteeBench {
             null);
     return new CommitteeBench(
         new CommitteeBenchPlan(load, 1, ClientOptions.ofThisMachine(), new LinkedHashMap<>()),
+        /* measuresOpenSsl= */ false,
         statistics,
         progress);
   }
@@ -177,6 +185,7 @@ public final class CommitteeBench {
             progress,
             System::nanoTime)) {
       noteFewAccounts(payers);
+      OpenSslSpeed openSsl = measuresOpenSsl ? OpenSslSpeed.measure() : OpenSslSpeed.NOT_MEASURED;
       LoadPhaseRunner.Measurement measured =
           new LoadPhaseRunner(
                   plan.load(),
@@ -198,6 +207,7 @@ public final class CommitteeBench {
           shortage(shortage, measured.stretch()),
           check(committee, payers, local, differences),
           verification,
+          openSsl,
           relay != null);
     } catch (LoadFlowException e) {
       throw new BenchException(e);
@@ -318,6 +328,7 @@ public final class CommitteeBench {
       @Nullable String shortage,
       LoadResult.StateCheck check,
       VerificationSpeed verification,
+      OpenSslSpeed openSsl,
       boolean isRelayed) {
     LoadPhaseResult phaseResult = measured.stretch();
     LoadAggregator reading = phaseResult.reading();
@@ -346,6 +357,7 @@ public final class CommitteeBench {
         measured.connections(),
         check,
         verification,
+        openSsl,
         MachineInfo.current());
   }
 

@@ -15,6 +15,7 @@ import io.meshpay.protocol.value.PublicKey;
 import java.net.InetSocketAddress;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.SequencedMap;
 
 /**
@@ -36,6 +37,14 @@ record CommitteeLoadTarget(
   /** Expected payments per single-signature verification on one core. */
   private static final double PAYMENTS_PER_VERIFICATION = 0.15;
 
+  /** A lower bound on the heap that a signed order takes. */
+  private static final double ORDER_BYTES_MIN = 180;
+
+  /** The heap to recommend per order, which leaves room for garbage collection. */
+  private static final double ORDER_BYTES_RECOMMENDED = 500;
+
+  private static final double BYTES_PER_GIBIBYTE = 1 << 30;
+
   @Override
   public PublicKey account() {
     return payers.account();
@@ -55,6 +64,24 @@ record CommitteeLoadTarget(
   }
 
   @Override
+  public void requireSpace(OrderBudget budget) throws BenchException {
+    requireHeap(payers.affordable(budget.orders()), Runtime.getRuntime().maxMemory());
+  }
+
+  static void requireHeap(long orders, long heapBytes) throws BenchException {
+    if (orders * ORDER_BYTES_MIN > heapBytes) {
+      throw new BenchException(
+          String.format(
+              Locale.ROOT,
+              "the run needs %,d signed orders, which do not fit in the heap of %,d MB. Set"
+                  + " MESHPAY_OPTS=-Xmx%.0fg, or use a shorter --duration",
+              orders,
+              heapBytes >> 20,
+              Math.ceil(orders * ORDER_BYTES_RECOMMENDED / BYTES_PER_GIBIBYTE)));
+    }
+  }
+
+  @Override
   public void prepare(long payments) {
     payers.prepare(payments);
   }
@@ -65,7 +92,7 @@ record CommitteeLoadTarget(
 
   @Override
   public boolean canPrepare() {
-    return payers.shortage() == EarlyStopReason.ORDERS;
+    return payers.shortage() == EarlyStopReason.NONE || payers.shortage() == EarlyStopReason.ORDERS;
   }
 
   @Override

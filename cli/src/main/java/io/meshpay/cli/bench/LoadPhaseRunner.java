@@ -30,7 +30,11 @@ import org.jspecify.annotations.Nullable;
  * Runs the phases of a load test against any {@link LoadTarget}. A warm-up comes first, followed by
  * either one measurement or a series of steps at different rates (a ramp). Orders are signed before
  * each phase. Immediately before each measurement, the same load runs briefly without being
- * measured.
+ * measured (the run-in).
+ *
+ * <p>The warm-up can understate a closed loop's rate by far, because the target compiles code and
+ * precomputes keys meanwhile. The number of orders is therefore checked against the run-in. If they
+ * still run out, the measurement is repeated with more, because signing during it would distort it.
  */
 final class LoadPhaseRunner {
   private static final double WARM_UP_SECONDS_MIN = 0.5;
@@ -42,10 +46,12 @@ final class LoadPhaseRunner {
   private static final double RUN_IN_SECONDS = 2;
 
   /**
-   * Orders are signed for this multiple of the expected rate or of the best warm-up second, because
-   * the target may keep speeding up and a shared machine's speed varies.
+   * More orders are signed if the run-in shows that they cover less than this multiple of its rate.
    */
-  private static final double ORDER_HEADROOM_FACTOR = 2;
+  private static final double HEADROOM_FACTOR_MIN = 1.5;
+
+  /** The limit on the run-ins of one measurement, and on the measurements of one load. */
+  private static final int ATTEMPTS_MAX = 3;
 
   /** The first rate of a ramp, as a fraction of the best warm-up rate. */
   private static final double RAMP_START = 0.25;
@@ -97,71 +103,121 @@ final class LoadPhaseRunner {
             : IntervalLog.create(plan.intervalLog(), InstantSource.system())) {
       log = opened;
       LoadSpec load = plan.load();
+      target.requireSpace(OrderBudget.of(plan, target.expectedPaymentsPerSecond()));
       double warmUpSeconds = Math.max(WARM_UP_SECONDS_MIN, plan.warmupSeconds());
       if (load instanceof LoadSpec.Ramping ramping) {
         return ramp(ramping, Math.max(1, warmUp(warmUpSeconds) * RAMP_START));
       }
       double runInSeconds = Math.min(RUN_IN_SECONDS, warmUpSeconds / 2);
       double best = warmUp(warmUpSeconds - runInSeconds);
-      double perSecondMax =
-          ORDER_HEADROOM_FACTOR * Math.max(target.expectedPaymentsPerSecond(), best);
-      return measure(load, perSecondMax, runInSeconds, plan.durationSeconds(), "paying", NO_RAMP);
+      double perSecond = Math.max(target.expectedPaymentsPerSecond(), best);
+      return measure(load, perSecond, runInSeconds, plan.durationSeconds(), "paying", NO_RAMP);
     } finally {
       progress.clear();
     }
   }
 
-  /** Returns the maximum number of payments of a load, given the target's throughput. */
-  private static long payments(LoadSpec load, double perSecond, double seconds) {
-    long planned = load.paymentsMax(seconds);
-    return planned >= 0 ? planned : Math.round(perSecond * seconds);
+  private static double bestRate(LoadSampler watch, LoadPhaseResult phaseResult) {
+    double best = phaseResult.paymentsPerSecond();
+    for (PerSecondSample point : watch.points()) {
+      best = Math.max(best, (double) point.counts().payments());
+    }
+    return best;
   }
 
   /** Warms up the target and returns the best one-second rate. */
   private double warmUp(double seconds)
       throws IOException, BenchException, NoQuorumException, InterruptedException {
-    target.prepare(payments(plan.load(), target.expectedPaymentsPerSecond(), seconds));
+    target.prepare(
+        OrderBudget.of(plan.load(), target.expectedPaymentsPerSecond(), seconds).payments());
     double left = seconds;
     double best = 0;
     while (left > 0) {
       LoadSampler watch = watch("warming up", null, LoadPhase.WARM_UP, plan.load(), NO_RAMP);
       LoadPhaseResult phaseResult = target.warmUp(plan.load().model(), nanos(left), watch);
       watch.end(phaseResult.reading());
-      for (PerSecondSample point : watch.points()) {
-        best = Math.max(best, (double) point.counts().payments());
-      }
-      best = Math.max(best, phaseResult.paymentsPerSecond());
+      best = Math.max(best, bestRate(watch, phaseResult));
       if (!phaseResult.isExhausted() || !target.canPrepare()) {
         break;
       }
       left -= phaseResult.nanos() / 1e9;
-      target.prepare(payments(plan.load(), best * ORDER_HEADROOM_FACTOR, Math.max(1, left)));
+      target.prepare(OrderBudget.of(plan.load(), best, Math.max(1, left)).orders());
     }
     progress.clear();
     return best;
   }
 
   /**
-   * Measures one load.
+   * Measures one load, repeatedly if its orders run out.
    *
-   * @param perSecondMax the rate to sign orders for if the load is a closed loop
+   * @param perSecond the expected rate, if the load is a closed loop
    * @param step the number of the ramp step
    */
   private Measurement measure(
-      LoadSpec load,
-      double perSecondMax,
-      double runInSeconds,
-      double seconds,
-      String what,
-      int step)
+      LoadSpec load, double perSecond, double runInSeconds, double seconds, String what, int step)
       throws IOException, BenchException, NoQuorumException, InterruptedException {
-    long payments =
-        payments(load, perSecondMax, runInSeconds) + payments(load, perSecondMax, seconds);
-    target.prepare(payments);
-    target.awaitIdle();
-    LoadTarget.MeasuredPhase ready = target.prepareMeasurement(payments);
-    System.gc(); // Collect the garbage from signing now, not during the measurement.
-    runIn(load, runInSeconds, step);
+    OrderBudget budget =
+        OrderBudget.of(load, perSecond, runInSeconds)
+            .plus(OrderBudget.of(load, perSecond, seconds));
+    target.requireSpace(budget);
+    for (int attempt = 1; ; attempt++) {
+      LoadTarget.MeasuredPhase ready = prepare(load, budget, runInSeconds, seconds, step);
+      Measurement measured = measureOnce(ready, load, seconds, what, step);
+      LoadPhaseResult phaseResult = measured.stretch();
+      // Repeating a measurement with failures would hide them.
+      if (!phaseResult.isExhausted()
+          || !target.canPrepare()
+          || failed(phaseResult) > 0
+          || attempt == ATTEMPTS_MAX) {
+        return measured;
+      }
+      long achieved = Math.round(phaseResult.paymentsPerSecond() * (runInSeconds + seconds));
+      budget = OrderBudget.withHeadroom(Math.max(achieved, budget.orders()));
+      if (!hasSpace(budget)) {
+        return measured;
+      }
+      progress.note(
+          String.format(
+              Locale.ROOT,
+              "The signed orders ran out after %.1f s. Signing more, then measuring again.",
+              phaseResult.nanos() / 1e9));
+    }
+  }
+
+  /** Signs the orders and runs in. Does both again while the run-in is too fast for the orders. */
+  private LoadTarget.MeasuredPhase prepare(
+      LoadSpec load, OrderBudget first, double runInSeconds, double seconds, int step)
+      throws IOException, BenchException, NoQuorumException, InterruptedException {
+    OrderBudget budget = first;
+    for (int attempt = 1; ; attempt++) {
+      target.prepare(budget.orders());
+      target.awaitIdle();
+      LoadTarget.MeasuredPhase ready = target.prepareMeasurement(budget.orders());
+      System.gc(); // Collect the garbage from signing now, not during the measurement.
+      long expected = Math.round(runIn(load, runInSeconds, step) * (runInSeconds + seconds));
+      boolean isEnough =
+          !(load instanceof LoadSpec.Closed) || budget.orders() >= HEADROOM_FACTOR_MIN * expected;
+      budget = OrderBudget.withHeadroom(expected);
+      if (isEnough || !target.canPrepare() || attempt == ATTEMPTS_MAX || !hasSpace(budget)) {
+        return ready;
+      }
+    }
+  }
+
+  /** Reports a lack of space as a note, because the run can go on with the orders that it has. */
+  private boolean hasSpace(OrderBudget budget) throws IOException {
+    try {
+      target.requireSpace(budget);
+      return true;
+    } catch (BenchException tooLarge) {
+      progress.note("Cannot sign more orders: " + tooLarge.getMessage() + ".");
+      return false;
+    }
+  }
+
+  private Measurement measureOnce(
+      LoadTarget.MeasuredPhase ready, LoadSpec load, double seconds, String what, int step)
+      throws IOException, BenchException, NoQuorumException, InterruptedException {
     try (ResourceUsageMeter meter = ResourceUsageMeter.start(target.processes());
         @Nullable ProfilingSession profiles = profiles()) {
       LoadSampler watch = watch(what, log, LoadPhase.MEASUREMENT, load, step);
@@ -178,7 +234,8 @@ final class LoadPhaseRunner {
     }
   }
 
-  private void runIn(LoadSpec load, double seconds, int step)
+  /** Applies the unmeasured load before a measurement, and returns its best one-second rate. */
+  private double runIn(LoadSpec load, double seconds, int step)
       throws IOException, BenchException, NoQuorumException, InterruptedException {
     ResourceUsageMeter.start(target.processes())
         .close(); // The first metrics scrape is slow, so do it before measuring.
@@ -186,6 +243,7 @@ final class LoadPhaseRunner {
     LoadPhaseResult phaseResult = target.warmUp(load.model(), nanos(seconds), watch);
     watch.end(phaseResult.reading());
     progress.clear();
+    return bestRate(watch, phaseResult);
   }
 
   /** One phase of load. */
@@ -241,7 +299,7 @@ final class LoadPhaseRunner {
       }
       ramp.recordResult(isMet);
       if (last.stretch().isExhausted()) {
-        break; // The corpus is fixed and has run out.
+        break; // No more orders can be signed.
       }
     }
     Measurement shown = best != null ? best : last;

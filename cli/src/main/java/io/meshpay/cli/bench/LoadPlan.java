@@ -23,6 +23,9 @@ record LoadPlan(
     @Nullable Path recordings) {
   static final int THREADS_MAX = 64;
 
+  /** A shorter run is not worth the two seconds that OpenSSL takes. */
+  private static final double OPENSSL_RUN_SECONDS_MIN = 10;
+
   LoadPlan {
     require(durationSeconds > 0, "--duration must be above 0");
     require(warmupSeconds >= 0, "--warmup must not be negative");
@@ -34,6 +37,12 @@ record LoadPlan(
         recordings == null || !Files.exists(recordings) || Files.isDirectory(recordings),
         "invalid --jfr: " + recordings + " is not a directory");
     require(threads >= 0 && threads <= THREADS_MAX, "--threads must be 1 to " + THREADS_MAX);
+  }
+
+  /** Returns whether the run is long enough to report the reference speed V. */
+  boolean measuresOpenSsl() {
+    double seconds = load instanceof LoadSpec.Ramping ramp ? ramp.stepSeconds() : durationSeconds;
+    return seconds >= OPENSSL_RUN_SECONDS_MIN;
   }
 
   private static void require(boolean holds, String message) {

@@ -21,13 +21,16 @@ interface LoadTarget {
    */
   double expectedPaymentsPerSecond();
 
+  /** Throws if the disk or the heap is too small for these further orders and payments. */
+  void requireSpace(OrderBudget budget) throws IOException, BenchException;
+
   /** Signs enough orders for the given number of further payments, if possible. */
   void prepare(long payments) throws IOException, BenchException;
 
   /** Waits until the target has finished its idle-time background work. */
   void awaitIdle() throws IOException, InterruptedException;
 
-  /** Returns whether {@link #prepare} can sign more orders after a phase has run out. */
+  /** Returns whether {@link #prepare} can sign more orders. */
   boolean canPrepare();
 
   /** Runs an unmeasured phase. */

@@ -71,7 +71,9 @@ final class ResourceUsageMeter implements AutoCloseable {
   private static @Nullable PrometheusScrape metrics(TargetProcess process)
       throws IOException, InterruptedException {
     AuthorityHttpClient http = process.http();
-    return http == null ? null : PrometheusScrape.parse(http.metrics());
+    return http == null
+        ? null
+        : PrometheusScrape.parse(http.metrics(AuthorityHttpClient.UNDER_LOAD_TIMEOUT));
   }
 
   /** Returns the resources used since the start. */

@@ -78,7 +78,7 @@ public record TargetStateCheck(
 
   private static JsonNode status(AuthorityHttpClient http)
       throws IOException, InterruptedException {
-    return http.status();
+    return http.status(AuthorityHttpClient.UNDER_LOAD_TIMEOUT);
   }
 
   private static void compare(

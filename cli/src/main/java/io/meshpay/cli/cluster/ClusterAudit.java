@@ -134,7 +134,7 @@ public record ClusterAudit(List<Finding> authorities, List<String> ended, BigInt
       }
       int i = members.size() - 1;
       AuthorityMember member = committee.members().get(i);
-      JsonNode status = process.http().status();
+      JsonNode status = process.http().status(AuthorityHttpClient.UNDER_LOAD_TIMEOUT);
       Holdings held = read(committee, i, accounts, token, progress);
       findings.add(
           new Finding(
@@ -205,7 +205,12 @@ public record ClusterAudit(List<Finding> authorities, List<String> ended, BigInt
     List<String> digests = new ArrayList<>();
     for (AuthorityProcess process : processes) {
       if (process.isAlive()) {
-        digests.add(process.http().status().path("stateDigest").asString(process.name()));
+        digests.add(
+            process
+                .http()
+                .status(AuthorityHttpClient.UNDER_LOAD_TIMEOUT)
+                .path("stateDigest")
+                .asString(process.name()));
       }
     }
     return digests.stream().distinct().count();

@@ -260,4 +260,25 @@ final class AuthorityBenchIT {
       assertFalse(run.err().contains("Exception"), run.err());
     }
   }
+
+  @Test
+  void refusesRunThatExceedsTheDiskBeforeCreatingAnything() {
+    Path data = folder.resolve("data");
+    Path corpus = folder.resolve("orders.corpus");
+    CommandRun run =
+        bench(
+            "--rate",
+            "100000",
+            "--duration",
+            "60000000",
+            "--warmup",
+            "0",
+            "--data",
+            data.toString(),
+            "--corpus",
+            corpus.toString());
+    assertEquals(1, run.exitCode(), run.err());
+    assertTrue(run.err().contains("needs about 4,545,750.0 GB"), run.err());
+    assertFalse(Files.exists(data) || Files.exists(corpus));
+  }
 }

@@ -158,7 +158,7 @@ final class BenchIT {
   @Order(3)
   void killedRunLeavesWalletsUsable() throws Exception {
     Process killed =
-        new ProcessBuilder(JavaCommand.of(arguments("--duration", "60")))
+        new ProcessBuilder(JavaCommand.of(arguments("--duration", "9")))
             .redirectErrorStream(true)
             .start();
     try (BufferedReader said = killed.inputReader(StandardCharsets.UTF_8)) {

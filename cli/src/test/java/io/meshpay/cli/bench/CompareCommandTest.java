@@ -234,4 +234,27 @@ final class CompareCommandTest {
       assertFalse(run.err().contains("Exception"), run.err());
     }
   }
+
+  @Test
+  void comparesReferenceSpeedAndWorstWindowIfEveryRunHasThem() throws IOException {
+    List<String> files = new ArrayList<>(List.of(run("a", 9_000), run("b", 9_100)));
+    String text = compare(files).out();
+    for (String row :
+        List.of(
+            "reference speed V",
+            "6,647",
+            "worst 10 s, payments/s",
+            "drop in the",
+            "start of the")) {
+      assertTrue(text.contains(row), text);
+    }
+    files.add(
+        run(
+            "b",
+            9_200,
+            old -> old.remove(List.of("worstWindow", "opensslVerificationsPerSecond"))));
+    text = compare(files).out();
+    assertTrue(text.contains("throughput"), text);
+    assertFalse(text.contains("worst 10 s") || text.contains("reference speed V"), text);
+  }
 }

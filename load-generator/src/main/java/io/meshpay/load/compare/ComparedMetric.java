@@ -23,7 +23,26 @@ enum ComparedMetric {
       0,
       Better.NEITHER),
   /** CPU steal time. If it is large or differs, the runs are unreliable. */
-  STEAL("steal", "% of the processors' time", "/stealPercent", 1, 1, Better.NEITHER);
+  STEAL("steal", "% of the processors' time", "/stealPercent", 1, 1, Better.NEITHER),
+  /** Like the yardstick, but independent of MeshPay's verifier. */
+  OPENSSL(
+      "reference speed V",
+      "OpenSSL verifications/s of a core",
+      "/opensslVerificationsPerSecond",
+      1,
+      0,
+      Better.NEITHER),
+  WORST_WINDOW("worst 10 s", "payments/s", "/worstWindow/paymentsPerSecond", 1, 0, Better.HIGHER),
+  WORST_WINDOW_DROP(
+      "drop in the worst 10 s",
+      "% below the mean",
+      "/worstWindow/percentBelowMean",
+      1,
+      1,
+      Better.LOWER),
+  /** A start that recurs points to scheduled work, such as a snapshot. */
+  WORST_WINDOW_START(
+      "start of the worst 10 s", "s", "/worstWindow/startSecond", 1, 0, Better.NEITHER);
 
   /** Whether higher or lower values are better. */
   enum Better {

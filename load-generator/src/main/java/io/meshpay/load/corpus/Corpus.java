@@ -54,6 +54,11 @@ public final class Corpus implements AutoCloseable {
     }
   }
 
+  /** Returns the mean length of an order in a file with this many votes of other authorities. */
+  public static double orderBytes(int votes) {
+    return CorpusFormat.blockBytes(votes) / (double) CorpusFormat.GROUP_ORDERS;
+  }
+
   public CorpusHeader header() {
     return header;
   }

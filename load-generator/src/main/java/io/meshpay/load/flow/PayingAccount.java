@@ -62,6 +62,11 @@ final class PayingAccount {
     nextOrder = 0;
   }
 
+  /** Returns the number of orders that the balance covers. */
+  long affordable() {
+    return affordable;
+  }
+
   /** Whether this many signed orders are left, or as many as the balance covers. */
   boolean has(long count) {
     return signedOrders() >= Math.min(count, affordable);

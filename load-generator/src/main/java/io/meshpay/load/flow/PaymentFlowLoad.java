@@ -150,6 +150,12 @@ public final class PaymentFlowLoad implements AutoCloseable {
     return accounts.getFirst().payee();
   }
 
+  /** Returns how many of these payments the balances cover, if the accounts share them evenly. */
+  public long affordable(long payments) {
+    long perAccount = Math.ceilDiv(payments, accounts.size());
+    return accounts.stream().mapToLong(each -> Math.min(perAccount, each.affordable())).sum();
+  }
+
   /** Returns the number of failed payments in all load phases. */
   public long failed() {
     return failures.values().stream().mapToLong(Long::longValue).sum();

@@ -26,6 +26,7 @@ public final class LoadJson {
     root.put("durationSeconds", rounded(result.nanos() / 1e9));
     root.put("payments", result.payments());
     root.put("paymentsPerSecond", rounded(result.paymentsPerSecond()));
+    putWorstWindow(root, result);
     root.put("offered", result.offered());
     root.put("late", result.late());
     root.put("dropped", result.dropped());
@@ -66,6 +67,11 @@ public final class LoadJson {
     putSeries(root.putArray("seconds"), result.series());
     root.put("singleVerificationsPerSecond", result.verification().perSecond());
     root.put("verifier", result.verification().verifier());
+    if (result.openSsl().isKnown()) {
+      root.put("opensslVerificationsPerSecond", result.openSsl().perSecond());
+    } else if (!result.openSsl().failure().isEmpty()) {
+      root.put("opensslFailure", result.openSsl().failure());
+    }
     putMachine(root.putObject("machine"), result.machine());
     root.put("stealPercent", rounded(result.cost().stealPercent()));
     root.putObject("standstills")
@@ -112,6 +118,17 @@ public final class LoadJson {
                 each.put(name, rounded(cost.cpuMicrosPerPayment(result.payments())));
                 putCost(processes.putObject(name), cost);
               });
+    }
+  }
+
+  private static void putWorstWindow(ObjectNode root, LoadResult result) {
+    WorstWindow worst = WorstWindow.of(result);
+    if (worst != null) {
+      root.putObject("worstWindow")
+          .put("durationSeconds", WorstWindow.SECONDS)
+          .put("startSecond", worst.startSecond())
+          .put("paymentsPerSecond", rounded(worst.paymentsPerSecond()))
+          .put("percentBelowMean", rounded(worst.percentBelowMean()));
     }
   }
 

@@ -1,6 +1,7 @@
 package io.meshpay.load.report;
 
 import io.meshpay.load.machine.MachineInfo;
+import io.meshpay.load.machine.OpenSslSpeed;
 import io.meshpay.load.machine.VerificationSpeed;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +52,7 @@ public record LoadResult(
     SequencedMap<String, HostileConnectionTotals> hostileConnections,
     StateCheck check,
     VerificationSpeed verification,
+    OpenSslSpeed openSsl,
     MachineInfo machine) {
   private static final double NANOS_PER_SECOND = 1e9;
   private static final int SPEED_UP_SECONDS_MIN = 2;
@@ -151,7 +153,7 @@ public record LoadResult(
     return first == 0 ? 1 : last / (double) first;
   }
 
-  private static long payments(List<PerSecondSample> seconds) {
+  static long payments(List<PerSecondSample> seconds) {
     return seconds.stream().mapToLong(second -> second.counts().payments()).sum();
   }
 

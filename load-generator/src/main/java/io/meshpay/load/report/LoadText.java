@@ -1,6 +1,7 @@
 package io.meshpay.load.report;
 
 import io.meshpay.load.machine.HiccupMeter.Hiccups;
+import io.meshpay.load.machine.OpenSslSpeed;
 import java.util.ArrayList;
 import java.util.Formatter;
 import java.util.List;
@@ -30,8 +31,10 @@ public final class LoadText {
     text.format(
         "  %,d payments in %.1f s, %s%n",
         result.payments(), result.nanos() / 1e9, model(result.model()));
+    worstWindow(text, result);
+    openSsl(text, result);
     text.format(
-        "  reference speed: one core verifies %,d signatures/s without batching (%s);"
+        "  MeshPay's verifier: one core verifies %,d signatures/s without batching (%s);"
             + " the payment rate is %.2f times that%n",
         result.verification().perSecond(),
         result.verification().verifier(),
@@ -90,6 +93,30 @@ public final class LoadText {
       text.format("The run failed its checks: these results are invalid.%n");
     }
     return text.toString();
+  }
+
+  private static void worstWindow(Formatter text, LoadResult result) {
+    WorstWindow worst = WorstWindow.of(result);
+    if (worst != null) {
+      text.format(
+          "  worst %d s: %,.0f payments/s, starting at %d s, %.1f %% below the mean%n",
+          WorstWindow.SECONDS,
+          worst.paymentsPerSecond(),
+          worst.startSecond(),
+          worst.percentBelowMean());
+    }
+  }
+
+  private static void openSsl(Formatter text, LoadResult result) {
+    OpenSslSpeed speed = result.openSsl();
+    if (speed.isKnown()) {
+      text.format(
+          "  reference speed V: %,d verifications/s on one core (openssl speed ed25519);"
+              + " the payment rate is %.2f V%n",
+          speed.perSecond(), result.paymentsPerSecond() / speed.perSecond());
+    } else if (!speed.failure().isEmpty()) {
+      text.format("  reference speed V is unknown: %s%n", speed.failure());
+    }
   }
 
   /**

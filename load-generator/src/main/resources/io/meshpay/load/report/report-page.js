@@ -140,8 +140,18 @@ function headline(run) {
       bigNumber("p99", millis(payment.p99), "ms"),
       bigNumber("p99.9", millis(payment.p999), "ms"),
     ),
+    ...worstWindow(run),
     verdict(run),
   ];
+}
+
+function worstWindow({ worstWindow: worst }) {
+  if (!worst) {
+    return [];
+  }
+  const rate = formatted(Math.round(worst.paymentsPerSecond)) + " payments/s";
+  const drop = Number(worst.percentBelowMean).toFixed(1) + " % below the mean";
+  return [element("p", {}, "Worst " + worst.durationSeconds + " s: " + rate + ", starting at " + worst.startSecond + " s, " + drop + ".")];
 }
 
 // Figures.
@@ -238,6 +248,12 @@ function machineTable(run) {
     ["system", machine.kernel],
     ["Java", machine.java],
     ["MeshPay", run.version],
+    [
+      "reference speed V",
+      run.opensslVerificationsPerSecond
+        ? formatted(run.opensslVerificationsPerSecond) + "/s on one core (openssl speed ed25519)"
+        : run.opensslFailure && "unknown: " + run.opensslFailure,
+    ],
     [
       "single signature verifications",
       run.singleVerificationsPerSecond

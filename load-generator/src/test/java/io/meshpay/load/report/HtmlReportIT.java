@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -164,5 +165,15 @@ final class HtmlReportIT {
     RenderedPage view = look(run.toString(), 1280, 3_000, false);
     assertEquals(Map.of(), view.pixels());
     assertTrue(view.dom().contains("there is nothing to draw"));
+  }
+
+  @Test
+  void showsReferenceSpeedAndWorstWindow() throws Exception {
+    String dom = look(SampleRun.json(""), 1280, 3_000, false).dom();
+    assertTrue(Pattern.compile("6.?647/s on one core .openssl").matcher(dom).find());
+    assertTrue(
+        Pattern.compile("Worst 10 s: 8.?\\d{3} payments/s, starting at \\d+ s, \\d\\.\\d % below")
+            .matcher(dom)
+            .find());
   }
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.load.machine.HiccupMeter.Hiccups;
 import io.meshpay.load.machine.MachineInfo;
+import io.meshpay.load.machine.OpenSslSpeed;
 import io.meshpay.load.machine.ProcessUsage;
 import io.meshpay.load.machine.VerificationSpeed;
 import java.time.Instant;
@@ -93,6 +94,7 @@ final class LoadReportTest {
         new LinkedHashMap<>(),
         check,
         new VerificationSpeed("accp", 30_000),
+        new OpenSslSpeed(0, "cannot run openssl"),
         MachineInfo.current());
   }
 
@@ -223,5 +225,32 @@ final class LoadReportTest {
     String text = LoadText.write(result);
     assertFalse(text.contains("\nauthority"), text);
     assertTrue(text.contains("check        92 acknowledged, every response verified"), text);
+  }
+
+  @Test
+  void reportsReferenceSpeedAndWorstWindow() {
+    String text = LoadText.write(SampleRun.result());
+    assertTrue(text.contains("reference speed V: 6,647 verifications/s"), text);
+    assertTrue(text.contains("the payment rate is 1.35 V"), text);
+    JsonNode json = json(SampleRun.result());
+    assertEquals(6_647, json.path("opensslVerificationsPerSecond").asLong());
+    assertFalse(json.has("opensslFailure"));
+    JsonNode worst = json.path("worstWindow");
+    int start = worst.path("startSecond").asInt();
+    assertTrue(start >= 13 && start <= 22, "the stall is in second 23: " + worst);
+    assertEquals(8_370, worst.path("paymentsPerSecond").asDouble(), 150);
+    assertEquals(7, worst.path("percentBelowMean").asDouble(), 2);
+    assertTrue(text.contains("payments/s, starting at " + start + " s, "), text);
+  }
+
+  @Test
+  void explainsMissingReferenceSpeedAndOmitsWindowOfShortRun() {
+    LoadResult result = result(4000, Map.of());
+    String text = LoadText.write(result);
+    assertTrue(text.contains("reference speed V is unknown: cannot run openssl"), text);
+    assertFalse(text.contains("worst"), text);
+    JsonNode json = json(result);
+    assertEquals("cannot run openssl", json.path("opensslFailure").asString());
+    assertFalse(json.has("opensslVerificationsPerSecond") || json.has("worstWindow"));
   }
 }

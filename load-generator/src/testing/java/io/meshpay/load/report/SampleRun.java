@@ -2,6 +2,7 @@ package io.meshpay.load.report;
 
 import io.meshpay.load.machine.HiccupMeter.Hiccups;
 import io.meshpay.load.machine.MachineInfo;
+import io.meshpay.load.machine.OpenSslSpeed;
 import io.meshpay.load.machine.ProcessUsage;
 import io.meshpay.load.machine.VerificationSpeed;
 import java.time.Instant;
@@ -25,11 +26,11 @@ public final class SampleRun {
   /** Returns the sample's JSON document, produced by the same writer as real runs. */
   public static String json(String label) {
     return LoadJson.write(
-        result(new Random(7)),
-        new RunMetadata(label, Instant.parse("2026-11-21T18:00:00Z"), "0.1.0-test"));
+        result(), new RunMetadata(label, Instant.parse("2026-11-21T18:00:00Z"), "0.1.0-test"));
   }
 
-  private static LoadResult result(Random random) {
+  static LoadResult result() {
+    Random random = new Random(7);
     Histogram order = latencies(random, 16_000);
     Histogram confirmation = latencies(random, 9_000);
     Histogram payment = latencies(random, 31_000);
@@ -91,6 +92,7 @@ public final class SampleRun {
         connections,
         new LoadResult.StateCheck(400_000, 400_000, 10_000, 720, List.of()),
         new VerificationSpeed("accp", 24_965),
+        new OpenSslSpeed(6_647, ""),
         new MachineInfo("AMD EPYC", 2, 25_276_502_016L, "Linux 6.18 amd64", "25.0.3+9-LTS"));
   }
 
