@@ -121,7 +121,7 @@ public final class TargetAuthority implements AutoCloseable {
     long heapMegabytes = (HEAP_BYTES + HEAP_BYTES_PER_ACCOUNT * settings.accounts()) >> 20;
     List<String> options = new ArrayList<>();
     options.add("-XX:+UseZGC");
-    options.add("-XX:ZCollectionInterval=10");
+    options.add("-XX:ZCollectionInterval=30");
     if (Files.isDirectory(HUGE_PAGES)) { // Same as the launcher; the flag exists only on Linux.
       options.add("-XX:+UseTransparentHugePages");
       options.add("-XX:+AlwaysPreTouch");
