@@ -26,11 +26,19 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  * the digest of the three members that are single machines.
  *
  * <p>{@code -Dmeshpay.clusterFaults=NUMBER} sets the number of faults. A failover lasts from the
- * fault until every shard that the machine led has signed again.
+ * fault until every shard that the machine led has signed again. The load saturates two cores,
+ * which prolongs it; {@code -Dmeshpay.lightLoad=true} times failovers with one payer per shard
+ * instead.
  */
 @ResourceLock(NamespaceNetwork.LOCK)
 final class ClusterFaultIT {
   private static final int FAULTS = Integer.getInteger("meshpay.clusterFaults", 3);
+  private static final boolean IS_LIGHT = Boolean.getBoolean("meshpay.lightLoad");
+  private static final int SPENDERS_PER_SHARD = IS_LIGHT ? 1 : 3;
+
+  /** With a light load, the payments of each payer between two faults, to let the JVMs settle. */
+  private static final int LIGHT_PAYMENTS = 12;
+
   private static final int SHARDS = 2;
   private static final List<Integer> MACHINES = List.of(1, 5, 6);
   private static final List<Integer> OTHER_MEMBERS = List.of(2, 3, 4);
@@ -66,14 +74,17 @@ final class ClusterFaultIT {
         PaymentWorkload payers =
             new PaymentWorkload(processes.files, HONEST_WALLETS, WALLETS, OPENING, random.split());
         ConflictWorkload spenders = doubleSpenders(processes)) {
-      payers.start();
-      spenders.awaitProgress();
+      startUnlessLight(payers);
+      settle(spenders);
       List<Long> failoverMillis = new ArrayList<>();
       for (int i = 0; i < FAULTS; i++) {
         Fault fault = Fault.values()[i % Fault.values().length];
         failoverMillis.add(inject(fault, network, processes, payers, spenders));
         awaitHealthy(processes);
-        spenders.awaitProgress();
+        settle(spenders);
+      }
+      if (IS_LIGHT) {
+        payers.start();
       }
       payers.awaitMore(10);
       spenders.stop();
@@ -97,6 +108,18 @@ final class ClusterFaultIT {
     }
   }
 
+  private static void startUnlessLight(PaymentWorkload payers) {
+    if (!IS_LIGHT) {
+      payers.start();
+    }
+  }
+
+  private static void settle(ConflictWorkload spenders) throws Exception {
+    for (int i = 0; i < (IS_LIGHT ? LIGHT_PAYMENTS : 1); i++) {
+      spenders.awaitProgress();
+    }
+  }
+
   private static ConflictWorkload doubleSpenders(NamespaceCommittee processes) throws Exception {
     Committee committee = CommitteeReader.readCommittee(processes.files.committee());
     List<Path> wallets =
@@ -104,7 +127,12 @@ final class ClusterFaultIT {
             .mapToObj(number -> processes.files.wallet(number, WALLETS))
             .toList();
     return new ConflictWorkload(
-        committee, ShardMap.of(committee, SHARDS), wallets, MACHINES, OTHER_MEMBERS);
+        committee,
+        ShardMap.of(committee, SHARDS),
+        wallets,
+        SPENDERS_PER_SHARD,
+        MACHINES,
+        OTHER_MEMBERS);
   }
 
   /**
@@ -148,7 +176,7 @@ final class ClusterFaultIT {
         payers.stop();
         processes.start(victim);
         processes.awaitVoting(victim);
-        payers.start();
+        startUnlessLight(payers);
         spenders.resume();
       }
       case PAUSE -> processes.signal(victim, "CONT");

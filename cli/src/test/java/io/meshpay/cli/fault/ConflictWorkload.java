@@ -25,7 +25,10 @@ import java.util.stream.IntStream;
 /** Runs {@link DoubleSpender}s in every shard of a cluster on one thread, and times failovers. */
 final class ConflictWorkload implements AutoCloseable {
   private static final long TICK_MILLIS = 50;
-  private static final int SPENDERS_PER_SHARD = 3;
+
+  /** This spender of each shard holds its vote for a while, to offer conflicting orders. */
+  private static final int HOLDING_SPENDER = 3;
+
   private static final int REFUSALS_WHILE_HOLDING = 8;
   private static final long WAIT_SECONDS_MAX = 120;
 
@@ -42,7 +45,7 @@ final class ConflictWorkload implements AutoCloseable {
   private volatile boolean stopped;
 
   /**
-   * @param wallets funded wallets, of which a few in each shard are used
+   * @param wallets funded wallets, of which {@code spendersPerShard} in each shard are used
    * @param machines the numbers of the cluster's processes
    * @param otherMembers the numbers of the other processes
    */
@@ -51,6 +54,7 @@ final class ConflictWorkload implements AutoCloseable {
       Committee committee,
       ShardMap map,
       List<Path> wallets,
+      int spendersPerShard,
       List<Integer> machines,
       List<Integer> otherMembers)
       throws Exception {
@@ -60,7 +64,7 @@ final class ConflictWorkload implements AutoCloseable {
     for (Path file : wallets) {
       try (Wallet wallet = Wallet.open(new DiskWalletStorage(file))) {
         int shard = map.shardOf(wallet.account());
-        if (counts[shard] < SPENDERS_PER_SHARD) {
+        if (counts[shard] < spendersPerShard) {
           SigningKey key = wallet.unlock(null);
           spenders.add(
               new DoubleSpender(
@@ -69,7 +73,7 @@ final class ConflictWorkload implements AutoCloseable {
                   newPayee(map, (shard + 1) % map.shards()),
                   this.machines,
                   this.otherMembers,
-                  ++counts[shard] == SPENDERS_PER_SHARD ? REFUSALS_WHILE_HOLDING : 0,
+                  ++counts[shard] == HOLDING_SPENDER ? REFUSALS_WHILE_HOLDING : 0,
                   sentNanos -> onSigned(shard, sentNanos)));
         }
       }
