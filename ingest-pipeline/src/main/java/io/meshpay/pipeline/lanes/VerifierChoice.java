@@ -17,7 +17,8 @@ import java.util.stream.Collectors;
  * Selects the signature verifier for this machine, either by name or by a short benchmark (a trial)
  * of the candidates. A benchmark is needed because speed cannot be predicted reliably from the
  * CPU's vector support and the JVM flags. A trial also checks the results, so a verifier that
- * returns wrong results on this machine is never selected.
+ * returns wrong results on this machine is never selected. A SIMD verifier that the JVM would
+ * emulate is neither tried nor accepted by name.
  *
  * <p>The trial of a SIMD verifier runs until that verifier is clearly faster than the library
  * verifier, which takes under a second of JIT warm-up. If no SIMD verifier becomes clearly faster,
@@ -196,12 +197,16 @@ public record VerifierChoice(SignatureVerifier verifier, int smallBatchMax, List
   }
 
   private static String requirements(LaneWidth width) {
-    return width.bits() + "-bit vectors and the JVM flag --add-modules=jdk.incubator.vector";
+    return width.bits()
+        + "-bit vectors with fused multiply-add, the optimising compiler, and the JVM flag"
+        + " --add-modules=jdk.incubator.vector; select '"
+        + FASTEST
+        + "' instead";
   }
 
   private static SignatureVerifier lanes(
       LaneWidth width, long tableBytesMax, RandomGenerator random, WorkSharingPool pool) {
-    if (!width.isSupported()) {
+    if (!width.isAccelerated()) {
       throw new UnsupportedOperationException(requirements(width));
     }
     return new LaneVerifier(width, tableBytesMax, random, pool);

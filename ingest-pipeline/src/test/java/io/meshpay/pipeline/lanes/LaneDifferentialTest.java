@@ -2,6 +2,7 @@ package io.meshpay.pipeline.lanes;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.meshpay.protocol.crypto.SignatureVerifier;
 import io.meshpay.protocol.crypto.SignatureVerifiers;
@@ -36,6 +37,7 @@ final class LaneDifferentialTest {
         verifiers.add(new LaneVerifier(width, KEYS / 2 * 2100, random, WorkSharingPool.NONE));
       }
     }
+    assumeFalse(verifiers.isEmpty(), "this processor has no vectors of 256 bits or more");
     List<SignatureCase> edge = Ed25519EdgeCases.all();
     List<SignatureCase> valid = List.of();
     int accepted = 0;
@@ -51,7 +53,7 @@ final class LaneDifferentialTest {
       BitSet expected = SignatureCase.verify(provider, cases, 64);
       accepted += expected.cardinality();
       // The widest verifier runs every round, a narrower one every fourth round.
-      int used = done / ROUND % 4 == 0 ? verifiers.size() : Math.min(1, verifiers.size());
+      int used = done / ROUND % 4 == 0 ? verifiers.size() : 1;
       for (LaneVerifier verifier : verifiers.subList(0, used)) {
         int batchSize = 1 + random.nextInt(257);
         BitSet found = SignatureCase.verify(verifier, cases, batchSize);

@@ -3,6 +3,8 @@ package io.meshpay.pipeline.lanes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.meshpay.protocol.crypto.SignatureVerifier;
 import io.meshpay.protocol.crypto.SignatureVerifiers;
@@ -10,8 +12,11 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 final class VerifierChoiceTest {
@@ -58,7 +63,7 @@ final class VerifierChoiceTest {
     }
     for (LaneWidth width : LaneWidth.values()) {
       String name = width.verifierName();
-      if (width.isSupported()) {
+      if (width.isAccelerated()) {
         VerifierChoice choice =
             VerifierChoice.of(name, TABLE_BYTES, slowingClock(), random, WorkSharingPool.NONE);
         assertEquals(name, choice.verifier().name());
@@ -79,27 +84,82 @@ final class VerifierChoiceTest {
 
   @Test
   void fallsBackToProviderWithoutVectorModule() {
-    String output = ChildJvm.output(List.of(), WithoutVectors.class);
-    assertEquals(SignatureVerifiers.best().name() + " refused", output);
+    assertEquals(withoutSimd(), ChildJvm.output(List.of(), Selection.class));
   }
 
-  /** Prints the selected verifier, and the result of requesting a SIMD verifier. */
-  static final class WithoutVectors {
-    private WithoutVectors() {}
+  /** A maximum vector size of 16 bytes is that of NEON. */
+  @ParameterizedTest
+  @ValueSource(strings = {"-XX:MaxVectorSize=16", "-XX:-UseFMA", "-XX:TieredStopAtLevel=1"})
+  void neverSelectsEmulatedVectors(String limitation) {
+    List<String> flags = List.of("--add-modules=jdk.incubator.vector", limitation);
+    assertEquals(withoutSimd(), ChildJvm.output(flags, Selection.class));
+  }
+
+  /** Runs on processors with narrow vectors, such as the emulated ARM board of {@code .ci/long}. */
+  @Test
+  void selectsOnlyLibraryWithNarrowVectors() {
+    assumeFalse(LaneWidth.BITS_256.isSupported());
+    assertEquals(withoutSimd(), Selection.describe());
+  }
+
+  /** Guards against a check so strict that no machine gets a SIMD verifier. */
+  @Test
+  void acceptsNativeVectorsWithDefaultFlags() {
+    assumeTrue(LaneWidth.BITS_256.isSupported());
+    List<String> flags = List.of("--add-modules=jdk.incubator.vector");
+    assertEquals("true", ChildJvm.output(flags, Acceleration.class));
+  }
+
+  /** Prints whether the narrowest SIMD verifier would run on vector instructions. */
+  static final class Acceleration {
+    private Acceleration() {}
 
     public static void main(String[] arguments) {
-      Random random = new Random(1);
-      VerifierChoice choice =
-          VerifierChoice.of(
-              VerifierChoice.FASTEST, TABLE_BYTES, System::nanoTime, random, WorkSharingPool.NONE);
-      System.out.print(choice.verifier().name());
+      System.out.println(LaneWidth.BITS_256.isAccelerated());
+    }
+  }
+
+  private static String withoutSimd() {
+    String library = SignatureVerifiers.best().name();
+    return "selected %s, tried [%s], accepted []".formatted(library, library);
+  }
+
+  /**
+   * Prints the fastest verifier, those that ran a trial, and the SIMD verifiers accepted by name.
+   */
+  static final class Selection {
+    private Selection() {}
+
+    public static void main(String[] arguments) {
+      System.out.println(describe());
+    }
+
+    static String describe() {
+      VerifierChoice fastest = choose(VerifierChoice.FASTEST);
+      return String.format(
+          "selected %s, tried %s, accepted %s",
+          fastest.verifier().name(),
+          fastest.trials().stream()
+              .filter(VerifierChoice.Trial::isUsable)
+              .map(VerifierChoice.Trial::name)
+              .toList(),
+          Stream.of(LaneWidth.values())
+              .map(LaneWidth::verifierName)
+              .filter(Selection::isAccepted)
+              .toList());
+    }
+
+    private static boolean isAccepted(String name) {
       try {
-        System.out.println(
-            VerifierChoice.of(
-                "lanes-512", TABLE_BYTES, System::nanoTime, random, WorkSharingPool.NONE));
+        return choose(name).verifier().name().equals(name);
       } catch (IllegalArgumentException refused) {
-        System.out.println(" refused");
+        return false;
       }
+    }
+
+    private static VerifierChoice choose(String name) {
+      return VerifierChoice.of(
+          name, TABLE_BYTES, System::nanoTime, new Random(1), WorkSharingPool.NONE);
     }
   }
 }
