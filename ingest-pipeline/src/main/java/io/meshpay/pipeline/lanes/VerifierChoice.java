@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  * of the candidates. A benchmark is needed because speed cannot be predicted reliably from the
  * CPU's vector support and the JVM flags. A trial also checks the results, so a verifier that
  * returns wrong results on this machine is never selected. A SIMD verifier that the JVM would
- * emulate is neither tried nor accepted by name.
+ * emulate is used only if it is named.
  *
  * <p>The trial of a SIMD verifier runs until that verifier is clearly faster than the library
  * verifier, which takes under a second of JIT warm-up. If no SIMD verifier becomes clearly faster,
@@ -197,16 +197,12 @@ public record VerifierChoice(SignatureVerifier verifier, int smallBatchMax, List
   }
 
   private static String requirements(LaneWidth width) {
-    return width.bits()
-        + "-bit vectors with fused multiply-add, the optimising compiler, and the JVM flag"
-        + " --add-modules=jdk.incubator.vector; select '"
-        + FASTEST
-        + "' instead";
+    return width.bits() + "-bit vectors and the JVM flag --add-modules=jdk.incubator.vector";
   }
 
   private static SignatureVerifier lanes(
       LaneWidth width, long tableBytesMax, RandomGenerator random, WorkSharingPool pool) {
-    if (!width.isAccelerated()) {
+    if (!width.isSupported()) {
       throw new UnsupportedOperationException(requirements(width));
     }
     return new LaneVerifier(width, tableBytesMax, random, pool);
@@ -222,7 +218,13 @@ public record VerifierChoice(SignatureVerifier verifier, int smallBatchMax, List
     trials.add(best.trial);
     double enoughNanos = CLEARLY_FASTER * best.trial.nanosPerSignature;
     for (LaneWidth width : LaneWidth.values()) {
-      VerifierFactory factory = () -> lanes(width, tableBytesMax, random, pool);
+      VerifierFactory factory =
+          () -> {
+            if (!width.isAccelerated()) {
+              throw new UnsupportedOperationException("the JVM would emulate the vectors");
+            }
+            return lanes(width, tableBytesMax, random, pool);
+          };
       Candidate next =
           runTrial(width.verifierName(), factory, batch, nanoTime, LANES_NANOS_MAX, enoughNanos);
       trials.add(next.trial);

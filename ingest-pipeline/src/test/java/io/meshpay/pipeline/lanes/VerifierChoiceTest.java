@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.LongSupplier;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,7 +62,7 @@ final class VerifierChoiceTest {
     }
     for (LaneWidth width : LaneWidth.values()) {
       String name = width.verifierName();
-      if (width.isAccelerated()) {
+      if (width.isSupported()) {
         VerifierChoice choice =
             VerifierChoice.of(name, TABLE_BYTES, slowingClock(), random, WorkSharingPool.NONE);
         assertEquals(name, choice.verifier().name());
@@ -110,6 +109,22 @@ final class VerifierChoiceTest {
     assertEquals("true", ChildJvm.output(flags, Acceleration.class));
   }
 
+  /** Released versions accept this setting, however slow it is. */
+  @Test
+  void acceptsNamedVerifierWithoutOptimisingCompiler() {
+    assumeTrue(LaneWidth.BITS_256.isSupported());
+    List<String> flags = List.of("--add-modules=jdk.incubator.vector", "-XX:TieredStopAtLevel=1");
+    assertEquals("lanes-256", ChildJvm.output(flags, NamedSelection.class));
+  }
+
+  static final class NamedSelection {
+    private NamedSelection() {}
+
+    public static void main(String[] arguments) {
+      System.out.println(Selection.choose("lanes-256").verifier().name());
+    }
+  }
+
   /** Prints whether the narrowest SIMD verifier would run on vector instructions. */
   static final class Acceleration {
     private Acceleration() {}
@@ -121,12 +136,10 @@ final class VerifierChoiceTest {
 
   private static String withoutSimd() {
     String library = SignatureVerifiers.best().name();
-    return "selected %s, tried [%s], accepted []".formatted(library, library);
+    return "selected %s, tried [%s]".formatted(library, library);
   }
 
-  /**
-   * Prints the fastest verifier, those that ran a trial, and the SIMD verifiers accepted by name.
-   */
+  /** Prints the fastest verifier, and those that ran a trial. */
   static final class Selection {
     private Selection() {}
 
@@ -137,24 +150,12 @@ final class VerifierChoiceTest {
     static String describe() {
       VerifierChoice fastest = choose(VerifierChoice.FASTEST);
       return String.format(
-          "selected %s, tried %s, accepted %s",
+          "selected %s, tried %s",
           fastest.verifier().name(),
           fastest.trials().stream()
               .filter(VerifierChoice.Trial::isUsable)
               .map(VerifierChoice.Trial::name)
-              .toList(),
-          Stream.of(LaneWidth.values())
-              .map(LaneWidth::verifierName)
-              .filter(Selection::isAccepted)
               .toList());
-    }
-
-    private static boolean isAccepted(String name) {
-      try {
-        return choose(name).verifier().name().equals(name);
-      } catch (IllegalArgumentException refused) {
-        return false;
-      }
     }
 
     private static VerifierChoice choose(String name) {
