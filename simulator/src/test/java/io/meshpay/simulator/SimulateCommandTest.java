@@ -67,6 +67,16 @@ final class SimulateCommandTest {
     assertTrue(lines.subList(0, lines.size() - 1).stream().allMatch(it -> it.contains("wallet-1")));
   }
 
+  /**
+   * With this seed, a replica starts to lead after a later leader has changed a replicated file.
+   */
+  @Test
+  void supersededLeaderNeedNotSeeLaterChanges() {
+    String arguments =
+        "--seed 749659639 --scenario cluster --authorities 4 --wallets 4 --payments 2";
+    assertEquals(ExitCode.DONE, call(arguments.split(" ")), out::toString);
+  }
+
   @Test
   void tracesTheReplicasOfACluster() {
     assertEquals(ExitCode.DONE, call("--scenario", "cluster", "--seed", "7", "--trace=shard-0/"));

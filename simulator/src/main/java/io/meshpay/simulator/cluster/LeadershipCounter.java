@@ -7,24 +7,23 @@ import io.meshpay.state.disk.ReadableFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 
 /** A replicated file that each leader of a shard increments, to check that none misses a change. */
 final class LeadershipCounter {
   private static final String FILE = "leaderships";
 
-  private long committed;
-
-  /** Returns the highest count that a leader has been told is committed. */
-  long committed() {
-    return committed;
-  }
+  /** By fencing token, the counts that leaders have been told are committed. */
+  private final NavigableMap<Long, Long> committed = new TreeMap<>();
 
   /**
-   * Reads the count and proposes the next.
-   *
-   * @param countMin what was committed before the leadership began
+   * Reads the count and proposes the next. A leader must see the changes of all earlier tokens. It
+   * need not see later ones: a slow replica can start a leadership that has already been
+   * superseded.
    */
-  void increment(String who, ReplicatedFiles files, long countMin) {
+  void increment(String who, ReplicatedFiles files, long fencingToken) {
+    long countMin = committed.headMap(fencingToken).values().stream().reduce(0L, Math::max);
     long count = read(files.disk());
     if (count < countMin) {
       throw Invariant.NOTHING_FORGOTTEN.violation(
@@ -34,7 +33,7 @@ final class LeadershipCounter {
     var _ =
         files
             .put(FILE, ByteBuffer.allocate(Long.BYTES).putLong(count + 1).array())
-            .thenRun(() -> committed = Math.max(committed, count + 1));
+            .thenRun(() -> committed.put(fencingToken, count + 1));
   }
 
   static long read(ReadableDisk disk) {

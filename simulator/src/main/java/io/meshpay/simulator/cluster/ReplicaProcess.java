@@ -252,11 +252,11 @@ final class ReplicaProcess implements ReplicatedLog.Listener, ReplicaStateMachin
     cluster.trace().log(replica.name(), "leads");
     SteppedPipeline leading = Objects.requireNonNull(opened);
     LeadershipCounter counter = cluster.checker().leaderships(replica.shard());
-    long committedCount = counter.committed();
+    long fencingToken = machine.checkpoint().fencingToken();
     lifecycle.execute(
         () -> {
           if (leading.equals(opened)) {
-            counter.increment(replica.name(), files, committedCount);
+            counter.increment(replica.name(), files, fencingToken);
             leader = new SimulatedLeader(cluster, replica, this, leading, random);
           }
         });
