@@ -40,6 +40,15 @@ final class NamespaceCommittee implements AutoCloseable {
   private static final long POLL_MILLIS = 20;
   private static final long WAIT_SECONDS_MAX = 120;
 
+  /**
+   * The short run shares its cores with three other integration tests, which starve a leader for
+   * longer than the default timeout. The long runs have the machine to themselves.
+   */
+  private static final int ELECTION_TIMEOUT_MILLIS =
+      System.getProperty("meshpay.clusterFaults") == null
+          ? 1_200
+          : ClusterFile.ELECTION_TIMEOUT_MILLIS_DEFAULT;
+
   final CommitteeLayout files;
   private final Path logs;
   private final NamespaceNetwork machines;
@@ -146,8 +155,7 @@ final class NamespaceCommittee implements AutoCloseable {
       places.add(
           ClusterPlan.place(places.size() + 1, endpoint(host), address, address, monitoring));
     }
-    ClusterPlan plan =
-        new ClusterPlan(places, shards, hosts.size(), ClusterFile.ELECTION_TIMEOUT_MILLIS_DEFAULT);
+    ClusterPlan plan = new ClusterPlan(places, shards, hosts.size(), ELECTION_TIMEOUT_MILLIS);
     ClusterCreator.Created created =
         new ClusterCreator(AuthorityConfig.read(config(1)), CommitteeFixture.SILENT)
             .create(plan, ClusterCreator.defaultDirectory(config(1)), null);
