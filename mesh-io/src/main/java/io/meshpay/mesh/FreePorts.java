@@ -8,6 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Finds distinct loopback ports that are currently free for both TCP and UDP. They lie outside
@@ -22,6 +23,16 @@ public final class FreePorts {
 
   private static final int ATTEMPTS_PER_PORT = 100;
 
+  /**
+   * An odd step visits every port of the range, whose size is a power of two, before it repeats
+   * one. Separate calls therefore return different ports even if none is bound yet. Start and step
+   * are random so that processes rarely choose the same port.
+   */
+  private static final int STEP = ThreadLocalRandom.current().nextInt() | 1;
+
+  private static final AtomicInteger NEXT =
+      new AtomicInteger(ThreadLocalRandom.current().nextInt());
+
   private FreePorts() {}
 
   /** Finds {@code count} free ports. */
@@ -31,7 +42,7 @@ public final class FreePorts {
       if (attempt == count * ATTEMPTS_PER_PORT) {
         throw new IOException("found only " + ports.size() + " of " + count + " free ports");
       }
-      int port = ThreadLocalRandom.current().nextInt(FIRST, END);
+      int port = FIRST + Math.floorMod(NEXT.getAndAdd(STEP), END - FIRST);
       if (isFree(port)) {
         ports.add(port);
       }

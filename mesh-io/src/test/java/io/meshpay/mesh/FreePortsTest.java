@@ -9,9 +9,19 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 final class FreePortsTest {
+  @Test
+  void separateCallsReturnDifferentPorts() throws IOException {
+    // Independent random choices would repeat a port in 500 calls almost every time.
+    Set<Integer> ports = new HashSet<>();
+    for (int call = 0; call < 500; call++) {
+      assertTrue(ports.add(FreePorts.onLoopback(1).getFirst()), "call " + call);
+    }
+  }
+
   @Test
   void portsAreDistinctAndFreeForTcpAndUdp() throws IOException {
     List<Integer> ports = FreePorts.onLoopback(8);

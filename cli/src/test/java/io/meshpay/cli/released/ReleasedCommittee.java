@@ -19,9 +19,12 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.jspecify.annotations.Nullable;
@@ -72,18 +75,20 @@ final class ReleasedCommittee {
     Committee committee = CommitteeFile.read(file("committee.json"));
     List<Integer> free = FreePorts.onLoopback(2 * AUTHORITIES + 2);
     int firstPort = committee.members().getFirst().endpoint().port();
+    Map<Integer, Integer> endpoints = new HashMap<>();
     for (int i = 0; i < AUTHORITIES; i++) {
       int mesh = firstPort + 10 * i;
-      replace(file("committee.json"), ":" + mesh, ":" + free.get(2 * i));
-      replace(config(i + 1), "port = " + mesh, "port = " + free.get(2 * i));
-      replace(config(i + 1), "port = " + (mesh + 1), "port = " + free.get(2 * i + 1));
+      endpoints.put(mesh, free.get(2 * i));
+      movePorts(
+          config(i + 1), "port = ", Map.of(mesh, free.get(2 * i), mesh + 1, free.get(2 * i + 1)));
     }
     if (Files.exists(file(GATEWAY_CONFIG))) {
       gatewayEndpoint = Endpoint.parse("127.0.0.1:" + free.get(2 * AUTHORITIES));
       gatewayHttpPort = free.getLast();
-      replace(file("committee.json"), ":" + (firstPort + 40), ":" + gatewayEndpoint.port());
-      replace(file(GATEWAY_CONFIG), "port = " + (firstPort + 50), "port = " + gatewayHttpPort);
+      endpoints.put(firstPort + 40, gatewayEndpoint.port());
+      movePorts(file(GATEWAY_CONFIG), "port = ", Map.of(firstPort + 50, gatewayHttpPort));
     }
+    movePorts(file("committee.json"), ":", endpoints);
   }
 
   /** Starts the gateway as a process, and waits until it accepts withdrawals. */
@@ -100,12 +105,24 @@ final class ReleasedCommittee {
     return gatewayHttpPort;
   }
 
-  private static void replace(Path file, String what, String by) throws IOException {
+  /** Replaces all ports in one pass, because a new port may equal one of the old ones. */
+  private static void movePorts(Path file, String prefix, Map<Integer, Integer> moves)
+      throws IOException {
     String text = Files.readString(file);
-    if (!text.contains(what)) {
-      throw new IllegalStateException("no \"" + what + "\" in " + file);
+    for (int port : moves.keySet()) {
+      if (!text.contains(prefix + port)) {
+        throw new IllegalStateException("no port " + port + " in " + file);
+      }
     }
-    Files.writeString(file, text.replace(what, by));
+    Files.writeString(
+        file,
+        Pattern.compile("(?<=" + Pattern.quote(prefix) + ")[0-9]{1,5}(?![0-9])")
+            .matcher(text)
+            .replaceAll(
+                found -> {
+                  Integer moved = moves.get(Integer.valueOf(found.group()));
+                  return moved == null ? found.group() : moved.toString();
+                }));
   }
 
   Path file(String name) {
