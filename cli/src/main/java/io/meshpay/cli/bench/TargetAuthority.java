@@ -41,6 +41,9 @@ public final class TargetAuthority implements AutoCloseable {
   private static final long READY_MILLIS_PER_ACCOUNT = 1;
   private static final long HEAP_BYTES = 768L << 20;
 
+  /** The queues, caches and Raft log of each replica after the first on a machine. */
+  private static final long HEAP_BYTES_PER_REPLICA = 128L << 20;
+
   /** Extra heap needed while the authority reads the opening balances. */
   private static final long HEAP_BYTES_PER_ACCOUNT = 1_000;
 
@@ -118,7 +121,13 @@ public final class TargetAuthority implements AutoCloseable {
     if (!settings.jvmOptions().isEmpty()) {
       return settings.jvmOptions();
     }
-    long heapMegabytes = (HEAP_BYTES + HEAP_BYTES_PER_ACCOUNT * settings.accounts()) >> 20;
+    ClusterShape cluster = settings.cluster();
+    int replicas = cluster == null ? 1 : cluster.replicasPerMachine();
+    long heapMegabytes =
+        (HEAP_BYTES
+                + HEAP_BYTES_PER_REPLICA * (replicas - 1)
+                + HEAP_BYTES_PER_ACCOUNT * settings.accounts())
+            >> 20;
     List<String> options = new ArrayList<>();
     options.add("-XX:+UseZGC");
     options.add("-XX:ZCollectionInterval=30");

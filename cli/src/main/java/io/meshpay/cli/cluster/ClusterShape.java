@@ -35,6 +35,11 @@ public record ClusterShape(int machines, int shards, int replicas) {
     }
   }
 
+  /** Returns the number of replicas on a machine, rounded up. */
+  public int replicasPerMachine() {
+    return Math.ceilDiv(shards * replicas, machines);
+  }
+
   /**
    * Turns an authority that is not running into a cluster on free ports. The first machine takes
    * over its ports.
