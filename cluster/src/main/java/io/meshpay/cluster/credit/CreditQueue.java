@@ -18,7 +18,6 @@ final class CreditQueue {
 
   private final int destination;
   private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
-  private final Credit credit = new Credit();
   private int bytes;
 
   CreditQueue(int destination) {
@@ -39,7 +38,7 @@ final class CreditQueue {
 
   /** Returns the source position of the oldest credit. The queue must not be empty. */
   long firstPosition() {
-    return at(0).position();
+    return Credit.positionAt(buffer, 0);
   }
 
   /** Returns as many credits as fit, but at least one unless the queue is empty. */
@@ -47,9 +46,9 @@ final class CreditQueue {
     int end = 0;
     int count = 0;
     long lastPosition = 0;
-    while (end < bytes && (end + at(end).length() <= bytesMax || count == 0)) {
-      lastPosition = credit.position();
-      end += credit.length();
+    while (end < bytes && (end + Credit.lengthAt(buffer, end) <= bytesMax || count == 0)) {
+      lastPosition = Credit.positionAt(buffer, end);
+      end += Credit.lengthAt(buffer, end);
       count++;
     }
     return new Batch(buffer, end, count, lastPosition);
@@ -58,15 +57,10 @@ final class CreditQueue {
   /** Removes the credits up to a source position. */
   void removeThrough(long position) {
     int end = 0;
-    while (end < bytes && at(end).position() <= position) {
-      end += credit.length();
+    while (end < bytes && Credit.positionAt(buffer, end) <= position) {
+      end += Credit.lengthAt(buffer, end);
     }
     bytes -= end;
     System.arraycopy(buffer.byteArray(), end, buffer.byteArray(), 0, bytes);
-  }
-
-  private Credit at(int offset) {
-    credit.wrap(buffer, offset, bytes);
-    return credit;
   }
 }

@@ -20,9 +20,6 @@ import org.jspecify.annotations.Nullable;
  * pipeline wakes after each commit. An authority with one shard has no such service. Thread-safe.
  */
 public final class CreditService implements LeaderService {
-  /** A leader that answers later than this has probably been replaced. */
-  private static final long CALL_TIMEOUT_MILLIS = 2_000;
-
   private static final long LEADER_CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
 
   /** Opens a reader of the journal of a local replica. */
@@ -111,17 +108,20 @@ public final class CreditService implements LeaderService {
     }
   }
 
-  private CompletableFuture<byte[]> call(int destination, byte[] request, RemoteCalls remote) {
+  private CompletableFuture<byte[]> call(int destination, byte[] request, PendingCalls pending) {
+    long nowNanos = System.nanoTime();
     if (leading.get(destination) != null) {
-      return receive(request).orTimeout(CALL_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+      return pending.add(destination, PendingCalls.LOCAL, nowNanos, receive(request));
     }
     int machine = shards.leaderOf(destination);
     return machine == Shards.NO_LEADER
         ? CompletableFuture.failedFuture(new IOException("shard " + destination + " has no leader"))
-        : remote.add(
+        : pending.add(
             destination,
             machine,
-            calls.call(machine, MachineCalls.Service.CREDITS, request, CALL_TIMEOUT_MILLIS));
+            nowNanos,
+            calls.call(
+                machine, MachineCalls.Service.CREDITS, request, PendingCalls.TIMEOUT_MILLIS));
   }
 
   private static IllegalStateException notLeading(int shard) {
@@ -132,7 +132,7 @@ public final class CreditService implements LeaderService {
     private final int shard;
     private final ShardCredits credits;
     private final Thread thread;
-    private final RemoteCalls remote = new RemoteCalls(shards::leaderOf);
+    private final PendingCalls pending = new PendingCalls(shards::leaderOf);
 
     /**
      * A lock or a future inside a poll may use up the thread's permit, so it cannot be the flag.
@@ -152,7 +152,7 @@ public final class CreditService implements LeaderService {
               CreditLimits.forShards(leading.length()),
               new ShardCredits.Ports(
                   () -> journals.open(shard),
-                  (destination, request) -> call(destination, request, remote),
+                  (destination, request) -> call(destination, request, pending),
                   this::wake,
                   onDataLoss),
               System.nanoTime());
@@ -168,8 +168,9 @@ public final class CreditService implements LeaderService {
       try (credits) {
         while (!isStopping) {
           hasWork.set(false);
-          long delayNanos = credits.poll(System.nanoTime());
-          if (remote.failSuperseded()) {
+          long nowNanos = System.nanoTime();
+          long delayNanos = credits.poll(nowNanos);
+          if (pending.failAbandoned(nowNanos)) {
             delayNanos = Math.min(delayNanos, LEADER_CHECK_NANOS);
           }
           if (!hasWork.get() && !isStopping) {

@@ -100,6 +100,18 @@ public final class Credit {
     return this;
   }
 
+  /** Returns the source position of a credit that {@link #write} has encoded, without a check. */
+  public static long positionAt(DirectBuffer credits, int at) {
+    return credits.getLong(at + POSITION, LITTLE_ENDIAN);
+  }
+
+  /** Returns the length of a credit that {@link #write} has encoded, without a check. */
+  public static int lengthAt(DirectBuffer credits, int at) {
+    return HEADER_BYTES
+        + credits.getByte(at + COUNT) * Postings.POSTING_BYTES
+        + Layout.unsignedShort(credits, at + CERTIFICATE_LENGTH);
+  }
+
   /** Returns whether postings can form one credit of this source and position. */
   public static boolean areConsistent(int source, long position, Postings postings) {
     for (int i = 1; i < postings.count(); i++) {

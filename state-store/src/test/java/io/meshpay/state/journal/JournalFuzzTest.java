@@ -102,7 +102,8 @@ class JournalFuzzTest {
       return payload;
     }
     int segmentBytes = JournalSettings.SEGMENT_BYTES_MIN;
-    CertificateCompressor packing = new CertificateCompressor(JournalFixture.EPOCH, segmentBytes);
+    CertificateCompressor packing =
+        new CertificateCompressor(JournalFixture.EPOCH, segmentBytes, 1);
     UnsafeBuffer into = new UnsafeBuffer(ByteBuffer.allocateDirect(segmentBytes));
     UnsafeBuffer digest = new UnsafeBuffer(change.orderDigest().toBytes());
     if (random.nextBoolean()) {

@@ -59,10 +59,15 @@ public final class CertificateCompressor {
   static final int DOCUMENT_VOTES =
       Layout.HEADER_BYTES + TransferCertificateDecoder.BLOCK_LENGTH + Layout.GROUP_DIMENSION_BYTES;
 
-  // Signature and node caches an eighth of this size fit the CPU cache, but are no faster.
   private static final int SIGNATURES_MAX = 1 << 14;
   private static final int NODES_MAX = 1 << 16;
   private static final int ORDERS_MAX = 1 << 16;
+
+  /**
+   * A shard sees only a part of each Merkle tree, so fewer entries cover the same trees. Smaller
+   * caches also let the shards of a machine share the CPU cache.
+   */
+  private static final int SHARD_DIVISOR_MAX = 8;
 
   private final long epoch;
   private final OffsetCache signatures;
@@ -79,14 +84,16 @@ public final class CertificateCompressor {
   /**
    * @param epoch the journal's epoch
    * @param segmentBytes limits the caches to what fits in one segment
+   * @param shards the authority's number of shards
    */
-  public CertificateCompressor(long epoch, int segmentBytes) {
+  public CertificateCompressor(long epoch, int segmentBytes, int shards) {
+    int divisor = Math.min(SHARD_DIVISOR_MAX, Integer.highestOneBit(shards));
     this.epoch = epoch;
     documentBytes =
         ByteBuffer.allocateDirect(Math.min(JournalFormat.CERTIFICATE_BYTES_MAX, segmentBytes));
-    signatures = cache(Signature.BYTES, segmentBytes / Signature.BYTES, SIGNATURES_MAX);
-    nodes = cache(Digest.BYTES, segmentBytes / Digest.BYTES, NODES_MAX);
-    orders = cache(Digest.BYTES, segmentBytes / TransferOrder.BYTES, ORDERS_MAX);
+    signatures = cache(Signature.BYTES, segmentBytes / Signature.BYTES, SIGNATURES_MAX / divisor);
+    nodes = cache(Digest.BYTES, segmentBytes / Digest.BYTES, NODES_MAX / divisor);
+    orders = cache(Digest.BYTES, segmentBytes / TransferOrder.BYTES, ORDERS_MAX / divisor);
   }
 
   private static OffsetCache cache(int keyBytes, int keysMax, int entriesMax) {

@@ -28,7 +28,8 @@ final class JournalOpener {
       JournalEnvironment environment, JournalIdentity identity, JournalSettings settings) {
     this.environment = environment;
     this.settings = settings;
-    packing = new CertificateCompressor(identity.epoch(), settings.segmentBytes());
+    packing =
+        new CertificateCompressor(identity.epoch(), settings.segmentBytes(), identity.shards());
   }
 
   static Journal open(
