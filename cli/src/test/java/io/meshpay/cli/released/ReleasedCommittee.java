@@ -105,6 +105,14 @@ final class ReleasedCommittee {
     return gatewayHttpPort;
   }
 
+  private static void replace(Path file, String what, String by) throws IOException {
+    String text = Files.readString(file);
+    if (!text.contains(what)) {
+      throw new IllegalStateException("no \"" + what + "\" in " + file);
+    }
+    Files.writeString(file, text.replace(what, by));
+  }
+
   /** Replaces all ports in one pass, because a new port may equal one of the old ones. */
   private static void movePorts(Path file, String prefix, Map<Integer, Integer> moves)
       throws IOException {
