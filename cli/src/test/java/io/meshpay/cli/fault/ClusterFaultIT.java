@@ -22,8 +22,8 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 /**
  * Kills, pauses and partitions the leaders of a cluster, each machine in its own network namespace.
  * Meanwhile wallets pay each other, and double spenders offer conflicting orders to the old and the
- * new leaders. The cluster must never vote twice or lose what it acknowledged, and must end with
- * the digest of the three members that are single machines.
+ * new leaders. The cluster must answer every request, never vote twice or lose what it
+ * acknowledged, and end with the digest of the three members that are single machines.
  *
  * <p>{@code -Dmeshpay.clusterFaults=NUMBER} sets the number of faults. A failover lasts from the
  * fault until every shard that the machine led has signed again. The load saturates two cores,
@@ -91,6 +91,7 @@ final class ClusterFaultIT {
       payers.stop();
 
       processes.awaitInSyncNanos();
+      spenders.awaitAnswers();
       spenders.assertConsistent();
       ClientHistory history = payers.history();
       assertEquals(List.of(), history.contradictions());

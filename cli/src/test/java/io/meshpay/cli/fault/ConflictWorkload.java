@@ -20,6 +20,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 /** Runs {@link DoubleSpender}s in every shard of a cluster on one thread, and times failovers. */
@@ -177,11 +179,22 @@ final class ConflictWorkload implements AutoCloseable {
   void awaitProgress() throws Exception {
     List<Long> before =
         thread.submit(() -> spenders.stream().map(DoubleSpender::acknowledged).toList()).get();
+    awaitUntil(
+        () ->
+            IntStream.range(0, before.size())
+                .allMatch(i -> spenders.get(i).acknowledged() > before.get(i)));
+  }
+
+  /** Waits, after {@link #stop}, until the machines have answered every request that they got. */
+  void awaitAnswers() throws Exception {
+    awaitUntil(() -> machines.stream().allMatch(machine -> machine.unanswered().isEmpty()));
+  }
+
+  private void awaitUntil(BooleanSupplier condition) throws Exception {
     CompletableFuture<Boolean> done = new CompletableFuture<>();
     Runnable poll =
         () -> {
-          if (IntStream.range(0, before.size())
-              .allMatch(i -> spenders.get(i).acknowledged() > before.get(i))) {
+          if (condition.getAsBoolean()) {
             done.complete(true);
           }
         };
@@ -195,7 +208,14 @@ final class ConflictWorkload implements AutoCloseable {
 
   /** Waits for a result, and fails at once if the cluster has contradicted itself. */
   private <T> T await(CompletableFuture<T> result) throws Exception {
-    CompletableFuture.anyOf(violation, result).get(WAIT_SECONDS_MAX, TimeUnit.SECONDS);
+    try {
+      CompletableFuture.anyOf(violation, result).get(WAIT_SECONDS_MAX, TimeUnit.SECONDS);
+    } catch (TimeoutException e) {
+      throw new AssertionError(
+          "timed out after %d s; machines: %s; other members: %s"
+              .formatted(WAIT_SECONDS_MAX, machines, otherMembers),
+          e);
+    }
     assertConsistent();
     return result.get();
   }

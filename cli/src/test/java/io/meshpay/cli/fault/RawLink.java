@@ -17,6 +17,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
+import java.util.stream.Collectors;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -27,13 +28,16 @@ import org.jspecify.annotations.Nullable;
 final class RawLink implements AutoCloseable {
   /**
    * Few enough to fit into the sockets' buffers, so that a paused process never blocks the sender.
+   * A process that never answers some requests uses this limit up, which silences the link.
    */
   private static final int UNANSWERED_MAX = 200;
 
   private static final int CONNECT_MILLIS = 1_000;
   private static final long RECONNECT_MILLIS = 50;
 
-  private record Connection(Socket socket, Map<Long, Consumer<Message.Response>> unanswered) {}
+  private record Request(String type, Consumer<Message.Response> onResponse) {}
+
+  private record Connection(Socket socket, Map<Long, Request> unanswered) {}
 
   private final Endpoint endpoint;
   private final Executor responses;
@@ -54,15 +58,30 @@ final class RawLink implements AutoCloseable {
       return;
     }
     long requestId = nextRequestId++;
-    byte[] message = MessageCodec.encode(request.apply(requestId));
+    Message.Request sent = request.apply(requestId);
+    byte[] message = MessageCodec.encode(sent);
     ByteBuffer frame = ByteBuffer.allocate(Frames.LENGTH_BYTES + message.length);
     frame.order(ByteOrder.LITTLE_ENDIAN).putInt(message.length).put(message);
-    current.unanswered().put(requestId, onResponse);
+    current.unanswered().put(requestId, new Request(sent.getClass().getSimpleName(), onResponse));
     try {
       current.socket().getOutputStream().write(frame.array());
     } catch (IOException killed) {
       current.unanswered().remove(requestId);
     }
+  }
+
+  /** Returns the number of unanswered requests on the current connection, by type. */
+  Map<String, Long> unanswered() {
+    Connection current = connection;
+    return current == null
+        ? Map.of()
+        : current.unanswered().values().stream()
+            .collect(Collectors.groupingBy(Request::type, Collectors.counting()));
+  }
+
+  @Override
+  public String toString() {
+    return endpoint + (connection == null ? " is not connected" : " owes " + unanswered());
   }
 
   private void run() {
@@ -93,9 +112,9 @@ final class RawLink implements AutoCloseable {
       in.readFully(bytes);
       var response =
           (Message.Response) MessageCodec.decode(new UnsafeBuffer(bytes), 0, bytes.length);
-      Consumer<Message.Response> handler = current.unanswered().remove(response.requestId());
-      if (handler != null) {
-        responses.execute(() -> handler.accept(response));
+      Request request = current.unanswered().remove(response.requestId());
+      if (request != null) {
+        responses.execute(() -> request.onResponse().accept(response));
       }
     }
   }

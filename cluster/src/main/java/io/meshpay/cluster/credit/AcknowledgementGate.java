@@ -28,8 +28,10 @@ import org.jspecify.annotations.Nullable;
  * also covers duplicates, whose credit is at an earlier position.
  *
  * <p>A held response occupies one of its link's frames in flight. So that an unreachable shard does
- * not block those links, a response is dropped after {@link #HOLD_NANOS_MAX}, and further responses
- * for that shard are dropped at once until it makes progress. Clients retry.
+ * not block those links, an acknowledgement is dropped after {@link #HOLD_NANOS_MAX}, and further
+ * ones for that shard are dropped at once until it makes progress. OVERLOADED is sent in place of
+ * each, because a client that limits its open requests would never recover from silence. That code
+ * does not claim that the request had no effect, and the client repeats it.
  *
  * <p>Frames and responses may arrive on any thread; the other methods belong to the relay's thread.
  * Links must be thread-safe. Nothing is allocated once the pool of responses has grown.
@@ -83,9 +85,11 @@ final class AcknowledgementGate {
       @Override
       public void onFrame(Link link, DirectBuffer buffer, int offset, int length) {
         long shards = Beneficiaries.shards(map, buffer, offset, length) & ~(1L << shard);
-        Link responder = shards == 0 ? link : admit(link, shards);
+        Link responder = shards == 0 ? link : admit(link, shards, buffer, offset);
         if (responder == null) {
-          refuse(link, buffer, offset);
+          askToRetry(link, requestId(buffer, offset), templateId(buffer, offset));
+          link.flush();
+          link.completed(1);
         } else {
           next.onFrame(responder, buffer, offset, length);
         }
@@ -103,7 +107,8 @@ final class AcknowledgementGate {
     };
   }
 
-  private synchronized @Nullable GatedFrame admit(Link link, long shards) {
+  private synchronized @Nullable GatedFrame admit(
+      Link link, long shards, DirectBuffer request, int offset) {
     Destination first = destinations[Long.numberOfTrailingZeros(shards)];
     if (first.held.size() >= framesPerShardMax) {
       refused++;
@@ -112,16 +117,19 @@ final class AcknowledgementGate {
     GatedFrame frame = pool.isEmpty() ? new GatedFrame() : pool.removeLast();
     frame.link = link;
     frame.awaitedShards = shards;
+    frame.requestId = requestId(request, offset);
+    frame.requestTemplateId = templateId(request, offset);
     frame.responseBytes = 0;
+    frame.isDropped = false;
     return frame;
   }
 
-  private void refuse(Link link, DirectBuffer request, int offset) {
-    long requestId =
-        request.getLong(offset + MessageShape.REQUEST_ID_OFFSET, ByteOrder.LITTLE_ENDIAN);
-    refusals.get().send(link, requestId, templateId(request, offset), ErrorCode.OVERLOADED, 0);
-    link.flush();
-    link.completed(1);
+  private void askToRetry(Link link, long requestId, int templateId) {
+    refusals.get().send(link, requestId, templateId, ErrorCode.OVERLOADED, 0);
+  }
+
+  private static long requestId(DirectBuffer request, int offset) {
+    return request.getLong(offset + MessageShape.REQUEST_ID_OFFSET, ByteOrder.LITTLE_ENDIAN);
   }
 
   private static int templateId(DirectBuffer message, int offset) {
@@ -150,7 +158,7 @@ final class AcknowledgementGate {
   }
 
   private void drop(GatedFrame frame) {
-    frame.responseBytes = 0;
+    frame.isDropped = true;
     dropped++;
   }
 
@@ -260,7 +268,10 @@ final class AcknowledgementGate {
         new ExpandableArrayBuffer(RESPONSE_INITIAL_BYTES);
     private @Nullable Link link;
     private long awaitedShards;
+    private long requestId;
+    private int requestTemplateId;
     private int responseBytes;
+    private boolean isDropped;
     private long position;
     private long heldSinceNanos;
 
@@ -269,7 +280,9 @@ final class AcknowledgementGate {
     }
 
     private void sendResponse() {
-      if (responseBytes > 0) {
+      if (isDropped) {
+        askToRetry(link(), requestId, requestTemplateId);
+      } else if (responseBytes > 0) {
         link().send(response, 0, responseBytes);
       }
     }

@@ -16,6 +16,7 @@ import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.message.MessageCodec;
 import io.meshpay.protocol.message.TransferRequest;
 import io.meshpay.protocol.order.ThawOrder;
+import io.meshpay.protocol.sbe.ConfirmationRequestDecoder;
 import io.meshpay.protocol.transport.FrameReceiver;
 import io.meshpay.protocol.transport.Link;
 import io.meshpay.protocol.value.Digest;
@@ -23,6 +24,7 @@ import io.meshpay.testing.Seed;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -77,6 +79,13 @@ final class AcknowledgementGateTest {
   private void assertClientHas(int responses, int completed) {
     assertEquals(responses, client.flushed.size());
     assertEquals(completed, client.completed);
+  }
+
+  private void assertClientMustRetry(int requests) {
+    ErrorMessage retry =
+        new ErrorMessage(7, ErrorCode.OVERLOADED, ConfirmationRequestDecoder.TEMPLATE_ID, 0);
+    assertEquals(Collections.nCopies(requests, retry), client.flushed);
+    assertEquals(requests, client.completed);
   }
 
   @Test
@@ -163,29 +172,30 @@ final class AcknowledgementGateTest {
   }
 
   @Test
-  void aStalledDestinationReleasesLinksUntilItMakesProgress() {
+  void aStalledDestinationCausesRetriesUntilItMakesProgress() {
     acknowledge(payment(2));
     gate.expire(AcknowledgementGate.HOLD_NANOS_MAX - 1);
     assertClientHas(0, 0);
     gate.expire(AcknowledgementGate.HOLD_NANOS_MAX);
     acknowledge(payment(2));
-    assertClientHas(0, 2);
+    assertClientMustRetry(2);
     assertEquals(2, gate.responsesDropped());
 
     gate.confirm(2, 5);
     acknowledge(payment(2));
     assertEquals(1, gate.heldResponses());
     gate.confirm(2, 10);
-    assertClientHas(1, 3);
+    assertClientHas(3, 3);
+    assertArrayEquals(ACKNOWLEDGEMENT, MessageCodec.encode(client.flushed.getLast()));
   }
 
   @Test
-  void theEndOfTheLeadershipCompletesFramesWithoutAcknowledging() {
+  void theEndOfTheLeadershipCausesRetriesInsteadOfAcknowledgements() {
     acknowledge(payment(2));
     gate.close();
     acknowledge(payment(0));
     gate.confirm(2, 10);
-    assertClientHas(0, 2);
+    assertClientMustRetry(2);
   }
 
   @Test

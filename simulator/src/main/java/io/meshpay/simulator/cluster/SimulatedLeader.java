@@ -151,6 +151,7 @@ final class SimulatedLeader {
   private final class ResponseLink implements Link {
     private final ClusterChecker.ResponseCheck check;
     private final Consumer<Message.Response> client;
+    private boolean isAnswered;
     private boolean isCompleted;
 
     ResponseLink(ClusterChecker.ResponseCheck check, Consumer<Message.Response> client) {
@@ -165,6 +166,7 @@ final class SimulatedLeader {
 
     @Override
     public void send(DirectBuffer buffer, int offset, int length) {
+      isAnswered = true;
       byte[] bytes = new byte[length];
       buffer.getBytes(offset, bytes);
       if (cluster.trace().isEnabled()) {
@@ -185,6 +187,10 @@ final class SimulatedLeader {
     public void completed(int frames) {
       if (isCompleted || frames != 1) {
         throw Invariant.NO_EXCEPTION.violation(replica.name() + " completes a frame twice");
+      }
+      if (!isAnswered) {
+        throw Invariant.LIVENESS.violation(
+            replica.name() + " completes a request without a response");
       }
       isCompleted = true;
     }
