@@ -100,8 +100,8 @@ public final class SimulateCommand implements Callable<Integer> {
               + " client-flood, full-account-map, committee-change, two-operators,"
               + " coordinator-kill, two-openings, change-crash, disk-loss, hidden-certificates,"
               + " sleeping-wallet, leaked-keys, forged-links and two-devices. A cluster also"
-              + " has failover, deposed-leader, failed-proposal, late-commit, handover and"
-              + " replica-copy. See docs/simulator.md.")
+              + " has failover, deposed-leader, failed-proposal, late-commit, handover,"
+              + " abandoned-votes and replica-copy. See docs/simulator.md.")
   private @Nullable String faults;
 
   @Option(

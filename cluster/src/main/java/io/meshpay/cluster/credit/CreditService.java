@@ -152,6 +152,7 @@ public final class CreditService implements LeaderService {
               CreditLimits.forShards(leading.length()),
               new ShardCredits.Ports(
                   () -> journals.open(shard),
+                  leader.files(),
                   (destination, request) -> call(destination, request, pending),
                   this::wake,
                   onDataLoss),

@@ -1,5 +1,6 @@
 package io.meshpay.cluster.credit;
 
+import io.meshpay.cluster.log.ReplicatedFiles;
 import io.meshpay.pipeline.Pipeline;
 import io.meshpay.protocol.committee.ShardMap;
 import io.meshpay.protocol.transport.FrameReceiver;
@@ -49,7 +50,11 @@ public final class ShardCredits implements Closeable {
    * @param onDataLoss receives proof that a shard has lost committed changes
    */
   public record Ports(
-      JournalOpener journal, Transport transport, Runnable wake, Consumer<String> onDataLoss) {}
+      JournalOpener journal,
+      ReplicatedFiles files,
+      Transport transport,
+      Runnable wake,
+      Consumer<String> onDataLoss) {}
 
   private record Waiter(long position, CompletableFuture<Void> delivered) {}
 
@@ -95,6 +100,7 @@ public final class ShardCredits implements Closeable {
     map = ledger.shard().map();
     shard = ledger.shard().index();
     capacity = ledger.credits();
+    ReservationFile.attach(ports.files(), capacity);
     this.pipeline = pipeline;
     this.written = written;
     this.limits = limits;
@@ -116,23 +122,23 @@ public final class ShardCredits implements Closeable {
   public CompletableFuture<byte[]> receive(CreditRequest request) {
     return pipeline
         .change((ledger, changes) -> apply(request, ledger, changes))
-        .thenApply(Supplier::get);
+        .thenCompose(Supplier::get);
   }
 
   /** Defers the exception for an invalid request, which would otherwise stop the pipeline. */
-  private Supplier<byte[]> apply(CreditRequest request, Ledger ledger, ChangeBatch changes) {
+  private Supplier<CompletableFuture<byte[]>> apply(
+      CreditRequest request, Ledger ledger, ChangeBatch changes) {
     LedgerCredits credits = ledger.credits();
     changes.reserve(request.credits(), request.bytes());
     try {
       request.forEachWhile(
           credit ->
               written.hasSpaceAfter(ledger.journalPosition()) && apply(credit, credits, changes));
-      byte[] report = credits.report(request.query());
-      return new CreditResponse(credits.watermark(request.source()), report)::encode;
+      long watermark = credits.watermark(request.source());
+      CompletableFuture<byte[]> report = credits.report(request.query());
+      return () -> report.thenApply(bytes -> new CreditResponse(watermark, bytes).encode());
     } catch (IllegalArgumentException invalid) {
-      return () -> {
-        throw invalid;
-      };
+      return () -> CompletableFuture.failedFuture(invalid);
     }
   }
 

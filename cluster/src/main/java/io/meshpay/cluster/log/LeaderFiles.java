@@ -29,7 +29,7 @@ final class LeaderFiles implements ReplicatedFiles {
   private final ReadableDisk disk;
   private final Consumer<byte[]> propose;
   private final Deque<Waiting> waiting = new ArrayDeque<>();
-  private boolean hasEnded;
+  private volatile boolean hasEnded;
 
   LeaderFiles(long fencingToken, ReadableDisk disk, Consumer<byte[]> propose) {
     this.fencingToken = fencingToken;
@@ -60,6 +60,11 @@ final class LeaderFiles implements ReplicatedFiles {
   @Override
   public ReadableDisk disk() {
     return disk;
+  }
+
+  @Override
+  public boolean hasEnded() {
+    return hasEnded;
   }
 
   @Override

@@ -17,6 +17,9 @@ public interface ReplicatedFiles {
   /** Returns the directory, with everything that any earlier leader has committed. */
   ReadableDisk disk();
 
+  /** Returns whether the leadership has ended, after which every change fails. */
+  boolean hasEnded();
+
   /** Creates or replaces a file atomically. */
   CompletableFuture<Void> put(String name, byte[] bytes);
 

@@ -73,6 +73,11 @@ final class TestFiles implements ReplicatedFiles {
   }
 
   @Override
+  public boolean hasEnded() {
+    return false;
+  }
+
+  @Override
   public CompletableFuture<Void> delete(String name) {
     return commit(() -> disk.delete(name));
   }

@@ -63,6 +63,11 @@ final class FakeFiles implements ReplicatedFiles {
   }
 
   @Override
+  public boolean hasEnded() {
+    return isDeposed;
+  }
+
+  @Override
   public CompletableFuture<Void> delete(String name) {
     throw new AssertionError("the member services delete nothing");
   }

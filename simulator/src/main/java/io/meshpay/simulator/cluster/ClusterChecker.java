@@ -39,6 +39,7 @@ final class ClusterChecker {
   private final SimulatedGenesis genesis;
   private final ShardMap map;
   private final List<SimulatedGroup> groups;
+  private final AbandonedVotes abandonedVotes;
   private final List<CommittedJournal> journals = new ArrayList<>();
   private final List<LeadershipCounter> leaderships = new ArrayList<>();
   private final Map<OrderNumber, Order> votes = new HashMap<>();
@@ -51,7 +52,12 @@ final class ClusterChecker {
 
   private final Map<PublicKey, Long> nextSequenceNumbers = new HashMap<>();
 
-  ClusterChecker(SimulatedGenesis genesis, ShardMap map, List<SimulatedGroup> groups) {
+  ClusterChecker(
+      SimulatedGenesis genesis,
+      ShardMap map,
+      List<SimulatedGroup> groups,
+      AbandonedVotes abandonedVotes) {
+    this.abandonedVotes = abandonedVotes;
     this.groups = groups;
     this.genesis = genesis;
     this.map = map;
@@ -126,6 +132,7 @@ final class ClusterChecker {
         && journal.find(new Change(ChangeKind.EXECUTION, order.digest())) != null) {
       return; // An executed withdrawal is final, and gets votes while it is open.
     }
+    abandonedVotes.onVote(who, order);
     Order other = votes.putIfAbsent(OrderNumber.of(order), order);
     if (other != null && !other.equals(order)) {
       throw Invariant.ONE_VOTE.violation(

@@ -58,7 +58,7 @@ final class ClusterFaults {
       case LATE_COMMIT -> cluster.groups().forEach(group -> group.keepStragglers(true));
       case HANDOVER -> repeat(random, shard -> handOver(shard, random));
       case REPLICA_COPY -> repeat(random, shard -> copy(shard, random));
-      case EQUIVOCATING_GATEWAY, FULL_ACCOUNT_MAP -> {} // Part of the script and of the genesis.
+      case EQUIVOCATING_GATEWAY, FULL_ACCOUNT_MAP, ABANDONED_VOTES -> {} // Part of the setup.
       default -> throw new IllegalArgumentException(fault + " does not apply to a cluster");
     }
   }

@@ -2,6 +2,7 @@ package io.meshpay.simulator.cluster;
 
 import io.meshpay.pipeline.commit.Role;
 import io.meshpay.protocol.value.Digest;
+import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.simulator.engine.EventScheduler;
 import io.meshpay.simulator.engine.SeededRandom;
 import io.meshpay.simulator.invariant.Invariant;
@@ -36,23 +37,33 @@ public final class ClusterSimulation {
     SeededRandom random = new SeededRandom(seed);
     Map<Fault, SplittableRandom> injected = scenario.faults(random);
     boolean mayBeFull = injected.containsKey(Fault.FULL_ACCOUNT_MAP);
-    SimulatedGenesis genesis = accounts.withEpochs();
-    cluster = new SimulatedCluster(genesis, mayBeFull, scenario.signatures(), random, trace);
+    int dormant = injected.containsKey(Fault.ABANDONED_VOTES) ? AbandonedVotes.PAYERS : 0;
+    SimulatedGenesis genesis = accounts.withDormant(dormant).withEpochs();
+    cluster =
+        new SimulatedCluster(genesis, mayBeFull, dormant, scenario.signatures(), random, trace);
     finishMicrosMax =
         FINISH_MICROS_MAX + MICROS_PER_PAYMENT_MAX * scenario.payments() * scenario.wallets();
     for (int wallet = 0; wallet < scenario.wallets(); wallet++) {
       String name = "wallet-" + (wallet + 1);
       SplittableRandom own = random.streamFor(name);
-      List<List<ClientRequest>> rounds =
-          PayerScript.plan(genesis, scenario, injected.keySet(), wallet, own);
-      rounds.stream()
-          .flatMap(List::stream)
-          .filter(ClientRequest::isExecution)
-          .forEach(executions::add);
-      clients.add(new ClusterClient(cluster, name, rounds, own));
+      addClient(name, PayerScript.plan(genesis, scenario, injected.keySet(), wallet, own), own);
+    }
+    for (int payer = 0; payer < dormant; payer++) {
+      String name = "payer-" + (payer + 1);
+      SplittableRandom own = random.streamFor(name);
+      PublicKey payee = cluster.abandonedVotes().payee(payer);
+      addClient(name, PayerScript.abandon(genesis, scenario.signatures(), payer, payee, own), own);
     }
     faults = new ClusterFaults(cluster);
     injected.forEach(faults::inject);
+  }
+
+  private void addClient(String name, List<List<ClientRequest>> rounds, SplittableRandom random) {
+    rounds.stream()
+        .flatMap(List::stream)
+        .filter(ClientRequest::isExecution)
+        .forEach(executions::add);
+    clients.add(new ClusterClient(cluster, name, rounds, random));
   }
 
   public EventScheduler scheduler() {

@@ -6,6 +6,7 @@ import io.meshpay.protocol.certificate.WithdrawalCertificate;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.Domain;
 import io.meshpay.protocol.crypto.Signer;
+import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.protocol.message.ConfirmationRequest;
 import io.meshpay.protocol.message.Settlement;
 import io.meshpay.protocol.order.Order;
@@ -49,12 +50,12 @@ final class PayerScript {
   private int withdrawals;
 
   private PayerScript(
-      SimulatedGenesis genesis, SignatureMode signatures, int wallet, SplittableRandom random) {
+      SimulatedGenesis genesis, SignatureMode signatures, SigningKey key, SplittableRandom random) {
     this.genesis = genesis;
     this.signatures = signatures;
     this.random = random;
     committee = genesis.committee();
-    payer = signatures.signer(genesis.wallets().get(wallet));
+    payer = signatures.signer(key);
   }
 
   /** Returns the rounds of a wallet. The first wallet is a gateway, which only makes transfers. */
@@ -64,7 +65,8 @@ final class PayerScript {
       Set<Fault> faults,
       int wallet,
       SplittableRandom random) {
-    PayerScript script = new PayerScript(genesis, scenario.signatures(), wallet, random);
+    PayerScript script =
+        new PayerScript(genesis, scenario.signatures(), genesis.wallets().get(wallet), random);
     for (int i = 0; i < scenario.payments(); i++) {
       int choice = wallet == 0 ? -1 : random.nextInt(8);
       if (choice == 0) {
@@ -74,6 +76,29 @@ final class PayerScript {
       } else {
         script.pay();
       }
+    }
+    return script.rounds;
+  }
+
+  /** Returns the rounds of a dormant account that asks for a vote, and seldom confirms it. */
+  static List<List<ClientRequest>> abandon(
+      SimulatedGenesis genesis,
+      SignatureMode signatures,
+      int account,
+      PublicKey payee,
+      SplittableRandom random) {
+    PayerScript script =
+        new PayerScript(genesis, signatures, SimulatedGenesis.dormantKey(account), random);
+    TransferOrder order =
+        TransferOrder.sign(
+            script.payer, script.committee.signingContext(), script.orderId(), payee, 1, 1, 0, 0);
+    // The reads only spread the votes over the time in which faults occur.
+    for (int reads = random.nextInt(8); reads > 0; reads--) {
+      script.round(ClientRequest.read(order.sender()));
+    }
+    script.round(script.vote(order, false));
+    if (random.nextInt(8) == 0) {
+      script.round(execution(script.certify(order)));
     }
     return script.rounds;
   }

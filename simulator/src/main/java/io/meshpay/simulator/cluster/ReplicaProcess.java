@@ -257,7 +257,7 @@ final class ReplicaProcess implements ReplicatedLog.Listener, ReplicaStateMachin
         () -> {
           if (leading.equals(opened)) {
             counter.increment(replica.name(), files, fencingToken);
-            leader = new SimulatedLeader(cluster, replica, this, leading, random);
+            leader = new SimulatedLeader(cluster, replica, this, leading, files, random);
           }
         });
   }

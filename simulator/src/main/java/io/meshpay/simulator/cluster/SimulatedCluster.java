@@ -36,17 +36,21 @@ final class SimulatedCluster {
   private final ClusterNetwork network;
   private final ClusterChecker checker;
   private final boolean mayBeFull;
+  private final int dormant;
+  private final AbandonedVotes abandonedVotes;
   private final List<SimulatedGroup> groups = new ArrayList<>();
   private final List<SimulatedReplica> replicas = new ArrayList<>();
 
   SimulatedCluster(
       SimulatedGenesis genesis,
       boolean mayBeFull,
+      int dormant,
       SignatureMode signatures,
       SeededRandom random,
       EventTrace trace) {
     this.genesis = genesis;
     this.mayBeFull = mayBeFull;
+    this.dormant = dormant;
     this.signatures = signatures;
     this.random = random;
     this.trace = trace;
@@ -70,7 +74,8 @@ final class SimulatedCluster {
             1 + sizes.nextInt(16),
             1 + sizes.nextInt(8));
     network = new ClusterNetwork(scheduler, random.streamFor("network"));
-    checker = new ClusterChecker(genesis, map, groups);
+    abandonedVotes = new AbandonedVotes(genesis, map, sizes.nextInt(map.shards()), entriesMax());
+    checker = new ClusterChecker(genesis, map, groups, abandonedVotes);
     for (int shard = 0; shard < map.shards(); shard++) {
       String name = "shard-" + shard;
       SimulatedGroup group =
@@ -97,7 +102,11 @@ final class SimulatedCluster {
 
   /** Each shard gets only a part of the capacity, less a margin for the others. */
   int entriesMax() {
-    return genesis.entriesMax() * (mayBeFull ? 1 : 2 * map.shards());
+    return genesis.entriesMax() * (mayBeFull ? 1 : 2 * map.shards()) + dormant;
+  }
+
+  AbandonedVotes abandonedVotes() {
+    return abandonedVotes;
   }
 
   SignatureMode signatures() {

@@ -2,6 +2,7 @@ package io.meshpay.simulator.cluster;
 
 import io.meshpay.cluster.credit.CreditRequest;
 import io.meshpay.cluster.credit.ShardCredits;
+import io.meshpay.cluster.log.ReplicatedFiles;
 import io.meshpay.pipeline.Pipeline;
 import io.meshpay.protocol.message.ErrorMessage;
 import io.meshpay.protocol.message.Message;
@@ -44,6 +45,7 @@ final class SimulatedLeader {
       SimulatedReplica replica,
       ReplicaProcess process,
       SteppedPipeline opened,
+      ReplicatedFiles files,
       SplittableRandom random) {
     this.cluster = cluster;
     this.replica = replica;
@@ -65,7 +67,7 @@ final class SimulatedLeader {
             opened.journal(),
             cluster.creditLimits(),
             new ShardCredits.Ports(
-                replica.storage()::openReader, this::call, this::wake, this::onDataLoss),
+                replica.storage()::openReader, files, this::call, this::wake, this::onDataLoss),
             nowNanos());
     receiver = credits.gate(ungated);
     pipeline.onDurable(this::wake);

@@ -44,7 +44,7 @@ public record SimulatedGenesis(
 
   private static final List<SigningKey> LATER_GATEWAYS = keys('g', GATEWAYS_MAX - 1);
 
-  private record Size(int authorities, int wallets, boolean isCrowded) {}
+  private record Size(int authorities, int wallets, boolean isCrowded, int dormant) {}
 
   private static final Map<Size, SimulatedGenesis> CACHE = new ConcurrentHashMap<>();
   private static final int CROWDED_FREE_ENTRIES = 2;
@@ -55,7 +55,8 @@ public record SimulatedGenesis(
   }
 
   public static SimulatedGenesis of(int authorities, int wallets) {
-    return CACHE.computeIfAbsent(new Size(authorities, wallets, false), SimulatedGenesis::create);
+    return CACHE.computeIfAbsent(
+        new Size(authorities, wallets, false, 0), SimulatedGenesis::create);
   }
 
   /**
@@ -64,7 +65,18 @@ public record SimulatedGenesis(
    */
   public SimulatedGenesis crowded() {
     return CACHE.computeIfAbsent(
-        new Size(members.size(), wallets.size(), true), SimulatedGenesis::create);
+        new Size(members.size(), wallets.size(), true, 0), SimulatedGenesis::create);
+  }
+
+  /** Returns a setup of the same size with dormant accounts, which have one unit of token 1. */
+  public SimulatedGenesis withDormant(int accounts) {
+    return CACHE.computeIfAbsent(
+        new Size(members.size(), wallets.size(), false, accounts), SimulatedGenesis::create);
+  }
+
+  /** Returns the key of a dormant account. */
+  public static SigningKey dormantKey(int number) {
+    return key('d', number);
   }
 
   /** Returns this setup with a committee that allows unfreezing from the start. */
@@ -102,12 +114,14 @@ public record SimulatedGenesis(
         balances.add(new OpeningBalance(wallet.publicKey(), token.id(), FUNDS));
       }
     }
+    int dormant = size.dormant;
     if (size.isCrowded) {
       // Ordinary transfers may use 80% of the map, and the two gateways have entries, too.
       int room = entriesMax(size.wallets) / 10 * 8 - 2 * tokens.size() - balances.size();
-      for (SigningKey dormant : keys('d', room - CROWDED_FREE_ENTRIES)) {
-        balances.add(new OpeningBalance(dormant.publicKey(), 1, 1));
-      }
+      dormant = room - CROWDED_FREE_ENTRIES;
+    }
+    for (int i = 0; i < dormant; i++) {
+      balances.add(new OpeningBalance(dormantKey(i).publicKey(), 1, 1));
     }
     List<SigningKey> keys = keys('a', size.authorities);
     List<AuthorityMember> members = new ArrayList<>();

@@ -393,6 +393,8 @@ public enum Fault {
   LATE_COMMIT,
   /** A leader drains its pipeline and hands over. */
   HANDOVER,
+  /** Many payers get a vote for a payment to a new account, and most never confirm it. */
+  ABANDONED_VOTES(Fault.COSTLY),
   /** A replica's data is replaced with a copy of another's. */
   REPLICA_COPY;
 

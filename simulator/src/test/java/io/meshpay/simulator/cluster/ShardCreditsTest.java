@@ -8,6 +8,7 @@ import io.meshpay.authority.change.codec.FieldWriter;
 import io.meshpay.cluster.credit.CreditLimits;
 import io.meshpay.cluster.credit.CreditRequest;
 import io.meshpay.cluster.credit.ShardCredits;
+import io.meshpay.cluster.log.ReplicatedFiles;
 import io.meshpay.pipeline.AuthorityIdentity;
 import io.meshpay.pipeline.FailureListeners;
 import io.meshpay.pipeline.PipelineLimits;
@@ -15,16 +16,22 @@ import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.ShardMap;
 import io.meshpay.protocol.message.MessageLimits;
 import io.meshpay.protocol.value.Digest;
+import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.simulator.engine.SignatureMode;
 import io.meshpay.simulator.replica.EpochStart;
 import io.meshpay.simulator.replica.SimulatedAuthorityStorage;
 import io.meshpay.simulator.replica.SimulatedGenesis;
 import io.meshpay.simulator.replica.SteppedPipeline;
+import io.meshpay.state.disk.DiskFile;
+import io.meshpay.state.disk.ReadableDisk;
+import io.meshpay.state.disk.SimulatedDisk;
 import io.meshpay.state.recovery.StateRebuilder;
 import io.meshpay.state.shard.Credit;
 import io.meshpay.state.shard.Postings;
 import io.meshpay.state.shard.Shard;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -36,13 +43,15 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What the leader of shard 0 does with input that a correct shard 1 never sends. */
+/** How the leader of shard 0 stores reservations, and handles input that no correct shard sends. */
 final class ShardCreditsTest {
   private static final int UNKNOWN_TOKEN = 99;
 
   private final SimulatedGenesis genesis = SimulatedGenesis.of(1, 2);
   private final List<CompletableFuture<byte[]>> calls = new ArrayList<>();
   private final List<String> dataLosses = new ArrayList<>();
+  private final ManualFiles files = new ManualFiles();
+  private SimulatedAuthorityStorage storage;
   private SteppedPipeline opened;
   private ShardCredits credits;
 
@@ -50,7 +59,7 @@ final class ShardCreditsTest {
   void open() throws IOException {
     Committee committee = genesis.committee();
     Shard shard = Shard.of(ShardMap.of(committee, 2), 0);
-    SimulatedAuthorityStorage storage =
+    storage =
         new SimulatedAuthorityStorage(
             EpochStart.of(genesis, shard, genesis.entriesMax()), 0, new SplittableRandom(1));
     opened =
@@ -61,6 +70,10 @@ final class ShardCreditsTest {
             new PipelineLimits(8, MessageLimits.of(committee, 1).messageBytesMax(), 4, 1, false, 0),
             () -> 0,
             new FailureListeners(_ -> {}, _ -> {}));
+    lead();
+  }
+
+  private void lead() {
     ShardCredits.Transport transport =
         (_, _) -> {
           calls.add(new CompletableFuture<>());
@@ -72,7 +85,8 @@ final class ShardCreditsTest {
             opened.ledger(),
             opened.journal(),
             CreditLimits.forShards(2),
-            new ShardCredits.Ports(storage::openReader, transport, () -> {}, dataLosses::add),
+            new ShardCredits.Ports(
+                storage::openReader, files, transport, () -> {}, dataLosses::add),
             0);
   }
 
@@ -158,5 +172,78 @@ final class ShardCreditsTest {
     assertFalse(later.isDone());
     credits.close();
     assertTrue(later.isCompletedExceptionally());
+  }
+
+  /** Asks for an entry for a gateway's payee in shard 0. */
+  private CompletableFuture<byte[]> reserve(int number) {
+    byte[] payee = new byte[PublicKey.BYTES];
+    payee[PublicKey.BYTES - 1] = (byte) number;
+    byte[] query =
+        new FieldWriter()
+            .raw(capacityMessage())
+            .raw(payee)
+            .raw(new byte[] {1, 0, 0, 0})
+            .i64(number)
+            .u8(1)
+            .toBytes();
+    byte[] request = new FieldWriter().u8(0).u8(1).bytes(query).toBytes();
+    CompletableFuture<byte[]> response = credits.receive(CreditRequest.parse(request, 2));
+    opened.driver().run();
+    return response;
+  }
+
+  @Test
+  void aReservationIsAnsweredAfterItsCommitAndPassesToLaterLeaders() throws IOException {
+    for (int number = 1; number <= 3; number++) {
+      double before = opened.ledger().usage();
+      CompletableFuture<byte[]> response = reserve(number);
+      assertFalse(response.isDone());
+      files.written.complete(null);
+      assertEquals(Future.State.SUCCESS, response.state());
+      double after = opened.ledger().usage();
+      assertTrue(after > before);
+
+      credits.close();
+      lead();
+      assertEquals(after, opened.ledger().usage());
+      assertEquals(Future.State.SUCCESS, reserve(number).state());
+    }
+  }
+
+  /** Files whose latest write is reported as committed when the test says so. */
+  private static final class ManualFiles implements ReplicatedFiles {
+    private final SimulatedDisk disk = new SimulatedDisk(new SplittableRandom(1));
+    CompletableFuture<Void> written = new CompletableFuture<>();
+
+    @Override
+    public ReadableDisk disk() {
+      return disk;
+    }
+
+    @Override
+    public boolean hasEnded() {
+      return false;
+    }
+
+    @Override
+    public CompletableFuture<Void> put(String name, byte[] bytes) {
+      throw new AssertionError(name);
+    }
+
+    @Override
+    public CompletableFuture<Void> write(String name, long offset, byte[] bytes) {
+      try (DiskFile file = disk.exists(name) ? disk.open(name) : disk.create(name, 0)) {
+        file.writeFully(ByteBuffer.wrap(bytes), offset);
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+      written = new CompletableFuture<>();
+      return written;
+    }
+
+    @Override
+    public CompletableFuture<Void> delete(String name) {
+      throw new AssertionError(name);
+    }
   }
 }

@@ -1,27 +1,28 @@
 package io.meshpay.state.rules;
 
 import io.meshpay.protocol.error.ErrorCode;
-import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.state.rules.CapacityMessage.Pair;
+import io.meshpay.state.rules.CapacityMessage.Question;
 import io.meshpay.state.shard.Shard;
 import io.meshpay.state.store.EntryReservations;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.SequencedSet;
-import org.agrona.DirectBuffer;
 
 /**
  * Decides whether a vote may create an entry in another shard; {@link EntryReservations} has the
  * rule and its proof.
  *
- * <p>If a vote may not, its payee may still exist. The vote is then refused with OVERLOADED, and
- * the next query asks the destination about the pair, so that the client's retry gets a vote or
- * ACCOUNTS_FULL.
+ * <p>If a vote may not, it is refused with OVERLOADED, and the next query asks the destination to
+ * find or reserve the payee's entry, so that the client's retry gets a vote or ACCOUNTS_FULL.
  */
 final class ForeignCapacity {
   /** The number of pairs per destination that are remembered as absent. */
-  private static final int ABSENT_MAX = 4 * CapacityMessage.PAIRS_MAX;
+  private static final int ABSENT_MAX = 4 * CapacityMessage.QUESTIONS_MAX;
 
   private final Shard shard;
   private final ShardEntries entries;
@@ -48,29 +49,25 @@ final class ForeignCapacity {
   }
 
   /**
-   * Refuses a vote for a foreign pair that is not known to exist, unless there is room; returns
-   * whether it did.
+   * Returns whether a vote may pay a foreign pair that is not known to have an entry.
    *
    * @param payees at least the number of payees that the vote has in the destination
    */
-  boolean refuses(
-      int destination,
-      DirectBuffer account,
-      int offset,
-      int token,
-      int payees,
-      boolean isFromGateway,
-      LedgerVerdict verdict) {
-    Destination other = destinations[destination];
-    CapacityMessage report = other.report;
+  boolean allows(int destination, int payees, boolean isFromGateway) {
+    CapacityMessage report = destinations[destination].report;
+    return reservations.hasRoomInOtherShard(report.growth(), isFromGateway)
+        && unreported(destination, report) + payees <= reservations.window(isFromGateway);
+  }
 
-    boolean hasRoom = reservations.hasRoomInOtherShard(report.growth(), isFromGateway);
-    if (hasRoom && unreported(destination, report) + payees <= reservations.window(isFromGateway)) {
-      return false;
-    }
-    boolean isAbsent = other.ask(new Pair(PublicKey.read(account, offset), token, false));
+  /** Refuses a transfer that {@link #allows} does not, and asks the payee's shard for an entry. */
+  void refuse(int destination, TransferOrder order, boolean isFromGateway, LedgerVerdict verdict) {
+    Destination other = destinations[destination];
+    long claimant =
+        shard.payees().fingerprint(ThawRules.key(order.sender()), 0, order.sequenceNumber());
+    Pair pair = new Pair(order.recipient(), order.token());
+    boolean isAbsent = other.ask(new Question(pair, claimant, isFromGateway, false));
+    boolean hasRoom = reservations.hasRoomInOtherShard(other.report.growth() + 1, isFromGateway);
     verdict.refuse(isAbsent && !hasRoom ? ErrorCode.ACCOUNTS_FULL : ErrorCode.OVERLOADED, 0);
-    return true;
   }
 
   /** Returns the number of payees in a shard that take up its window. */
@@ -97,7 +94,9 @@ final class ForeignCapacity {
 
   /** What is known about another shard. Shared by the ledger's thread and the relay. */
   private final class Destination {
-    private final SequencedSet<Pair> questions = new LinkedHashSet<>();
+    /** One for each claimant, so that a single payer cannot crowd out the others. */
+    private final Map<Long, Question> questions = new LinkedHashMap<>();
+
     private final SequencedSet<Pair> absent = new LinkedHashSet<>();
 
     /** Initially what the shard would have reported at genesis. */
@@ -110,29 +109,29 @@ final class ForeignCapacity {
     }
 
     /** Queues a question, and returns whether the pair was absent in the last answer to it. */
-    synchronized boolean ask(Pair pair) {
-      if (questions.size() < CapacityMessage.PAIRS_MAX) {
-        questions.add(pair);
+    synchronized boolean ask(Question question) {
+      if (questions.size() < CapacityMessage.QUESTIONS_MAX) {
+        questions.putIfAbsent(question.claimant(), question);
       }
       wantsReport = true;
-      return absent.contains(pair);
+      return absent.contains(question.pair());
     }
 
-    synchronized List<Pair> questions() {
-      return List.copyOf(questions);
+    synchronized List<Question> questions() {
+      return List.copyOf(questions.values());
     }
 
     synchronized void accept(CapacityMessage next) {
       if (next.position() >= report.position()) {
         report = next;
       }
-      for (Pair answer : next.pairs()) {
-        Pair question = new Pair(answer.account(), answer.token(), false);
-        questions.remove(question);
-        absent.remove(question);
-        if (answer.exists()) {
-          shard.payees().add(ThawRules.key(answer.account()), 0, answer.token());
-        } else if (absent.add(question) && absent.size() > ABSENT_MAX) {
+      for (Question answer : next.questions()) {
+        Pair pair = answer.pair();
+        questions.remove(answer.claimant(), answer.answer(false));
+        absent.remove(pair);
+        if (answer.isCovered()) {
+          shard.payees().add(ThawRules.key(pair.account()), 0, pair.token());
+        } else if (absent.add(pair) && absent.size() > ABSENT_MAX) {
           absent.removeFirst();
         }
       }

@@ -278,8 +278,9 @@ public final class Ledger {
       verdict.refuse(ErrorCode.INSUFFICIENT_BALANCE, change.available().clampToLong());
       return;
     }
-    if (isLimited && change.concernsReservation() && !hasCapacityFor(order)) {
-      verdict.refuse(ErrorCode.ACCOUNTS_FULL, 0);
+    if (isLimited
+        && change.concernsReservation()
+        && credits.refusesEntries(hasCapacityFor(order), verdict)) {
       return;
     }
     if (isLimited && change.isToOtherShard() && refusesForeignPayee(order, verdict)) {
@@ -297,17 +298,14 @@ public final class Ledger {
   }
 
   private boolean refusesForeignPayee(TransferOrderDecoder order, LedgerVerdict verdict) {
-    return !rules.isKnownForeignPayee(order)
-        && credits
-            .capacity()
-            .refuses(
-                verdict.change().recipientShard(),
-                order.buffer(),
-                PaymentChange.recipientOffset(order),
-                (int) order.token(),
-                1,
-                isFromGateway(order),
-                verdict);
+    int destination = verdict.change().recipientShard();
+    if (rules.isKnownForeignPayee(order)
+        || credits.capacity().allows(destination, 1, isFromGateway(order))) {
+      return false;
+    }
+    TransferOrder refused = TransferOrder.read(order.buffer(), order.offset());
+    credits.capacity().refuse(destination, refused, isFromGateway(order), verdict);
+    return true;
   }
 
   private void recordEquivocation(TransferOrderDecoder order, LedgerVerdict verdict) {

@@ -1,5 +1,6 @@
 package io.meshpay.state.rules;
 
+import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.sbe.OrderKind;
@@ -7,6 +8,7 @@ import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.state.shard.Credit;
 import io.meshpay.state.shard.CreditResult;
 import io.meshpay.state.shard.Postings;
+import io.meshpay.state.shard.ReservationLog;
 import io.meshpay.state.shard.Shard;
 import io.meshpay.state.store.AccountCursor;
 import io.meshpay.state.store.AccountRecord;
@@ -15,7 +17,10 @@ import io.meshpay.state.store.EntryReservations;
 import io.meshpay.state.store.Int128;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import org.agrona.DirectBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The part of a {@link Ledger} that moves money between the shards of an authority.
@@ -45,6 +50,9 @@ public final class LedgerCredits {
   private final Postings outgoing = new Postings();
   private long outgoingPosition;
 
+  /** Those of the latest leadership, or null if this ledger has never led. */
+  private volatile @Nullable PayeeReservations payeeReservations;
+
   /** The accounts with a thaw vote, collected while the store is scanned. */
   private final List<PublicKey> thawing = new ArrayList<>();
 
@@ -62,6 +70,25 @@ public final class LedgerCredits {
     this.changes = changes;
     entries = new ShardEntries(store, shard);
     capacity = new ForeignCapacity(shard, entries, reservations);
+    if (!shard.isWhole()) {
+      reservations.include(this::reservedPayees);
+    }
+  }
+
+  private long reservedPayees() {
+    PayeeReservations current = payeeReservations;
+    return current == null ? 0 : current.count();
+  }
+
+  /**
+   * Takes over the reservations of earlier leaders. Call it at the start of each leadership, before
+   * the first vote or {@link #report}. Thread-safe.
+   *
+   * @param records everything that earlier leaders have appended to their logs
+   * @throws IllegalArgumentException if the records are truncated
+   */
+  public void lead(byte[] records, ReservationLog log) {
+    payeeReservations = new PayeeReservations(store, shard.payees(), records, log);
   }
 
   /**
@@ -183,27 +210,45 @@ public final class LedgerCredits {
   }
 
   /**
-   * Answers another shard's {@link #query}. Changes nothing. Send the answer only after the
-   * ledger's current position is committed.
+   * Answers another shard's {@link #query}, and reserves entries for the new payees in it while
+   * there is room. Send the answer only after the ledger's current position is committed.
    *
-   * @throws IllegalArgumentException if the query is malformed or not for this shard
+   * @return completes once the reservations are committed
+   * @throws IllegalArgumentException if the query is malformed or not for this shard; nothing has
+   *     changed
    */
-  public byte[] report(byte[] query) {
+  public CompletableFuture<byte[]> report(byte[] query) {
     changes.requireIntact();
     CapacityMessage asked = CapacityMessage.parse(query, shard);
-    List<CapacityMessage.Pair> answers = new ArrayList<>();
-    for (CapacityMessage.Pair pair : asked.pairs()) {
-      boolean exists = tokens.contains(pair.token()) && hasPair(pair.account(), pair.token());
-      answers.add(new CapacityMessage.Pair(pair.account(), pair.token(), exists));
+    PayeeReservations current = Objects.requireNonNull(payeeReservations, "the shard is not led");
+    if (current.isStale()) {
+      return CompletableFuture.failedFuture(
+          new IllegalStateException("the leadership of " + shard + " has ended"));
     }
-    return new CapacityMessage(
-            shard.index(),
-            asked.sender(),
-            changes.position(),
-            entries.received(asked.sender()),
-            reservations.growth(),
-            answers)
-        .toBytes();
+    List<CapacityMessage.Question> answers = new ArrayList<>();
+    for (CapacityMessage.Question question : asked.questions()) {
+      answers.add(question.answer(covers(question, current)));
+    }
+    byte[] report =
+        new CapacityMessage(
+                shard.index(),
+                asked.sender(),
+                changes.position(),
+                entries.received(asked.sender()),
+                reservations.growth(),
+                answers)
+            .toBytes();
+    return current.commit().thenApply(_ -> report);
+  }
+
+  private boolean covers(CapacityMessage.Question question, PayeeReservations current) {
+    CapacityMessage.Pair pair = question.pair();
+    if (!tokens.contains(pair.token()) || !shard.owns(pair.account())) {
+      return false;
+    }
+    return hasPair(pair.account(), pair.token())
+        || current.reserve(
+            pair, question.claimant(), reservations.hasRoomForTransfer(question.isFromGateway()));
   }
 
   private boolean hasPair(PublicKey account, int token) {
@@ -218,6 +263,19 @@ public final class LedgerCredits {
    */
   public void accept(byte[] report) {
     capacity.accept(CapacityMessage.parse(report, shard));
+  }
+
+  /**
+   * Refuses a vote that needs entries in this shard, unless it has room; returns whether it did. A
+   * replica that is elected again does not know its room until the next call of {@link #lead}.
+   */
+  boolean refusesEntries(boolean hasRoom, LedgerVerdict verdict) {
+    PayeeReservations current = payeeReservations;
+    boolean isStale = current != null && current.isStale();
+    if (isStale || !hasRoom) {
+      verdict.refuse(isStale ? ErrorCode.OVERLOADED : ErrorCode.ACCOUNTS_FULL, 0);
+    }
+    return isStale || !hasRoom;
   }
 
   ForeignCapacity capacity() {
@@ -237,6 +295,10 @@ public final class LedgerCredits {
   private void addToBalance(
       DirectBuffer account, int offset, int token, long amount, long journalPosition) {
     payee.load(store, account, offset, token);
+    PayeeReservations current = payeeReservations;
+    if (current != null && !payee.hasPair()) {
+      current.release(account, offset, token);
+    }
     payee.balance().readBalance(balance);
     PaymentChange.replaceBalance(account, offset, payee.balance(), balance.add(amount), digest);
     payee.storeBalance(store, account, offset, journalPosition);

@@ -86,12 +86,8 @@ public final class LedgerThaws {
         ThawVoteStorage.newEntries(store, thaw)
             + (new ExecutedThawEntry(store, payer, 0).exists() ? 0 : 1)
             + rules.reservations(thaw);
-    boolean hasRoom =
-        entries == 0 || reservations.hasRoomFor(entries, paymentRules.issuers().has(payer, 0));
-    if (!hasRoom) {
-      verdict.refuse(ErrorCode.ACCOUNTS_FULL, 0);
-    }
-    return hasRoom;
+    boolean hasRoom = reservations.hasRoomFor(entries, paymentRules.issuers().has(payer, 0));
+    return entries == 0 || !credits.refusesEntries(hasRoom, verdict);
   }
 
   private boolean allowsForeignCapacity(ThawOrder thaw, LedgerVerdict verdict) {
@@ -102,16 +98,8 @@ public final class LedgerThaws {
       int destination = shard.foreignShardOf(payee, 0);
       if (destination != Shard.OWN
           && !shard.payees().contains(payee, 0, order.token())
-          && credits
-              .capacity()
-              .refuses(
-                  destination,
-                  payee,
-                  0,
-                  order.token(),
-                  thaw.orders().size(),
-                  isFromGateway,
-                  verdict)) {
+          && !credits.capacity().allows(destination, thaw.orders().size(), isFromGateway)) {
+        credits.capacity().refuse(destination, order, isFromGateway, verdict);
         return false;
       }
     }

@@ -96,6 +96,12 @@ public final class LedgerWithdrawals {
   private void vote(WithdrawalOrderDecoder order, boolean hasCertificate, LedgerVerdict verdict) {
     changes.requireIntact();
     decideVote(order, hasCertificate, verdict);
+    // A carried order may have a certificate, so no limit can refuse it.
+    if (verdict.hasChanged()
+        && !payer.head().carriesOrders()
+        && credits.refusesEntries(hasRoom(order.buffer(), senderOffset(order)), verdict)) {
+      return;
+    }
     recordEquivocation(order, verdict);
     if (verdict.hasChanged()) {
       if (reservations.isInReserve()) {
@@ -105,6 +111,7 @@ public final class LedgerWithdrawals {
     }
   }
 
+  /** Decides by the rules that also hold in a replay. The limit on capacity is separate. */
   private void decideVote(
       WithdrawalOrderDecoder order, boolean hasCertificate, LedgerVerdict verdict) {
     DirectBuffer buffer = order.buffer();
@@ -152,12 +159,14 @@ public final class LedgerWithdrawals {
       verdict.refuse(ErrorCode.WITHDRAWAL_UNDER_WAY, entry.sequenceNumber());
     } else if (units.compareTo(order.amount()) < 0) {
       verdict.refuse(ErrorCode.INSUFFICIENT_BALANCE, units.clampToLong());
-    } else if (!reservations.hasCapacityForWithdrawal(entry.exists() ? 1 : 2)
-        || (reservations.isInReserve() && !quota.hasQuota(PublicKey.read(buffer, sender)))) {
-      verdict.refuse(ErrorCode.ACCOUNTS_FULL, 0);
     } else {
       verdict.accept(true);
     }
+  }
+
+  private boolean hasRoom(DirectBuffer buffer, int sender) {
+    return reservations.hasCapacityForWithdrawal(entry.exists() ? 1 : 2)
+        && (!reservations.isInReserve() || quota.hasQuota(PublicKey.read(buffer, sender)));
   }
 
   /**
@@ -416,10 +425,7 @@ public final class LedgerWithdrawals {
   public void restoreVote(WithdrawalOrderDecoder order) {
     changes.requireIntact();
     decideVote(order, true, replayVerdict);
-    // Capacity was checked when the vote was cast, so the current capacity is irrelevant.
-    boolean isGiven =
-        replayVerdict.hasChanged() || replayVerdict.error() == ErrorCode.ACCOUNTS_FULL;
-    require(isGiven, "vote");
+    require(replayVerdict.hasChanged(), "vote");
     applyVote(order, changes.next());
   }
 

@@ -2,15 +2,17 @@ package io.meshpay.state.shard;
 
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.state.store.SipHash;
+import java.util.Objects;
 import java.util.function.LongSupplier;
 import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A lossy set of the pairs of foreign account and token that are in genesis or that a certificate
- * has paid. A vote for such a pair needs neither a key check nor capacity. This stays true for the
- * whole epoch, whatever happens to the ledger that learned it.
+ * A lossy set of the pairs of foreign account and token that are in genesis, that a certificate has
+ * paid, or for which their shard has reserved an entry. A vote for such a pair needs neither a key
+ * check nor capacity. This stays true for the whole epoch, whatever happens to the ledger that
+ * learned it.
  *
  * <p>The set stores 64-bit fingerprints under a secret key, so a payer cannot search for a false
  * positive. Threads share the table without a lock: a race can only lose a fingerprint.
@@ -49,6 +51,11 @@ public final class KnownPayees {
     }
   }
 
+  /** Returns the secret fingerprint of an account and a number. The set must be open. */
+  public long fingerprint(DirectBuffer account, int offset, long number) {
+    return Objects.requireNonNull(table).fingerprint(account, offset, number);
+  }
+
   private static final class Table {
     private final SipHash hash;
     private final long[] cells;
@@ -59,8 +66,8 @@ public final class KnownPayees {
       this.cells = cells;
     }
 
-    long fingerprint(DirectBuffer account, int offset, int token) {
-      return hash.of(account, offset, PublicKey.BYTES) + token * ODD_MULTIPLIER;
+    long fingerprint(DirectBuffer account, int offset, long number) {
+      return hash.of(account, offset, PublicKey.BYTES) + number * ODD_MULTIPLIER;
     }
 
     boolean contains(long fingerprint) {

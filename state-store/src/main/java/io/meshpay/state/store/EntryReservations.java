@@ -1,5 +1,7 @@
 package io.meshpay.state.store;
 
+import java.util.function.LongSupplier;
+
 /**
  * Reserves account store capacity at voting time, so that an execution never fails because the
  * store is full.
@@ -50,17 +52,23 @@ package io.meshpay.state.store;
  *       those of its pending votes, and those of its postings that d had not applied at the report.
  *   <li>A vote needs neither if its pair is in genesis or a certificate has paid it, because it is
  *       then not for a first certificate.
+ *   <li>Nor does it if d has durably reserved an entry for exactly that pair. Shard d does so when
+ *       another shard asks, under the same condition as for its own votes. The pair counts in its
+ *       growth from then on, and has at most one first certificate.
  * </ul>
  *
  * <p>Take the latest state of d on which any such vote relied. Each of d's own votes for a first
- * certificate counts in that growth. So does each vote of another shard, unless it was unreported
- * at that shard's last vote, which used this state or an earlier one. The votes thus number at most
- * growth + (S − 1) w, which is at most the share. Both counts of postings are in the stores, so a
- * restart or failover loses only reports, which refuses more votes and never fewer.
+ * certificate counts in that growth. So does each vote of another shard, unless it relied on the
+ * window and was unreported at that shard's last such vote, which used this state or an earlier
+ * one. The votes thus number at most growth + (S − 1) w, which is at most the share. Both counts of
+ * postings are in the stores, so a restart or failover loses only reports, which refuses more votes
+ * and never fewer.
  *
- * <p>The windows take up to an eighth of each share. An attacker who holds a window's worth of
- * pending votes stops one shard's payers from creating accounts in one other shard. The last eighth
- * of each window is therefore kept for gateways. Payments to existing accounts continue.
+ * <p>The windows take up to an eighth of each share, and the last eighth of each is kept for
+ * gateways. They only save a round trip: if abandoned votes fill one, each new payee is reserved
+ * first. A reservation names its pair because it must not end before that entry appears. A mere
+ * count would either end too early, or remain beside the entries and use up the capacity for
+ * withdrawals.
  */
 public final class EntryReservations {
   private static final int WINDOWS_PER_SHARE = 8;
@@ -78,6 +86,7 @@ public final class EntryReservations {
   private long ownGenesis;
   private long window;
   private long reserved;
+  private LongSupplier reservedForOtherShards = () -> 0;
 
   /**
    * @param hasGateways whether capacity is set aside for credits and withdrawals
@@ -107,6 +116,15 @@ public final class EntryReservations {
     transferLimit = base + Math.floorDiv(room - 2 * tenth, shards);
   }
 
+  /** Counts the entries that are reserved for the votes of other shards from now on. */
+  public void include(LongSupplier forOtherShards) {
+    reservedForOtherShards = forOtherShards;
+  }
+
+  private long used() {
+    return store.entries() + reserved + reservedForOtherShards.getAsLong();
+  }
+
   /**
    * Returns the smallest entriesMax with which the windows take at most half of each share. With
    * half of that, every vote that creates an entry is refused, and so is every withdrawal.
@@ -122,7 +140,7 @@ public final class EntryReservations {
 
   /** Returns the number of entries that this shard has created or reserved since genesis. */
   public long growth() {
-    return store.entries() + reserved - ownGenesis;
+    return used() - ownGenesis;
   }
 
   /** Returns whether a vote may create entries in another shard that reported this growth. */
@@ -142,7 +160,7 @@ public final class EntryReservations {
 
   /** Returns whether a transfer or a thaw may create or reserve this many entries. */
   public boolean hasRoomFor(int entries, boolean isFromGateway) {
-    return store.entries() + reserved + entries <= (isFromGateway ? creditLimit : transferLimit);
+    return used() + entries <= (isFromGateway ? creditLimit : transferLimit);
   }
 
   /** Returns whether only the capacity set aside for credits and withdrawals remains. */
@@ -152,7 +170,7 @@ public final class EntryReservations {
 
   /** Returns whether a withdrawal may create this many entries. */
   public boolean hasCapacityForWithdrawal(int entries) {
-    return store.entries() + reserved + entries <= withdrawalLimit;
+    return used() + entries <= withdrawalLimit;
   }
 
   /**
@@ -160,7 +178,7 @@ public final class EntryReservations {
    * create entries.
    */
   public double usage() {
-    return (double) (store.entries() + reserved) / Math.max(1, transferLimit);
+    return (double) used() / Math.max(1, transferLimit);
   }
 
   /** Returns whether genesis may create another entry. */

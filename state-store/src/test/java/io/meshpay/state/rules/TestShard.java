@@ -31,6 +31,7 @@ import io.meshpay.state.snapshot.SnapshotStore;
 import io.meshpay.state.store.AccountStore;
 import io.meshpay.state.store.HeapAccountStore;
 import io.meshpay.state.store.WriteBackAccountStore;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -59,6 +60,7 @@ public final class TestShard {
   private final LedgerVerdict verdict = new LedgerVerdict();
   private final AccountStore followerStore;
   private final Ledger follower;
+  private final ByteArrayOutputStream reservations = new ByteArrayOutputStream();
   private Shard shard;
   private Journal journal;
   private AccountStore store;
@@ -80,6 +82,14 @@ public final class TestShard {
     followerStore = emptyStore();
     epoch.genesis().accept(followerStore, shard);
     follower = open(followerStore);
+    lead();
+  }
+
+  /** Starts a leadership with the committed reservations, and returns its log. */
+  TestReservationLog lead() {
+    TestReservationLog reservationLog = new TestReservationLog(reservations);
+    ledger.credits().lead(reservations.toByteArray(), reservationLog);
+    return reservationLog;
   }
 
   private Journal openJournal() throws IOException {
@@ -226,6 +236,7 @@ public final class TestShard {
             .rebuildAt(journal.position(), this::emptyStore, new NoSkippedSnapshots());
     store = rebuilt.store();
     ledger = rebuilt.ledger();
+    lead();
     assertEquals(before, state(), "the rebuilt state");
     assertEquals(root, journal.tree().root());
   }

@@ -107,7 +107,8 @@ public final class TestShards {
     return get(destination)
         .ledger()
         .credits()
-        .report(get(source).ledger().credits().query(destination));
+        .report(get(source).ledger().credits().query(destination))
+        .resultNow();
   }
 
   /** Delivers all credits and reports. */
