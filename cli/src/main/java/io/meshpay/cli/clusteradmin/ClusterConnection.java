@@ -1,6 +1,7 @@
 package io.meshpay.cli.clusteradmin;
 
 import io.meshpay.authority.change.InvalidChangeException;
+import io.meshpay.cli.console.CommandVertx;
 import io.meshpay.client.command.CommandFailure;
 import io.meshpay.cluster.admin.AdminRequest;
 import io.meshpay.cluster.admin.MachineStatus;
@@ -14,8 +15,6 @@ import io.meshpay.cluster.tls.ClusterTls;
 import io.meshpay.protocol.console.Progress;
 import io.meshpay.protocol.text.SavedText;
 import io.vertx.core.Vertx;
-import io.vertx.core.VertxOptions;
-import io.vertx.core.file.FileSystemOptions;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -34,18 +33,12 @@ final class ClusterConnection implements AutoCloseable {
   private final ClusterFile cluster;
   private final Vertx vertx;
   private final MachineNetwork network;
+  private boolean isFirstSurvey = true;
 
   ClusterConnection(MachineConfig config) throws IOException {
     cluster = config.cluster();
     ClusterTls tls = ClusterTls.read(config.tlsFile());
-    vertx =
-        Vertx.vertx(
-            new VertxOptions()
-                .setEventLoopPoolSize(1)
-                .setFileSystemOptions(
-                    new FileSystemOptions()
-                        .setFileCachingEnabled(false)
-                        .setClassPathResolvingEnabled(false)));
+    vertx = Vertx.vertx(CommandVertx.options());
     network =
         new MachineNetwork(
             vertx, cluster.addresses(), cluster.handshake(Handshake.COMMAND, null), tls);
@@ -53,9 +46,19 @@ final class ClusterConnection implements AutoCloseable {
 
   /** Asks every machine for its status. */
   ClusterView survey() {
+    List<ClusterView.Reply> replies = askAll();
+    // On a busy machine, this command's own start can use up the first timeout.
+    if (isFirstSurvey && replies.stream().allMatch(reply -> reply.status() == null)) {
+      replies = askAll();
+    }
+    isFirstSurvey = false;
+    return new ClusterView(cluster, replies);
+  }
+
+  private List<ClusterView.Reply> askAll() {
     List<CompletableFuture<ClusterView.Reply>> replies =
         IntStream.range(0, cluster.machines().size()).mapToObj(this::ask).toList();
-    return new ClusterView(cluster, replies.stream().map(CompletableFuture::join).toList());
+    return replies.stream().map(CompletableFuture::join).toList();
   }
 
   private CompletableFuture<ClusterView.Reply> ask(int index) {

@@ -2,6 +2,7 @@ package io.meshpay.cli.committee;
 
 import io.meshpay.authority.change.net.ChangeNetwork;
 import io.meshpay.authority.epoch.ChangeLinks;
+import io.meshpay.cli.console.CommandVertx;
 import io.meshpay.client.command.CommandFailure;
 import io.meshpay.client.command.NetworkOptions;
 import io.meshpay.client.net.ClientOptions;
@@ -17,7 +18,6 @@ import io.meshpay.protocol.file.FailureText;
 import io.meshpay.protocol.message.Message;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
-import io.vertx.core.file.FileSystemOptions;
 import java.nio.file.Path;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
@@ -64,13 +64,7 @@ final class CoordinatorNetwork implements ChangeNetwork, AutoCloseable {
     MeshSecurity security = MeshSecurity.of(committee, NetworkOptions.meshKeys(committeeFile));
     boolean needsDiscovery =
         committee.members().stream().anyMatch(member -> member.endpoint().isAnywhere());
-    VertxOptions options =
-        new VertxOptions()
-            .setEventLoopPoolSize(1)
-            .setFileSystemOptions(
-                new FileSystemOptions()
-                    .setFileCachingEnabled(false)
-                    .setClassPathResolvingEnabled(false));
+    VertxOptions options = CommandVertx.options();
     CoordinatorNetwork network;
     try {
       network =

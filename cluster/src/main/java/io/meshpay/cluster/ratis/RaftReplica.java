@@ -21,6 +21,7 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
+import org.apache.ratis.protocol.exceptions.TransferLeadershipException;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.JavaUtils;
@@ -279,10 +280,19 @@ public final class RaftReplica implements ReplicatedLog {
                       : JavaUtils.unwrapCompletionException(thrown);
               if (failure != null) {
                 throw new CompletionException(
-                    new IOException("cannot " + action + ": " + failure.getMessage(), failure));
+                    new IOException("cannot " + action + ": " + reason(failure), failure));
               }
               return null;
             });
+  }
+
+  /** TransferLeadership.PendingRequest.complete reports its result only in the message. */
+  private static String reason(Throwable failure) {
+    String message = String.valueOf(failure.getMessage());
+    return failure instanceof TransferLeadershipException && message.contains("TIMED_OUT")
+        ? "it was not elected within %d s"
+            .formatted(TimeUnit.MILLISECONDS.toSeconds(TRANSFER_MILLIS_MAX))
+        : message;
   }
 
   /**

@@ -80,10 +80,13 @@ final class RatisProperties {
     Rpc.setTimeoutMin(properties, millis(timeoutMillis));
     Rpc.setTimeoutMax(properties, millis(2 * timeoutMillis));
     // With pre-votes, a replica that starts or returns cannot depose a working leader
-    // (VoteContext.checkLeader), so it need not wait long before its first attempt.
+    // (VoteContext.checkLeader), so it need not wait long before its first attempt. The same
+    // timeout limits the wait for votes (LeaderElection.waitForResults), so its maximum must allow
+    // for the network that the election timeout was configured for.
     LeaderElection.setPreVote(properties, true);
     Rpc.setFirstElectionTimeoutMin(properties, millis(FIRST_ELECTION_MILLIS));
-    Rpc.setFirstElectionTimeoutMax(properties, millis(2 * FIRST_ELECTION_MILLIS));
+    Rpc.setFirstElectionTimeoutMax(
+        properties, millis(2 * Math.max(FIRST_ELECTION_MILLIS, timeoutMillis)));
     // A leader that lost its majority does not stand again for this long
     // (FollowerState.lostMajorityHeartbeatsRecently), although its log may be the only one that can
     // win. The default is 10 s.

@@ -74,6 +74,19 @@ final class RaftGroupTest {
   }
 
   @Test
+  void handoverToAStoppedPeerFailsWithAPlainReason() throws Exception {
+    second.replica.stop();
+
+    ExecutionException failure =
+        assertThrows(
+            ExecutionException.class,
+            () -> leader.replica.transferLeadership(second.peer.id()).get(60, SECONDS));
+
+    String message = String.valueOf(failure.getMessage());
+    assertTrue(message.endsWith(second.peer.id() + ": it was not elected within 5 s"), message);
+  }
+
+  @Test
   void leadershipMovesToTheNamedPeer() throws Exception {
     assertThrows(
         ExecutionException.class, () -> third.replica.transferLeadership(second.peer.id()).get());
