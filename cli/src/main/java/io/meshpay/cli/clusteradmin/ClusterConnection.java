@@ -1,7 +1,7 @@
 package io.meshpay.cli.clusteradmin;
 
 import io.meshpay.authority.change.InvalidChangeException;
-import io.meshpay.cli.console.CommandVertx;
+import io.meshpay.cli.committee.CommandVertx;
 import io.meshpay.client.command.CommandFailure;
 import io.meshpay.cluster.admin.AdminRequest;
 import io.meshpay.cluster.admin.MachineStatus;

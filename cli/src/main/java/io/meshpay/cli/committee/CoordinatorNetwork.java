@@ -2,7 +2,6 @@ package io.meshpay.cli.committee;
 
 import io.meshpay.authority.change.net.ChangeNetwork;
 import io.meshpay.authority.epoch.ChangeLinks;
-import io.meshpay.cli.console.CommandVertx;
 import io.meshpay.client.command.CommandFailure;
 import io.meshpay.client.command.NetworkOptions;
 import io.meshpay.client.net.ClientOptions;

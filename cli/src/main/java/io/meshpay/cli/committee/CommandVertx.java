@@ -1,4 +1,4 @@
-package io.meshpay.cli.console;
+package io.meshpay.cli.committee;
 
 import io.vertx.core.VertxOptions;
 import io.vertx.core.file.FileSystemOptions;
