@@ -5,6 +5,7 @@ import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.authority.config.AuthorityFiles;
 import io.meshpay.authority.config.KeyFile;
 import io.meshpay.authority.config.KeyRing;
+import io.meshpay.authority.data.AccountMap;
 import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.authority.data.StoragePreflight;
 import io.meshpay.authority.epoch.Membership;
@@ -237,7 +238,7 @@ public final class AuthorityCheck {
 
   private void checkMemory() {
     AuthorityConfig.Limits limits = config.limits();
-    long mapBytes = limits.accountsOnDisk() ? 0 : limits.accountsMax() * ACCOUNT_BYTES;
+    long mapBytes = AccountMap.isHeldInMemory(limits) ? limits.accountsMax() * ACCOUNT_BYTES : 0;
     long bytesOutsideHeap =
         limits.accountsCached() * ACCOUNT_BYTES + config.verifier().tableBytesMax() + mapBytes;
     String obstacle = MemoryLimitCheck.warning(bytesOutsideHeap);

@@ -171,7 +171,7 @@ public final class MaintenanceComponent {
             state.journal(),
             state.rebuild().journal(),
             new SnapshotBuilder(state.rebuild(), storage.directory(), config.limits()),
-            pipeline::rotateJournal,
+            SnapshotBuilder.points(pipeline, state.store(), config.journal().segments()),
             segments,
             System::nanoTime);
     try {

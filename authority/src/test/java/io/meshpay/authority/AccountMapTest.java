@@ -76,6 +76,22 @@ final class AccountMapTest extends RestartTestBase {
     assertNextStartResumes(unconfirmed);
   }
 
+  /** Such a map is written only at shutdown. */
+  @Test
+  void reusesLargeMapAfterCleanStop() throws Exception {
+    AuthorityConfig large = folder.with(new Limits(1_200_000, 64, 300_000, 256, 1, 60_000));
+    Authority first = AuthorityFixture.start(large);
+    TransferCertificate unconfirmed = executeOneAndCertifyAnother(first);
+    assertTrue(first.stop());
+    // Without these files, the map cannot be rebuilt.
+    Files.delete(large.genesis());
+    Files.write(large.data().resolve("snapshots/00000000000000000000.snapshot"), new byte[1]);
+
+    Authority second = AuthorityFixture.start(large);
+    assertResumes(second, unconfirmed);
+    assertTrue(second.stop());
+  }
+
   /** The state digest does not cover pending orders, so it cannot detect this. */
   @Test
   void rebuildsMapThatLostPendingOrder() throws Exception {

@@ -117,7 +117,13 @@ final class CrashRun implements AutoCloseable {
     Callable<Boolean> isLoaded = () -> isLoaded(load);
     switch (phase) {
       case ROTATION -> awaitNewFile(authority, journal(), ".journal", isLoaded);
-      case SNAPSHOT -> awaitNewFile(authority, folder.data, "snapshot.map", isLoaded);
+      case SNAPSHOT -> {
+        if (folder.removesSegments()) {
+          awaitNewFile(authority, folder.data, "snapshot.map", isLoaded);
+        } else {
+          awaitNewFile(authority, snapshots(), ".part", isLoaded);
+        }
+      }
       case SNAPSHOT_FILE ->
           awaitNewFile(
               authority, snapshots(), random.nextBoolean() ? ".part" : ".snapshot", isLoaded);

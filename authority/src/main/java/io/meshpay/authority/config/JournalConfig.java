@@ -43,7 +43,7 @@ public record JournalConfig(
   public static final long SNAPSHOT_BYTES_HIGH = 1L << 50;
 
   public static final JournalConfig DEFAULT =
-      new JournalConfig("commit", false, 1 << 25, 3_600, 1L << 31);
+      new JournalConfig("commit", false, 1 << 25, 3_600, 1L << 29);
 
   /** Creates a configuration that keeps all segments. */
   public JournalConfig(

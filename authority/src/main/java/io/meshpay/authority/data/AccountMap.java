@@ -1,10 +1,12 @@
 package io.meshpay.authority.data;
 
+import com.sun.management.OperatingSystemMXBean;
 import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.state.store.AccountStore;
 import io.meshpay.state.store.ChronicleAccountStore;
 import io.meshpay.state.store.WriteBackAccountStore;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,6 +23,9 @@ public final class AccountMap {
    */
   private static final long FILE_BYTES_PER_ENTRY = 238;
 
+  /** The writeback of a smaller file does not delay the journal noticeably. */
+  private static final long WRITEBACK_BYTES_MAX = 256 << 20;
+
   private AccountMap() {}
 
   /** Returns the approximate file size. */
@@ -29,16 +34,43 @@ public final class AccountMap {
   }
 
   /**
-   * Opens the map in a file, or an empty in-memory map if so configured.
+   * Returns whether a running authority holds the map in its own memory. A large file is then
+   * written only at shutdown, because its writeback would delay the journal's fsyncs. A file that
+   * could take more than half of the machine's memory is left to the kernel, which can evict it.
+   */
+  public static boolean isHeldInMemory(AuthorityConfig.Limits limits) {
+    return !limits.accountsOnDisk()
+        || (fileBytes(limits) > WRITEBACK_BYTES_MAX
+            && ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system
+            && fileBytes(limits) <= system.getTotalMemorySize() / 2);
+  }
+
+  /**
+   * Opens the live ledger's map in its file, or an empty in-memory map if so configured.
    *
    * @throws IOException if the file is unusable or memory is insufficient
    */
-  static AccountStore open(Path file, AuthorityConfig.Limits limits) throws IOException {
-    ChronicleAccountStore map =
-        limits.accountsOnDisk()
-            ? ChronicleAccountStore.open(file.toFile(), limits.accountsMax())
-            : ChronicleAccountStore.inMemory(limits.accountsMax());
-    return new WriteBackAccountStore(map, limits.accountsCached());
+  static AccountStore open(DataDirectory directory, AuthorityConfig.Limits limits)
+      throws IOException {
+    return open(directory.accounts(), limits, isHeldInMemory(limits));
+  }
+
+  private static AccountStore open(Path file, AuthorityConfig.Limits limits, boolean isHeld)
+      throws IOException {
+    ChronicleAccountStore map;
+    if (!limits.accountsOnDisk()) {
+      map = ChronicleAccountStore.inMemory(limits.accountsMax());
+    } else if (isHeld) {
+      map = ChronicleAccountStore.openWithoutWriteback(file.toFile(), limits.accountsMax());
+    } else {
+      map = ChronicleAccountStore.open(file.toFile(), limits.accountsMax());
+    }
+    try {
+      return new WriteBackAccountStore(map, limits.accountsCached());
+    } catch (RuntimeException e) {
+      map.close();
+      throw new IOException(file + " cannot be read as an account map: " + e.getMessage(), e);
+    }
   }
 
   /**
@@ -53,10 +85,17 @@ public final class AccountMap {
     }
   }
 
-  /** Opens an empty map, replacing any existing one. */
-  public static AccountStore openEmpty(
-      DataDirectory directory, Path file, AuthorityConfig.Limits limits) throws IOException {
-    directory.deleteMap(file);
-    return open(file, limits);
+  /** Opens an empty map for the live ledger, replacing any existing one. */
+  static AccountStore openEmpty(DataDirectory directory, AuthorityConfig.Limits limits)
+      throws IOException {
+    directory.deleteMap(directory.accounts());
+    return open(directory, limits);
+  }
+
+  /** Opens an empty map for a snapshot under construction, replacing any existing one. */
+  public static AccountStore openDraft(DataDirectory directory, AuthorityConfig.Limits limits)
+      throws IOException {
+    directory.deleteMap(directory.draft());
+    return open(directory.draft(), limits, false);
   }
 }

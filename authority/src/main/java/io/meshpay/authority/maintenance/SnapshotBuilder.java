@@ -1,20 +1,25 @@
 package io.meshpay.authority.maintenance;
 
 import io.meshpay.authority.config.AuthorityConfig;
+import io.meshpay.authority.config.SegmentPolicy;
 import io.meshpay.authority.data.AccountMap;
 import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.authority.data.RebuildLog;
+import io.meshpay.pipeline.Pipeline;
 import io.meshpay.state.recovery.StateRebuilder;
 import io.meshpay.state.snapshot.Snapshot;
+import io.meshpay.state.store.AccountStore;
 import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /**
- * Builds a snapshot by replaying closed journal segments onto the previous snapshot, independently
- * of the live ledger. Temporary files are removed whether or not it succeeds.
+ * Creates snapshots in one of two ways. Temporary files are removed whether or not it succeeds.
  *
- * <p>It does not copy the live account map, because that would require either pausing the ledger or
- * repairing the copy from the journal. Each replay also proves that the state can be recovered from
- * the journal.
+ * <p>Normally it copies the live ledger (see {@link PacedCopy}), at a cost that depends only on the
+ * number of entries. Otherwise it replays the journal onto the previous snapshot in a second
+ * account map. That takes a core for as long as a crash recovery, but it proves that the state can
+ * be recovered from that snapshot and the journal. Segments are removed only after such a proof.
  */
 public final class SnapshotBuilder {
   /** One more than necessary, so that a corrupt snapshot does not force a replay from genesis. */
@@ -38,6 +43,17 @@ public final class SnapshotBuilder {
     this.limits = limits;
   }
 
+  /**
+   * Returns the function that rotates the journal of a running pipeline for a snapshot. It also
+   * starts a copy of the ledger, unless the policy removes segments.
+   */
+  public static Supplier<CompletableFuture<SnapshotPoint>> points(
+      Pipeline pipeline, AccountStore store, SegmentPolicy policy) {
+    return policy.keepsAll()
+        ? () -> PacedCopy.start(pipeline, store)
+        : () -> pipeline.rotateJournal().thenApply(position -> new SnapshotPoint(position, null));
+  }
+
   /** Returns the position of the newest snapshot, or 0 if there is none. */
   long newestPosition() throws IOException {
     return rebuild.snapshots().positions().stream().findFirst().orElse(0L);
@@ -52,11 +68,12 @@ public final class SnapshotBuilder {
   /**
    * Creates a snapshot.
    *
-   * @param to a position covered by closed journal segments
+   * @param point a durable position
    */
-  Result create(long to) throws IOException {
+  Result create(SnapshotPoint point) throws IOException {
     try {
-      Result result = build(to);
+      PacedCopy copy = point.copy();
+      Result result = copy == null ? replay(point.position()) : write(copy);
       directory.deleteMap(directory.draft());
       return result;
     } catch (IOException | RuntimeException | Error failure) {
@@ -69,10 +86,15 @@ public final class SnapshotBuilder {
     }
   }
 
-  private Result build(long to) throws IOException {
+  private Result write(PacedCopy copy) throws IOException {
+    Snapshot snapshot = copy.write(rebuild.snapshots());
+    rebuild.snapshots().prune(SNAPSHOTS_KEPT);
+    return new Result(snapshot, 0);
+  }
+
+  private Result replay(long to) throws IOException {
     StateRebuilder.RebuiltState built =
-        rebuild.rebuildAt(
-            to, () -> AccountMap.openEmpty(directory, directory.draft(), limits), new RebuildLog());
+        rebuild.rebuildAt(to, () -> AccountMap.openDraft(directory, limits), new RebuildLog());
     try {
       Snapshot snapshot =
           rebuild.snapshots().write(built.store(), to, StateRebuilder.digestOf(built.ledger()));

@@ -7,6 +7,7 @@ import io.meshpay.pipeline.metrics.SingleWriterCounter;
 import io.meshpay.protocol.file.FailureText;
 import io.meshpay.state.disk.Disk;
 import io.meshpay.state.journal.write.Journal;
+import io.meshpay.state.snapshot.SnapshotStore;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -14,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,27 +27,30 @@ import org.slf4j.LoggerFactory;
  * <p>Failures are logged, counted and retried with backoff (see {@link RetrySchedule}). Payments do
  * not wait for snapshots; a missing snapshot only makes the next recovery take longer. A failed
  * snapshot is retried at the same journal position, because creating a new segment for every
- * attempt would use more space on a disk that may already be full.
+ * attempt would use more space on a disk that may already be full. The ledger has moved on by then,
+ * so the retry replays the journal.
  */
 public final class SnapshotScheduler {
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotScheduler.class);
   private static final long POLL_MILLIS = 1_000;
   private static final long FSYNC_POLL_MILLIS = 1;
-  private static final long NONE = 0;
   private static final String SEGMENT_SUFFIX = ".journal";
 
   private final JournalConfig settings;
   private final Journal journal;
   private final Disk journalDisk;
   private final SnapshotBuilder builder;
-  private final Supplier<CompletableFuture<Long>> rotateJournal;
+  private final Supplier<CompletableFuture<SnapshotPoint>> rotateJournal;
   private final SegmentRetention segments;
   private final LongSupplier nanoClock;
   private final RetrySchedule retry;
   private final Thread thread;
 
-  /** The position of the snapshot in progress, at which the journal was rotated; or NONE. */
-  private long rotatedAt = NONE;
+  /** Null unless a snapshot is in progress. */
+  private @Nullable SnapshotPoint point;
+
+  /** The size of the last snapshot since startup, or 0. */
+  private long lastBytes;
 
   private volatile boolean isClosing;
   private volatile long lastPosition;
@@ -55,8 +60,7 @@ public final class SnapshotScheduler {
 
   /**
    * @param journalDisk the journal directory
-   * @param rotateJournal closes the current segment; see {@link
-   *     io.meshpay.pipeline.Pipeline#rotateJournal}
+   * @param rotateJournal closes the current segment; see {@link SnapshotBuilder#points}
    * @param segments notified of each snapshot, and run on the same thread
    * @param nanoClock a monotonic clock, in nanoseconds
    */
@@ -65,7 +69,7 @@ public final class SnapshotScheduler {
       Journal journal,
       Disk journalDisk,
       SnapshotBuilder builder,
-      Supplier<CompletableFuture<Long>> rotateJournal,
+      Supplier<CompletableFuture<SnapshotPoint>> rotateJournal,
       SegmentRetention segments,
       LongSupplier nanoClock) {
     settings = config.journal();
@@ -138,11 +142,11 @@ public final class SnapshotScheduler {
 
   private void trySnapshot() throws InterruptedException {
     try {
-      if (rotatedAt == NONE && isDue()) {
-        rotatedAt = rotateJournal.get().get(POLL_MILLIS, TimeUnit.MILLISECONDS);
+      if (point == null && isDue()) {
+        point = rotate();
       }
-      if (rotatedAt != NONE && journal.durablePosition() >= rotatedAt) {
-        createSnapshot();
+      if (point != null && journal.durablePosition() >= point.position()) {
+        createSnapshot(point);
       }
     } catch (ExecutionException | TimeoutException busy) {
       // The pipeline is too busy to rotate the segment; the next call retries.
@@ -154,6 +158,7 @@ public final class SnapshotScheduler {
         throw new InterruptedException(); // The authority is stopping, and the interrupt closed the
         // files.
       }
+      point = point == null ? null : point.withoutCopy();
       failed.add(1);
       LOG.error(
           "cannot create a snapshot: {}; payments are not affected. Retrying in {} s."
@@ -165,9 +170,19 @@ public final class SnapshotScheduler {
     }
   }
 
+  private SnapshotPoint rotate() throws InterruptedException, ExecutionException, TimeoutException {
+    CompletableFuture<SnapshotPoint> rotated = rotateJournal.get();
+    try {
+      return rotated.get(POLL_MILLIS, TimeUnit.MILLISECONDS);
+    } catch (TimeoutException late) {
+      var _ = rotated.thenApply(SnapshotPoint::withoutCopy);
+      throw late;
+    }
+  }
+
   /** Returns whether the snapshot is waiting only for an imminent fsync. */
   private boolean isAwaitingFsync() {
-    return journal.durablePosition() < rotatedAt && !journal.isBroken();
+    return point != null && journal.durablePosition() < point.position() && !journal.isBroken();
   }
 
   /**
@@ -179,7 +194,9 @@ public final class SnapshotScheduler {
       return false;
     }
     long seconds = TimeUnit.NANOSECONDS.toSeconds(nanoClock.getAsLong() - lastNanos);
-    return seconds >= settings.snapshotSeconds() || journalledBytes() >= settings.snapshotBytes();
+    // With many millions of accounts, snapshots would otherwise write more than the journal does.
+    long bytes = Math.max(settings.snapshotBytes(), lastBytes);
+    return seconds >= settings.snapshotSeconds() || journalledBytes() >= bytes;
   }
 
   /** Returns the journal's growth since the last snapshot, in whole segments' bytes. */
@@ -192,19 +209,21 @@ public final class SnapshotScheduler {
     return count * settings.segmentBytes();
   }
 
-  private void createSnapshot() throws IOException {
+  private void createSnapshot(SnapshotPoint durable) throws IOException {
     long startedNanos = nanoClock.getAsLong();
-    SnapshotBuilder.Result result = builder.create(rotatedAt);
-    lastPosition = rotatedAt;
+    SnapshotBuilder.Result result = builder.create(durable);
+    lastPosition = durable.position();
+    lastBytes = SnapshotStore.fileBytes(result.snapshot().entries());
     lastNanos = nanoClock.getAsLong();
-    rotatedAt = NONE;
+    point = null;
     retry.succeeded();
     created.add(1);
     LOG.info(
-        "created a snapshot at position {} with {} entries in {} ms",
+        "created a snapshot at position {} with {} entries in {} ms, {}",
         lastPosition,
         result.snapshot().entries(),
-        TimeUnit.NANOSECONDS.toMillis(lastNanos - startedNanos));
+        TimeUnit.NANOSECONDS.toMillis(lastNanos - startedNanos),
+        durable.copy() == null ? "by replaying the journal" : "by copying the ledger");
     segments.allowRemovalUpTo(result.covered());
   }
 

@@ -100,7 +100,7 @@ final class SnapshotSchedulerTest {
   }
 
   /** Mimics the pipeline: the segment is closed by the commit that follows the response. */
-  private CompletableFuture<Long> rotate() {
+  private CompletableFuture<SnapshotPoint> rotate() {
     if (isBusy) {
       return CompletableFuture.failedFuture(new RejectedExecutionException("the ring is full"));
     }
@@ -109,7 +109,7 @@ final class SnapshotSchedulerTest {
     }
     awaitNextSegment();
     state.journal().rotate();
-    return CompletableFuture.completedFuture(state.journal().position());
+    return CompletableFuture.completedFuture(new SnapshotPoint(state.journal().position(), null));
   }
 
   /**

@@ -178,7 +178,7 @@ public final class ReplicaPipeline {
             storage.journal(),
             storage.rebuild().journal(),
             new SnapshotBuilder(storage.rebuild(), directory, config.limits()),
-            pipeline::rotateJournal,
+            SnapshotBuilder.points(pipeline, storage.store(), config.journal().segments()),
             retention,
             System::nanoTime);
     snapshots.open();

@@ -5,12 +5,7 @@ import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
 import java.io.File;
 import java.io.IOException;
-import java.lang.foreign.AddressLayout;
-import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Linker;
-import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 
 /**
@@ -24,8 +19,6 @@ import java.lang.invoke.MethodHandle;
 public final class Preallocation {
   private static final int NO_SPACE = 28;
   private static final int DISK_QUOTA = 122;
-  private static final int READ_WRITE = 2;
-  private static final AddressLayout TEXT = ValueLayout.ADDRESS;
 
   private Preallocation() {}
 
@@ -36,48 +29,17 @@ public final class Preallocation {
    * @throws IOException if there is no space
    */
   public static void fill(File file) throws IOException {
-    if (!System.getProperty("os.name").equals("Linux")) {
+    if (!NativeFile.IS_SUPPORTED) {
       return;
     }
-    int error = allocate(file.getPath(), file.length());
+    MethodHandle allocate =
+        NativeFile.function(
+            "posix_fallocate", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_LONG, JAVA_LONG));
+    long bytes = file.length();
+    int error =
+        NativeFile.call(file, descriptor -> (int) allocate.invokeExact(descriptor, 0L, bytes));
     if (error == NO_SPACE || error == DISK_QUOTA) {
       throw new IOException("No space left on device");
     }
-  }
-
-  /** Returns the Linux error number, or 0 on success. */
-  private static int allocate(String path, long bytes) throws IOException {
-    try (Arena arena = Arena.ofConfined()) {
-      Linker linker = Linker.nativeLinker();
-      MethodHandle open =
-          function(
-              linker,
-              "open",
-              FunctionDescriptor.of(JAVA_INT, TEXT, JAVA_INT),
-              Linker.Option.firstVariadicArg(2));
-      MethodHandle allocate =
-          function(
-              linker,
-              "posix_fallocate",
-              FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_LONG, JAVA_LONG));
-      MethodHandle close = function(linker, "close", FunctionDescriptor.of(JAVA_INT, JAVA_INT));
-      MemorySegment name = arena.allocateFrom(path);
-      int descriptor = (int) open.invokeExact(name, READ_WRITE);
-      if (descriptor < 0) {
-        throw new IOException("cannot open the file for preallocation");
-      }
-      int error = (int) allocate.invokeExact(descriptor, 0L, bytes);
-      int _ = (int) close.invokeExact(descriptor);
-      return error;
-    } catch (IOException | RuntimeException | Error e) {
-      throw e;
-    } catch (Throwable e) {
-      throw new IllegalStateException(e);
-    }
-  }
-
-  private static MethodHandle function(
-      Linker linker, String name, FunctionDescriptor shape, Linker.Option... options) {
-    return linker.downcallHandle(linker.defaultLookup().findOrThrow(name), shape, options);
   }
 }

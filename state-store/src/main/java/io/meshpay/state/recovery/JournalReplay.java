@@ -26,7 +26,7 @@ final class JournalReplay {
    * Above this ratio, recomputing the state digest by a full scan is faster than updating it
    * incrementally.
    */
-  private static final long CHANGES_PER_ENTRY = 3;
+  private static final long CHANGES_PER_ENTRY = 1;
 
   private static final int RECORDS_PER_PROGRESS = 1 << 14;
 

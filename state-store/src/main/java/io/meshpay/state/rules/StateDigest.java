@@ -72,9 +72,7 @@ public final class StateDigest {
   public static Digest of(AccountStore store) {
     StateDigest digest = new StateDigest();
     digest.resume(store);
-    UnsafeBuffer bytes = new UnsafeBuffer(new byte[BYTES]);
-    digest.copyTo(bytes, 0);
-    return Digest.read(bytes, 0);
+    return digest.value();
   }
 
   /** Returns the digest of an authority from those of its shards, with no credit in flight. */
@@ -84,8 +82,13 @@ public final class StateDigest {
       shard.copyTo(total.hashBuffer, 0);
       total.add();
     }
-    total.copyTo(total.hashBuffer, 0);
-    return Digest.read(total.hashBuffer, 0);
+    return total.value();
+  }
+
+  /** Returns the current digest. */
+  public Digest value() {
+    copyTo(hashBuffer, 0);
+    return Digest.read(hashBuffer, 0);
   }
 
   /** Writes the {@link #BYTES} bytes of the digest at {@code offset}. */
@@ -107,7 +110,8 @@ public final class StateDigest {
     store.forEach(this::addEntry);
   }
 
-  void addEntry(DirectBuffer account, int offset, int slot, AccountRecord record) {
+  /** Adds the facts of one store entry. */
+  public void addEntry(DirectBuffer account, int offset, int slot, AccountRecord record) {
     if (slot == AccountStore.HEAD_SLOT) {
       addSequence(account, offset, record.nextSequenceNumber());
     }

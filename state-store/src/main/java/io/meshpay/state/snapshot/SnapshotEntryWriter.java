@@ -15,17 +15,23 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class SnapshotEntryWriter implements AccountStore.Visitor {
   private static final int ENTRIES_PER_WRITE = 4096;
 
+  /** 7.5 MB per fsync, so that the journal's fsyncs never wait behind a whole snapshot. */
+  private static final int WRITES_PER_FSYNC = 8;
+
   private final DiskFile file;
+  private final long entries;
   private final CRC32C crc = new CRC32C();
   private final ByteBuffer bytes;
   private final UnsafeBuffer buffer;
   private long offset = SnapshotFormat.HEADER_BYTES;
+  private int writes;
 
   /**
    * @param entries the total number of entries
    */
   SnapshotEntryWriter(DiskFile file, long entries) {
     this.file = file;
+    this.entries = entries;
     bytes = newBuffer(entries);
     buffer = new UnsafeBuffer(bytes);
   }
@@ -56,6 +62,9 @@ final class SnapshotEntryWriter implements AccountStore.Visitor {
       int count = bytes.remaining();
       file.writeFully(bytes, offset);
       offset += count;
+      if (++writes % WRITES_PER_FSYNC == 0) {
+        file.force();
+      }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -64,6 +73,9 @@ final class SnapshotEntryWriter implements AccountStore.Visitor {
 
   void end() throws IOException {
     write();
+    if (offset + SnapshotFormat.FOOTER_BYTES != SnapshotFormat.fileBytes(entries)) {
+      throw new IOException("the account map does not hold the " + entries + " entries it counts");
+    }
     bytes.putInt((int) crc.getValue()).flip();
     file.writeFully(bytes, offset);
   }

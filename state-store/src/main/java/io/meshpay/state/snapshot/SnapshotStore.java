@@ -36,6 +36,11 @@ public final class SnapshotStore {
     this.identity = identity;
   }
 
+  /** Returns the size of a snapshot with this many entries. */
+  public static long fileBytes(long entries) {
+    return SnapshotFormat.fileBytes(entries);
+  }
+
   /** Returns the positions of all snapshots, newest first. */
   public List<Long> positions() throws IOException {
     List<Long> positions = new ArrayList<>();
@@ -54,11 +59,20 @@ public final class SnapshotStore {
    * @param position the position of the last included change
    */
   public Snapshot write(AccountStore store, long position, Digest stateDigest) throws IOException {
-    Snapshot snapshot = new Snapshot(position, store.entries(), stateDigest);
+    return write(new Snapshot(position, store.entries(), stateDigest), store::forEach);
+  }
+
+  /** The source of a snapshot's entries. An exception prevents the snapshot. */
+  @FunctionalInterface
+  interface Entries {
+    void forEach(AccountStore.Visitor visitor) throws IOException;
+  }
+
+  Snapshot write(Snapshot snapshot, Entries source) throws IOException {
     disk.delete(TEMP_FILE);
     try {
-      writeTempFile(store, snapshot);
-      disk.rename(TEMP_FILE, name(position));
+      writeTempFile(source, snapshot);
+      disk.rename(TEMP_FILE, name(snapshot.position()));
       return snapshot;
     } catch (IOException | RuntimeException failure) {
       try {
@@ -70,13 +84,13 @@ public final class SnapshotStore {
     }
   }
 
-  private void writeTempFile(AccountStore store, Snapshot snapshot) throws IOException {
+  private void writeTempFile(Entries source, Snapshot snapshot) throws IOException {
     try (DiskFile file = disk.create(TEMP_FILE, 0)) {
       ByteBuffer header = ByteBuffer.allocate(SnapshotFormat.HEADER_BYTES);
       SnapshotFormat.putHeader(header, identity, snapshot);
       file.writeFully(header, 0);
       SnapshotEntryWriter entries = new SnapshotEntryWriter(file, snapshot.entries());
-      store.forEach(entries);
+      source.forEach(entries);
       entries.end();
       file.force();
     } catch (UncheckedIOException e) {

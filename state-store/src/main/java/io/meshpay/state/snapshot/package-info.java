@@ -1,7 +1,6 @@
 /**
- * Snapshots: files that hold the whole state at one journal position. Each is built from the
- * previous snapshot and the journal by the same replay as crash recovery, so it never involves or
- * pauses the running ledger.
+ * Snapshots: files that hold the whole state at one journal position. They are written from a store
+ * that is not changing, or from a copy-on-write image of a running ledger.
  */
 @NullMarked
 package io.meshpay.state.snapshot;

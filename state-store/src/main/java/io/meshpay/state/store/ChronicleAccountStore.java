@@ -2,6 +2,7 @@ package io.meshpay.state.store;
 
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.state.disk.Preallocation;
+import io.meshpay.state.disk.PrivateMapping;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,6 +13,7 @@ import java.nio.file.Files;
 import java.util.Arrays;
 import java.util.stream.Stream;
 import net.openhft.chronicle.core.pool.ClassAliasPool;
+import net.openhft.chronicle.hash.impl.VanillaChronicleHash;
 import net.openhft.chronicle.map.ChronicleMap;
 import net.openhft.chronicle.map.ChronicleMapBuilder;
 import org.agrona.DirectBuffer;
@@ -72,6 +74,7 @@ public final class ChronicleAccountStore implements AccountStore {
   private final @Nullable StoreFileLock lock;
   private final long entriesMax;
   private final AccountSlot probe = new AccountSlot();
+  private @Nullable PrivateMapping unsaved;
 
   private ChronicleAccountStore(
       ChronicleMap<AccountSlot, AccountRecord> map, @Nullable StoreFileLock lock, long entriesMax) {
@@ -106,6 +109,26 @@ public final class ChronicleAccountStore implements AccountStore {
       }
     } catch (IOException | RuntimeException e) {
       lock.close();
+      throw e;
+    }
+  }
+
+  /**
+   * Opens a map file like {@link #open}, but keeps changed pages in memory until the store is
+   * closed, where the system supports it. The machine must have enough memory for all entries.
+   */
+  public static ChronicleAccountStore openWithoutWriteback(File file, long entriesMax)
+      throws IOException {
+    ChronicleAccountStore store = open(file, entriesMax);
+    try {
+      // Chronicle Map 2026.1 maps the file from its start in one piece, at an address that only
+      // its implementation class reveals. Space that it adds later has separate, shared mappings.
+      VanillaChronicleHash<?, ?, ?, ?> mapped = (VanillaChronicleHash<?, ?, ?, ?>) store.map;
+      store.unsaved =
+          PrivateMapping.replace(file, mapped.bsAddress(), mapped.sizeInBytesWithoutTiers());
+      return store;
+    } catch (IOException | RuntimeException e) {
+      store.close();
       throw e;
     }
   }
@@ -288,12 +311,13 @@ public final class ChronicleAccountStore implements AccountStore {
 
   @Override
   public void close() {
-    map.close();
-    if (lock == null) {
-      return;
-    }
-    try {
-      lock.close();
+    PrivateMapping changes = unsaved;
+    unsaved = null; // Closing the map unmaps its memory.
+    try (lock;
+        map) {
+      if (changes != null) {
+        changes.save();
+      }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -1,10 +1,12 @@
 package io.meshpay.state.store;
 
 import io.meshpay.protocol.memory.TableMemory;
+import io.meshpay.protocol.value.PublicKey;
 import java.security.SecureRandom;
 import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A write-back cache of recently used entries in front of another account store. Entries are
@@ -21,7 +23,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * attacker cannot choose keys that evict a particular account.
  *
  * <p>New entries are written through immediately, so the backing store's entry count is always
- * correct.
+ * correct. Their keys are also listed in {@link EntryKeys}, so that scans and {@linkplain StoreCopy
+ * copies} can read every entry where it is, without writing back or evicting any.
  *
  * <table>
  *  <caption>A cell</caption> <tr><th>offset</th><th>bytes</th><th>field</th></tr> <tr><td>0</td><td>32</td><td>account</td></tr> <tr><td>32</td><td>4</td><td>slot</td></tr> <tr><td>36</td><td>4</td><td>state: 0 free, 1 clean, 2 dirty</td></tr> <tr><td>40</td><td>192</td><td>record, as written by {@link AccountRecord#write}</td></tr> <tr><td>232</td><td>24</td><td>unused</td></tr>
@@ -47,6 +50,9 @@ public final class WriteBackAccountStore implements AccountStore {
   /** Scanning one part takes about 30 µs. */
   private static final int CELLS_PER_PART = 1 << 11;
 
+  /** How many entries a scan prefetches at once, so that their CPU cache misses overlap. */
+  private static final int PREFETCH_ENTRIES = 32;
+
   private static final int FREE = 0;
   private static final int CLEAN = 1;
   private static final int DIRTY = 2;
@@ -57,7 +63,13 @@ public final class WriteBackAccountStore implements AccountStore {
   private final long secret = new SecureRandom().nextLong();
   private final AccountRecord evicted = new AccountRecord();
   private final AccountRecord pending = new AccountRecord();
+  private final AccountRecord visited = new AccountRecord();
+  private final EntryKeys keys;
   private boolean isSecondNext;
+  private @Nullable StoreCopy copy;
+
+  /** Allocated for the first copy and reused by later ones. */
+  private @Nullable UnsafeBuffer copyBuffer;
 
   /** Consumes the prefetch reads, so that the compiler does not eliminate them. */
   @SuppressWarnings("UnusedVariable")
@@ -76,6 +88,10 @@ public final class WriteBackAccountStore implements AccountStore {
     this.backingStore = backingStore;
     mask = cells - 1;
     this.cells = new UnsafeBuffer(TableMemory.allocate((long) cells * CELL_BYTES).asByteBuffer());
+    SecureRandom random = new SecureRandom();
+    keys =
+        new EntryKeys(backingStore.entriesMax(), new SipHash(random.nextLong(), random.nextLong()));
+    backingStore.forEach((account, offset, slot, _) -> keys.add(account, offset, slot));
   }
 
   @Override
@@ -117,8 +133,13 @@ public final class WriteBackAccountStore implements AccountStore {
 
   @Override
   public void store(DirectBuffer account, int offset, int slot, AccountRecord record) {
+    StoreCopy active = activeCopy();
+    if (active != null) {
+      active.preserve(account, offset, slot);
+    }
     if (!replace(account, offset, slot, record)) {
       backingStore.store(account, offset, slot, record);
+      keys.add(account, offset, slot);
       insert(account, offset, slot, record);
     }
   }
@@ -227,11 +248,50 @@ public final class WriteBackAccountStore implements AccountStore {
     return backingStore.entriesMax();
   }
 
-  /** Writes back all dirty entries first. */
   @Override
   public void forEach(Visitor visitor) {
-    writeBackAll();
-    backingStore.forEach(visitor);
+    for (int ordinal = 0; ordinal < keys.size(); ordinal++) {
+      prefetchAfter(ordinal);
+      visit(ordinal, visitor);
+    }
+  }
+
+  /** Prefetches the next entries of a scan. Call it for every ordinal. */
+  void prefetchAfter(int ordinal) {
+    if (ordinal % PREFETCH_ENTRIES == 0) {
+      for (int next = ordinal; next < Math.min(ordinal + PREFETCH_ENTRIES, keys.size()); next++) {
+        prefetch(keys.buffer(next), keys.offset(next));
+      }
+    }
+  }
+
+  /** Visits one entry without changing the cache. */
+  void visit(int ordinal, Visitor visitor) {
+    DirectBuffer account = keys.buffer(ordinal);
+    int offset = keys.offset(ordinal);
+    int slot = keys.slot(ordinal);
+    if (!read(account, offset, slot, visited)
+        && !backingStore.load(account, offset, slot, visited)) {
+      throw new IllegalStateException("the account map has lost entry " + ordinal);
+    }
+    visitor.entry(account, offset, slot, visited);
+  }
+
+  @Override
+  public StoreCopy startCopy(int bufferEntries) {
+    if (copy != null) {
+      copy.abort();
+    }
+    int bytes = Math.multiplyExact(bufferEntries, StoreCopy.ENTRY_BYTES);
+    if (copyBuffer == null || copyBuffer.capacity() != bytes) {
+      copyBuffer = new UnsafeBuffer(TableMemory.allocate(bytes).asByteBuffer());
+    }
+    copy = new StoreCopy(this, keys, copyBuffer);
+    return copy;
+  }
+
+  private @Nullable StoreCopy activeCopy() {
+    return copy != null && copy.isActive() ? copy : null;
   }
 
   /**
@@ -251,10 +311,15 @@ public final class WriteBackAccountStore implements AccountStore {
     return end > mask ? 0 : part + 1;
   }
 
-  /** The backing store has every account, because new entries are written through. */
   @Override
-  public int copyAccounts(byte[] keys) {
-    return backingStore.copyAccounts(keys);
+  public int copyAccounts(byte[] into) {
+    int copied = 0;
+    for (int i = 0; i < keys.size() && copied < into.length / PublicKey.BYTES; i++) {
+      if (keys.slot(i) == HEAD_SLOT) {
+        keys.buffer(i).getBytes(keys.offset(i), into, copied++ * PublicKey.BYTES, PublicKey.BYTES);
+      }
+    }
+    return copied;
   }
 
   @Override
@@ -284,7 +349,8 @@ public final class WriteBackAccountStore implements AccountStore {
 
     @Override
     public void store(DirectBuffer account, int offset, int slot, AccountRecord record) {
-      missed |= !replace(account, offset, slot, record);
+      // Only the store's own thread can preserve the old value for a copy.
+      missed |= activeCopy() != null || !replace(account, offset, slot, record);
     }
 
     @Override

@@ -27,6 +27,7 @@ import io.meshpay.state.replication.ChangeBatch;
 import io.meshpay.state.shard.Credit;
 import io.meshpay.state.shard.CreditResult;
 import io.meshpay.state.shard.Shard;
+import io.meshpay.state.snapshot.LedgerCopy;
 import io.meshpay.state.snapshot.SnapshotStore;
 import io.meshpay.state.store.AccountStore;
 import io.meshpay.state.store.HeapAccountStore;
@@ -65,6 +66,7 @@ public final class TestShard {
   private Journal journal;
   private AccountStore store;
   private Ledger ledger;
+  private @Nullable LedgerCopy copy;
 
   TestShard(TestShards.Epoch epoch, Shard shard, SplittableRandom random) throws IOException {
     this.epoch = epoch;
@@ -193,6 +195,9 @@ public final class TestShard {
     received.replay(follower);
     received.appendTo(journal);
     journal.commit();
+    if (copy != null) {
+      copy.scan(1);
+    }
   }
 
   /** Reads the credits for a shard from the journal, starting after a position. */
@@ -213,12 +218,39 @@ public final class TestShard {
     return credits;
   }
 
+  /** Starts a snapshot, which stays open during further changes until the next one or a crash. */
   void snapshot() throws IOException {
-    var _ = snapshots.write(store, ledger.journalPosition(), StateRebuilder.digestOf(ledger));
+    finishSnapshot();
+    copy = new LedgerCopy(ledger, store, 1 << 10);
+  }
+
+  /** Writes the open snapshot, and compares it with a replay of the journal up to its position. */
+  private void finishSnapshot() throws IOException {
+    LedgerCopy open = copy;
+    if (open == null) {
+      return;
+    }
+    copy = null;
+    StateRebuilder.RebuiltState replayed = rebuild(open.position());
+    var _ = open.write(snapshots, () -> open.scan(16));
+    AccountStore loaded = new HeapAccountStore(epoch.entriesMax());
+    var _ = snapshots.load(open.position(), loaded, _ -> {});
+    assertEquals(LedgerState.dump(replayed.store()), LedgerState.dump(loaded), "the snapshot");
+  }
+
+  private StateRebuilder.RebuiltState rebuild(long position) throws IOException {
+    return new StateRebuilder(
+            disk,
+            identity,
+            snapshots,
+            this::open,
+            () -> empty -> epoch.genesis().accept(empty, shard))
+        .rebuildAt(position, this::emptyStore, new NoSkippedSnapshots());
   }
 
   /** Loses everything in memory, recovers, and asserts that the state and the tree are the same. */
   void crashAndRebuild() throws IOException {
+    finishSnapshot();
     LedgerState before = state();
     assertEquals(before, LedgerState.of(follower, followerStore), "the follower");
     assertEquals(StateDigest.of(store), before.digest(), "the incremental digest");
@@ -226,14 +258,7 @@ public final class TestShard {
     disk.crash();
     shard = Shard.of(shard.map(), shard.index());
     journal = openJournal();
-    StateRebuilder.RebuiltState rebuilt =
-        new StateRebuilder(
-                disk,
-                identity,
-                snapshots,
-                this::open,
-                () -> empty -> epoch.genesis().accept(empty, shard))
-            .rebuildAt(journal.position(), this::emptyStore, new NoSkippedSnapshots());
+    StateRebuilder.RebuiltState rebuilt = rebuild(journal.position());
     store = rebuilt.store();
     ledger = rebuilt.ledger();
     lead();

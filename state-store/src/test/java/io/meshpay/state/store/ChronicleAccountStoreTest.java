@@ -1,5 +1,6 @@
 package io.meshpay.state.store;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -22,6 +23,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
@@ -58,6 +61,35 @@ final class ChronicleAccountStoreTest extends AccountStoreContract {
       assertEquals(150, store.entries());
       assertEquals(100, store.entriesMax());
       assertEquals(held, LedgerState.dump(store));
+    }
+  }
+
+  /** The later rounds outgrow the file's first part, and reopen a file that has grown. */
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void withoutWritebackTheFileChangesOnlyAtClose() throws IOException {
+    File file = newFile();
+    AccountStore expected = new HeapAccountStore(5_000);
+    for (int entries : new int[] {1_000, 12_000, 20_000}) {
+      try (AccountStore store = ChronicleAccountStore.openWithoutWriteback(file, 5_000)) {
+        byte[] before = Files.readAllBytes(file.toPath());
+        AccountRecord record = new AccountRecord();
+        for (int i = 0; i < entries; i++) {
+          record.nextSequenceNumber(entries + i);
+          store.store(ACCOUNT, 0, i, record);
+          expected.store(ACCOUNT, 0, i, record);
+          if (i == 999) {
+            assertArrayEquals(before, Files.readAllBytes(file.toPath()));
+          }
+        }
+      }
+      try (AccountStore store = ChronicleAccountStore.open(file, 5_000)) {
+        assertEquals(entries, store.entries());
+        assertEquals(AccountStoreChecksum.of(expected), AccountStoreChecksum.of(store));
+        AccountRecord last = new AccountRecord();
+        assertTrue(store.load(ACCOUNT, 0, entries - 1, last));
+        assertEquals(2L * entries - 1, last.nextSequenceNumber());
+      }
     }
   }
 

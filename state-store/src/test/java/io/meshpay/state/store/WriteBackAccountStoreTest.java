@@ -8,7 +8,9 @@ import io.meshpay.protocol.sbe.OrderKind;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import org.agrona.DirectBuffer;
@@ -55,12 +57,10 @@ final class WriteBackAccountStoreTest extends AccountStoreContract {
     assertEquals(0, below.loads);
     assertEquals(1, below.stores);
     assertEquals(0, number(below));
-    store.forEach(
-        (account, offset, slot, record) -> assertEquals(100, record.nextSequenceNumber()));
-    assertEquals(100, number(below));
-    assertEquals(2, below.stores);
-    store.forEach((account, offset, slot, record) -> {});
-    assertEquals(2, below.stores);
+    List<Long> visited = new ArrayList<>();
+    store.forEach((account, offset, slot, record) -> visited.add(record.nextSequenceNumber()));
+    assertEquals(List.of(100L), visited);
+    assertEquals(1, below.stores);
   }
 
   /** The cache has more cells than one part scans. */

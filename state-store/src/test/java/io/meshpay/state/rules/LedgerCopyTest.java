@@ -1,0 +1,194 @@
+package io.meshpay.state.rules;
+
+import static io.meshpay.state.rules.TestOrder.EUR;
+import static io.meshpay.state.rules.TestOrder.USD;
+import static io.meshpay.state.rules.TestOrder.account;
+import static io.meshpay.state.rules.TestOrder.pay;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.meshpay.protocol.value.Digest;
+import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.state.disk.SimulatedDisk;
+import io.meshpay.state.journal.format.JournalIdentity;
+import io.meshpay.state.snapshot.LedgerCopy;
+import io.meshpay.state.snapshot.Snapshot;
+import io.meshpay.state.snapshot.SnapshotStore;
+import io.meshpay.state.store.AccountRecord;
+import io.meshpay.state.store.AccountStore;
+import io.meshpay.state.store.HeapAccountStore;
+import io.meshpay.state.store.WriteBackAccountStore;
+import io.meshpay.testing.Seed;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.FutureTask;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Compares snapshots of a changing ledger, entry by entry, with a replay of its changes. {@link
+ * TestShard} does the same for withdrawals, thaws and credits.
+ */
+final class LedgerCopyTest {
+  private static final int FUNDED = 200;
+  private static final int ENTRIES_MAX = 10_000;
+  private static final JournalIdentity IDENTITY =
+      new JournalIdentity(1, Digest.of(new byte[Digest.BYTES]), account(1000));
+
+  private final SplittableRandom random = Seed.splittable();
+  private final SimulatedDisk disk = new SimulatedDisk(random.split());
+  private final SnapshotStore snapshots = new SnapshotStore(disk, IDENTITY);
+  private final HeapAccountStore backing = new HeapAccountStore(ENTRIES_MAX);
+
+  /** The cache holds a part of the entries, so that some are evicted during every copy. */
+  private final LedgerFixture live =
+      genesis(new WriteBackAccountStore(backing, 64 << random.nextInt(4)));
+
+  private final ParallelLedgerWorker helper = live.ledger.newHelper();
+  private final List<Consumer<Ledger>> journal = new ArrayList<>();
+
+  private static LedgerFixture genesis(AccountStore store) {
+    LedgerFixture opened = new LedgerFixture(store);
+    for (int i = 0; i < FUNDED; i++) {
+      opened.credit(account(i), i % 2 == 0 ? USD : EUR, 10_000);
+    }
+    return opened;
+  }
+
+  /** Votes for or executes a random order, which may create an account or a token's entry. */
+  private void change() {
+    PublicKey payer = account(random.nextInt(FUNDED));
+    PublicKey payee = account(random.nextInt(random.nextInt(8) == 0 ? 3 * FUNDED : FUNDED));
+    TestOrder order =
+        pay(payer, payee, random.nextInt(1, 50), live.read(payer).nextSequenceNumber())
+            .in(random.nextBoolean() ? USD : EUR);
+    long position = live.ledger.journalPosition();
+    boolean isVote = random.nextBoolean();
+    boolean isHelped = random.nextBoolean() && changeThroughHelper(order, isVote);
+    if (!isHelped && isVote) {
+      live.vote(order);
+    } else if (!isHelped) {
+      live.execute(order);
+    }
+    if (live.ledger.journalPosition() > position) {
+      journal.add(
+          isVote
+              ? ledger -> ledger.restoreVote(order.decoder())
+              : ledger -> ledger.restoreExecution(order.decoder()));
+    }
+  }
+
+  /** Follows the protocol of the pipeline's parallel applier. */
+  private boolean changeThroughHelper(TestOrder order, boolean isVote) {
+    if (isVote
+        ? !helper.decideVote(order.decoder(), live.verdict)
+        : !helper.decideExecution(order.decoder(), live.verdict)) {
+      return false;
+    }
+    long position = isVote ? live.ledger.admitVote() : live.ledger.admitExecution();
+    if (!helper.applyChange(order.decoder(), live.verdict, position)) {
+      live.ledger.store(order.decoder(), live.verdict);
+    }
+    live.ledger.drainFrom(helper);
+    return true;
+  }
+
+  private void change(int times) {
+    for (int i = 0; i < times; i++) {
+      change();
+    }
+  }
+
+  private LedgerState replay(long position) {
+    LedgerFixture replayed = genesis(new HeapAccountStore(ENTRIES_MAX));
+    journal.subList(0, (int) position).forEach(change -> change.accept(replayed.ledger));
+    return replayed.state();
+  }
+
+  private void assertEqualsReplay(Snapshot snapshot) throws IOException {
+    AccountStore loaded = new HeapAccountStore(ENTRIES_MAX);
+    assertEquals(snapshot, snapshots.load(snapshot.position(), loaded, _ -> {}));
+    assertEquals(replay(snapshot.position()), new LedgerFixture(loaded).state());
+    assertEquals(replay(journal.size()), live.state(), "the copy has changed the ledger");
+  }
+
+  private void assertNoSnapshot(LedgerCopy copy, String reason) throws IOException {
+    IOException failure =
+        assertThrows(IOException.class, () -> copy.write(snapshots, () -> copy.scan(50)));
+    assertTrue(String.valueOf(failure.getMessage()).contains(reason), failure.getMessage());
+    assertEquals(List.of(), disk.list());
+  }
+
+  @Test
+  @Tag("slow")
+  void snapshotEqualsReplayWhileChangesContinue() throws IOException {
+    for (int round = 0; round < 12 * Seed.ROUNDS; round++) {
+      change(random.nextInt(1, 200));
+      // Half of the buffer takes the three entries of each of six changes.
+      LedgerCopy copy = new LedgerCopy(live.ledger, live.store, random.nextInt(40, 100));
+      assertEquals(journal.size(), copy.position());
+      assertEqualsReplay(
+          copy.write(
+              snapshots,
+              () -> {
+                change(random.nextInt(4));
+                copy.scan(random.nextInt(random.nextBoolean() ? 4 : 200));
+                change(random.nextInt(4));
+              }));
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void anotherThreadWritesTheSnapshot() throws Exception {
+    for (int round = 0; round < 5; round++) {
+      change(100);
+      LedgerCopy copy = new LedgerCopy(live.ledger, live.store, ENTRIES_MAX);
+      FutureTask<Snapshot> written = new FutureTask<>(() -> copy.write(snapshots, Thread::yield));
+      Thread.ofPlatform().start(written);
+      for (int i = 0; i < 300; i++) {
+        change();
+        copy.scan(1);
+      }
+      copy.scan(ENTRIES_MAX);
+      assertEqualsReplay(written.get());
+    }
+  }
+
+  @Test
+  void overflowPreventsTheSnapshotButNotTheChanges() throws IOException {
+    LedgerCopy copy = new LedgerCopy(live.ledger, live.store, 8);
+    change(200);
+    assertNoSnapshot(copy, "changed faster");
+    LedgerCopy next = new LedgerCopy(live.ledger, live.store, 8);
+    assertEqualsReplay(next.write(snapshots, () -> next.scan(50)));
+  }
+
+  @Test
+  void newCopyAbortsThePreviousOne() throws IOException {
+    LedgerCopy abandoned = new LedgerCopy(live.ledger, live.store, ENTRIES_MAX);
+    change(20);
+    LedgerCopy copy = new LedgerCopy(live.ledger, live.store, ENTRIES_MAX);
+    change(20);
+    abandoned.scan(ENTRIES_MAX);
+    assertEqualsReplay(copy.write(snapshots, () -> copy.scan(50)));
+  }
+
+  @Test
+  void balanceThatTheLedgerDidNotWritePreventsTheSnapshot() throws IOException {
+    AccountRecord emptied = new AccountRecord();
+    emptied.reset(USD);
+    live.store.store(TestOrder.buffer(account(0)), 0, AccountStore.HEAD_SLOT, emptied);
+    assertNoSnapshot(new LedgerCopy(live.ledger, live.store, 64), "do not match");
+  }
+
+  @Test
+  void entryThatTheCopyMissesPreventsTheSnapshot() throws IOException {
+    backing.store(TestOrder.buffer(account(FUNDED)), 0, USD, new AccountRecord());
+    assertNoSnapshot(new LedgerCopy(live.ledger, live.store, 64), "entries it counts");
+  }
+}
