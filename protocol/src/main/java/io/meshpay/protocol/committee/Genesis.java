@@ -2,13 +2,10 @@ package io.meshpay.protocol.committee;
 
 import io.meshpay.protocol.crypto.AccountKeys;
 import io.meshpay.protocol.value.Digest;
-import io.meshpay.protocol.value.PublicKey;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.util.Arrays;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,12 +16,8 @@ import java.util.Map;
  */
 public final class Genesis {
   private static final byte[] TAG = "MeshPay genesis\0".getBytes(StandardCharsets.US_ASCII);
-  private static final int ENTRY_BYTES = PublicKey.BYTES + Integer.BYTES + Long.BYTES;
-  private static final Comparator<Entry> CANONICAL =
-      Comparator.comparing(Entry::key, Arrays::compareUnsigned)
-          .thenComparingInt(entry -> entry.balance().token());
 
-  private final List<OpeningBalance> balances;
+  private final PackedBalances balances;
   private final Map<Integer, Long> supplies = new HashMap<>();
   private final Digest digest;
 
@@ -36,27 +29,23 @@ public final class Genesis {
    *     acceptable, or a token's supply exceeds 2^63-1
    */
   public Genesis(List<OpeningBalance> balances) {
-    checkKeys(balances);
-    Entry[] entries = new Entry[balances.size()];
-    int count = 0;
-    for (OpeningBalance balance : balances) {
+    this(PackedBalances.copyOf(balances));
+  }
+
+  /** Takes ownership of the list. */
+  Genesis(PackedBalances unsorted) {
+    checkKeys(unsorted);
+    for (OpeningBalance balance : unsorted) {
       check(balance);
       add(balance);
-      entries[count++] = new Entry(balance.account().toBytes(), balance);
     }
-    Arrays.sort(entries, CANONICAL);
-    for (int i = 1; i < entries.length; i++) {
-      if (CANONICAL.compare(entries[i - 1], entries[i]) == 0) {
-        throw new InvalidCommitteeException(
-            "account "
-                + entries[i].balance.account()
-                + " has token "
-                + entries[i].balance.token()
-                + " twice");
+    balances = unsorted.sorted();
+    for (int i = 1; i < balances.size(); i++) {
+      if (balances.compare(i - 1, i) == 0) {
+        throw invalid(balances.get(i), " has token " + balances.get(i).token() + " twice");
       }
     }
-    this.balances = Arrays.stream(entries).map(Entry::balance).toList();
-    digest = digest(entries);
+    digest = digest(balances);
   }
 
   /** Returns the balances in canonical order. */
@@ -135,20 +124,12 @@ public final class Genesis {
     supplies.put(balance.token(), sum + balance.amount());
   }
 
-  private static Digest digest(Entry[] entries) {
+  private static Digest digest(PackedBalances balances) {
     MessageDigest sha256 = Sha256.begin();
     sha256.update(TAG);
-    ByteBuffer bytes = ByteBuffer.allocate(ENTRY_BYTES).order(ByteOrder.LITTLE_ENDIAN);
-    sha256.update(bytes.putInt(entries.length).flip());
-    for (Entry entry : entries) {
-      OpeningBalance balance = entry.balance;
-      bytes.clear().put(entry.key).putInt(balance.token()).putLong(balance.amount()).flip();
-      sha256.update(bytes);
-    }
+    ByteBuffer count = ByteBuffer.allocate(Integer.BYTES).order(ByteOrder.LITTLE_ENDIAN);
+    sha256.update(count.putInt(balances.size()).flip());
+    balances.update(sha256);
     return Digest.finish(sha256);
   }
-
-  /** A balance with its account's key bytes cached, so that sorting a million balances is fast. */
-  @SuppressWarnings("ArrayRecordComponent") // Used only for sorting in the constructor.
-  private record Entry(byte[] key, OpeningBalance balance) {}
 }

@@ -11,6 +11,7 @@ import io.meshpay.protocol.value.PublicKey;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -38,6 +39,26 @@ final class GenesisTest {
             + (ALICE + "02000000" + "f401000000000000");
     byte[] digest = MessageDigest.getInstance("SHA-256").digest(HexFormat.of().parseHex(hex));
     assertEquals(Digest.of(digest), Example.GENESIS.digest());
+  }
+
+  @Test
+  void sortsAndHashesManyBalances() throws NoSuchAlgorithmException {
+    List<OpeningBalance> sorted = new ArrayList<>();
+    StringBuilder hex = new StringBuilder("58020000");
+    for (PublicKey account : List.of(BOB, ALICE)) {
+      for (int token = 1; token <= 300; token++) {
+        sorted.add(new OpeningBalance(account, token, 7));
+        hex.append("%s%08x0700000000000000".formatted(account, Integer.reverseBytes(token)));
+      }
+    }
+    MessageDigest sha256 = MessageDigest.getInstance("SHA-256");
+    sha256.update("MeshPay genesis\0".getBytes(StandardCharsets.US_ASCII));
+    Digest digest = Digest.of(sha256.digest(HexFormat.of().parseHex(hex)));
+    for (Genesis genesis : List.of(new Genesis(sorted), new Genesis(sorted.reversed()))) {
+      assertEquals(sorted, genesis.balances());
+      assertEquals(digest, genesis.digest());
+      assertThrows(UnsupportedOperationException.class, () -> genesis.balances().removeLast());
+    }
   }
 
   @Test
