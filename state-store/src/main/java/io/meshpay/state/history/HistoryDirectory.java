@@ -78,9 +78,7 @@ final class HistoryDirectory {
   SortedRun write(HistoryMemtable memory, int[] order, long firstPosition) throws IOException {
     RunRange range = new RunRange(firstPosition, memory.lastPosition(), memory.size(), 0);
     try (RunWriter writer = new RunWriter(disk, identity, range)) {
-      for (int i = 0; i < memory.size(); i++) {
-        writer.append(memory.entries(), order[i] * HistoryEntryLayout.BYTES);
-      }
+      writer.appendAll(memory.entries(), order, memory.size());
       writer.finish();
     }
     return SortedRun.open(disk, identity, range);

@@ -66,6 +66,16 @@ final class HistoryEntryLayout {
     return roleAndPosition(buffer, index) < 0 ? HistoryRole.RECEIVED : HistoryRole.SENT;
   }
 
+  /** Returns 0 for a sent payment and 1 for a received payment. */
+  static long roleBit(DirectBuffer buffer, int index) {
+    return roleAndPosition(buffer, index) >>> (Long.SIZE - 1);
+  }
+
+  /** Returns the first eight bytes of the account, which as an unsigned number sort as it does. */
+  static long accountPrefix(DirectBuffer buffer, int index) {
+    return buffer.getLong(index + ACCOUNT_OFFSET, ByteOrder.BIG_ENDIAN);
+  }
+
   static long position(DirectBuffer buffer, int index) {
     return roleAndPosition(buffer, index) & ~RECEIVED;
   }

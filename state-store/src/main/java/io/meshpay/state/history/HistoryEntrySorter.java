@@ -1,31 +1,29 @@
 package io.meshpay.state.history;
 
-import java.nio.ByteOrder;
 import java.util.Arrays;
 import org.agrona.DirectBuffer;
 
 /**
  * Sorts history entries by ordering their array indexes instead of moving the entries. The first
- * step sorts one {@code long} per entry (account prefix and array index), which the JDK vectorises.
- * The second step merge-sorts entries with the same prefix, usually the payments of one account.
- * Both steps are O(n log n) in the worst case, so crafted keys cannot slow them down.
+ * step is a radix sort by the first 22 bits of the account, in two passes. The second step
+ * merge-sorts entries with the same prefix, usually the payments of one account. It is O(n log n) in
+ * the worst case, so crafted keys cannot slow it down further.
  */
 final class HistoryEntrySorter {
-  private static final int INDEX_BITS = 24;
-  private static final long INDEX_MASK = (1L << INDEX_BITS) - 1;
+  private static final int DIGIT_BITS = 11;
+  private static final int DIGITS = 1 << DIGIT_BITS;
 
-  private final long[] keys;
+  private final int[] prefixes;
   private final int[] order;
   private final int[] merged;
 
-  /**
-   * @param entriesMax at most 2^24
-   */
+  /** For each value of the prefix's low and high digit, the next place in that pass's output. */
+  private final int[] lowPlaces = new int[DIGITS];
+
+  private final int[] highPlaces = new int[DIGITS];
+
   HistoryEntrySorter(int entriesMax) {
-    if (entriesMax > INDEX_MASK + 1) {
-      throw new IllegalArgumentException("more than 2^24 entries: " + entriesMax);
-    }
-    keys = new long[entriesMax];
+    prefixes = new int[entriesMax];
     order = new int[entriesMax];
     merged = new int[entriesMax];
   }
@@ -35,22 +33,44 @@ final class HistoryEntrySorter {
    * than {@code size}, and is valid until the next call.
    */
   int[] sort(DirectBuffer entries, int size) {
-    for (int i = 0; i < size; i++) {
-      // Flip the sign bit, because longs sort as signed values.
-      long account =
-          entries.getLong(i * HistoryEntryLayout.BYTES, ByteOrder.BIG_ENDIAN) ^ Long.MIN_VALUE;
-      keys[i] = (account & ~INDEX_MASK) | i;
-    }
-    Arrays.sort(keys, 0, size);
+    sortByPrefix(entries, size);
     int start = 0;
     for (int i = 0; i < size; i++) {
-      order[i] = (int) (keys[i] & INDEX_MASK);
-      if (i + 1 == size || (keys[i] ^ keys[i + 1]) >>> INDEX_BITS != 0) {
+      if (i + 1 == size || prefixes[order[i]] != prefixes[order[i + 1]]) {
         sortSamePrefix(entries, start, i + 1);
         start = i + 1;
       }
     }
     return order;
+  }
+
+  private void sortByPrefix(DirectBuffer entries, int size) {
+    Arrays.fill(lowPlaces, 0);
+    Arrays.fill(highPlaces, 0);
+    for (int i = 0; i < size; i++) {
+      long account = HistoryEntryLayout.accountPrefix(entries, i * HistoryEntryLayout.BYTES);
+      int prefix = (int) (account >>> (Long.SIZE - 2 * DIGIT_BITS));
+      prefixes[i] = prefix;
+      lowPlaces[prefix & (DIGITS - 1)]++;
+      highPlaces[prefix >>> DIGIT_BITS]++;
+    }
+    countsToPlaces(lowPlaces);
+    countsToPlaces(highPlaces);
+    for (int i = 0; i < size; i++) {
+      merged[lowPlaces[prefixes[i] & (DIGITS - 1)]++] = i;
+    }
+    for (int i = 0; i < size; i++) {
+      order[highPlaces[prefixes[merged[i]] >>> DIGIT_BITS]++] = merged[i];
+    }
+  }
+
+  private static void countsToPlaces(int[] counts) {
+    int place = 0;
+    for (int digit = 0; digit < counts.length; digit++) {
+      int count = counts[digit];
+      counts[digit] = place;
+      place += count;
+    }
   }
 
   private void sortSamePrefix(DirectBuffer entries, int start, int end) {

@@ -1,5 +1,6 @@
 package io.meshpay.state.history;
 
+import io.meshpay.protocol.memory.TableMemory;
 import io.meshpay.protocol.value.PublicKey;
 import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicIntegerArray;
@@ -18,6 +19,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class HistoryMemtable {
   private static final int NONE = -1;
 
+  /** From this size on, memory is committed as it fills, a huge page at a time. */
+  private static final int LAZY_BYTES_MIN = 1 << 21;
+
   private final UnsafeBuffer entries;
   private final int entriesMax;
 
@@ -31,7 +35,12 @@ final class HistoryMemtable {
 
   HistoryMemtable(int entriesMax) {
     this.entriesMax = entriesMax;
-    entries = new UnsafeBuffer(ByteBuffer.allocateDirect(entriesMax * HistoryEntryLayout.BYTES));
+    int bytes = entriesMax * HistoryEntryLayout.BYTES;
+    entries =
+        new UnsafeBuffer(
+            bytes < LAZY_BYTES_MIN
+                ? ByteBuffer.allocateDirect(bytes)
+                : TableMemory.allocate(bytes).asByteBuffer());
     previous = new int[entriesMax];
     heads = new AtomicIntegerArray(Integer.highestOneBit(entriesMax));
     bucketMask = heads.length() - 1;

@@ -1,21 +1,19 @@
 package io.meshpay.state.history;
 
 import java.io.IOException;
-import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 
 /** Iterates over one input run of a merge and exposes its current entry for comparison. */
 final class RunMergeInput {
+  private static final int READ_BLOCKS = 16;
+
   private final RunCursor cursor;
   private final long entries;
   private long read;
   private int index;
 
-  /** The first eight bytes of the account, which decide almost all comparisons. */
-  private long prefix;
-
   RunMergeInput(SortedRun run) {
-    cursor = run.cursor();
+    cursor = run.cursor(READ_BLOCKS);
     entries = run.range().entries();
   }
 
@@ -25,7 +23,6 @@ final class RunMergeInput {
       return false;
     }
     index = cursor.index(read);
-    prefix = buffer().getLong(index + HistoryEntryLayout.ACCOUNT_OFFSET, ByteOrder.BIG_ENDIAN);
     read++;
     return true;
   }
@@ -40,8 +37,6 @@ final class RunMergeInput {
   }
 
   boolean isBefore(RunMergeInput other) {
-    return prefix == other.prefix
-        ? HistoryEntryLayout.compare(buffer(), index, other.buffer(), other.index) < 0
-        : Long.compareUnsigned(prefix, other.prefix) < 0;
+    return HistoryEntryLayout.compare(buffer(), index, other.buffer(), other.index) < 0;
   }
 }

@@ -16,6 +16,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 final class RunWriter implements AutoCloseable {
   private static final int BATCH_BLOCKS = 64;
+  private static final int PREFETCH_ENTRIES = 64;
 
   // One megabyte. Kept small because the next journal write queues behind the data of an fsync.
   private static final long FSYNC_INTERVAL_BLOCKS = 256;
@@ -41,6 +42,10 @@ final class RunWriter implements AutoCloseable {
   private int blockEntries;
   private boolean isFinished;
 
+  /** Keeps the JIT compiler from eliminating the prefetch reads. */
+  @SuppressWarnings("UnusedVariable")
+  private int prefetchSink;
+
   RunWriter(Disk disk, JournalIdentity identity, RunRange range) throws IOException {
     this.disk = disk;
     this.identity = identity;
@@ -64,6 +69,21 @@ final class RunWriter implements AutoCloseable {
     }
     putEntry(buffer, index);
     entryCount++;
+  }
+
+  /** Appends the first {@code count} entries of {@code order}, which holds entry numbers. */
+  void appendAll(DirectBuffer entries, int[] order, int count) throws IOException {
+    for (int first = 0; first < count; first += PREFETCH_ENTRIES) {
+      int end = Math.min(count, first + PREFETCH_ENTRIES);
+      // The entries are scattered; reading them in a tight loop overlaps the cache misses.
+      for (int i = first; i < end; i++) {
+        int index = order[i] * HistoryEntryLayout.BYTES;
+        prefetchSink += entries.getByte(index) + entries.getByte(index + HistoryEntryLayout.BYTES - 1);
+      }
+      for (int i = first; i < end; i++) {
+        append(entries, order[i] * HistoryEntryLayout.BYTES);
+      }
+    }
   }
 
   /** Completes and fsyncs the file. */

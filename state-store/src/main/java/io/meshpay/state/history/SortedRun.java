@@ -47,16 +47,20 @@ final class SortedRun implements AutoCloseable {
     return range;
   }
 
-  /** Returns a new cursor over the entries, for use by one thread at a time. */
-  RunCursor cursor() {
-    return new RunCursor(file, range, 1, range.entries());
+  /**
+   * Returns a new cursor over the entries, for use by one thread at a time.
+   *
+   * @param readBlocks the number of blocks to read at once
+   */
+  RunCursor cursor(int readBlocks) {
+    return new RunCursor(file, range, 1, range.entries(), readBlocks);
   }
 
   /** Adds the account's sent payments to the page, ascending from a sequence number. */
   void sent(DirectBuffer account, long firstSequenceNumber, HistoryResultPage page)
       throws IOException {
     HistorySearchKey from = HistorySearchKey.sequenceNumber(account, firstSequenceNumber);
-    RunCursor cursor = cursor();
+    RunCursor cursor = cursor(1);
     for (long entry = find(from, cursor);
         entry < range.entries() && !page.isFull() && isOf(from, entry, cursor);
         entry++) {
@@ -141,7 +145,7 @@ final class SortedRun implements AutoCloseable {
   private static UnsafeBuffer readFences(ReadableFile file, RunRange range) throws IOException {
     int count = RunFormat.fences(range.entries());
     long firstBlock = 1 + RunFormat.entryBlocks(range.entries());
-    RunCursor cursor = new RunCursor(file, range, firstBlock, count);
+    RunCursor cursor = new RunCursor(file, range, firstBlock, count, 1);
     UnsafeBuffer fences = new UnsafeBuffer(new byte[count * HistoryEntryLayout.BYTES]);
     for (int i = 0; i < count; i++) {
       int index = cursor.index(i);
@@ -153,7 +157,7 @@ final class SortedRun implements AutoCloseable {
 
   /** Iterates over an account's entries in one role, newest first. */
   private final class DescendingScan {
-    private final RunCursor cursor = cursor();
+    private final RunCursor cursor = cursor(1);
     private final HistorySearchKey before;
     private long entry;
 

@@ -60,8 +60,8 @@ public final class CertificateCompressor {
       Layout.HEADER_BYTES + TransferCertificateDecoder.BLOCK_LENGTH + Layout.GROUP_DIMENSION_BYTES;
 
   private static final int SIGNATURES_MAX = 1 << 14;
-  private static final int NODES_MAX = 1 << 16;
-  private static final int ORDERS_MAX = 1 << 16;
+  private static final int NODES_MAX = OffsetCache.ENTRIES_MAX;
+  private static final int ORDERS_MAX = OffsetCache.ENTRIES_MAX;
 
   /**
    * A shard sees only a part of each Merkle tree, so fewer entries cover the same trees. Smaller
@@ -207,13 +207,14 @@ public final class CertificateCompressor {
   }
 
   private int packNode(DirectBuffer document, int at, boolean isLowest, MutableDirectBuffer into) {
-    int known = nodes.find(document, at);
-    if (known != 0) {
-      return packOffset(known, ITEM_BYTES, into);
-    }
+    // The lowest node is usually an order's digest, so that cache is asked first.
     int order = isLowest ? orders.find(document, at) : 0;
     if (order != 0) {
       return packOffset(order, ITEM_ORDER, into);
+    }
+    int known = nodes.find(document, at);
+    if (known != 0) {
+      return packOffset(known, ITEM_BYTES, into);
     }
     nodes.put(document, at, cursor + toOffset);
     return packOwn(document, at, Digest.BYTES, into);
