@@ -39,12 +39,14 @@ public final class TargetAuthority implements AutoCloseable {
   private static final int START_ATTEMPTS = 3;
   private static final long READY_MILLIS = 120_000;
   private static final long READY_MILLIS_PER_ACCOUNT = 1;
+
+  /** The heap of a machine in a cluster, which allocates constantly. */
   private static final long HEAP_BYTES = 768L << 20;
 
   /** The queues, caches and Raft log of each replica after the first on a machine. */
   private static final long HEAP_BYTES_PER_REPLICA = 128L << 20;
 
-  /** Extra heap needed while the authority reads the opening balances. */
+  /** Extra heap needed while the replicas read the opening balances. */
   private static final long HEAP_BYTES_PER_ACCOUNT = 1_000;
 
   private final ThrowawayCommittee throwaway;
@@ -115,28 +117,31 @@ public final class TargetAuthority implements AutoCloseable {
   }
 
   /**
-   * Returns the given JVM options, or by default a fixed heap and the collector used in production.
+   * Returns the given JVM options, or by default the launcher's. A cluster also gets a fixed heap.
    */
   private static List<String> jvmOptions(TargetSettings settings) {
     if (!settings.jvmOptions().isEmpty()) {
       return settings.jvmOptions();
     }
-    ClusterShape cluster = settings.cluster();
-    int replicas = cluster == null ? 1 : cluster.replicasPerMachine();
-    long heapMegabytes =
-        (HEAP_BYTES
-                + HEAP_BYTES_PER_REPLICA * (replicas - 1)
-                + HEAP_BYTES_PER_ACCOUNT * settings.accounts())
-            >> 20;
+    // Keep these in sync with the launcher.
     List<String> options = new ArrayList<>();
     options.add("-XX:+UseZGC");
     options.add("-XX:ZCollectionInterval=30");
-    if (Files.isDirectory(HUGE_PAGES)) { // Same as the launcher; the flag exists only on Linux.
+    options.add("-XX:ZUncommitDelay=30");
+    if (Files.isDirectory(HUGE_PAGES)) { // The flag exists only on Linux.
       options.add("-XX:+UseTransparentHugePages");
-      options.add("-XX:+AlwaysPreTouch");
     }
-    options.add("-Xms" + heapMegabytes + "m");
-    options.add("-Xmx" + heapMegabytes + "m");
+    ClusterShape cluster = settings.cluster();
+    if (cluster != null) {
+      long heapMegabytes =
+          (HEAP_BYTES
+                  + HEAP_BYTES_PER_REPLICA * (cluster.replicasPerMachine() - 1)
+                  + HEAP_BYTES_PER_ACCOUNT * settings.accounts())
+              >> 20;
+      options.add("-XX:+AlwaysPreTouch");
+      options.add("-Xms" + heapMegabytes + "m");
+      options.add("-Xmx" + heapMegabytes + "m");
+    }
     return options;
   }
 

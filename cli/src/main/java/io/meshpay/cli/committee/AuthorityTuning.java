@@ -21,10 +21,10 @@ public record AuthorityTuning(
     boolean timings,
     String verifierName,
     boolean accountsOnDisk) {
-  /** Enough for 1.5 million payers. */
+  /** Enough for 2.8 million payers. */
   private static final long TABLE_BYTES_MAX = 1L << 32;
 
-  private static final long TABLE_BYTES_PER_PAYER = 2230;
+  private static final long TABLE_BYTES_PER_PAYER = 1133;
 
   /**
    * Heartbeats are less frequent on a Wi-Fi mesh, because each transmission blocks all neighbours.

@@ -12,10 +12,15 @@ import java.math.BigInteger;
  * negating a whole row costs nothing.
  */
 final class CombBuilder {
+  /** Writes one row of each lane's table; see {@link TableRows}. */
+  interface RowWriter {
+    void write(int summand, long[] addresses, int row);
+  }
+
   private final LaneField field;
   private final FieldExponentiation powers;
   private final Points points;
-  private final Tables tables;
+  private final RowWriter rowWriter;
   private final int last;
   private final int rowCount;
   private final int teeth;
@@ -25,30 +30,27 @@ final class CombBuilder {
   private final int affine;
   private final int one;
   private final int half;
-  private final int d;
   private final int inverse;
   private final int inverseOfZ;
   private final int x;
   private final int y;
   private final int difference;
-  private final long[] rows = new long[LaneField.LANES];
 
   CombBuilder(
-      LaneField field, FieldExponentiation powers, Points points, Tables tables, int teeth) {
+      LaneField field, FieldExponentiation powers, Points points, RowWriter rowWriter, int teeth) {
     this.field = field;
     this.powers = powers;
     this.points = points;
-    this.tables = tables;
+    this.rowWriter = rowWriter;
     last = teeth - 1;
     rowCount = rows(teeth);
     this.teeth = field.allocate(Points.POINT_ELEMENTS * teeth);
     sums = field.allocate(Points.POINT_ELEMENTS * rowCount);
     partialProducts = field.allocate(rowCount);
     summand = field.allocate(Points.PROJECTIVE_ELEMENTS);
-    affine = field.allocate(Points.AFFINE_ELEMENTS + 1);
+    affine = field.allocate(2);
     one = field.allocate(1);
     half = field.allocate(1);
-    d = field.allocate(1);
     inverse = field.allocate(1);
     inverseOfZ = field.allocate(1);
     x = field.allocate(1);
@@ -56,12 +58,11 @@ final class CombBuilder {
     difference = field.allocate(1);
     LaneConversions.broadcast(field, one, BigInteger.ONE);
     LaneConversions.broadcast(field, half, BigInteger.TWO.modInverse(LaneConversions.P));
-    LaneConversions.broadcast(field, d, Points.D);
   }
 
   /** Returns the number of field elements that a builder allocates. */
   static int elements(int teeth) {
-    return Points.POINT_ELEMENTS * teeth + (Points.POINT_ELEMENTS + 1) * rows(teeth) + 16;
+    return Points.POINT_ELEMENTS * teeth + (Points.POINT_ELEMENTS + 1) * rows(teeth) + 13;
   }
 
   /** Returns the number of rows in a comb. */
@@ -69,7 +70,7 @@ final class CombBuilder {
     return 1 << (teeth - 1);
   }
 
-  /** Returns the size of a comb in bytes. */
+  /** Returns the size of a comb of full rows in bytes. */
   static long bytes(int teeth) {
     return rows(teeth) * Tables.ROW_BYTES;
   }
@@ -139,12 +140,7 @@ final class CombBuilder {
     field.addAndSubtract(affine, difference, y, x);
     field.multiply(affine, affine, half);
     field.multiply(affine + LaneField.ELEMENT_BYTES, difference, half);
-    field.multiply(difference, x, y);
-    field.multiply(affine + 2 * LaneField.ELEMENT_BYTES, difference, d);
-    for (int lane = 0; lane < LaneField.LANES; lane++) {
-      rows[lane] = addresses[lane] + row * Tables.ROW_BYTES;
-    }
-    field.storeSummand(affine, tables, rows);
+    rowWriter.write(affine, addresses, row);
   }
 
   private int sum(int row) {

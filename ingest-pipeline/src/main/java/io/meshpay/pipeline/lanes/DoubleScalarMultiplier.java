@@ -1,7 +1,5 @@
 package io.meshpay.pipeline.lanes;
 
-import java.lang.foreign.ValueLayout;
-
 /**
  * Computes the point S·B − k·A, the core of Ed25519 verification, for a group of eight signatures,
  * one per SIMD lane. S is the signature's scalar, B the base point, k the hash and A the public
@@ -23,7 +21,6 @@ final class DoubleScalarMultiplier {
   private static final int BASE_LAST = 2 * SignedDigits.PARTS - 1;
 
   private static final int LANES = LaneField.LANES;
-  private static final int LINE_BYTES = 64;
 
   private final LaneField field;
   private final Points points;
@@ -31,10 +28,6 @@ final class DoubleScalarMultiplier {
   private final long baseTable;
   private final int summand;
   private final long[] rows = new long[LANES];
-
-  /** Keeps the JIT compiler from eliminating the prefetch reads. */
-  @SuppressWarnings("UnusedVariable")
-  private long prefetchSink;
 
   DoubleScalarMultiplier(LaneField field, Points points, Tables tables, long baseTable) {
     this.field = field;
@@ -50,10 +43,9 @@ final class DoubleScalarMultiplier {
    * @param result receives the points
    * @param keyScalars k of each lane
    * @param baseScalars S of each lane, modulo the order of B
-   * @param keyTables the address of each lane's table of −A
+   * @param keyTables the address of each lane's table of −A, with full rows
    */
   void compute(int result, SignedDigits keyScalars, SignedDigits baseScalars, long[] keyTables) {
-    prefetch(keyTables);
     points.setNeutral(result);
     for (int column = KeyTableBuilder.COLUMNS - 1; column >= 0; column--) {
       if (column < KeyTableBuilder.COLUMNS - 1) {
@@ -65,20 +57,6 @@ final class DoubleScalarMultiplier {
       }
     }
     subtractOneMore(result, keyScalars.evenLanes(), keyTables);
-  }
-
-  /**
-   * Prefetches the tables by reading them sequentially, which is much faster than one cache miss
-   * per addition.
-   */
-  private void prefetch(long[] keyTables) {
-    long sum = 0;
-    for (long table : keyTables) {
-      for (long line = 0; line < KeyTableBuilder.BYTES; line += LINE_BYTES) {
-        sum += tables.memory().get(ValueLayout.JAVA_LONG, table + line);
-      }
-    }
-    prefetchSink = sum;
   }
 
   private void addKeyRows(int result, SignedDigits scalars, long[] keyTables, int column) {

@@ -8,7 +8,6 @@ import io.meshpay.protocol.memory.TableMemory;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.nio.ByteOrder;
-import java.util.Arrays;
 
 /**
  * A bounded, set-associative cache index that decides which public keys keep their precomputed
@@ -28,6 +27,10 @@ import java.util.Arrays;
  * <p>Each slot has a storage index that locates its data. Indexes are assigned consecutively as
  * slots are first used, so the memory touched grows with the number of cached keys.
  *
+ * <p>A slot is one word, so a set is one CPU cache line. The upper half holds 32 bits of the key's
+ * hash, whose mismatch avoids reading the key. The lower half holds the storage index and, in the
+ * lowest four bits, the use count plus one. An empty slot is 0.
+ *
  * <p>Sets are chosen by a keyed hash, so an attacker cannot craft keys that evict a chosen victim.
  * The caller adds a key only after it has made a valid signature, except that expected signers may
  * take empty slots. A new key therefore needs at least two valid signatures to evict another.
@@ -37,56 +40,60 @@ final class KeyCache {
 
   private static final int KEY_BYTES = 32;
   private static final ValueLayout.OfLong WORD = JAVA_LONG.withOrder(ByteOrder.LITTLE_ENDIAN);
-  private static final byte COUNT_MAX = 8;
+  private static final int COUNT_MAX = 8;
+  private static final int COUNT_BITS = 4;
+  private static final long COUNT_MASK = (1 << COUNT_BITS) - 1;
+  private static final long EMPTY = 0;
 
   private final int sets;
   private final long[] secrets;
-
-  /** 32 bits of the hash of each slot's key; a mismatch avoids reading the key. */
-  private final int[] fingerprints;
-
-  private final int[] storageIndexes;
+  private final MemorySegment slots;
 
   /** The cached keys, by storage index. */
   private final MemorySegment keys;
-
-  /** The use count of each slot, which the clock hand decrements; negative if the slot is empty. */
-  private final byte[] counts;
 
   private final byte[] hands;
   private final int[] doorkeeper;
   private int used;
 
+  /** Keeps the JIT compiler from eliminating the prefetch reads. */
+  @SuppressWarnings("UnusedVariable")
+  private long prefetchSink;
+
   /**
    * Creates an empty cache.
    *
-   * @param sets the number of sets, at least 1
+   * @param sets the number of sets, from 1 to 2^24
    * @param secrets four random numbers that key the hash
    */
   KeyCache(int sets, long[] secrets) {
     this.sets = sets;
     this.secrets = secrets.clone();
-    fingerprints = new int[sets * WAYS];
-    storageIndexes = new int[sets * WAYS];
-    keys = TableMemory.allocate((long) sets * WAYS * KEY_BYTES);
-    counts = new byte[sets * WAYS];
-    Arrays.fill(counts, (byte) -1);
+    long slotsBytes = (long) sets * WAYS * Long.BYTES;
+    MemorySegment memory = TableMemory.allocate(slotsBytes + (long) sets * WAYS * KEY_BYTES);
+    slots = memory.asSlice(0, slotsBytes);
+    keys = memory.asSlice(slotsBytes);
     hands = new byte[sets];
     doorkeeper = new int[sets * WAYS];
   }
 
   /** Returns the size of a slot in bytes, excluding the cached table. */
   static int slotBytes() {
-    return KEY_BYTES + 3 * Integer.BYTES + 2;
+    return KEY_BYTES + Long.BYTES + Integer.BYTES + 1;
   }
 
   int slots() {
-    return counts.length;
+    return sets * WAYS;
   }
 
   /** Returns the number of occupied slots. */
   int used() {
     return used;
+  }
+
+  /** Reads a key's primary set. Calling this for many keys in a row overlaps the cache misses. */
+  void prefetch(byte[] bytes, int offset) {
+    prefetchSink += entry(set(hash(bytes, offset)) * WAYS);
   }
 
   /** Returns the storage index of a key, or −1 if it is not cached. Counts as a use. */
@@ -95,10 +102,11 @@ final class KeyCache {
     if (slot < 0) {
       return -1;
     }
-    if (counts[slot] < COUNT_MAX) {
-      counts[slot]++;
+    long entry = entry(slot);
+    if (count(entry) < COUNT_MAX) {
+      setEntry(slot, entry + 1);
     }
-    return storageIndexes[slot];
+    return storageIndex(entry);
   }
 
   /** Returns whether a key is not cached and an empty slot is available for it. */
@@ -124,22 +132,20 @@ final class KeyCache {
       set = otherSet(hash);
     }
     int slot = set * WAYS + hands[set];
-    boolean isEmpty = counts[slot] < 0;
+    long entry = entry(slot);
+    boolean isEmpty = entry == EMPTY;
     if (!isEmpty && !seenBefore(hash)) {
       return -1;
     }
     hands[set] = (byte) ((hands[set] + 1) % WAYS);
-    if (counts[slot] > 0) {
-      counts[slot]--;
+    if (count(entry) > 0) {
+      setEntry(slot, entry - 1);
       return -1;
     }
-    if (isEmpty) {
-      storageIndexes[slot] = used++;
-    }
-    counts[slot] = 0;
-    fingerprints[slot] = (int) hash;
-    MemorySegment.copy(bytes, offset, keys, JAVA_BYTE, address(slot), KEY_BYTES);
-    return storageIndexes[slot];
+    int index = isEmpty ? used++ : storageIndex(entry);
+    setEntry(slot, hash << Integer.SIZE | (long) index << COUNT_BITS | 1);
+    MemorySegment.copy(bytes, offset, keys, JAVA_BYTE, (long) index * KEY_BYTES, KEY_BYTES);
+    return index;
   }
 
   /** Records a key in the admission filter; returns true if the filter already held it. */
@@ -154,8 +160,8 @@ final class KeyCache {
   }
 
   private boolean hasEmptySlot(int set) {
-    // The hand visits all empty slots before any occupied one.
-    return counts[set * WAYS + hands[set]] < 0;
+    // The hand fills the slots in order.
+    return entry(set * WAYS + WAYS - 1) == EMPTY;
   }
 
   private int slot(long hash, byte[] bytes, int offset) {
@@ -168,23 +174,37 @@ final class KeyCache {
   private int slotOf(int set, long hash, byte[] bytes, int offset) {
     int first = set * WAYS;
     for (int slot = first; slot < first + WAYS; slot++) {
-      if (fingerprints[slot] == (int) hash && counts[slot] >= 0 && holds(slot, bytes, offset)) {
+      long entry = entry(slot);
+      if ((int) (entry >>> Integer.SIZE) == (int) hash && entry != EMPTY && holds(entry, bytes, offset)) {
         return slot;
       }
     }
     return -1;
   }
 
-  private boolean holds(int slot, byte[] bytes, int offset) {
-    long key = address(slot);
+  private boolean holds(long entry, byte[] bytes, int offset) {
+    long key = (long) storageIndex(entry) * KEY_BYTES;
     return keys.get(WORD, key) == word(bytes, offset, 0)
         && keys.get(WORD, key + 8) == word(bytes, offset, 1)
         && keys.get(WORD, key + 16) == word(bytes, offset, 2)
         && keys.get(WORD, key + 24) == word(bytes, offset, 3);
   }
 
-  private long address(int slot) {
-    return (long) storageIndexes[slot] * KEY_BYTES;
+  private long entry(int slot) {
+    return slots.getAtIndex(JAVA_LONG, slot);
+  }
+
+  private void setEntry(int slot, long entry) {
+    slots.setAtIndex(JAVA_LONG, slot, entry);
+  }
+
+  private static int storageIndex(long entry) {
+    return (int) entry >>> COUNT_BITS;
+  }
+
+  /** Returns the use count, which the clock hand decrements; −1 if the slot is empty. */
+  private static int count(long entry) {
+    return (int) (entry & COUNT_MASK) - 1;
   }
 
   private int set(long hash) {

@@ -14,8 +14,13 @@ final class KeyTableBuilder {
   /** The row that holds −A itself. */
   static final int POINT_ROW = CombBuilder.rows(TEETH);
 
-  /** The size of a key's table in bytes. */
-  static final long BYTES = (POINT_ROW + 1) * Tables.ROW_BYTES;
+  static final int ROWS = POINT_ROW + 1;
+
+  /** The size of a key's table as it is built and cached, with packed rows. */
+  static final long PACKED_BYTES = ROWS * TableRows.PACKED_ROW_BYTES;
+
+  /** The size of a key's table during a verification, with full rows. */
+  static final long FULL_BYTES = ROWS * Tables.ROW_BYTES;
 
   /** The number of field elements that this class allocates. */
   static final int ELEMENTS = CombBuilder.elements(TEETH);
@@ -29,14 +34,14 @@ final class KeyTableBuilder {
       FieldExponentiation powers,
       Points points,
       PointDecoder decoder,
-      Tables tables) {
+      TableRows rows) {
     this.points = points;
     this.decoder = decoder;
-    comb = new CombBuilder(field, powers, points, tables, TEETH);
+    comb = new CombBuilder(field, powers, points, rows::writePacked, TEETH);
   }
 
   /**
-   * Builds the tables of eight keys.
+   * Builds the packed tables of eight keys.
    *
    * @param offsets the offset of each lane's key
    * @param addresses the destination of each lane's table

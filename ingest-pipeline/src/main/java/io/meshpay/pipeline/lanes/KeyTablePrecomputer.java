@@ -24,7 +24,7 @@ final class KeyTablePrecomputer {
 
   KeyTablePrecomputer(Tables tables, KeyTableStore keyTables) {
     this.keyTables = keyTables;
-    Arrays.setAll(addresses, lane -> tables.allocate(KeyTableBuilder.BYTES));
+    Arrays.setAll(addresses, lane -> tables.allocate(KeyTableBuilder.PACKED_BYTES));
   }
 
   /**

@@ -14,7 +14,12 @@ final class KeyTableStore {
   KeyTableStore(Tables tables, KeyCache cache) {
     this.cache = cache;
     memory = tables.memory();
-    baseAddress = tables.allocate(cache.slots() * KeyTableBuilder.BYTES);
+    baseAddress = tables.allocate(cache.slots() * KeyTableBuilder.PACKED_BYTES);
+  }
+
+  /** Prepares a call of {@link #find} for the same key; see {@link KeyCache#prefetch}. */
+  void prefetch(byte[] keys, int offset) {
+    cache.prefetch(keys, offset);
   }
 
   /** Returns the address of a key's cached table, or −1 if there is none. */
@@ -32,11 +37,11 @@ final class KeyTableStore {
   void offer(byte[] keys, int offset, long address) {
     int place = cache.admit(keys, offset);
     if (place >= 0) {
-      MemorySegment.copy(memory, address, memory, address(place), KeyTableBuilder.BYTES);
+      MemorySegment.copy(memory, address, memory, address(place), KeyTableBuilder.PACKED_BYTES);
     }
   }
 
   private long address(int place) {
-    return baseAddress + place * KeyTableBuilder.BYTES;
+    return baseAddress + place * KeyTableBuilder.PACKED_BYTES;
   }
 }

@@ -3,6 +3,7 @@ package io.meshpay.pipeline.lanes;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
+import java.lang.ref.Reference;
 import java.util.Objects;
 
 /**
@@ -192,6 +193,19 @@ abstract class LaneField {
 
   final void set(int element, int limb, int lane, double value) {
     memory.set(ValueLayout.JAVA_DOUBLE, element + limb * LIMB_BYTES + lane * Double.BYTES, value);
+  }
+
+  /** Sets all limbs of one lane, with one bounds check instead of five. */
+  @SuppressWarnings("ReachabilityFenceUsage") // Nothing after the checks can throw.
+  final void setLane(
+      int element, int lane, double limb0, double limb1, double limb2, double limb3, double limb4) {
+    long at = (absolute(element) + (long) Objects.checkIndex(lane, LANES) * Double.BYTES) & ADDRESSES;
+    ALL.set(ValueLayout.JAVA_DOUBLE_UNALIGNED, at, limb0);
+    ALL.set(ValueLayout.JAVA_DOUBLE_UNALIGNED, at + LIMB_BYTES, limb1);
+    ALL.set(ValueLayout.JAVA_DOUBLE_UNALIGNED, at + 2 * LIMB_BYTES, limb2);
+    ALL.set(ValueLayout.JAVA_DOUBLE_UNALIGNED, at + 3 * LIMB_BYTES, limb3);
+    ALL.set(ValueLayout.JAVA_DOUBLE_UNALIGNED, at + 4 * LIMB_BYTES, limb4);
+    Reference.reachabilityFence(this);
   }
 
   /** Allocates consecutive elements and returns the address of the first. */

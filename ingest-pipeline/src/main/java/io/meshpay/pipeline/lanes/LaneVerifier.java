@@ -22,6 +22,7 @@ public final class LaneVerifier implements SignatureVerifier {
   private final LaneWidth width;
   private final Tables tables;
   private final long baseTable;
+  private final long workerScratch;
   private final WorkSharingPool pool;
   private final SignatureChunk chunk;
   private final KeyTablePrecomputer precomputer;
@@ -46,7 +47,7 @@ public final class LaneVerifier implements SignatureVerifier {
    * Creates a verifier.
    *
    * @param width the vector width
-   * @param keyBytesMax the memory for cached key tables, 2.2 KB per key
+   * @param keyBytesMax the memory for cached key tables, 1.1 KB per key
    * @param random generates the cache's hash secret
    * @param pool helps with large batches; its load is counted in groups, which take about 0.03 to
    *     0.09 ms each
@@ -58,9 +59,11 @@ public final class LaneVerifier implements SignatureVerifier {
     this.pool = pool;
     KeyCache cache = new KeyCache(sets(keyBytesMax), random.longs(4).toArray());
     int temporaryTables = SignatureChunk.ENTRIES_MAX + LaneField.LANES;
-    tables =
-        new Tables(BaseTable.BYTES + (temporaryTables + cache.slots()) * KeyTableBuilder.BYTES);
+    long scratchBytes = pool.workers() * LaneWorker.SCRATCH_BYTES;
+    long packedBytes = (temporaryTables + cache.slots()) * KeyTableBuilder.PACKED_BYTES;
+    tables = new Tables(BaseTable.BYTES + scratchBytes + packedBytes);
     baseTable = writeBaseTable(width, tables);
+    workerScratch = tables.allocate(scratchBytes);
     KeyTableStore keyTables = new KeyTableStore(tables, cache);
     chunk = new SignatureChunk(tables, keyTables);
     precomputer = new KeyTablePrecomputer(tables, keyTables);
@@ -74,7 +77,7 @@ public final class LaneVerifier implements SignatureVerifier {
 
   private static int sets(long keyBytesMax) {
     return Math.clamp(
-        keyBytesMax / (KeyCache.WAYS * (KeyTableBuilder.BYTES + KeyCache.slotBytes())), 1, 1 << 24);
+        keyBytesMax / (KeyCache.WAYS * (KeyTableBuilder.PACKED_BYTES + KeyCache.slotBytes())), 1, 1 << 24);
   }
 
   private static long writeBaseTable(LaneWidth width, Tables tables) {
@@ -128,7 +131,7 @@ public final class LaneVerifier implements SignatureVerifier {
   private LaneWorker worker(int index) {
     LaneWorker worker = workers[index];
     if (worker == null) {
-      worker = new LaneWorker(width, tables, baseTable);
+      worker = new LaneWorker(width, tables, baseTable, workerScratch + index * LaneWorker.SCRATCH_BYTES);
       workers[index] = worker;
     }
     return worker;

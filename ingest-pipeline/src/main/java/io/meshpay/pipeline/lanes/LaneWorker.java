@@ -8,6 +8,7 @@ import io.meshpay.protocol.value.Signature;
 import java.security.DigestException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.Arrays;
 
 /**
  * One thread's worker for SIMD signature verification. For one group of a {@link SignatureChunk}
@@ -19,11 +20,15 @@ final class LaneWorker {
   private static final int LANES = LaneField.LANES;
   private static final int HASH_BYTES = 64;
 
+  /** The scratch memory that a worker needs in {@link Tables}. */
+  static final long SCRATCH_BYTES = LANES * KeyTableBuilder.FULL_BYTES;
+
   /** The total number of field elements that a worker allocates. */
   private static final int ELEMENTS =
       FieldExponentiation.ELEMENTS
           + Points.ELEMENTS
           + PointDecoder.ELEMENTS
+          + TableRows.ELEMENTS
           + KeyTableBuilder.ELEMENTS
           + DoubleScalarMultiplier.ELEMENTS
           + SignatureChunk.GROUPS_MAX * (Points.POINT_ELEMENTS + 1)
@@ -31,6 +36,7 @@ final class LaneWorker {
 
   private final LaneField field;
   private final FieldExponentiation powers;
+  private final TableRows rows;
   private final KeyTableBuilder keyTable;
   private final DoubleScalarMultiplier groupVerifier;
   private final MessageDigest sha512;
@@ -53,7 +59,8 @@ final class LaneWorker {
 
   private final SignedDigits keyScalars = new SignedDigits(KeyTableBuilder.COLUMNS);
   private final SignedDigits baseScalars = new SignedDigits(BaseTable.COLUMNS);
-  private final long[] laneTables = new long[LANES];
+  private final long[] packedTables = new long[LANES];
+  private final long[] fullTables = new long[LANES];
   private final int[] keyOffsets = new int[LANES];
   private final byte[] hash = new byte[HASH_BYTES];
   private final long[] words = new long[4];
@@ -62,13 +69,16 @@ final class LaneWorker {
    * Creates a worker.
    *
    * @param tables holds the base point table and the key tables
+   * @param scratch the address of {@link #SCRATCH_BYTES} that no other thread uses
    */
-  LaneWorker(LaneWidth width, Tables tables, long baseTable) {
+  LaneWorker(LaneWidth width, Tables tables, long baseTable, long scratch) {
     field = width.field(ELEMENTS);
     powers = new FieldExponentiation(field);
     Points points = new Points(field);
     PointDecoder decoder = new PointDecoder(field, powers, points);
-    keyTable = new KeyTableBuilder(field, powers, points, decoder, tables);
+    rows = new TableRows(field, tables);
+    keyTable = new KeyTableBuilder(field, powers, points, decoder, rows);
+    Arrays.setAll(fullTables, lane -> scratch + lane * KeyTableBuilder.FULL_BYTES);
     groupVerifier = new DoubleScalarMultiplier(field, points, tables, baseTable);
     results = field.allocate(SignatureChunk.GROUPS_MAX * Points.POINT_ELEMENTS);
     partialProducts = field.allocate(SignatureChunk.GROUPS_MAX);
@@ -90,10 +100,11 @@ final class LaneWorker {
     for (int lane = 0; lane < LANES; lane++) {
       // Unused lanes repeat the first.
       int filled = lane < chunk.lanes(group) ? lane : 0;
-      laneTables[lane] = chunk.table(group, filled);
+      packedTables[lane] = chunk.table(group, filled);
       prepareScalars(chunk.batch(), chunk.entry(group, filled), lane);
     }
-    groupVerifier.compute(result(groupCount), keyScalars, baseScalars, laneTables);
+    rows.unpack(packedTables, fullTables, KeyTableBuilder.ROWS);
+    groupVerifier.compute(result(groupCount), keyScalars, baseScalars, fullTables);
     groups[groupCount++] = group;
   }
 
@@ -110,9 +121,9 @@ final class LaneWorker {
     for (int lane = 0; lane < LANES; lane++) {
       int filled = lane < count ? lane : 0;
       keyOffsets[lane] = chunk.entry(group, filled) * PublicKey.BYTES;
-      laneTables[lane] = chunk.table(group, filled);
+      packedTables[lane] = chunk.table(group, filled);
     }
-    int decoded = keyTable.write(chunk.batch().keys(), keyOffsets, laneTables);
+    int decoded = keyTable.write(chunk.batch().keys(), keyOffsets, packedTables);
     return ~decoded & ((1 << count) - 1);
   }
 

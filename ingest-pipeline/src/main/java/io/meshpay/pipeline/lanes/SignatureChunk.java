@@ -33,7 +33,7 @@ final class SignatureChunk {
 
   SignatureChunk(Tables tables, KeyTableStore keyTables) {
     this.keyTables = keyTables;
-    temporaryTables = tables.allocate(ENTRIES_MAX * KeyTableBuilder.BYTES);
+    temporaryTables = tables.allocate(ENTRIES_MAX * KeyTableBuilder.PACKED_BYTES);
   }
 
   /** Loads a range of batch entries, skipping those whose S is out of range, which are invalid. */
@@ -42,12 +42,15 @@ final class SignatureChunk {
     withoutTable = 0;
     int firstWith = ENTRIES_MAX;
     for (int entry = from; entry < to; entry++) {
+      keyTables.prefetch(batch.keys(), entry * PublicKey.BYTES);
+    }
+    for (int entry = from; entry < to; entry++) {
       batch.setValid(entry, false);
       if (ScalarReducer.isBelowOrder(batch.signatures(), entry * Signature.BYTES + S_OFFSET)) {
         long table = keyTables.find(batch.keys(), entry * PublicKey.BYTES);
         if (table < 0) {
           entries[withoutTable] = entry;
-          tables[withoutTable] = temporaryTables + withoutTable * KeyTableBuilder.BYTES;
+          tables[withoutTable] = temporaryTables + withoutTable * KeyTableBuilder.PACKED_BYTES;
           withoutTable++;
         } else {
           firstWith--;
@@ -99,7 +102,7 @@ final class SignatureChunk {
     return entries[group * LANES + lane];
   }
 
-  /** Returns the address of the key table for a lane. */
+  /** Returns the address of the packed key table for a lane. */
   long table(int group, int lane) {
     return tables[group * LANES + lane];
   }

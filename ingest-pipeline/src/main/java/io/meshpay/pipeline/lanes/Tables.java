@@ -5,13 +5,13 @@ import java.lang.foreign.MemorySegment;
 
 /**
  * The off-heap memory that holds all precomputed tables of curve points. A table is a sequence of
- * rows, and a row is one point as an affine summand (see {@link Points}): the limbs of its three
- * elements, 15 doubles in total, on cache lines of its own.
+ * rows, and a row is one point on cache lines of its own; see {@link TableRows}.
  *
  * <p>Off-heap memory keeps rows aligned with cache lines and out of the garbage collector's way.
  * All of it is reserved at startup.
  */
 final class Tables {
+  /** The size of a full row. */
   static final long ROW_BYTES = 128;
 
   private final MemorySegment memory;

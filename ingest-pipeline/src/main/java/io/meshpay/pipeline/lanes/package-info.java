@@ -16,7 +16,8 @@
  *   <li>{@code DoubleScalarMultiplier} computes S B − k A for eight signatures from digits and
  *       tables.
  *   <li>{@code BaseTable} is the table for B, {@code KeyTableBuilder} builds tables for public
- *       keys, and {@code KeyTableStore} stores as many as {@code KeyCache} admits.
+ *       keys, and {@code KeyTableStore} stores as many as {@code KeyCache} admits. {@code
+ *       TableRows} packs them to half their size, and unpacks them for each verification.
  *   <li>{@code LaneWorker} combines these for one thread and compares the encoded results with R.
  *   <li>{@code SignatureChunk} is the unit of work that the threads of a {@link
  *       io.meshpay.pipeline.lanes.WorkSharingPool} share.
@@ -81,7 +82,7 @@
  * multiplies e, f, g and h, each the sum of two products, in the pairs e f, g h, f g and e h; so e
  * and g are carried first, which leaves no pair of two sums. A doubling multiplies the same pairs,
  * with e carried as it is a product, h a sum, f = g − 2 C, up to 3 c if g is carried first: f g and
- * e f are up to 3 c² ≈ 1.5 · 2^101. Table entries are products or carried, except for 2 Z of a
+ * e f are up to 3 c² ≈ 1.5 · 2^101. Table entries are products or carried (unpacked limbs are at most 2^50), except for 2 Z of a
  * projective entry, which is multiplied by a carried Z. Decoding carries y² − 1 and d y² + 1 before
  * they are multiplied.
  *

@@ -7,9 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.meshpay.testing.Seed;
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -193,6 +195,39 @@ final class FieldTest {
       rows[LANES - 1] = wrong;
       assertOutside(() -> field.loadSummand(element, tables, rows, 0));
       assertOutside(() -> field.storeSummand(element, tables, rows));
+    }
+  }
+
+  @Test
+  void packedRowsOfExtremeLimbsUnpackToTheSameSummands() {
+    Random random = Seed.random();
+    LaneField field = LaneWidth.BITS_256.field(TableRows.ELEMENTS + Points.AFFINE_ELEMENTS);
+    Tables tables = new Tables(LANES * (TableRows.PACKED_ROW_BYTES + Tables.ROW_BYTES));
+    TableRows rows = new TableRows(field, tables);
+    long[] packed = new long[LANES];
+    long[] full = new long[LANES];
+    Arrays.setAll(packed, _ -> tables.allocate(TableRows.PACKED_ROW_BYTES));
+    Arrays.setAll(full, _ -> tables.allocate(Tables.ROW_BYTES));
+    int u = field.allocate(Points.AFFINE_ELEMENTS);
+    int v = u + LaneField.ELEMENT_BYTES;
+    BigInteger[][] expected = new BigInteger[LANES][];
+    for (int round = 0; round < 500; round++) {
+      fill(field, u, random, 1);
+      fill(field, v, random, 1);
+      for (int lane = 0; lane < LANES; lane++) {
+        BigInteger first = number(field, u, lane);
+        BigInteger second = number(field, v, lane);
+        BigInteger product = first.pow(2).subtract(second.pow(2)).multiply(Points.D);
+        expected[lane] = new BigInteger[] {first, second, product};
+      }
+      rows.writePacked(u, packed, 0);
+      rows.unpack(packed, full, 1);
+      field.loadSummand(u, tables, full, 0);
+      for (int lane = 0; lane < LANES; lane++) {
+        for (int i = 0; i < Points.AFFINE_ELEMENTS; i++) {
+          assertSame(expected[lane][i], field, u + i * LaneField.ELEMENT_BYTES, lane);
+        }
+      }
     }
   }
 

@@ -21,7 +21,7 @@ import org.openjdk.jmh.annotations.Warmup;
 
 /**
  * Measures the cost of a batch by verifier, batch size and table cache hit rate. {@code keys} keys
- * sign in rotation, and each needs 2.2 KB of a cache of {@code tableMebibytes}; with 0, almost no
+ * sign in rotation, and each needs 1.1 KB of a cache of {@code tableMebibytes}; with 0, almost no
  * key is cached. Divide by the batch size for the cost per signature. {@code -prof gc} shows that
  * nothing is allocated.
  */

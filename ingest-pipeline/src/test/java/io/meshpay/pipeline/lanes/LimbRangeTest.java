@@ -52,11 +52,17 @@ final class LimbRangeTest {
   @Test
   void verifyingIsExact() {
     Tables tables = new Tables(1 << 20);
-    KeyTableBuilder keyTable = new KeyTableBuilder(field, powers, points, decoder, tables);
+    TableRows rows = new TableRows(field, tables);
+    KeyTableBuilder keyTable = new KeyTableBuilder(field, powers, points, decoder, rows);
     long baseTable = writeBaseTable(tables);
+    long[] packed = new long[LaneField.LANES];
+    Arrays.fill(packed, tables.allocate(KeyTableBuilder.PACKED_BYTES));
+    keyTable.write(new byte[32], new int[LaneField.LANES], packed);
+    // Zero bits unpack to the limbs of the largest magnitude.
+    Arrays.fill(packed, tables.allocate(KeyTableBuilder.PACKED_BYTES));
     long[] keyTableOfLane = new long[LaneField.LANES];
-    Arrays.fill(keyTableOfLane, tables.allocate(KeyTableBuilder.BYTES));
-    keyTable.write(new byte[32], new int[LaneField.LANES], keyTableOfLane);
+    Arrays.fill(keyTableOfLane, tables.allocate(KeyTableBuilder.FULL_BYTES));
+    rows.unpack(packed, keyTableOfLane, KeyTableBuilder.ROWS);
     DoubleScalarMultiplier verifier = new DoubleScalarMultiplier(field, points, tables, baseTable);
     SignedDigits keyScalars = new SignedDigits(KeyTableBuilder.COLUMNS);
     SignedDigits baseScalars = new SignedDigits(BaseTable.COLUMNS);
