@@ -50,10 +50,16 @@ public record OpeningBalances(
    */
   @Override
   public Consumer<AccountStore> read() throws IOException {
-    try {
+    // In memory, a balance takes less than half of what its text takes.
+    long balancesBytes = file.toFile().length() / 2;
+    try (HeapGrowthLimit _ = HeapGrowthLimit.open(balancesBytes)) {
       Genesis genesis = CommitteeFiles.readGenesis(file, committee);
       requireCapacity(genesis);
-      return store -> credit(store, genesis);
+      return store -> {
+        try (HeapGrowthLimit _ = HeapGrowthLimit.open(balancesBytes)) {
+          credit(store, genesis);
+        }
+      };
     } catch (OperatorException e) {
       throw new IOException(e.getMessage(), e);
     }
