@@ -42,7 +42,8 @@ final class HeapGrowthLimit implements AutoCloseable {
       return new HeapGrowthLimit(null);
     }
     try {
-      HotSpotDiagnosticMXBean vm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
+      HotSpotDiagnosticMXBean vm =
+          ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
       if (holders == 0) {
         originalBytes = Long.parseLong(vm.getVMOption(OPTION).getValue());
         Runtime runtime = Runtime.getRuntime();

@@ -32,7 +32,10 @@ final class BaseTable {
 
   /** The number of scratch field elements needed to build the table. */
   static final int ELEMENTS =
-      CombBuilder.elements(PART_TEETH) + TableRows.ELEMENTS + 3 * Points.POINT_ELEMENTS + Points.PROJECTIVE_ELEMENTS;
+      CombBuilder.elements(PART_TEETH)
+          + TableRows.ELEMENTS
+          + 3 * Points.POINT_ELEMENTS
+          + Points.PROJECTIVE_ELEMENTS;
 
   private final LaneField field;
   private final Points points;
@@ -45,7 +48,8 @@ final class BaseTable {
   private BaseTable(LaneField field, FieldExponentiation powers, Points points, Tables tables) {
     this.field = field;
     this.points = points;
-    part = new CombBuilder(field, powers, points, new TableRows(field, tables)::writeFull, PART_TEETH);
+    part =
+        new CombBuilder(field, powers, points, new TableRows(field, tables)::writeFull, PART_TEETH);
     power = field.allocate(Points.POINT_ELEMENTS);
     signed = field.allocate(Points.POINT_ELEMENTS);
     neutral = field.allocate(Points.POINT_ELEMENTS);

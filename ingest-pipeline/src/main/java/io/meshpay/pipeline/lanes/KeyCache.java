@@ -175,7 +175,9 @@ final class KeyCache {
     int first = set * WAYS;
     for (int slot = first; slot < first + WAYS; slot++) {
       long entry = entry(slot);
-      if ((int) (entry >>> Integer.SIZE) == (int) hash && entry != EMPTY && holds(entry, bytes, offset)) {
+      if ((int) (entry >>> Integer.SIZE) == (int) hash
+          && entry != EMPTY
+          && holds(entry, bytes, offset)) {
         return slot;
       }
     }

@@ -199,7 +199,8 @@ abstract class LaneField {
   @SuppressWarnings("ReachabilityFenceUsage") // Nothing after the checks can throw.
   final void setLane(
       int element, int lane, double limb0, double limb1, double limb2, double limb3, double limb4) {
-    long at = (absolute(element) + (long) Objects.checkIndex(lane, LANES) * Double.BYTES) & ADDRESSES;
+    long at =
+        (absolute(element) + (long) Objects.checkIndex(lane, LANES) * Double.BYTES) & ADDRESSES;
     ALL.set(ValueLayout.JAVA_DOUBLE_UNALIGNED, at, limb0);
     ALL.set(ValueLayout.JAVA_DOUBLE_UNALIGNED, at + LIMB_BYTES, limb1);
     ALL.set(ValueLayout.JAVA_DOUBLE_UNALIGNED, at + 2 * LIMB_BYTES, limb2);

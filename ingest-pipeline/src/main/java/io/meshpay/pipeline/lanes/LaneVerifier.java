@@ -77,7 +77,9 @@ public final class LaneVerifier implements SignatureVerifier {
 
   private static int sets(long keyBytesMax) {
     return Math.clamp(
-        keyBytesMax / (KeyCache.WAYS * (KeyTableBuilder.PACKED_BYTES + KeyCache.slotBytes())), 1, 1 << 24);
+        keyBytesMax / (KeyCache.WAYS * (KeyTableBuilder.PACKED_BYTES + KeyCache.slotBytes())),
+        1,
+        1 << 24);
   }
 
   private static long writeBaseTable(LaneWidth width, Tables tables) {
@@ -131,7 +133,9 @@ public final class LaneVerifier implements SignatureVerifier {
   private LaneWorker worker(int index) {
     LaneWorker worker = workers[index];
     if (worker == null) {
-      worker = new LaneWorker(width, tables, baseTable, workerScratch + index * LaneWorker.SCRATCH_BYTES);
+      worker =
+          new LaneWorker(
+              width, tables, baseTable, workerScratch + index * LaneWorker.SCRATCH_BYTES);
       workers[index] = worker;
     }
     return worker;

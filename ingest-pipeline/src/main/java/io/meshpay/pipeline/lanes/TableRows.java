@@ -8,9 +8,9 @@ import java.lang.foreign.MemorySegment;
  * Writes affine summands (see {@link Points}) to the rows of eight tables, one table per lane.
  *
  * <p>A <i>full</i> row is what an addition reads: the 15 limbs of u = (y + x) / 2, v = (y − x) / 2
- * and d x y, on two cache lines. A <i>packed</i> row is what is kept for a key: only u and v, as two
- * 255-bit numbers on one cache line. Unpacking recomputes d x y = d (u² − v²). A verification reads
- * each row three times on average, so it unpacks the whole table first.
+ * and d x y, on two cache lines. A <i>packed</i> row is what is kept for a key: only u and v, as
+ * two 255-bit numbers on one cache line. Unpacking recomputes d x y = d (u² − v²). A verification
+ * reads each row three times on average, so it unpacks the whole table first.
  *
  * <p>A packed number is the canonical value of the element plus 2^50 in every limb. Subtracting
  * 2^50 from each group of 51 bits therefore gives a carried element without any carries.

@@ -82,9 +82,9 @@
  * multiplies e, f, g and h, each the sum of two products, in the pairs e f, g h, f g and e h; so e
  * and g are carried first, which leaves no pair of two sums. A doubling multiplies the same pairs,
  * with e carried as it is a product, h a sum, f = g − 2 C, up to 3 c if g is carried first: f g and
- * e f are up to 3 c² ≈ 1.5 · 2^101. Table entries are products or carried (unpacked limbs are at most 2^50), except for 2 Z of a
- * projective entry, which is multiplied by a carried Z. Decoding carries y² − 1 and d y² + 1 before
- * they are multiplied.
+ * e f are up to 3 c² ≈ 1.5 · 2^101. Table entries are products or carried (unpacked limbs are at
+ * most 2^50), except for 2 Z of a projective entry, which is multiplied by a carried Z. Decoding
+ * carries y² − 1 and d y² + 1 before they are multiplied.
  *
  * <p>{@code LimbRangeTest} checks these bounds: it runs the production code for decoding,
  * inversion, table building and verification on an interval-arithmetic field that rejects any

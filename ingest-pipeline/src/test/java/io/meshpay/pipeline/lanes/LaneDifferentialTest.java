@@ -34,7 +34,9 @@ final class LaneDifferentialTest {
     for (LaneWidth width : LaneWidth.values()) {
       if (width.isSupported()) {
         // Capacity for half of the keys, so that tables are built, reused and evicted.
-        verifiers.add(new LaneVerifier(width, KEYS / 2 * KeyTableBuilder.PACKED_BYTES, random, WorkSharingPool.NONE));
+        verifiers.add(
+            new LaneVerifier(
+                width, KEYS / 2 * KeyTableBuilder.PACKED_BYTES, random, WorkSharingPool.NONE));
       }
     }
     assumeFalse(verifiers.isEmpty(), "this processor has no vectors of 256 bits or more");

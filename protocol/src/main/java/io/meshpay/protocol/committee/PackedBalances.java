@@ -36,7 +36,11 @@ final class PackedBalances extends AbstractList<OpeningBalance> implements Rando
     if (size % CHUNK_ENTRIES == 0) {
       chunks.add(ByteBuffer.allocate(CHUNK_ENTRIES * ENTRY_BYTES).order(ByteOrder.LITTLE_ENDIAN));
     }
-    chunks.getLast().put(balance.account().toBytes()).putInt(balance.token()).putLong(balance.amount());
+    chunks
+        .getLast()
+        .put(balance.account().toBytes())
+        .putInt(balance.token())
+        .putLong(balance.amount());
     size++;
   }
 
@@ -82,7 +86,12 @@ final class PackedBalances extends AbstractList<OpeningBalance> implements Rando
     int rightAt = offset(second);
     int accounts =
         Arrays.compareUnsigned(
-            left.array(), leftAt, leftAt + PublicKey.BYTES, right.array(), rightAt, rightAt + PublicKey.BYTES);
+            left.array(),
+            leftAt,
+            leftAt + PublicKey.BYTES,
+            right.array(),
+            rightAt,
+            rightAt + PublicKey.BYTES);
     return accounts != 0
         ? accounts
         : Integer.compare(left.getInt(leftAt + TOKEN_OFFSET), right.getInt(rightAt + TOKEN_OFFSET));

@@ -6,8 +6,8 @@ import org.agrona.DirectBuffer;
 /**
  * Sorts history entries by ordering their array indexes instead of moving the entries. The first
  * step is a radix sort by the first 22 bits of the account, in two passes. The second step
- * merge-sorts entries with the same prefix, usually the payments of one account. It is O(n log n) in
- * the worst case, so crafted keys cannot slow it down further.
+ * merge-sorts entries with the same prefix, usually the payments of one account. It is O(n log n)
+ * in the worst case, so crafted keys cannot slow it down further.
  */
 final class HistoryEntrySorter {
   private static final int DIGIT_BITS = 11;

@@ -81,7 +81,8 @@ final class RunCursor {
   }
 
   private void verify(int at, long number, int blockEntries) throws HistoryCorruptException {
-    if (blocks.getInt(at + RunFormat.CHECKSUM_OFFSET) != RunFormat.checksum(blocks, at, range, number, crc)
+    if (blocks.getInt(at + RunFormat.CHECKSUM_OFFSET)
+            != RunFormat.checksum(blocks, at, range, number, crc)
         || blocks.getInt(at + RunFormat.COUNT_OFFSET) != blockEntries) {
       throw new HistoryCorruptException(
           range.fileName(), number * RunFormat.BLOCK_BYTES, "block checksum mismatch");

@@ -11,8 +11,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Incrementally merges adjacent history index runs of one level into a single run.
  *
  * <p>Comparing the inputs' entries mispredicts several branches per entry. Instead, each input has
- * a <i>rank</i>: one number made of its entry's account prefix, the role, and the input's index. The
- * runs are adjacent, so among entries of one account, ranks order exactly as entries do. Full
+ * a <i>rank</i>: one number made of its entry's account prefix, the role, and the input's index.
+ * The runs are adjacent, so among entries of one account, ranks order exactly as entries do. Full
  * comparisons are needed only when the account changes, because accounts may share a prefix.
  */
 final class RunMerge implements AutoCloseable {
@@ -38,7 +38,11 @@ final class RunMerge implements AutoCloseable {
   private final UnsafeBuffer account = new UnsafeBuffer(new byte[PublicKey.BYTES]);
 
   private RunMerge(
-      List<SortedRun> inputs, RunRange range, RunWriter writer, RunMergeInput[] heads, long[] ranks) {
+      List<SortedRun> inputs,
+      RunRange range,
+      RunWriter writer,
+      RunMergeInput[] heads,
+      long[] ranks) {
     this.inputs = inputs;
     this.range = range;
     this.writer = writer;
@@ -66,7 +70,8 @@ final class RunMerge implements AutoCloseable {
             runs.getLast().range().lastPosition(),
             entries,
             runs.getFirst().range().level() + 1);
-    return new RunMerge(List.copyOf(runs), range, new RunWriter(disk, identity, range), heads, ranks);
+    return new RunMerge(
+        List.copyOf(runs), range, new RunWriter(disk, identity, range), heads, ranks);
   }
 
   List<SortedRun> inputs() {
@@ -88,7 +93,9 @@ final class RunMerge implements AutoCloseable {
         return true;
       }
       int input = (int) rank & (INPUTS_MAX - 1);
-      if (HistoryEntryLayout.compareAccounts(heads[input].buffer(), heads[input].index(), account, 0) != 0) {
+      if (HistoryEntryLayout.compareAccounts(
+              heads[input].buffer(), heads[input].index(), account, 0)
+          != 0) {
         input = lowestWithSamePrefix(input);
         account.putBytes(0, heads[input].buffer(), heads[input].index(), PublicKey.BYTES);
       }
@@ -109,7 +116,8 @@ final class RunMerge implements AutoCloseable {
     if (!head.next()) {
       return EXHAUSTED;
     }
-    long prefix = HistoryEntryLayout.accountPrefix(head.buffer(), head.index()) >>> (SUFFIX_BITS + 2);
+    long prefix =
+        HistoryEntryLayout.accountPrefix(head.buffer(), head.index()) >>> (SUFFIX_BITS + 2);
     long role = HistoryEntryLayout.roleBit(head.buffer(), head.index());
     return prefix << SUFFIX_BITS | role << INPUT_BITS | input;
   }

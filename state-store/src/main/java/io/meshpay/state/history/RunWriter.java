@@ -78,7 +78,8 @@ final class RunWriter implements AutoCloseable {
       // The entries are scattered; reading them in a tight loop overlaps the cache misses.
       for (int i = first; i < end; i++) {
         int index = order[i] * HistoryEntryLayout.BYTES;
-        prefetchSink += entries.getByte(index) + entries.getByte(index + HistoryEntryLayout.BYTES - 1);
+        prefetchSink +=
+            entries.getByte(index) + entries.getByte(index + HistoryEntryLayout.BYTES - 1);
       }
       for (int i = first; i < end; i++) {
         append(entries, order[i] * HistoryEntryLayout.BYTES);
