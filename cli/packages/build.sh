@@ -80,15 +80,15 @@ make_deb() {
   rm -r "$root"
 }
 
-# Prints the JVM arguments that the launcher uses for an authority, one per line, by running it with a stub JVM. The image has no
-# shell and so cannot run the launcher.
+# Prints the JVM arguments that the launcher uses for an authority with profile $1, one per line, by running it with a stub JVM. The
+# image has no shell and so cannot run the launcher.
 print_jvm_arguments() {
   local jdk=$packages/listing
   mkdir -p "$jdk/bin"
   cp "$home/runtime/release" "$jdk"
   printf '%s\n' '#!/bin/sh' "printf '%s\\n' \"\$@\"" >"$jdk/bin/java"
   chmod +x "$jdk/bin/java"
-  env -u MESHPAY_OPTS MESHPAY_JAVA_HOME="$jdk" "$home/meshpay" authority |
+  env -u MESHPAY_OPTS MESHPAY_PROFILE="$1" MESHPAY_JAVA_HOME="$jdk" "$home/meshpay" authority |
     sed -e "s#-Dmeshpay.launcher=.*#-Dmeshpay.launcher=meshpay#" -e "s#$home#/opt/meshpay#g" -e '$d'
   rm -r "$jdk"
 }
@@ -100,7 +100,8 @@ make_image() {
   local root=$packages/image/root config file layer
   mkdir -p "$root"/{etc,opt,tmp,usr/lib/locale,usr/share/doc/libc6,var/lib/meshpay}
   cp -al "$home" "$root/opt/meshpay"
-  print_jvm_arguments >"$root/opt/meshpay/image.jvmargs"
+  print_jvm_arguments large >"$root/opt/meshpay/image.jvmargs"
+  print_jvm_arguments small >"$root/opt/meshpay/image-small.jvmargs"
   echo 'meshpay:x:10000:10000::/var/lib/meshpay:/' >"$root/etc/passwd"
   cp -r /usr/lib/locale/C.utf8 "$root/usr/lib/locale"
   cp /usr/share/doc/libc6/copyright "$root/usr/share/doc/libc6"

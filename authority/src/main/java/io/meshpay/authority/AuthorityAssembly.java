@@ -184,6 +184,7 @@ final class AuthorityAssembly implements Assembly {
     HistoryService history =
         storage.openHistory(state, pipeline, earlierEpochs(storage), messageBytesMax);
     shutdownSteps.add("history", history::close);
+    history.followCommits(pipeline::onDurable);
     history.start();
     VotingGuard votingGuard = new VotingGuard(config.name(), storage, pipeline, serviceState);
     security.expireKeysOn(network);

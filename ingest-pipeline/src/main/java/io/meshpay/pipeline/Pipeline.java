@@ -39,7 +39,9 @@ import org.jspecify.annotations.Nullable;
  * journal with group commit before they sign and send the responses ({@link CommitStage}).
  *
  * <p>The {@linkplain PipelineStages stages} are plain objects that a {@link PipelineDriver} runs:
- * on three or four threads in an authority, or on one thread where runs must be deterministic.
+ * on three or four threads in an authority, or on one thread where runs must be deterministic. A
+ * stage runs on one thread at a time, but not always on the same one. Terms such as "the commit
+ * thread" mean the thread that currently runs that stage.
  *
  * <p>The queue is bounded. When it is full, a request is rejected immediately with OVERLOADED.
  * Before that point, the transport applies backpressure: it stops reading from a link that has too

@@ -19,6 +19,7 @@ import io.meshpay.pipeline.response.ResponseWriter;
 import io.meshpay.pipeline.signature.CertificatePrechecker;
 import io.meshpay.pipeline.signature.EvidenceChecker;
 import io.meshpay.pipeline.signature.ExpectedSigners;
+import io.meshpay.pipeline.signature.OwnVoteRoots;
 import io.meshpay.pipeline.signature.SignatureBatcher;
 import io.meshpay.pipeline.signature.VerifyStage;
 import io.meshpay.protocol.committee.Committee;
@@ -45,6 +46,7 @@ final class PipelineStages implements AutoCloseable {
   private final FailureListeners listeners;
   private final ExpectedSigners expectedSigners;
   private final WorkSharingPool ledgerHelpers;
+  private final OwnVoteRoots ownRoots;
   private final VerifyStage verify;
   private final ApplyStage apply;
   private final JournalStage append;
@@ -66,6 +68,7 @@ final class PipelineStages implements AutoCloseable {
     expectedSigners = new ExpectedSigners(verifier);
     ledgerHelpers =
         new WorkSharingPool(limits.ledgerHelpers(), 1, HELPER_IDLE_SPINS_MAX, machine.threads());
+    ownRoots = new OwnVoteRoots(member.authority());
     verify = verify(member.committee(), verifier);
     apply = apply(state);
     append = new JournalStage(state.port(), timings);
@@ -75,7 +78,7 @@ final class PipelineStages implements AutoCloseable {
   private VerifyStage verify(Committee committee, SignatureVerifier verifier) {
     return new VerifyStage(
         committee,
-        new SignatureBatcher(committee, verifier, counters, limits.slots()),
+        new SignatureBatcher(committee, verifier, counters, limits.slots(), ownRoots),
         new CertificatePrechecker(committee),
         new EvidenceChecker(committee, verifier, counters),
         timings);
@@ -104,6 +107,7 @@ final class PipelineStages implements AutoCloseable {
                 domain,
                 limits.leavesMax(),
                 responses,
+                domain == Domain.VOTE_ROOT ? ownRoots::add : (_, _) -> {},
                 counters);
     return new CommitStage(
         state.journal(),

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.pipeline.apply.SigningTime;
 import io.meshpay.protocol.certificate.CertificateCheck;
+import io.meshpay.protocol.certificate.TransferCertificate;
 import io.meshpay.protocol.crypto.SignatureVerifiers;
 import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.protocol.layout.MalformedMessageException;
@@ -26,6 +27,7 @@ import io.meshpay.state.store.HeapAccountStore;
 import io.meshpay.testing.TestCommittee;
 import java.math.BigInteger;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -121,6 +123,25 @@ final class PaymentTest {
     assertEquals(4, running.pipeline.counters().signaturesVerified());
     assertEquals(3, running.pipeline.counters().rootCacheHits());
     assertEquals(2, running.pipeline.counters().orderCacheHits());
+  }
+
+  @Test
+  void ownVoteIsNotVerified() throws Exception {
+    TransferOrder order = order(0, 1, 10, 0);
+    TransferResponse own =
+        assertInstanceOf(
+            TransferResponse.class, running.request(new TransferRequest(5, EPOCH, order)));
+    TransferCertificate certificate =
+        new TransferCertificate(
+            EPOCH,
+            order,
+            List.of(
+                own.vote(),
+                running.committee.vote(1, order.digest()),
+                running.committee.vote(2, order.digest())));
+    assertInstanceOf(
+        ConfirmationResponse.class, running.request(new ConfirmationRequest(6, certificate)));
+    assertEquals(3, running.pipeline.counters().signaturesVerified());
   }
 
   @Test

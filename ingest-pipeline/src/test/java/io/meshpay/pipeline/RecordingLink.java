@@ -12,7 +12,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A test link that records the messages sent on it. A message counts as sent only after a flush.
@@ -24,7 +23,6 @@ final class RecordingLink implements Link {
   private final List<byte[]> unflushed = new ArrayList<>();
   private final BlockingQueue<byte[]> sent = new LinkedBlockingQueue<>();
   private final AtomicInteger completed = new AtomicInteger();
-  private volatile @Nullable Thread lastSender;
 
   RecordingLink(int messageBytesMax) {
     this.messageBytesMax = messageBytesMax;
@@ -44,7 +42,6 @@ final class RecordingLink implements Link {
 
   @Override
   public synchronized void flush() {
-    lastSender = Thread.currentThread();
     sent.addAll(unflushed);
     unflushed.clear();
   }
@@ -52,11 +49,6 @@ final class RecordingLink implements Link {
   @Override
   public void completed(int frames) {
     completed.addAndGet(frames);
-  }
-
-  /** Returns the thread that sent the last response. */
-  @Nullable Thread lastSender() {
-    return lastSender;
   }
 
   /** Returns the number of frames that the receiver has completed. */

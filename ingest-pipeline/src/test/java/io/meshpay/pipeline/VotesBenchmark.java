@@ -91,6 +91,7 @@ public class VotesBenchmark {
             Domain.VOTE_ROOT,
             leaves,
             new ResponseWriter(0, MESSAGE_BYTES, new ErrorResponseWriter()),
+            (_, _) -> {},
             new PipelineCounters());
     while (confirmations.size() < CERTIFICATES) {
       addTree(confirmations.size());

@@ -19,6 +19,7 @@ public final class HistoryQueue<T> {
   private final FairQueue<T> queue;
   private final ToIntFunction<Link> memberOf;
   private long refused;
+  private boolean isWoken;
 
   /**
    * @param memberOf see {@link PeerRateLimiter#memberOf}
@@ -52,12 +53,19 @@ public final class HistoryQueue<T> {
     return queue.poll();
   }
 
-  /** As {@link #poll()}, but waits up to this long for a request. */
+  /** As {@link #poll()}, but waits up to this long for a request or a {@link #wake}. */
   synchronized @Nullable T poll(long millis) throws InterruptedException {
-    if (queue.size() == 0) {
+    if (queue.size() == 0 && !isWoken) {
       TimeUnit.MILLISECONDS.timedWait(this, millis);
     }
+    isWoken = false;
     return queue.poll();
+  }
+
+  /** Ends the current or the next wait for a request. */
+  synchronized void wake() {
+    isWoken = true;
+    notifyAll();
   }
 
   /** Returns the number of rejected requests. */

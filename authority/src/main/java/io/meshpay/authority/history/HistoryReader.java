@@ -5,6 +5,7 @@ import io.meshpay.protocol.certificate.ThawCertificate;
 import io.meshpay.protocol.file.FailureText;
 import io.meshpay.protocol.layout.Layout;
 import io.meshpay.protocol.layout.MalformedMessageException;
+import io.meshpay.protocol.memory.MemoryProfile;
 import io.meshpay.protocol.message.ExecutedPayment;
 import io.meshpay.protocol.message.ExecutionsRequest;
 import io.meshpay.protocol.message.ExecutionsResponse;
@@ -47,8 +48,8 @@ public final class HistoryReader implements Closeable {
   private static final int CERTIFICATE_BYTES_MIN =
       Layout.HEADER_BYTES + TransferCertificateDecoder.BLOCK_LENGTH;
 
-  /** 8 MB of memory. */
-  private static final int MEMORY_ENTRIES = 64 * 1024;
+  /** The index has two tables of this size: 8 MB each, or 1 MB with the small profile. */
+  private static final int MEMORY_ENTRIES = (MemoryProfile.isSmall() ? 8 : 64) * 1024;
 
   /** An ended epoch's index gets no new entries, apart from those that were not flushed. */
   private static final int ENDED_MEMORY_ENTRIES = 16 * 1024;

@@ -50,7 +50,13 @@ import org.slf4j.LoggerFactory;
  */
 public final class HistoryService implements MessageHandler {
   private static final Logger LOG = LoggerFactory.getLogger(HistoryService.class);
+
+  /** While the journal grows, indexing at this interval costs less than a wake-up per commit. */
   private static final long POLL_MILLIS = 20;
+
+  /** Bounds the delay of what no commit announces, such as an index failure in the background. */
+  private static final long IDLE_POLL_MILLIS = 1_000;
+
   private static final long RING_PAUSE_MILLIS = 1;
 
   /** Keeps responses from occupying the pipeline's reserve, which heartbeats need. */
@@ -73,6 +79,10 @@ public final class HistoryService implements MessageHandler {
   private final Thread thread;
   private final AtomicReference<@Nullable CompletableFuture<Long>> flush = new AtomicReference<>();
   private volatile boolean isClosing;
+  private volatile boolean areCommitsAnnounced;
+
+  /** Whether the history thread waits for {@link #IDLE_POLL_MILLIS} unless it is woken. */
+  private volatile boolean isIdle;
 
   /** Written only by the history thread. */
   private volatile HistoryReader history;
@@ -149,6 +159,22 @@ public final class HistoryService implements MessageHandler {
     return arrivals.refused();
   }
 
+  /**
+   * Lets the history thread sleep while the journal does not grow. Otherwise it polls the journal.
+   *
+   * @param onDurable registers a listener, see {@link io.meshpay.pipeline.Pipeline#onDurable}
+   */
+  public void followCommits(Consumer<Runnable> onDurable) {
+    onDurable.accept(this::wakeIfIdle);
+    areCommitsAnnounced = true;
+  }
+
+  private void wakeIfIdle() {
+    if (isIdle) {
+      requests.wake();
+    }
+  }
+
   public void start() {
     thread.start();
   }
@@ -163,6 +189,7 @@ public final class HistoryService implements MessageHandler {
     }
     if (request instanceof ArrivalRequest) {
       link.completed(1); // A long poll must not count as in flight while it waits.
+      wakeIfIdle();
     }
   }
 
@@ -193,8 +220,11 @@ public final class HistoryService implements MessageHandler {
 
   private void run() {
     boolean hasMore = true;
+    boolean hasGrown = false;
     while (!isClosing) {
-      PendingRequest pending = poll(hasMore ? 0 : POLL_MILLIS);
+      PendingRequest pending = poll(hasMore ? 0 : waitMillis(hasGrown));
+      isIdle = false;
+      hasGrown = history.isBehind();
       arrivals.acceptIncoming(history);
       if (pending != null) {
         answer(pending);
@@ -211,6 +241,15 @@ public final class HistoryService implements MessageHandler {
         (link, request) -> refuse(new PendingRequest(link, request), ErrorCode.NOT_VOTING, 0));
   }
 
+  private long waitMillis(boolean hasGrown) {
+    if (hasGrown || isBroken || !areCommitsAnnounced) {
+      return POLL_MILLIS;
+    }
+    isIdle = true; // Set first, so that a commit or a long poll is either seen here or wakes us.
+    isIdle = !history.isBehind() && arrivals.size() == 0;
+    return isIdle ? IDLE_POLL_MILLIS : POLL_MILLIS;
+  }
+
   /**
    * Requests that the index be written to disk. Supports one caller at a time.
    *
@@ -219,6 +258,7 @@ public final class HistoryService implements MessageHandler {
   public CompletableFuture<Long> flush() {
     CompletableFuture<Long> requested = new CompletableFuture<>();
     flush.set(requested);
+    requests.wake();
     return requested;
   }
 
@@ -378,6 +418,7 @@ public final class HistoryService implements MessageHandler {
   /** Responds to the waiting requests and stops the thread. Call before the pipeline stops. */
   public void close(long millisLeft) throws InterruptedException, TimeoutException, IOException {
     isClosing = true;
+    requests.wake();
     thread.join(millisLeft);
     if (thread.isAlive()) {
       throw new TimeoutException("the history is still being read");

@@ -31,6 +31,7 @@ public final class PerformanceFallbacks {
     return Stream.of(
             transport(transport),
             verifier(config.verifier().name(), SignatureVerifiers.obstacle()),
+            emulatedVerifier(config.verifier().name(), System.getProperty("java.vm.info", "")),
             prefixed("using a slower signing implementation: ", SigningKey.obstacle()),
             HugePagesCheck.warning(),
             UdpReceiveBuffer.limitWarning(),
@@ -54,6 +55,18 @@ public final class PerformanceFallbacks {
   static @Nullable String verifier(String wanted, @Nullable String obstacle) {
     return wanted.equals(VerifierChoice.FASTEST)
         ? prefixed("using a slower signature verifier: ", obstacle)
+        : null;
+  }
+
+  /**
+   * @param vmInfo contains "emulated-client" if HotSpot runs without its optimising compiler
+   */
+  static @Nullable String emulatedVerifier(String wanted, String vmInfo) {
+    return wanted.startsWith("lanes-") && vmInfo.contains("emulated-client")
+        ? "the verifier "
+            + wanted
+            + " is very slow without the optimising compiler: remove verifier.name, or set"
+            + " MESHPAY_PROFILE=large"
         : null;
   }
 

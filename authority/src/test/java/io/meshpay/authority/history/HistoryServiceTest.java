@@ -167,6 +167,26 @@ final class HistoryServiceTest {
   }
 
   @Test
+  void wakeUpBeforeTheWaitIsNotLost() throws Exception {
+    HistoryQueue<String> queue = new HistoryQueue<>(_ -> 0);
+    queue.wake();
+    assertEquals(null, queue.poll(TimeUnit.DAYS.toMillis(1)));
+  }
+
+  @Test
+  void indexesAnnouncedCommits() throws Exception {
+    CompletableFuture<Runnable> onDurable = new CompletableFuture<>();
+    service.followCommits(onDurable::complete);
+    for (int payments = 1; payments <= 3; payments++) {
+      assertEquals(2L * (payments - 1), service.flush().get());
+      pay(payments - 1);
+      onDurable.get().run();
+      awaitIndexed(2L * payments);
+    }
+    assertEquals(3, assertInstanceOf(SyncResponse.class, ask()).certificates().size());
+  }
+
+  @Test
   void deposedLeaderDoesNotClaimThatAWithdrawalHasNotEnded() throws Exception {
     isDeposed = true;
     SettlementRequest request = new SettlementRequest(9, folder.payer.publicKey(), 0);

@@ -33,4 +33,15 @@ final class PerformanceFallbacksTest {
     assertNull(PerformanceFallbacks.verifier("tink", obstacle));
     assertNull(PerformanceFallbacks.verifier("fastest", null));
   }
+
+  @Test
+  void namedSimdVerifierNeedsTheOptimisingCompiler() {
+    String small = "mixed mode, emulated-client, sharing";
+    assertEquals(
+        "the verifier lanes-256 is very slow without the optimising compiler: remove"
+            + " verifier.name, or set MESHPAY_PROFILE=large",
+        PerformanceFallbacks.emulatedVerifier("lanes-256", small));
+    assertNull(PerformanceFallbacks.emulatedVerifier("lanes-256", "mixed mode, sharing"));
+    assertNull(PerformanceFallbacks.emulatedVerifier("fastest", small));
+  }
 }

@@ -16,6 +16,9 @@ public final class JavaCommand {
   /** System property with the parent's process ID. The child exits when that process does. */
   public static final String PARENT_PROPERTY = "meshpay.parent";
 
+  /** System property in which the launcher passes the JVM options of its small profile. */
+  private static final String AUTHORITY_OPTIONS_PROPERTY = "meshpay.authority.jvm";
+
   private static final String MAIN_CLASS = "io.meshpay.cli.Main";
 
   static final long SMALL_HEAP_MEGABYTES = 192;
@@ -40,6 +43,15 @@ public final class JavaCommand {
           "-Xss512k");
 
   private JavaCommand() {}
+
+  /**
+   * Returns the JVM options of a local committee's authorities: those of the small profile if the
+   * launcher has selected it, and otherwise {@link #SMALL_PROCESS}.
+   */
+  static List<String> authorityOptions() {
+    String options = System.getProperty(AUTHORITY_OPTIONS_PROPERTY);
+    return options == null ? SMALL_PROCESS : List.of(options.split(" ", -1));
+  }
 
   /**
    * Returns the command line that runs {@code meshpay} with these arguments as a child that exits

@@ -106,7 +106,7 @@ public record LocalCommittee(Committee committee, CommitteeLayout files, LocalCl
       if (!jvmOptions.isEmpty()) {
         return jvmOptions;
       }
-      List<String> options = new ArrayList<>(JavaCommand.SMALL_PROCESS);
+      List<String> options = new ArrayList<>(JavaCommand.authorityOptions());
       long more = (HEAP_BYTES_PER_ACCOUNT * accounts) >> 20;
       options.add("-Xmx" + (JavaCommand.SMALL_HEAP_MEGABYTES + more) + "m");
       return options;

@@ -1,43 +1,28 @@
 package io.meshpay.pipeline.driver;
 
-import com.lmax.disruptor.BatchEventProcessor;
-import com.lmax.disruptor.BatchEventProcessorBuilder;
-import com.lmax.disruptor.ExceptionHandler;
+import com.lmax.disruptor.BusySpinWaitStrategy;
 import com.lmax.disruptor.InsufficientCapacityException;
 import com.lmax.disruptor.RingBuffer;
 import com.lmax.disruptor.Sequence;
-import com.lmax.disruptor.TimeoutException;
-import com.lmax.disruptor.dsl.Disruptor;
-import com.lmax.disruptor.dsl.EventHandlerGroup;
-import com.lmax.disruptor.dsl.EventProcessorFactory;
-import com.lmax.disruptor.dsl.ProducerType;
 import io.meshpay.pipeline.metrics.PipelineTimings.Stage;
 import io.meshpay.pipeline.request.BatchHandler;
 import io.meshpay.pipeline.request.Slot;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 
 /**
- * Runs each group of pipeline stages on its own thread, chained over an LMAX Disruptor ring buffer.
- * Each thread takes all waiting requests as one batch, so batches grow with the load and add no
- * delay at low load.
- *
- * <p>It uses few threads and the {@link IdleWaitStrategy}, because on a small machine spinning
- * stages would take the cores that the event loops and the other stages need.
+ * Chains the groups of pipeline stages over an LMAX Disruptor ring buffer, and runs them on the
+ * threads of a {@link StageScheduler}. Each group takes all waiting requests as one batch, so
+ * batches grow with the load and add no delay at low load.
  */
 public final class DisruptorDriver implements PipelineDriver {
-  private final Disruptor<Slot> disruptor;
-  private final RingBuffer<Slot> ring;
+  private static final long DRAIN_POLL_MILLIS = 1;
 
-  /**
-   * Until this reaches 0, the Disruptor mistakes a thread that has not started for one that has
-   * stopped.
-   */
-  private final CountDownLatch threadsToStart;
+  private final RingBuffer<Slot> ring;
+  private final StageScheduler scheduler;
+  private final ThreadFactory threads;
 
   /** The sequences up to which requests are verified, and applied and written to the journal. */
   private final Sequence verified;
@@ -52,47 +37,26 @@ public final class DisruptorDriver implements PipelineDriver {
    * @param threads creates one thread per group of stages
    */
   public DisruptorDriver(StagePlan line, ThreadFactory threads) {
-    disruptor =
-        new Disruptor<>(
-            line.slots()::get,
-            line.slotCount(),
-            threads,
-            ProducerType.MULTI,
-            new IdleWaitStrategy(line.idleWork()));
-    ring = disruptor.getRingBuffer();
-    threadsToStart = new CountDownLatch(line.groups().size());
-    List<Sequence> sequences = chainProcessors(line);
-    verified = sequences.getFirst();
-    applied = sequences.get(sequences.size() - 2);
-  }
-
-  /** Chains one event processor per stage group, and returns their sequences. */
-  private List<Sequence> chainProcessors(StagePlan line) {
-    ExceptionHandler<Slot> failStop = new FailStop(line.onFailure());
-    List<Sequence> sequences = new ArrayList<>();
-    EventHandlerGroup<Slot> last = null;
-    for (List<BatchHandler> group : line.groups()) {
-      StageGroupHandler thread =
-          new StageGroupHandler(group, line.batchSlotsMax(), threadsToStart::countDown);
-      EventProcessorFactory<Slot> factory =
-          (slots, before) -> {
-            BatchEventProcessor<Slot> processor =
-                new BatchEventProcessorBuilder()
-                    .setMaxBatchSize(line.batchSlotsMax())
-                    .build(slots, slots.newBarrier(before), thread);
-            processor.setExceptionHandler(failStop);
-            sequences.add(processor.getSequence());
-            return processor;
-          };
-      last = last == null ? disruptor.handleEventsWith(factory) : last.then(factory);
+    this.threads = threads;
+    // No thread waits on the ring itself, and this strategy adds no work to publishing.
+    ring =
+        RingBuffer.createMultiProducer(
+            line.slots()::get, line.slotCount(), new BusySpinWaitStrategy());
+    List<StageGroup> groups = new ArrayList<>();
+    for (List<BatchHandler> stages : line.groups()) {
+      StageGroup previous = groups.isEmpty() ? null : groups.getLast();
+      groups.add(new StageGroup(ring, previous, stages, line.batchSlotsMax()));
     }
-    return sequences;
+    ring.addGatingSequences(groups.getLast().processed());
+    verified = groups.getFirst().processed();
+    applied = groups.get(groups.size() - 2).processed();
+    scheduler = new StageScheduler(groups, line.idleWork(), line.onFailure());
   }
 
   @Override
   public void start() {
     isStarted = true;
-    disruptor.start();
+    scheduler.start(threads);
   }
 
   @Override
@@ -117,6 +81,7 @@ public final class DisruptorDriver implements PipelineDriver {
   @Override
   public void publish(long place) {
     ring.publish(place);
+    scheduler.onPublished();
   }
 
   @Override
@@ -145,41 +110,22 @@ public final class DisruptorDriver implements PipelineDriver {
 
   @Override
   public boolean drain(long timeoutMillis) throws InterruptedException {
+    long deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
     try {
-      if (isStarted && !threadsToStart.await(timeoutMillis, TimeUnit.MILLISECONDS)) {
-        disruptor.halt();
-        return false;
+      while (isStarted && !scheduler.isHalted() && depth() > 0) {
+        if (System.nanoTime() - deadlineNanos >= 0) {
+          return false;
+        }
+        TimeUnit.MILLISECONDS.sleep(DRAIN_POLL_MILLIS);
       }
-      disruptor.shutdown(timeoutMillis, TimeUnit.MILLISECONDS);
       return true;
-    } catch (TimeoutException late) {
-      disruptor.halt();
-      return false;
+    } finally {
+      scheduler.halt();
     }
   }
 
   @Override
   public void close() {
-    disruptor.halt();
-  }
-
-  /** Stops a thread at its first exception and reports the failure. */
-  private record FailStop(Consumer<Throwable> onFailure) implements ExceptionHandler<Slot> {
-    @Override
-    public void handleEventException(Throwable failure, long sequence, Slot slot) {
-      onFailure.accept(failure);
-      throw new IllegalStateException(
-          "the pipeline stopped after a failure at ring sequence " + sequence, failure);
-    }
-
-    @Override
-    public void handleOnStartException(Throwable failure) {
-      onFailure.accept(failure);
-    }
-
-    @Override
-    public void handleOnShutdownException(Throwable failure) {
-      onFailure.accept(failure);
-    }
+    scheduler.halt();
   }
 }

@@ -1,5 +1,5 @@
 /**
- * Drivers that run the pipeline stages: on dedicated threads over a Disruptor ring, or step by step
+ * Drivers that run the pipeline stages: on several threads over a Disruptor ring, or step by step
  * on one thread.
  */
 @NullMarked

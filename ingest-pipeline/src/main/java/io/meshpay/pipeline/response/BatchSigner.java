@@ -7,6 +7,7 @@ import io.meshpay.protocol.crypto.Domain;
 import io.meshpay.protocol.crypto.Signer;
 import io.meshpay.protocol.crypto.SigningContext;
 import io.meshpay.protocol.merkle.MerkleTree;
+import java.util.function.BiConsumer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -23,19 +24,25 @@ public final class BatchSigner {
   private final MerkleTree tree;
   private final @Nullable Slot[] slots;
   private final UnsafeBuffer body = new UnsafeBuffer(new byte[RootBody.BYTES]);
+  private final BiConsumer<byte[], byte[]> onSigned;
   private final PipelineCounters counters;
 
+  /**
+   * @param onSigned receives each root body, which it must not retain, and its signature
+   */
   public BatchSigner(
       Signer signer,
       SigningContext context,
       Domain domain,
       int leavesMax,
       ResponseWriter responses,
+      BiConsumer<byte[], byte[]> onSigned,
       PipelineCounters counters) {
     this.signer = signer;
     this.context = context;
     this.domain = domain;
     this.responses = responses;
+    this.onSigned = onSigned;
     this.counters = counters;
     tree = new MerkleTree(leavesMax);
     slots = new Slot[leavesMax];
@@ -59,6 +66,7 @@ public final class BatchSigner {
     RootBody.putLeafCount(body, 0, leafCount);
     tree.copyRoot(body, RootBody.ROOT_OFFSET);
     byte[] signature = signer.sign(context.message(domain, body.byteArray())).toBytes();
+    onSigned.accept(body.byteArray(), signature);
     for (int leaf = 0; leaf < leafCount; leaf++) {
       Slot slot = slots[leaf];
       if (slot == null) {

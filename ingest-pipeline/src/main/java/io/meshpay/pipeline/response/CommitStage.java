@@ -18,8 +18,7 @@ import java.util.function.Consumer;
  * flush per link.
  *
  * <p>During the fsync, the previous stage applies further requests, which form the next batch. A
- * slower disk therefore gives larger batches. Running both stages on one thread would save a
- * handoff, but the ledger would wait for the disk a third of the time.
+ * slower disk therefore gives larger batches.
  */
 public final class CommitStage implements BatchHandler {
   private final Journal journal;

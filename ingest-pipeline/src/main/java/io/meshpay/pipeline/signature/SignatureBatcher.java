@@ -64,6 +64,7 @@ public final class SignatureBatcher {
 
   private final VerifiedDigestCache verifiedOrders;
   private final VerifiedRootCache verifiedRoots;
+  private final OwnVoteRoots ownRoots;
 
   /** Indexed like the batch; the owner of an entry is {@link #PAYER} or an authority's index. */
   private final PendingSignatures waiting;
@@ -79,17 +80,22 @@ public final class SignatureBatcher {
   /** Creates an instance for a queue of the default length. */
   public SignatureBatcher(
       Committee committee, SignatureVerifier verifier, PipelineCounters counters) {
-    this(committee, verifier, counters, DEFAULT_SLOTS);
+    this(committee, verifier, counters, DEFAULT_SLOTS, OwnVoteRoots.NONE);
   }
 
   /**
    * Creates an instance.
    *
    * @param slots the maximum number of requests in flight, which sizes the caches
+   * @param ownRoots the roots that this authority has signed for the same committee
    */
   public SignatureBatcher(
-      Committee committee, SignatureVerifier verifier, PipelineCounters counters, int slots) {
-    this(committee, Domain.VOTE_ROOT, verifier, counters, slots);
+      Committee committee,
+      SignatureVerifier verifier,
+      PipelineCounters counters,
+      int slots,
+      OwnVoteRoots ownRoots) {
+    this(committee, Domain.VOTE_ROOT, verifier, counters, slots, ownRoots);
   }
 
   /**
@@ -102,6 +108,17 @@ public final class SignatureBatcher {
       SignatureVerifier verifier,
       PipelineCounters counters,
       int slots) {
+    this(committee, voteDomain, verifier, counters, slots, OwnVoteRoots.NONE);
+  }
+
+  private SignatureBatcher(
+      Committee committee,
+      Domain voteDomain,
+      SignatureVerifier verifier,
+      PipelineCounters counters,
+      int slots,
+      OwnVoteRoots ownRoots) {
+    this.ownRoots = ownRoots;
     int members = committee.members().size();
     this.verifier = verifier;
     this.counters = counters;
@@ -273,7 +290,8 @@ public final class SignatureBatcher {
    */
   private int addRoot(Slot slot, int authority, int signatureOffset) {
     verifiedRoots.key(rootBody, slot.message, signatureOffset, rootKey, 0);
-    if (verifiedRoots.contains(authority, rootKey, 0)) {
+    if (verifiedRoots.contains(authority, rootKey, 0)
+        || ownRoots.contains(authority, rootBody.byteArray(), slot.message, signatureOffset)) {
       counters.countRootCacheHit();
       return PendingSignatures.NONE;
     }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.pipeline.metrics.PipelineCounters;
 import io.meshpay.pipeline.request.Slot;
+import io.meshpay.protocol.certificate.RootBody;
 import io.meshpay.protocol.certificate.SignedLeaf;
 import io.meshpay.protocol.crypto.SignatureVerifiers;
 import io.meshpay.protocol.error.ErrorCode;
@@ -26,8 +27,10 @@ final class SignatureBatcherTest {
 
   private final TestCommittee committee = TestCommittee.of(1, 1, 1, 1);
   private final PipelineCounters counters = new PipelineCounters();
+  private final OwnVoteRoots ownRoots = new OwnVoteRoots(2);
   private final SignatureBatcher checks =
-      new SignatureBatcher(committee.committee(), SignatureVerifiers.byName("jdk"), counters);
+      new SignatureBatcher(
+          committee.committee(), SignatureVerifiers.byName("jdk"), counters, 4096, ownRoots);
 
   private TransferOrder order(int number) {
     return committee.order(TestCommittee.key(1), TestCommittee.key(2).publicKey(), 10, number);
@@ -60,6 +63,32 @@ final class SignatureBatcherTest {
     vote.signatureOffset = SIGNATURE;
     assertEquals(voted.digest(), Digest.read(slot.digest, 0));
     assertTrue(checks.addVote(slot, vote));
+  }
+
+  @Test
+  void ownSignatureCountsOnlyForItsSignerAndItsRoot() {
+    TransferOrder order = order(0);
+    Signature own = voteOfThird(order).rootSignature();
+    UnsafeBuffer body = new UnsafeBuffer(new byte[RootBody.BYTES]);
+    RootBody.putLeafCount(body, 0, 1);
+    order.digest().copyTo(body, RootBody.ROOT_OFFSET);
+    ownRoots.add(body.byteArray(), own.toBytes());
+
+    Slot otherSigner = slot(order, own);
+    addRoot(otherSigner, 1, order);
+    Slot otherRoot = slot(order(1), own);
+    addRoot(otherRoot, 2, order(1));
+    Slot otherSignature = slot(order, bent(own));
+    addRoot(otherSignature, 2, order);
+    checks.verifyPending();
+    assertTrue(otherSigner.isRefused() && otherRoot.isRefused() && otherSignature.isRefused());
+    assertEquals(3, counters.signaturesVerified());
+
+    Slot genuine = slot(order, own);
+    addRoot(genuine, 2, order);
+    checks.verifyPending();
+    assertEquals(null, genuine.refusal);
+    assertEquals(3, counters.signaturesVerified());
   }
 
   @Test

@@ -1,6 +1,8 @@
 package io.meshpay.mesh.security;
 
 import java.security.GeneralSecurityException;
+import java.security.Provider;
+import java.security.Security;
 import javax.crypto.Cipher;
 import javax.crypto.spec.SecretKeySpec;
 import org.bouncycastle.crypto.BlockCipher;
@@ -11,16 +13,32 @@ import org.jspecify.annotations.Nullable;
 /**
  * Adapts the JDK's hardware-accelerated AES to Bouncy Castle's cipher modes. Bouncy Castle's own
  * AES is slower, and its table lookups leak key information through timing.
+ *
+ * <p>The JDK's AES uses tables too in a JVM without the optimising compiler, such as an authority
+ * with the small profile. Conscrypt's native AES is used there if it is loaded, as in every
+ * authority that signs with it.
  */
 final class HardwareAes implements BlockCipher {
   private static final int BLOCK_BYTES = 16;
+  private static final String MODE = "AES/ECB/NoPadding";
+
+  /** HotSpot reports "emulated-client" if it runs without its optimising compiler. */
+  private static final boolean HAS_INTRINSICS =
+      !System.getProperty("java.vm.info", "").contains("emulated-client");
 
   private final Cipher aes;
   private @Nullable KeyParameter key;
 
   HardwareAes() {
+    this(HAS_INTRINSICS ? null : Security.getProvider("Conscrypt"));
+  }
+
+  /**
+   * @param provider null for the JDK's
+   */
+  HardwareAes(@Nullable Provider provider) {
     try {
-      aes = Cipher.getInstance("AES/ECB/NoPadding");
+      aes = provider == null ? Cipher.getInstance(MODE) : Cipher.getInstance(MODE, provider);
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("this Java runtime does not provide AES", e);
     }

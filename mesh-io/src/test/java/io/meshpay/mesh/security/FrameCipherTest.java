@@ -1,9 +1,13 @@
 package io.meshpay.mesh.security;
 
+import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.meshpay.protocol.crypto.SigningKey;
 import java.nio.charset.StandardCharsets;
+import java.security.Security;
 import java.util.Arrays;
 import java.util.HexFormat;
 import org.bouncycastle.crypto.InvalidCipherTextException;
@@ -20,9 +24,20 @@ final class FrameCipherTest {
   /** Packet vector 1 of RFC 3610, section 8. */
   @Test
   void hardwareAesMatchesRfc3610Vector() throws InvalidCipherTextException {
+    assertMatchesRfc3610Vector(new HardwareAes(null));
+  }
+
+  @Test
+  void conscryptAesMatchesRfc3610Vector() throws InvalidCipherTextException {
+    assumeTrue(SigningKey.obstacle() == null, "Conscrypt does not load on this machine");
+    assertMatchesRfc3610Vector(new HardwareAes(requireNonNull(Security.getProvider("Conscrypt"))));
+  }
+
+  private static void assertMatchesRfc3610Vector(HardwareAes aes)
+      throws InvalidCipherTextException {
     byte[] packet =
         HexFormat.of().parseHex("000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e");
-    CCMModeCipher ccm = CCMBlockCipher.newInstance(new HardwareAes());
+    CCMModeCipher ccm = CCMBlockCipher.newInstance(aes);
     ccm.init(
         true,
         new AEADParameters(

@@ -7,7 +7,8 @@ import java.util.function.LongSupplier;
 
 /** Measures event loop lag with a repeating timer that records how late it fires. */
 public final class EventLoopLagMonitor {
-  private static final long PERIOD_MILLIS = 50;
+  /** Each probe wakes the loop. Five minutes still give 1,200 samples for a percentile. */
+  private static final long PERIOD_MILLIS = 250;
 
   private final Context loop;
   private final LongConsumer lag;

@@ -6,7 +6,9 @@ import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.Provider;
 import java.security.spec.X509EncodedKeySpec;
+import java.util.Arrays;
 import java.util.HexFormat;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Verifies Ed25519 signatures one at a time with a JCA security provider: the Amazon Corretto
@@ -19,10 +21,19 @@ final class ProviderVerifier implements SignatureVerifier {
 
   private static final String ALGORITHM = "Ed25519";
 
+  /** Enough for a committee's keys, which sign most of what an authority verifies at low load. */
+  private static final int CACHED_KEYS = 64;
+
+  @SuppressWarnings("ArrayRecordComponent") // Never compared as a record.
+  private record ParsedKey(byte[] bytes, java.security.PublicKey parsed) {}
+
   private final String name;
   private final KeyFactory keys;
   private final java.security.Signature signature;
   private final byte[] x509;
+
+  /** Direct-mapped. Parsing a key allocates native memory that only a collection frees. */
+  private final @Nullable ParsedKey[] parsedKeys = new ParsedKey[CACHED_KEYS];
 
   /**
    * @throws GeneralSecurityException if the provider does not support Ed25519
@@ -54,12 +65,26 @@ final class ProviderVerifier implements SignatureVerifier {
       return false;
     }
     try {
-      System.arraycopy(batch.keys(), key, x509, X509_PREFIX.length, PublicKey.BYTES);
-      signature.initVerify(keys.generatePublic(new X509EncodedKeySpec(x509)));
+      signature.initVerify(parse(batch.keys(), key));
       signature.update(batch.messages(), batch.messageOffset(entry), batch.messageBytes(entry));
       return signature.verify(batch.signatures(), entry * Signature.BYTES, Signature.BYTES);
     } catch (GeneralSecurityException | RuntimeException refused) {
       return false;
     }
+  }
+
+  private java.security.PublicKey parse(byte[] bytes, int offset) throws GeneralSecurityException {
+    int end = offset + PublicKey.BYTES;
+    int bucket = bytes[offset] & (CACHED_KEYS - 1);
+    ParsedKey key = parsedKeys[bucket];
+    if (key == null || !Arrays.equals(key.bytes, 0, PublicKey.BYTES, bytes, offset, end)) {
+      System.arraycopy(bytes, offset, x509, X509_PREFIX.length, PublicKey.BYTES);
+      key =
+          new ParsedKey(
+              Arrays.copyOfRange(bytes, offset, end),
+              keys.generatePublic(new X509EncodedKeySpec(x509)));
+      parsedKeys[bucket] = key;
+    }
+    return key.parsed;
   }
 }

@@ -22,6 +22,9 @@ public final class TableMemory {
   /** Linux {@code madvise(2)} flag: back pages that are touched from now on with huge pages. */
   private static final int MADV_HUGEPAGE = 14;
 
+  /** The opposite, for the small profile: a sparsely used table then takes little memory. */
+  private static final int MADV_NOHUGEPAGE = 15;
+
   private static final MethodHandle CALLOC =
       function(
           "calloc",
@@ -78,7 +81,8 @@ public final class TableMemory {
                 ValueLayout.JAVA_LONG,
                 ValueLayout.JAVA_INT));
     try {
-      int _ = (int) madvise.invokeExact(memory, memory.byteSize(), MADV_HUGEPAGE);
+      int advice = MemoryProfile.isSmall() ? MADV_NOHUGEPAGE : MADV_HUGEPAGE;
+      int _ = (int) madvise.invokeExact(memory, memory.byteSize(), advice);
     } catch (Throwable failure) {
       throw new IllegalStateException("cannot call madvise", failure);
     }

@@ -167,6 +167,27 @@ public final class FileDisk implements Disk {
   }
 
   private record ChannelFile(FileChannel channel) implements DiskFile {
+    private static final int ZEROS_PER_WRITE = 1 << 15;
+    private static final int ZEROS_PER_FSYNC = 1 << 20;
+
+    /**
+     * Writes in small pieces, because Linux sizes the page cache's folios by the write that creates
+     * them. On ext4, every later write and fsync of a few bytes visits all blocks of its folio.
+     */
+    @Override
+    public void fillWithZeros(long bytes) throws IOException {
+      ByteBuffer zeros = ByteBuffer.allocateDirect((int) Math.min(bytes, ZEROS_PER_WRITE));
+      long offset = 0;
+      while (offset < bytes) {
+        zeros.clear().limit((int) Math.min(bytes - offset, zeros.capacity()));
+        writeFully(zeros, offset);
+        offset += zeros.limit();
+        if (offset % ZEROS_PER_FSYNC == 0 || offset == bytes) {
+          force();
+        }
+      }
+    }
+
     @Override
     public long length() throws IOException {
       return channel.size();

@@ -1,0 +1,84 @@
+package io.meshpay.pipeline.driver;
+
+import com.lmax.disruptor.RingBuffer;
+import com.lmax.disruptor.Sequence;
+import io.meshpay.pipeline.request.BatchHandler;
+import io.meshpay.pipeline.request.Slot;
+import java.lang.invoke.VarHandle;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A consumer of the Disruptor's ring: stages that process each batch back to back. A batch holds
+ * all waiting requests, so the longer a batch takes, the larger the next one is.
+ *
+ * <p>Any thread may run the group, but only between {@link #tryAcquire} and {@link #release}. These
+ * order the batches as a lock would, so the stages can be written as single-threaded objects.
+ */
+final class StageGroup {
+  private final RingBuffer<Slot> ring;
+  private final List<BatchHandler> stages;
+  private final Slot[] batch;
+  private final Sequence processed = new Sequence();
+  private final AtomicBoolean isAcquired = new AtomicBoolean();
+
+  /** Null for the first group, which follows the producers. */
+  private final @Nullable StageGroup previous;
+
+  StageGroup(
+      RingBuffer<Slot> ring,
+      @Nullable StageGroup previous,
+      List<BatchHandler> stages,
+      int batchSlotsMax) {
+    this.ring = ring;
+    this.previous = previous;
+    this.stages = stages;
+    batch = new Slot[batchSlotsMax];
+  }
+
+  /** Returns the ring sequence of the last processed request. */
+  Sequence processed() {
+    return processed;
+  }
+
+  /** Returns whether requests are waiting and no thread has acquired the group. */
+  boolean isRunnable() {
+    return !isAcquired.get() && hasWork();
+  }
+
+  boolean hasWork() {
+    return isAvailable(processed.get() + 1);
+  }
+
+  private boolean isAvailable(long sequence) {
+    return previous == null ? ring.isAvailable(sequence) : sequence <= previous.processed.get();
+  }
+
+  boolean tryAcquire() {
+    return !isAcquired.get() && isAcquired.compareAndSet(false, true);
+  }
+
+  /** Releases the group. The caller must then look for runnable groups, including this one. */
+  void release() {
+    isAcquired.set(false);
+    VarHandle.fullFence();
+  }
+
+  /** Processes one batch, unless another thread has taken the waiting requests meanwhile. */
+  void runBatch() {
+    long first = processed.get() + 1;
+    int size = 0;
+    while (size < batch.length && isAvailable(first + size)) {
+      batch[size] = ring.get(first + size);
+      size++;
+    }
+    if (size == 0) {
+      return;
+    }
+    for (int i = 0; i < stages.size(); i++) { // An iterator would allocate for each batch.
+      stages.get(i).handle(batch, size);
+    }
+    processed.set(first + size - 1);
+  }
+}
