@@ -46,6 +46,7 @@ final class HeapGrowthLimit implements AutoCloseable {
           ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
       if (holders == 0) {
         originalBytes = Long.parseLong(vm.getVMOption(OPTION).getValue());
+        System.gc(); // Otherwise earlier garbage would count as live.
         Runtime runtime = Runtime.getRuntime();
         limitBytes = runtime.totalMemory() - runtime.freeMemory() + GARBAGE_BYTES_MAX;
       }
@@ -69,6 +70,7 @@ final class HeapGrowthLimit implements AutoCloseable {
     holders--;
     if (holders == 0) {
       vm.setVMOption(OPTION, Long.toString(originalBytes));
+      System.gc(); // The rest of the startup then reuses this memory.
     }
   }
 }

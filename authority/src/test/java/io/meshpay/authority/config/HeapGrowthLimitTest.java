@@ -12,7 +12,6 @@ final class HeapGrowthLimitTest {
   @Test
   void restoresTheOptionAfterOverlappingLimits() {
     long original = softMaxBytes();
-    System.gc();
     HeapGrowthLimit first = HeapGrowthLimit.open(8 << 20);
     try (HeapGrowthLimit _ = HeapGrowthLimit.open(8 << 20)) {
       first.close();
