@@ -107,7 +107,8 @@ final class ChangingCommittee implements AutoCloseable {
               folder.resolve("authority.key"),
               folder.resolve("data"),
               new Mesh("127.0.0.1", null, port, "auto", 1400, 100, 120, 50),
-              new Http("127.0.0.1", 0),
+              // A connection could take an ephemeral port while it is closed between two epochs.
+              new Http("127.0.0.1", FreePorts.onLoopback(1).getFirst()),
               AuthorityFixture.JOURNAL,
               new Limits(1000, 64, 300_000, 256, 1, 10_000),
               new AuthorityConfig.Verifier(SignatureVerifiers.best().name(), 1 << 16));
