@@ -9,6 +9,7 @@ import io.meshpay.pipeline.request.BatchHandler;
 import io.meshpay.pipeline.request.Slot;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 
@@ -18,8 +19,6 @@ import java.util.concurrent.TimeUnit;
  * batches grow with the load and add no delay at low load.
  */
 public final class DisruptorDriver implements PipelineDriver {
-  private static final long DRAIN_POLL_MILLIS = 1;
-
   private final RingBuffer<Slot> ring;
   private final StageScheduler scheduler;
   private final ThreadFactory threads;
@@ -110,15 +109,17 @@ public final class DisruptorDriver implements PipelineDriver {
 
   @Override
   public boolean drain(long timeoutMillis) throws InterruptedException {
-    long deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
+    CountDownLatch drained = new CountDownLatch(1);
+    Runnable check =
+        () -> {
+          if (!isStarted || scheduler.isHalted() || depth() == 0) {
+            drained.countDown();
+          }
+        };
+    scheduler.onProgress(check);
+    check.run();
     try {
-      while (isStarted && !scheduler.isHalted() && depth() > 0) {
-        if (System.nanoTime() - deadlineNanos >= 0) {
-          return false;
-        }
-        TimeUnit.MILLISECONDS.sleep(DRAIN_POLL_MILLIS);
-      }
-      return true;
+      return drained.await(timeoutMillis, TimeUnit.MILLISECONDS);
     } finally {
       scheduler.halt();
     }

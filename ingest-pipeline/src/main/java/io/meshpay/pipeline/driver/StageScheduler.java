@@ -42,6 +42,7 @@ final class StageScheduler {
   private final BooleanSupplier idleWork;
   private final Consumer<Throwable> onFailure;
   private volatile boolean isHalted;
+  private volatile Runnable onProgress = () -> {};
 
   /** Whether the last step of idle work found something to do. */
   private volatile boolean hasIdleWork;
@@ -73,9 +74,15 @@ final class StageScheduler {
     }
   }
 
+  /** Sets the listener that runs after each batch and after {@link #halt}, on any thread. */
+  void onProgress(Runnable listener) {
+    onProgress = listener;
+  }
+
   /** Stops each thread after its current batch. */
   void halt() {
     isHalted = true;
+    onProgress.run();
     for (Worker worker : workers) {
       LockSupport.unpark(worker.thread);
     }
@@ -127,6 +134,7 @@ final class StageScheduler {
     }
     group.runBatch();
     group.release();
+    onProgress.run();
   }
 
   /** Does steps of idle work until a request arrives or none is left. */
