@@ -2,6 +2,7 @@ package io.meshpay.state.journal.format;
 
 import io.meshpay.protocol.certificate.SignedLeaf;
 import io.meshpay.protocol.layout.Layout;
+import io.meshpay.protocol.memory.MemoryProfile;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.sbe.OrderKind;
 import io.meshpay.protocol.sbe.TransferCertificateDecoder;
@@ -69,6 +70,12 @@ public final class CertificateCompressor {
    */
   private static final int SHARD_DIVISOR_MAX = 8;
 
+  /**
+   * The small profile serves about a thousand payments per second, so an eighth of the entries
+   * still covers the last eight seconds of orders. Saves 5 MiB of heap.
+   */
+  private static final int SMALL_PROFILE_DIVISOR = 8;
+
   private final long epoch;
   private final OffsetCache signatures;
   private final OffsetCache nodes;
@@ -87,7 +94,10 @@ public final class CertificateCompressor {
    * @param shards the authority's number of shards
    */
   public CertificateCompressor(long epoch, int segmentBytes, int shards) {
-    int divisor = Math.min(SHARD_DIVISOR_MAX, Integer.highestOneBit(shards));
+    int divisor =
+        MemoryProfile.isSmall()
+            ? SMALL_PROFILE_DIVISOR
+            : Math.min(SHARD_DIVISOR_MAX, Integer.highestOneBit(shards));
     this.epoch = epoch;
     documentBytes =
         ByteBuffer.allocateDirect(Math.min(JournalFormat.CERTIFICATE_BYTES_MAX, segmentBytes));
