@@ -5,7 +5,7 @@ import io.meshpay.pipeline.request.PipelineTask;
 import io.meshpay.state.snapshot.LedgerCopy;
 import io.meshpay.state.snapshot.Snapshot;
 import io.meshpay.state.snapshot.SnapshotStore;
-import io.meshpay.state.store.AccountStore;
+import io.meshpay.state.store.WriteBackAccountStore;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.Objects;
@@ -29,7 +29,7 @@ public final class PacedCopy {
   private static final int STALLS_MAX = 6_000;
 
   private final Pipeline pipeline;
-  private final AccountStore store;
+  private final WriteBackAccountStore store;
   private final CompletableFuture<SnapshotPoint> point = new CompletableFuture<>();
 
   // Each stage of the pipeline sees what the stages before it have written.
@@ -39,7 +39,7 @@ public final class PacedCopy {
   private @Nullable CompletableFuture<Boolean> step;
   private int stalls;
 
-  private PacedCopy(Pipeline pipeline, AccountStore store) {
+  private PacedCopy(Pipeline pipeline, WriteBackAccountStore store) {
     this.pipeline = pipeline;
     this.store = store;
   }
@@ -50,7 +50,7 @@ public final class PacedCopy {
    * @param store the store of the pipeline's ledger
    * @return fails with {@link RejectedExecutionException} if the pipeline's queue is full
    */
-  static CompletableFuture<SnapshotPoint> start(Pipeline pipeline, AccountStore store) {
+  static CompletableFuture<SnapshotPoint> start(Pipeline pipeline, WriteBackAccountStore store) {
     return new PacedCopy(pipeline, store).start();
   }
 

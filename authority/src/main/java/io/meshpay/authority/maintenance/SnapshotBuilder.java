@@ -9,6 +9,7 @@ import io.meshpay.pipeline.Pipeline;
 import io.meshpay.state.recovery.StateRebuilder;
 import io.meshpay.state.snapshot.Snapshot;
 import io.meshpay.state.store.AccountStore;
+import io.meshpay.state.store.WriteBackAccountStore;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -45,12 +46,12 @@ public final class SnapshotBuilder {
 
   /**
    * Returns the function that rotates the journal of a running pipeline for a snapshot. It also
-   * starts a copy of the ledger, unless the policy removes segments.
+   * starts a copy of the ledger, unless the policy removes segments or the store cannot be copied.
    */
   public static Supplier<CompletableFuture<SnapshotPoint>> points(
       Pipeline pipeline, AccountStore store, SegmentPolicy policy) {
-    return policy.keepsAll()
-        ? () -> PacedCopy.start(pipeline, store)
+    return policy.keepsAll() && store instanceof WriteBackAccountStore copyable
+        ? () -> PacedCopy.start(pipeline, copyable)
         : () -> pipeline.rotateJournal().thenApply(position -> new SnapshotPoint(position, null));
   }
 

@@ -5,6 +5,7 @@ import io.meshpay.state.rules.Ledger;
 import io.meshpay.state.rules.StateDigest;
 import io.meshpay.state.store.AccountStore;
 import io.meshpay.state.store.StoreCopy;
+import io.meshpay.state.store.WriteBackAccountStore;
 import java.io.IOException;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -27,9 +28,9 @@ public final class LedgerCopy {
   /**
    * Starts a copy at the ledger's position. Call it on the ledger's thread, between two changes.
    *
-   * @param bufferEntries see {@link AccountStore#startCopy}
+   * @param bufferEntries see {@link WriteBackAccountStore#startCopy}
    */
-  public LedgerCopy(Ledger ledger, AccountStore store, int bufferEntries) {
+  public LedgerCopy(Ledger ledger, WriteBackAccountStore store, int bufferEntries) {
     UnsafeBuffer digest = new UnsafeBuffer(new byte[Digest.BYTES]);
     ledger.copyStateDigest(digest, 0);
     snapshot = new Snapshot(ledger.journalPosition(), store.entries(), Digest.read(digest, 0));
@@ -54,8 +55,8 @@ public final class LedgerCopy {
    * Writes the snapshot, once. The journal must be durable up to {@link #position}, and must hold
    * the very changes that the ledger has applied up to there.
    *
-   * @throws IOException also if the copy was aborted, or if its entries do not match the number and
-   *     the state digest that the ledger had; no snapshot is then created
+   * @throws IOException also if the copy was aborted, or if its entries do not match the number,
+   *     the checksum and the state digest that the ledger had; no snapshot is then created
    */
   public Snapshot write(SnapshotStore snapshots, Pacer pacer) throws IOException {
     try {
@@ -78,9 +79,9 @@ public final class LedgerCopy {
       }
       pacer.advance();
     }
-    if (!digest.value().equals(snapshot.stateDigest())) {
+    if (!digest.value().equals(snapshot.stateDigest()) || !entries.matchesChecksum()) {
       throw new IOException(
-          "the accounts in memory do not match the ledger's state digest at position "
+          "the accounts in memory do not match the ledger's state digest or checksum at position "
               + position()
               + "; check the machine's memory and restart the authority");
     }

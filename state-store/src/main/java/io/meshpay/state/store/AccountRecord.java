@@ -62,7 +62,12 @@ public final class AccountRecord {
    * those cache lines.
    */
   void write(UnsafeBuffer into, int offset) {
-    copyWords(buffer, 0, into, offset, hasPending() ? BYTES : PENDING_OFFSET);
+    copyWords(buffer, 0, into, offset, writtenBytes(buffer, 0));
+  }
+
+  /** Returns how many bytes of a record {@link #write} writes. */
+  static int writtenBytes(UnsafeBuffer record, int offset) {
+    return hasPending(record, offset) ? BYTES : PENDING_OFFSET;
   }
 
   /** Reads a record written by {@link #write}. */

@@ -63,17 +63,6 @@ public interface AccountStore extends AccountEntries, AutoCloseable {
   void forEach(Visitor visitor);
 
   /**
-   * Starts a copy of the current entries, and aborts any earlier copy, whose reader must have
-   * stopped.
-   *
-   * @param bufferEntries how many copied entries may wait for the reader
-   * @throws UnsupportedOperationException unless this is a {@link WriteBackAccountStore}
-   */
-  default StoreCopy startCopy(int bufferEntries) {
-    throw new UnsupportedOperationException("this store cannot be copied while it changes");
-  }
-
-  /**
    * Visits the readily available accounts that have a pending order, one short part per call. The
    * visitor must not use the store.
    *

@@ -27,6 +27,7 @@ public final class StoreCopy {
   private final WriteBackAccountStore store;
   private final EntryKeys keys;
   private final int entries;
+  private final long checksum;
   private final UnsafeBuffer ring;
   private final int capacity;
   private final AtomicInteger copied = new AtomicInteger();
@@ -40,10 +41,12 @@ public final class StoreCopy {
 
   // Used only by the reader.
   private final AccountRecord drainedRecord = new AccountRecord();
+  private long drainedChecksum;
 
-  StoreCopy(WriteBackAccountStore store, EntryKeys keys, UnsafeBuffer ring) {
+  StoreCopy(WriteBackAccountStore store, EntryKeys keys, long checksum, UnsafeBuffer ring) {
     this.store = store;
     this.keys = keys;
+    this.checksum = checksum;
     this.ring = ring;
     entries = keys.size();
     capacity = ring.capacity() / ENTRY_BYTES;
@@ -107,10 +110,20 @@ public final class StoreCopy {
     for (int next = drained; next < end; next++) {
       int entry = next % capacity * ENTRY_BYTES;
       drainedRecord.buffer().putBytes(0, ring, entry + RECORD_OFFSET, AccountRecord.BYTES);
-      visitor.entry(ring, entry, ring.getInt(entry + SLOT_OFFSET), drainedRecord);
+      int slot = ring.getInt(entry + SLOT_OFFSET);
+      drainedChecksum += EntryChecksum.of(ring, entry, slot, drainedRecord);
+      visitor.entry(ring, entry, slot, drainedRecord);
     }
     drained = end;
     return end == entries;
+  }
+
+  /**
+   * Returns whether the drained entries are those that had been stored when the copy started. Call
+   * it on the reader's thread, after it has received the whole image.
+   */
+  public boolean matchesChecksum() {
+    return drainedChecksum == checksum;
   }
 
   /** Stops copying. Thread-safe. */

@@ -3,6 +3,8 @@ package io.meshpay.state.store;
 import io.meshpay.protocol.memory.TableMemory;
 import io.meshpay.protocol.value.PublicKey;
 import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.List;
 import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -64,7 +66,15 @@ public final class WriteBackAccountStore implements AccountStore {
   private final AccountRecord evicted = new AccountRecord();
   private final AccountRecord pending = new AccountRecord();
   private final AccountRecord visited = new AccountRecord();
+  private final AccountRecord replaced = new AccountRecord();
   private final EntryKeys keys;
+
+  /** The store's own view, which also accounts for uncached entries. */
+  private final CachedEntries own = new CachedEntries();
+
+  /** One view per thread. The sum of their checksums is the checksum of the store. */
+  private final List<CachedEntries> views = new ArrayList<>(List.of(own));
+
   private boolean isSecondNext;
   private @Nullable StoreCopy copy;
 
@@ -91,7 +101,11 @@ public final class WriteBackAccountStore implements AccountStore {
     SecureRandom random = new SecureRandom();
     keys =
         new EntryKeys(backingStore.entriesMax(), new SipHash(random.nextLong(), random.nextLong()));
-    backingStore.forEach((account, offset, slot, _) -> keys.add(account, offset, slot));
+    backingStore.forEach(
+        (account, offset, slot, record) -> {
+          keys.add(account, offset, slot);
+          own.checksum += EntryChecksum.of(account, offset, slot, record);
+        });
   }
 
   @Override
@@ -109,7 +123,9 @@ public final class WriteBackAccountStore implements AccountStore {
   /** Shares the cached entries, because reading or replacing them affects no other cell. */
   @Override
   public SharedEntries share() {
-    return new CachedEntries();
+    CachedEntries view = new CachedEntries();
+    views.add(view);
+    return view;
   }
 
   @Override
@@ -137,22 +153,16 @@ public final class WriteBackAccountStore implements AccountStore {
     if (active != null) {
       active.preserve(account, offset, slot);
     }
-    if (!replace(account, offset, slot, record)) {
-      backingStore.store(account, offset, slot, record);
+    if (!own.replace(account, offset, slot, record)) {
+      int known = keys.size();
       keys.add(account, offset, slot);
+      if (keys.size() == known && backingStore.load(account, offset, slot, replaced)) {
+        own.checksum -= EntryChecksum.of(account, offset, slot, replaced);
+      }
+      own.checksum += EntryChecksum.of(account, offset, slot, record);
+      backingStore.store(account, offset, slot, record);
       insert(account, offset, slot, record);
     }
-  }
-
-  /** Replaces an entry if it is cached; returns whether it was. */
-  private boolean replace(DirectBuffer account, int offset, int slot, AccountRecord record) {
-    int cell = find(account, offset, slot);
-    if (cell < 0) {
-      return false;
-    }
-    record.write(cells, cell + RECORD_OFFSET);
-    cells.putInt(cell + STATE_OFFSET, DIRTY);
-    return true;
   }
 
   /** Reads an entry if it is cached; returns whether it was. */
@@ -277,7 +287,12 @@ public final class WriteBackAccountStore implements AccountStore {
     visitor.entry(account, offset, slot, visited);
   }
 
-  @Override
+  /**
+   * Starts a copy of the current entries, and aborts any earlier copy, whose reader must have
+   * stopped. No other thread may be using a {@linkplain #share view} during the call.
+   *
+   * @param bufferEntries how many copied entries may wait for the reader
+   */
   public StoreCopy startCopy(int bufferEntries) {
     if (copy != null) {
       copy.abort();
@@ -286,7 +301,8 @@ public final class WriteBackAccountStore implements AccountStore {
     if (copyBuffer == null || copyBuffer.capacity() != bytes) {
       copyBuffer = new UnsafeBuffer(TableMemory.allocate(bytes).asByteBuffer());
     }
-    copy = new StoreCopy(this, keys, copyBuffer);
+    long checksum = views.stream().mapToLong(view -> view.checksum).sum();
+    copy = new StoreCopy(this, keys, checksum, copyBuffer);
     return copy;
   }
 
@@ -331,6 +347,9 @@ public final class WriteBackAccountStore implements AccountStore {
   private final class CachedEntries implements SharedEntries {
     private boolean missed;
 
+    /** How much this view's writes have changed the sum of the {@link EntryChecksum}s. */
+    private long checksum;
+
     /** Consumes the prefetch reads, as in the enclosing class. */
     @SuppressWarnings("UnusedVariable")
     private long fetched;
@@ -351,6 +370,20 @@ public final class WriteBackAccountStore implements AccountStore {
     public void store(DirectBuffer account, int offset, int slot, AccountRecord record) {
       // Only the store's own thread can preserve the old value for a copy.
       missed |= activeCopy() != null || !replace(account, offset, slot, record);
+    }
+
+    /** Replaces an entry if it is cached; returns whether it was. */
+    private boolean replace(DirectBuffer account, int offset, int slot, AccountRecord record) {
+      int cell = find(account, offset, slot);
+      if (cell < 0) {
+        return false;
+      }
+      checksum +=
+          EntryChecksum.of(account, offset, slot, record)
+              - EntryChecksum.of(account, offset, slot, cells, cell + RECORD_OFFSET);
+      record.write(cells, cell + RECORD_OFFSET);
+      cells.putInt(cell + STATE_OFFSET, DIRTY);
+      return true;
     }
 
     @Override

@@ -45,8 +45,10 @@ final class LedgerCopyTest {
   private final HeapAccountStore backing = new HeapAccountStore(ENTRIES_MAX);
 
   /** The cache holds a part of the entries, so that some are evicted during every copy. */
-  private final LedgerFixture live =
-      genesis(new WriteBackAccountStore(backing, 64 << random.nextInt(4)));
+  private final WriteBackAccountStore store =
+      new WriteBackAccountStore(backing, 64 << random.nextInt(4));
+
+  private final LedgerFixture live = genesis(store);
 
   private final ParallelLedgerWorker helper = live.ledger.newHelper();
   private final List<Consumer<Ledger>> journal = new ArrayList<>();
@@ -129,7 +131,7 @@ final class LedgerCopyTest {
     for (int round = 0; round < 12 * Seed.ROUNDS; round++) {
       change(random.nextInt(1, 200));
       // Half of the buffer takes the three entries of each of six changes.
-      LedgerCopy copy = new LedgerCopy(live.ledger, live.store, random.nextInt(40, 100));
+      LedgerCopy copy = new LedgerCopy(live.ledger, store, random.nextInt(40, 100));
       assertEquals(journal.size(), copy.position());
       assertEqualsReplay(
           copy.write(
@@ -147,7 +149,7 @@ final class LedgerCopyTest {
   void anotherThreadWritesTheSnapshot() throws Exception {
     for (int round = 0; round < 5; round++) {
       change(100);
-      LedgerCopy copy = new LedgerCopy(live.ledger, live.store, ENTRIES_MAX);
+      LedgerCopy copy = new LedgerCopy(live.ledger, store, ENTRIES_MAX);
       FutureTask<Snapshot> written = new FutureTask<>(() -> copy.write(snapshots, Thread::yield));
       Thread.ofPlatform().start(written);
       for (int i = 0; i < 300; i++) {
@@ -161,18 +163,18 @@ final class LedgerCopyTest {
 
   @Test
   void overflowPreventsTheSnapshotButNotTheChanges() throws IOException {
-    LedgerCopy copy = new LedgerCopy(live.ledger, live.store, 8);
+    LedgerCopy copy = new LedgerCopy(live.ledger, store, 8);
     change(200);
     assertNoSnapshot(copy, "changed faster");
-    LedgerCopy next = new LedgerCopy(live.ledger, live.store, 8);
+    LedgerCopy next = new LedgerCopy(live.ledger, store, 8);
     assertEqualsReplay(next.write(snapshots, () -> next.scan(50)));
   }
 
   @Test
   void newCopyAbortsThePreviousOne() throws IOException {
-    LedgerCopy abandoned = new LedgerCopy(live.ledger, live.store, ENTRIES_MAX);
+    LedgerCopy abandoned = new LedgerCopy(live.ledger, store, ENTRIES_MAX);
     change(20);
-    LedgerCopy copy = new LedgerCopy(live.ledger, live.store, ENTRIES_MAX);
+    LedgerCopy copy = new LedgerCopy(live.ledger, store, ENTRIES_MAX);
     change(20);
     abandoned.scan(ENTRIES_MAX);
     assertEqualsReplay(copy.write(snapshots, () -> copy.scan(50)));
@@ -182,13 +184,37 @@ final class LedgerCopyTest {
   void balanceThatTheLedgerDidNotWritePreventsTheSnapshot() throws IOException {
     AccountRecord emptied = new AccountRecord();
     emptied.reset(USD);
-    live.store.store(TestOrder.buffer(account(0)), 0, AccountStore.HEAD_SLOT, emptied);
-    assertNoSnapshot(new LedgerCopy(live.ledger, live.store, 64), "do not match");
+    store.store(TestOrder.buffer(account(0)), 0, AccountStore.HEAD_SLOT, emptied);
+    assertNoSnapshot(new LedgerCopy(live.ledger, store, 64), "do not match");
+  }
+
+  /** The state digest covers neither a lost vote nor a vote for a different order. */
+  @Test
+  void corruptedVotePreventsTheSnapshot() throws IOException {
+    WriteBackAccountStore oneCell = new WriteBackAccountStore(new HeapAccountStore(ENTRIES_MAX), 1);
+    LedgerFixture voted = genesis(oneCell);
+    voted.vote(pay(account(0), account(1), 5, 0).in(USD));
+    HeapAccountStore memory = new HeapAccountStore(ENTRIES_MAX);
+    oneCell.forEach(memory::store);
+    WriteBackAccountStore reopened = new WriteBackAccountStore(memory, 1);
+    Ledger ledger = new LedgerFixture(reopened).ledger;
+    List<Consumer<AccountRecord>> faults =
+        List.of(
+            AccountRecord::clearPending,
+            record -> record.buffer().putLong(AccountRecord.PENDING_AMOUNT_OFFSET, 4));
+    for (Consumer<AccountRecord> fault : faults) {
+      AccountRecord record = new AccountRecord();
+      assertTrue(oneCell.load(TestOrder.buffer(account(0)), 0, AccountStore.HEAD_SLOT, record));
+      assertTrue(record.hasPending());
+      fault.accept(record);
+      memory.store(TestOrder.buffer(account(0)), 0, AccountStore.HEAD_SLOT, record);
+      assertNoSnapshot(new LedgerCopy(ledger, reopened, 64), "do not match");
+    }
   }
 
   @Test
   void entryThatTheCopyMissesPreventsTheSnapshot() throws IOException {
     backing.store(TestOrder.buffer(account(FUNDED)), 0, USD, new AccountRecord());
-    assertNoSnapshot(new LedgerCopy(live.ledger, live.store, 64), "entries it counts");
+    assertNoSnapshot(new LedgerCopy(live.ledger, store, 64), "entries it counts");
   }
 }

@@ -221,7 +221,7 @@ public final class TestShard {
   /** Starts a snapshot, which stays open during further changes until the next one or a crash. */
   void snapshot() throws IOException {
     finishSnapshot();
-    copy = new LedgerCopy(ledger, store, 1 << 10);
+    copy = new LedgerCopy(ledger, (WriteBackAccountStore) store, 1 << 10);
   }
 
   /** Writes the open snapshot, and compares it with a replay of the journal up to its position. */
