@@ -23,6 +23,7 @@ final class BenchHelpSections {
               "slo",
               "step-seconds",
               "waiting-max",
+              "payment-timeout",
               "duration",
               "warmup"),
           new Section(

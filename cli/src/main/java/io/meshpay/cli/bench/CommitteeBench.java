@@ -82,7 +82,12 @@ public final class CommitteeBench {
             null,
             null);
     return new CommitteeBench(
-        new CommitteeBenchPlan(load, 1, ClientOptions.ofThisMachine(), new LinkedHashMap<>()),
+        new CommitteeBenchPlan(
+            load,
+            1,
+            ClientOptions.ofThisMachine(),
+            /* paymentTimeout= */ null,
+            new LinkedHashMap<>()),
         /* measuresOpenSsl= */ false,
         statistics,
         progress);
@@ -185,6 +190,9 @@ public final class CommitteeBench {
             progress,
             System::nanoTime)) {
       noteFewAccounts(payers);
+      if (plan.paymentTimeout() != null) {
+        payers.setPaymentTimeout(plan.paymentTimeout());
+      }
       OpenSslSpeed openSsl = measuresOpenSsl ? OpenSslSpeed.measure() : OpenSslSpeed.NOT_MEASURED;
       LoadPhaseRunner.Measurement measured =
           new LoadPhaseRunner(

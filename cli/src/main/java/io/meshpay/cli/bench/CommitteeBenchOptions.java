@@ -13,6 +13,7 @@ import io.meshpay.protocol.file.FailureText;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.regex.Matcher;
@@ -81,6 +82,14 @@ final class CommitteeBenchOptions {
               + " committee starts its own web node; with --committee, give the address of one,"
               + " such as http://127.0.0.1:8080.")
   private @Nullable String webUrl;
+
+  @Option(
+      names = "--payment-timeout",
+      paramLabel = "SECONDS",
+      description =
+          "Time after which a payment counts as failed. Raise it to let payments wait"
+              + " through an outage (default: 10, as in a wallet).")
+  private @Nullable Integer paymentTimeoutSeconds;
 
   /**
    * A running committee to test.
@@ -175,7 +184,12 @@ final class CommitteeBenchOptions {
       throw new IllegalArgumentException(
           "--web cannot be used with --udp or --save-airtime, because phones use only WebSocket");
     }
-    return new CommitteeBenchPlan(load, clients, network, settings);
+    Duration timeout = null;
+    if (paymentTimeoutSeconds != null) {
+      timeout = Duration.ofSeconds(paymentTimeoutSeconds);
+      settings.put("paymentTimeoutSeconds", paymentTimeoutSeconds);
+    }
+    return new CommitteeBenchPlan(load, clients, network, timeout, settings);
   }
 
   private @Nullable MeshKeys meshKeys() {
