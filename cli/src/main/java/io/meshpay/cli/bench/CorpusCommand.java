@@ -63,8 +63,8 @@ final class CorpusCommand implements Callable<Integer> {
     try (CorpusWriter writer = writer(committee, plan, progress)) {
       writer.extendTo(orders);
       text.printf(
-          "%s: %,d orders of %,d accounts, signed with %s; %,d MB%n",
-          out, writer.orders(), accounts, writer.signer(), Files.size(out) >> 20);
+          "%s: %,d orders of %,d accounts; %,d MB%n",
+          out, writer.orders(), accounts, Files.size(out) >> 20);
       return ExitCode.DONE;
     } catch (CorpusException e) {
       spec.commandLine().getErr().println("meshpay: " + e.getMessage());

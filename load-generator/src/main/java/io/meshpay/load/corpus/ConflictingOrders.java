@@ -40,8 +40,7 @@ public final class ConflictingOrders {
     long first = Math.ceilDiv(from, (long) period);
     int count = Math.toIntExact(Math.max(0, Math.ceilDiv(to, (long) period) - first));
     byte[][] orders = new byte[count][];
-    OrderSigner.KeyCache keys = new OrderSigner.KeyCache(accounts);
-    ThreadLocal<OrderSigner> signers = ThreadLocal.withInitial(() -> OrderSigner.best(keys));
+    ThreadLocal<OrderSigner> signers = ThreadLocal.withInitial(() -> new OrderSigner(accounts));
     IntStream.range(0, count)
         .parallel()
         .forEach(

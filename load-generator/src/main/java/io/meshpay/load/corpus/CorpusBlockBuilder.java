@@ -52,14 +52,13 @@ final class CorpusBlockBuilder {
       SigningContext context,
       int token,
       long amount,
-      List<? extends Signer> voters,
-      OrderSigner signer) {
+      List<? extends Signer> voters) {
     this.accounts = accounts;
     this.context = context;
     this.token = token;
     this.amount = amount;
     this.voters = voters;
-    this.signer = signer;
+    signer = new OrderSigner(accounts);
     message = context.message(Domain.TRANSFER_ORDER, new byte[TransferOrder.SIGNED_BYTES]);
     try {
       sha256 = MessageDigest.getInstance("SHA-256");

@@ -28,7 +28,6 @@ public final class CorpusWriter implements AutoCloseable {
   private final FileChannel channel;
   private final PaymentSequence picks;
   private final Progress progress;
-  private final OrderSigner.KeyCache keys;
   private final TestAccountKeys accounts;
   private final Committee committee;
   private final List<? extends Signer> voters;
@@ -54,7 +53,6 @@ public final class CorpusWriter implements AutoCloseable {
     this.voters = List.copyOf(voters);
     this.progress = progress;
     picks = new PaymentSequence(plan, accounts.size(), header.seed());
-    keys = new OrderSigner.KeyCache(accounts);
     blocks = new byte[BATCH_BLOCKS][CorpusFormat.blockBytes(voters.size())];
   }
 
@@ -98,11 +96,6 @@ public final class CorpusWriter implements AutoCloseable {
   /** Returns the number of orders written so far. */
   public long orders() {
     return header.orders();
-  }
-
-  /** Returns the name of the signature implementation, such as {@code accp}. */
-  public String signer() {
-    return OrderSigner.best(keys).name();
   }
 
   /**
@@ -157,8 +150,7 @@ public final class CorpusWriter implements AutoCloseable {
                 committee.signingContext(),
                 header.token(),
                 header.amount(),
-                voters,
-                OrderSigner.best(keys));
+                voters);
     int offset = i * CorpusFormat.GROUP_ORDERS;
     builder.fill(blocks[i], firstBlock * CorpusFormat.GROUP_ORDERS + offset, batch, offset);
     builders.add(builder);

@@ -1,135 +1,90 @@
 package io.meshpay.load.corpus;
 
-import com.amazon.corretto.crypto.provider.AmazonCorrettoCryptoProvider;
 import io.meshpay.protocol.crypto.SigningKey;
-import java.security.GeneralSecurityException;
-import java.security.KeyFactory;
-import java.security.PrivateKey;
-import java.security.Signature;
-import java.security.spec.PKCS8EncodedKeySpec;
-import java.util.HexFormat;
-import java.util.concurrent.atomic.AtomicReferenceArray;
+import io.meshpay.protocol.value.PublicKey;
+import java.math.BigInteger;
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.bouncycastle.math.ec.rfc8032.Ed25519;
 
 /**
- * Signs load test orders for many accounts with the fastest Ed25519 implementation available. Not
- * thread-safe; all signers of a run share one key cache.
+ * Signs load test orders with the keys of {@link SeededKeys}, several times as fast as a library.
+ * Not thread-safe.
  *
- * <p>On one Zen 5 core, the Amazon Corretto Crypto Provider (ACCP) signs in about 9 µs with a
- * cached key and 17 µs with an uncached key. Tink over Conscrypt takes 15 µs. Elsewhere in MeshPay
- * only Tink may handle secret keys, but these test keys protect nothing (see {@link SeededKeys}).
+ * <p>Nearly all the time of Ed25519 signing (RFC 8032, section 5.1.6) goes into multiplying the
+ * base point by a fresh nonce. This class takes nonces from a precomputed pool instead. The
+ * signatures are valid and cost as much to verify as any other, but <b>a reused nonce reveals the
+ * private key</b>. That is acceptable only because anyone can already derive these keys.
  */
-abstract class OrderSigner {
-  /**
-   * With more accounts than this, keys are derived on each use, because caching them would fill the
-   * heap.
-   */
-  private static final int CACHED_KEYS_MAX = 250_000;
+final class OrderSigner {
+  private static final int SCALAR_BYTES = 32;
+  private static final int NONCE_COUNT = 256;
 
-  private static final String ALGORITHM = "Ed25519";
+  /** The order L of the base point (RFC 8032, section 5.1). */
+  private static final BigInteger GROUP_ORDER =
+      BigInteger.ONE.shiftLeft(252).add(new BigInteger("27742317777372353535851937790883648493"));
 
-  /** The PKCS#8 prefix of a private key (RFC 8410, section 7). */
-  private static final byte[] PKCS8_PREFIX =
-      HexFormat.of().parseHex("302e020100300506032b657004220420");
+  private static final List<Nonce> NONCES =
+      IntStream.range(0, NONCE_COUNT).mapToObj(OrderSigner::nonce).toList();
 
-  /** A thread-safe cache of private keys, shared by several signers. */
-  static final class KeyCache {
-    private final TestAccountKeys accounts;
-    private final AtomicReferenceArray<Object> cache;
+  /** A scalar and its multiple of the base point, as in any key pair. */
+  @SuppressWarnings("ArrayRecordComponent") // private, and never compared or changed
+  private record Nonce(BigInteger scalar, byte[] point) {}
 
-    KeyCache(TestAccountKeys accounts) {
-      this.accounts = accounts;
-      cache = new AtomicReferenceArray<>(accounts.size() <= CACHED_KEYS_MAX ? accounts.size() : 0);
-    }
-  }
+  private final TestAccountKeys accounts;
+  private final MessageDigest sha512 = sha512();
 
-  /** Returns the fastest signer available on this machine. */
-  static OrderSigner best(KeyCache keys) {
-    try {
-      AmazonCorrettoCryptoProvider provider = AmazonCorrettoCryptoProvider.INSTANCE;
-      return provider.getLoadingError() == null ? new Accp(keys, provider) : new Tink(keys);
-    } catch (GeneralSecurityException | LinkageError unavailable) {
-      return new Tink(keys);
-    }
+  OrderSigner(TestAccountKeys accounts) {
+    this.accounts = accounts;
   }
 
   /** Writes an account's 64-byte signature of a message at {@code offset}. */
-  abstract void sign(int account, byte[] message, byte[] signature, int offset);
-
-  /** Returns the implementation's name, such as {@code accp}. */
-  abstract String name();
-
-  private static final class Accp extends OrderSigner {
-    private final KeyCache keys;
-    private final KeyFactory factory;
-    private final Signature accp;
-
-    Accp(KeyCache keys, AmazonCorrettoCryptoProvider provider) throws GeneralSecurityException {
-      this.keys = keys;
-      factory = KeyFactory.getInstance(ALGORITHM, provider);
-      accp = Signature.getInstance(ALGORITHM, provider);
-    }
-
-    @Override
-    void sign(int account, byte[] message, byte[] signature, int offset) {
-      try {
-        accp.initSign(key(account));
-        accp.update(message);
-        accp.sign(signature, offset, io.meshpay.protocol.value.Signature.BYTES);
-      } catch (GeneralSecurityException e) {
-        throw new IllegalStateException("ACCP failed to sign", e);
-      }
-    }
-
-    private PrivateKey key(int account) throws GeneralSecurityException {
-      boolean isCached = account < keys.cache.length();
-      if (isCached && keys.cache.get(account) instanceof PrivateKey key) {
-        return key;
-      }
-      byte[] encoded = new byte[PKCS8_PREFIX.length + SigningKey.SEED_BYTES];
-      System.arraycopy(PKCS8_PREFIX, 0, encoded, 0, PKCS8_PREFIX.length);
-      byte[] secret = keys.accounts.secret(account);
-      System.arraycopy(secret, 0, encoded, PKCS8_PREFIX.length, secret.length);
-      PrivateKey key = factory.generatePrivate(new PKCS8EncodedKeySpec(encoded));
-      if (isCached) {
-        keys.cache.set(account, key);
-      }
-      return key;
-    }
-
-    @Override
-    String name() {
-      return "accp";
+  void sign(int account, byte[] message, byte[] signature, int offset) {
+    BigInteger secret = secretScalar(sha512, accounts.secret(account));
+    Nonce nonce = NONCES.get(Math.floorMod(Arrays.hashCode(message), NONCE_COUNT));
+    System.arraycopy(nonce.point(), 0, signature, offset, PublicKey.BYTES);
+    sha512.update(nonce.point());
+    sha512.update(accounts.account(account).toBytes());
+    BigInteger challenge = littleEndian(sha512.digest(message));
+    byte[] bigEndian = challenge.multiply(secret).add(nonce.scalar()).mod(GROUP_ORDER).toByteArray();
+    for (int i = 0; i < SCALAR_BYTES; i++) {
+      signature[offset + PublicKey.BYTES + i] =
+          i < bigEndian.length ? bigEndian[bigEndian.length - 1 - i] : 0;
     }
   }
 
-  private static final class Tink extends OrderSigner {
-    private final KeyCache keys;
+  private static Nonce nonce(int index) {
+    byte[] seed = ByteBuffer.allocate(SigningKey.SEED_BYTES).putInt(index).array();
+    byte[] point = new byte[PublicKey.BYTES];
+    Ed25519.generatePublicKey(seed, 0, point, 0);
+    return new Nonce(secretScalar(sha512(), seed), point);
+  }
 
-    Tink(KeyCache keys) {
-      this.keys = keys;
+  /** Hashes and clamps a private key (RFC 8032, section 5.1.5). */
+  private static BigInteger secretScalar(MessageDigest sha512, byte[] seed) {
+    byte[] scalar = Arrays.copyOf(sha512.digest(seed), SCALAR_BYTES);
+    scalar[0] = (byte) (scalar[0] & 0xf8);
+    scalar[SCALAR_BYTES - 1] = (byte) ((scalar[SCALAR_BYTES - 1] & 0x7f) | 0x40);
+    return littleEndian(scalar);
+  }
+
+  private static BigInteger littleEndian(byte[] bytes) {
+    byte[] reversed = new byte[bytes.length];
+    for (int i = 0; i < bytes.length; i++) {
+      reversed[i] = bytes[bytes.length - 1 - i];
     }
+    return new BigInteger(1, reversed);
+  }
 
-    @Override
-    void sign(int account, byte[] message, byte[] signature, int offset) {
-      byte[] bytes = key(account).sign(message).toBytes();
-      System.arraycopy(bytes, 0, signature, offset, bytes.length);
-    }
-
-    private SigningKey key(int account) {
-      boolean isCached = account < keys.cache.length();
-      if (isCached && keys.cache.get(account) instanceof SigningKey key) {
-        return key;
-      }
-      SigningKey key = SigningKey.fromSeed(keys.accounts.secret(account));
-      if (isCached) {
-        keys.cache.set(account, key);
-      }
-      return key;
-    }
-
-    @Override
-    String name() {
-      return SigningKey.implementation();
+  private static MessageDigest sha512() {
+    try {
+      return MessageDigest.getInstance("SHA-512");
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("SHA-512 is unavailable in this JDK", e);
     }
   }
 }
