@@ -53,6 +53,13 @@ final class LauncherProfileTest {
   }
 
   @Test
+  void largeProfileFreesNativeMemoryPeriodically() throws Exception {
+    List<String> large = launch("large", "authority", 0);
+    assertTrue(
+        large.containsAll(List.of("-XX:ZCollectionInterval=30", "-XX:MaxTenuringThreshold=1")));
+  }
+
+  @Test
   void benchPassesOnTheOptionsThatAnOperatorGets() throws Exception {
     String property = "-Dmeshpay.authority.jvm=";
     List<String> bench = launch("small", "bench", 0);

@@ -127,6 +127,7 @@ public final class TargetAuthority implements AutoCloseable {
     List<String> options = new ArrayList<>();
     options.add("-XX:+UseZGC");
     options.add("-XX:ZCollectionInterval=30");
+    options.add("-XX:MaxTenuringThreshold=1");
     options.add("-XX:ZUncommitDelay=30");
     if (Files.isDirectory(HUGE_PAGES)) { // The flag exists only on Linux.
       options.add("-XX:+UseTransparentHugePages");
