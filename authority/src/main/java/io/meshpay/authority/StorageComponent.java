@@ -159,11 +159,11 @@ public final class StorageComponent {
    */
   public void closeState(OpenedStorage state, boolean hasFailed, boolean hasEnded)
       throws IOException, OperatorException {
-    boolean isConsistent = !isReadOnly() && !hasFailed && state.isConsistent();
     CleanStop stop =
         hasEnded
             ? CleanStop.withoutMap(state.ledger())
             : CleanStop.of(state.ledger(), state.store());
+    boolean isConsistent = !isReadOnly() && !hasFailed && state.isConsistent();
     state.journal().close();
     state.store().close();
     if (hasEnded) {

@@ -34,9 +34,12 @@ public record OpenedStorage(
   /**
    * Returns whether the journal contains every change that the ledger has applied. If the pipeline
    * was aborted, the last changes may be missing: they were never acknowledged, but the store no
-   * longer matches the journal.
+   * longer matches the journal. Neither does a store that a scan has found to be corrupt, so call
+   * this after {@link CleanStop#of}.
    */
   public boolean isConsistent() {
-    return !journal.isBroken() && journal.position() == ledger.journalPosition();
+    return !journal.isBroken()
+        && journal.position() == ledger.journalPosition()
+        && !store.isCorrupt();
   }
 }

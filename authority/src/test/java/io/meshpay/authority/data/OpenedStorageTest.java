@@ -11,6 +11,10 @@ import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.sbe.OrderKind;
 import io.meshpay.protocol.sbe.TransferOrderDecoder;
 import io.meshpay.state.rules.LedgerVerdict;
+import io.meshpay.state.store.AccountRecord;
+import io.meshpay.state.store.AccountStore;
+import io.meshpay.state.store.HeapAccountStore;
+import io.meshpay.state.store.WriteBackAccountStore;
 import java.nio.file.Path;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
@@ -40,6 +44,35 @@ final class OpenedStorageTest {
       state.journal().close();
       state.store().close();
       assertFalse(state.isConsistent(), "nobody knows of a closed one");
+    }
+  }
+
+  /** The marker would otherwise vouch for the corrupt map, and the next start would reuse it. */
+  @Test
+  void storeThatLostVoteInMemoryIsNotConsistent() throws Exception {
+    UnsafeBuffer payer = new UnsafeBuffer(new byte[32]);
+    AccountRecord head = new AccountRecord();
+    head.pendingKind(OrderKind.TRANSFER);
+    AccountStore memory = new HeapAccountStore(10);
+    memory.store(payer, 0, AccountStore.HEAD_SLOT, head);
+    AccountStore store = new WriteBackAccountStore(memory, 1);
+
+    AuthorityFixture folder = new AuthorityFixture(temporary);
+    try (DataDirectory directory = folder.openData()) {
+      OpenedStorage opened = folder.openState(directory, folder.config);
+      OpenedStorage state =
+          new OpenedStorage(
+              opened.ledger(), store, opened.journal(), opened.tokens(), opened.rebuild());
+      var _ = CleanStop.of(state.ledger(), store);
+      assertTrue(state.isConsistent());
+
+      head.clearPending();
+      memory.store(payer, 0, AccountStore.HEAD_SLOT, head);
+      var _ = CleanStop.of(state.ledger(), store);
+      assertFalse(state.isConsistent());
+
+      opened.journal().close();
+      opened.store().close();
     }
   }
 }

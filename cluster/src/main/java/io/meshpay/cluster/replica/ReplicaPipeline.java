@@ -193,11 +193,11 @@ public final class ReplicaPipeline {
 
   private void closeState() throws IOException {
     boolean hasEnded = host.hasEnded().getAsBoolean();
-    boolean isConsistent = !isSuspect && !hasProcessFailed() && storage.isConsistent();
     CleanStop stop =
         hasEnded
             ? CleanStop.withoutMap(storage.ledger())
             : CleanStop.of(storage.ledger(), storage.store());
+    boolean isConsistent = !isSuspect && !hasProcessFailed() && storage.isConsistent();
     try {
       storage.journal().close();
     } finally {

@@ -62,6 +62,11 @@ public interface AccountStore extends AccountEntries, AutoCloseable {
   /** Visits every entry, in no particular order. The visitor must not use the store. */
   void forEach(Visitor visitor);
 
+  /** Returns whether {@link #forEach} has found entries that differ from what was stored. */
+  default boolean isCorrupt() {
+    return false;
+  }
+
   /**
    * Visits the readily available accounts that have a pending order, one short part per call. The
    * visitor must not use the store.

@@ -76,6 +76,7 @@ public final class WriteBackAccountStore implements AccountStore {
   private final List<CachedEntries> views = new ArrayList<>(List.of(own));
 
   private boolean isSecondNext;
+  private boolean isCorrupt;
   private @Nullable StoreCopy copy;
 
   /** Allocated for the first copy and reused by later ones. */
@@ -260,10 +261,23 @@ public final class WriteBackAccountStore implements AccountStore {
 
   @Override
   public void forEach(Visitor visitor) {
+    long sum = 0;
     for (int ordinal = 0; ordinal < keys.size(); ordinal++) {
       prefetchAfter(ordinal);
       visit(ordinal, visitor);
+      sum +=
+          EntryChecksum.of(keys.buffer(ordinal), keys.offset(ordinal), keys.slot(ordinal), visited);
     }
+    isCorrupt |= sum != checksum();
+  }
+
+  @Override
+  public boolean isCorrupt() {
+    return isCorrupt;
+  }
+
+  private long checksum() {
+    return views.stream().mapToLong(view -> view.checksum).sum();
   }
 
   /** Prefetches the next entries of a scan. Call it for every ordinal. */
@@ -301,8 +315,7 @@ public final class WriteBackAccountStore implements AccountStore {
     if (copyBuffer == null || copyBuffer.capacity() != bytes) {
       copyBuffer = new UnsafeBuffer(TableMemory.allocate(bytes).asByteBuffer());
     }
-    long checksum = views.stream().mapToLong(view -> view.checksum).sum();
-    copy = new StoreCopy(this, keys, checksum, copyBuffer);
+    copy = new StoreCopy(this, keys, checksum(), copyBuffer);
     return copy;
   }
 

@@ -5,6 +5,7 @@ import static io.meshpay.state.rules.TestOrder.USD;
 import static io.meshpay.state.rules.TestOrder.account;
 import static io.meshpay.state.rules.TestOrder.pay;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -116,6 +117,8 @@ final class LedgerCopyTest {
     assertEquals(snapshot, snapshots.load(snapshot.position(), loaded, _ -> {}));
     assertEquals(replay(snapshot.position()), new LedgerFixture(loaded).state());
     assertEquals(replay(journal.size()), live.state(), "the copy has changed the ledger");
+    store.forEach((_, _, _, _) -> {});
+    assertFalse(store.isCorrupt());
   }
 
   private void assertNoSnapshot(LedgerCopy copy, String reason) throws IOException {
