@@ -34,6 +34,10 @@ public final class SnapshotScheduler {
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotScheduler.class);
   private static final long POLL_MILLIS = 1_000;
   private static final long FSYNC_POLL_MILLIS = 1;
+
+  /** Generous, because a rotation takes several fsyncs, and each abandoned one wastes a segment. */
+  private static final long ROTATION_TIMEOUT_MILLIS = 60_000;
+
   private static final String SEGMENT_SUFFIX = ".journal";
 
   private final JournalConfig settings;
@@ -173,7 +177,7 @@ public final class SnapshotScheduler {
   private SnapshotPoint rotate() throws InterruptedException, ExecutionException, TimeoutException {
     CompletableFuture<SnapshotPoint> rotated = rotateJournal.get();
     try {
-      return rotated.get(POLL_MILLIS, TimeUnit.MILLISECONDS);
+      return rotated.get(ROTATION_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
     } catch (TimeoutException late) {
       var _ = rotated.thenApply(SnapshotPoint::withoutCopy);
       throw late;

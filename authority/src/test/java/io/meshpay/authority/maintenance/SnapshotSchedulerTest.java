@@ -47,6 +47,7 @@ final class SnapshotSchedulerTest {
   private SnapshotScheduler scheduler;
   private long nowNanos = Long.MAX_VALUE - 5;
   private boolean isBusy;
+  private boolean isSlow;
   private @Nullable Error breakdown;
   private long payments;
 
@@ -109,7 +110,11 @@ final class SnapshotSchedulerTest {
     }
     awaitNextSegment();
     state.journal().rotate();
-    return CompletableFuture.completedFuture(new SnapshotPoint(state.journal().position(), null));
+    SnapshotPoint point = new SnapshotPoint(state.journal().position(), null);
+    return isSlow
+        ? new CompletableFuture<SnapshotPoint>()
+            .completeOnTimeout(point, 1_500, TimeUnit.MILLISECONDS)
+        : CompletableFuture.completedFuture(point);
   }
 
   /**
@@ -285,6 +290,15 @@ final class SnapshotSchedulerTest {
     runAfter(0);
     assertEquals(1, scheduler.created());
     assertEquals(0, scheduler.failed());
+  }
+
+  @Test
+  void waitsForRotationOnSlowDisk() throws Exception {
+    pay();
+    isSlow = true;
+    runAfter(SNAPSHOT_SECONDS);
+    assertEquals(1, scheduler.created());
+    assertEquals(2, segments().size());
   }
 
   @Test
