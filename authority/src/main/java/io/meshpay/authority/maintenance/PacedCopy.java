@@ -13,12 +13,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Copies the ledger of a running pipeline into a snapshot. The ledger's thread does its part in
  * short steps between requests, at no more than 200,000 entries per second.
  */
 public final class PacedCopy {
+  private static final Logger LOG = LoggerFactory.getLogger(PacedCopy.class);
+
   /** 30 MB, enough for the accounts that change at full load while the disk stalls for a second. */
   private static final int BUFFER_ENTRIES = 1 << 17;
 
@@ -61,7 +65,8 @@ public final class PacedCopy {
               try {
                 copy = new LedgerCopy(ledger, store, BUFFER_ENTRIES);
               } catch (OutOfMemoryError e) {
-                point.completeExceptionally(e); // A snapshot must not stop payments.
+                // A snapshot must not stop payments.
+                LOG.warn("cannot copy the ledger: {}; replaying the journal instead", e.toString());
               }
             },
             journal -> {
@@ -80,11 +85,13 @@ public final class PacedCopy {
    * or a deposed leader), the ledger holds changes that the journal does not, so its copy is void.
    */
   private void afterCommit() {
-    if (copy != null) {
-      SnapshotPoint copied = new SnapshotPoint(journalPosition, this);
-      boolean isJournaled = copy.position() == journalPosition && !pipeline.isJournalBroken();
-      point.complete(isJournaled ? copied : copied.withoutCopy());
+    if (copy == null) {
+      point.complete(new SnapshotPoint(journalPosition, null));
+      return;
     }
+    SnapshotPoint copied = new SnapshotPoint(journalPosition, this);
+    boolean isJournaled = copy.position() == journalPosition && !pipeline.isJournalBroken();
+    point.complete(isJournaled ? copied : copied.withoutCopy());
   }
 
   /** Writes the snapshot. The journal must be durable up to its position. */

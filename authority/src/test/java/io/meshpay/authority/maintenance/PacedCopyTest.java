@@ -25,6 +25,9 @@ import io.meshpay.state.rules.AccountStoreChecksum;
 import io.meshpay.state.rules.AccountView;
 import io.meshpay.state.store.AccountStore;
 import io.meshpay.state.store.HeapAccountStore;
+import io.meshpay.state.store.WriteBackAccountStore;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -119,6 +122,26 @@ final class PacedCopyTest {
   void ledgerAheadOfItsJournalIsNotCopied() throws Exception {
     executeWithoutJournal();
     assertEquals(new SnapshotPoint(1, null), point(SegmentPolicy.KEEP));
+  }
+
+  /** A failed future would make the scheduler rotate the journal again every second. */
+  @Test
+  void lackOfMemoryForTheCopyFallsBackToReplay() throws Exception {
+    AccountStore empty = new HeapAccountStore(1);
+    InvocationHandler failing =
+        (_, method, arguments) -> {
+          if (method.getName().equals("entries")) {
+            throw new OutOfMemoryError("simulated");
+          }
+          return method.invoke(empty, arguments);
+        };
+    AccountStore backing =
+        (AccountStore)
+            Proxy.newProxyInstance(
+                AccountStore.class.getClassLoader(), new Class<?>[] {AccountStore.class}, failing);
+    assertEquals(
+        new SnapshotPoint(1, null),
+        PacedCopy.start(pipeline, new WriteBackAccountStore(backing, 1)).get(60, TimeUnit.SECONDS));
   }
 
   @Test
