@@ -403,7 +403,7 @@ public final class Journal implements ChangeSink, Closeable {
   /**
    * Fsyncs everything written before the call, subject to the {@link JournalSync} mode. With {@link
    * JournalSync#INTERVAL}, also call it when idle, so that the last changes do not wait for new
-   * changes. Always call it from the same thread.
+   * changes. Call it from one thread at a time.
    *
    * @throws JournalFailedException on a current or earlier disk error
    */
