@@ -551,6 +551,21 @@ public final class PaymentFlow implements Flow {
     return List.of();
   }
 
+  /** Returns whether this flow is waiting for the preceding payment to reach an authority. */
+  public boolean awaitsPredecessor(int authority) {
+    return peers[authority].delivery.awaitsPredecessor();
+  }
+
+  /**
+   * Signals that an authority has responded to the next payment, which now waits for this one. A
+   * request that has backed off is resent at once. A first attempt may still be in flight.
+   */
+  public List<Effect> onSuccessorWaiting(int authority, long nowMicros) {
+    AuthorityPaymentState peer = peers[authority];
+    boolean hasBackedOff = peer.isAwaitingResponse && peer.attempt > 1;
+    return hasBackedOff ? onReachable(authority, nowMicros) : List.of();
+  }
+
   /** Returns the order being paid. */
   public Order order() {
     return order;

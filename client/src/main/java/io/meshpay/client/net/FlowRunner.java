@@ -404,6 +404,8 @@ public final class FlowRunner implements CommitteeFlows {
     }
     if (isBack) {
       onReachable(authority);
+    } else if (active.flow instanceof PaymentFlow payment && payment.awaitsPredecessor(authority)) {
+      notifyPredecessor(payment, authority, now);
     }
   }
 
@@ -492,6 +494,17 @@ public final class FlowRunner implements CommitteeFlows {
   private void notifySuccessor(ActiveFlow next, int authority, long now) {
     if (next.flow instanceof PaymentFlow successor) {
       step(next, successor.onPredecessorDone(authority, now));
+    }
+  }
+
+  /**
+   * Notifies a payment's predecessor that the payment is waiting for it. Over UDP or a web node, no
+   * reconnection announces that an authority has returned.
+   */
+  private void notifyPredecessor(PaymentFlow waiting, int authority, long now) {
+    ActiveFlow previous = payments.get(OrderKey.of(waiting, -1));
+    if (previous != null && previous.flow instanceof PaymentFlow predecessor) {
+      step(previous, predecessor.onSuccessorWaiting(authority, now));
     }
   }
 

@@ -189,6 +189,34 @@ final class FlowRunnerTest {
         heard.stream().allMatch(each -> each.all.getFirst() instanceof PaymentOutcome.Certified));
   }
 
+  /** A rolling restart, as seen through a web node: no reconnection is reported. */
+  @Test
+  void paymentDoesNotWaitForBackoffOfItsPredecessors() {
+    FlowSettings settings =
+        FlowSettings.DEFAULT
+            .withRetryMicros(TimeUnit.SECONDS.toMicros(2), TimeUnit.SECONDS.toMicros(8))
+            .withDeliveryMicros(TimeUnit.SECONDS.toMicros(30));
+    network.setUnreachable(3, true);
+    for (int number = 0; number < 2; number++) {
+      runner.pay(
+          committee.order(ALICE, BOB.publicKey(), 10, number),
+          new ListEvidence(),
+          settings,
+          new RecordingListener());
+      letPass(300);
+    }
+    letPass(6_400); // Both deliveries have been retried twice, and are next due after 14 s.
+    network.setUnreachable(3, false);
+    network.setUnreachable(2, true);
+
+    RecordingListener heard = new RecordingListener();
+    runner.pay(committee.order(ALICE, BOB.publicKey(), 10, 2), new ListEvidence(), settings, heard);
+    letPass(1_000);
+
+    assertEquals(3, network.authorities().get(3).next(ALICE.publicKey()));
+    assertInstanceOf(PaymentOutcome.Confirmed.class, heard.all.getFirst());
+  }
+
   @Test
   void resendsSuppressedRetriesWhenAuthorityReturns() {
     network.setUnreachable(3, true);
