@@ -76,7 +76,10 @@ final class CatchUpScheduler {
     CatchUpSession current = session;
     if (current != null) {
       if (!current.isEnded()) {
-        return;
+        if (isAlive(peers.get(sessionPeer))) {
+          return;
+        }
+        current.end();
       }
       onSessionEnded(peers.get(sessionPeer), current);
     }
@@ -92,11 +95,13 @@ final class CatchUpScheduler {
     }
   }
 
+  private boolean isAlive(PeerState peer) {
+    return peer.isAlive(environment.nowMicros(), settings.timeoutMicros());
+  }
+
   private void rescanIfDue(PeerState peer) {
     Heartbeat beat = peer.last();
-    if (beat != null
-        && !peer.hasMore()
-        && peer.isAlive(environment.nowMicros(), settings.timeoutMicros())) {
+    if (beat != null && !peer.hasMore() && isAlive(peer)) {
       peer.progress.rescanIfDue(
           peer.isIdle() && recentStates.isIdle() && recentStates.findEqual(beat) == null,
           environment.nowMicros(),
@@ -107,7 +112,7 @@ final class CatchUpScheduler {
   private boolean needsCatchUp(PeerState peer) {
     long now = environment.nowMicros();
     return peer.hasMore()
-        && peer.isAlive(now, settings.timeoutMicros())
+        && isAlive(peer)
         && peer.catchUpAtMicros() <= now
         && (peer.mayBeAhead()
             || peer.isSuspected()
@@ -150,8 +155,9 @@ final class CatchUpScheduler {
     if (ended.isComplete() && ended.hasReachedTarget()) {
       peer.markInSync(ended.startedMicros());
     }
-    boolean madeProgress = ended.isComplete() || ended.fetched() > 0;
-    peer.deferCatchUpUntil(now + (madeProgress ? settings.heartbeatMicros() : PAUSE_MICROS));
+    // A peer that went down may be the only source of a certificate when it returns.
+    boolean isPaused = ended.hasPeerFailed() && isAlive(peer);
+    peer.deferCatchUpUntil(now + (isPaused ? PAUSE_MICROS : settings.heartbeatMicros()));
     if (ended.fetched() > 0) {
       certificatesFetched += ended.fetched();
       environment.certificatesFetched(peer.authority, ended.fetched());

@@ -81,6 +81,14 @@ final class CatchUpSession {
     return !isPageAbandoned && !fetcher.hasGivenUp();
   }
 
+  /**
+   * Returns whether the peer left requests unfulfilled and delivered nothing. Reaching the time
+   * limit does not show that, because the local pipeline may have used up the time.
+   */
+  boolean hasPeerFailed() {
+    return fetched() == 0 && (isPageAbandoned || (fetcher.hasGivenUp() && fetcher.hasTimedOut()));
+  }
+
   long startedMicros() {
     return startedMicros;
   }
@@ -97,7 +105,8 @@ final class CatchUpSession {
     return fetcher.fetched();
   }
 
-  private void end() {
+  /** Ends the session, and abandons what has not been fetched. */
+  void end() {
     isEnded = true;
     fetcher.stop();
     if (scan.hasSearched() && fetched() == 0) {
@@ -151,7 +160,10 @@ final class CatchUpSession {
     switch (response) {
       case ExecutionsResponse page when page.nextPosition() >= scan.position() -> {
         isComparing = true;
-        compare(page, pageId);
+        // A retry would only queue behind this comparison. If the pipeline drops the comparison,
+        // the session's time limit applies.
+        pageDueAtMicros = PeerState.NEVER;
+        compare(page);
       }
       case ErrorMessage refusal
           when refusal.code() == ErrorCode.HISTORY_UNAVAILABLE
@@ -166,7 +178,7 @@ final class CatchUpSession {
     }
   }
 
-  private void compare(ExecutionsResponse page, long comparedId) {
+  private void compare(ExecutionsResponse page) {
     Map<PublicKey, Long> listed = new LinkedHashMap<>();
     for (Execution execution : page.executions()) {
       listed.merge(execution.account(), execution.sequenceNumber(), Math::max);
@@ -180,7 +192,7 @@ final class CatchUpSession {
                     .filter(each -> !peer.progress.isCompared(each))
                     .toList(),
                 ended -> {
-                  if (comparedId == pageId && !isEnded) {
+                  if (!isEnded) {
                     fetch(missingCertificates(listed, found, ended), page.nextPosition());
                   }
                 }));
@@ -208,7 +220,6 @@ final class CatchUpSession {
   }
 
   private void fetch(List<MissingCertificates> missingCertificates, long nextPosition) {
-    pageDueAtMicros = PeerState.NEVER;
     pageEnd = nextPosition;
     pageHasMissing = missingCertificates.stream().anyMatch(MissingCertificates::isMissingListed);
     fetcher.fetch(scan.isSearching() ? List.of() : missingCertificates);

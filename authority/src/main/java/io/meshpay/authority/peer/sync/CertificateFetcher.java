@@ -40,6 +40,7 @@ final class CertificateFetcher {
   private final CatchUpProgress progress;
   private final Map<PublicKey, MissingCertificates> missingByAccount = new LinkedHashMap<>();
   private boolean hasGivenUp;
+  private boolean hasTimedOut;
   private long fetched;
 
   /**
@@ -74,6 +75,11 @@ final class CertificateFetcher {
     return hasGivenUp;
   }
 
+  /** Returns whether a request timed out while none of its certificates was being executed. */
+  boolean hasTimedOut() {
+    return hasTimedOut;
+  }
+
   /** Returns the number of certificates and receipts applied. */
   long fetched() {
     return fetched;
@@ -82,6 +88,7 @@ final class CertificateFetcher {
   void onTime(long nowMicros) {
     for (MissingCertificates missing : List.copyOf(missingByAccount.values())) {
       if (missing.sendAtMicros <= nowMicros) {
+        hasTimedOut |= missing.executing == 0;
         requestNext(missing);
       }
     }

@@ -358,6 +358,18 @@ final class AntiEntropyTest {
     assertEquals(List.of(1, 2), asked);
   }
 
+  @Test
+  void movesOnAsSoonAsPeerIsDown() {
+    LocalState.StateSummary ahead = new LocalState.StateSummary(20, digest(2));
+    peers.onHeartbeat(beat(1, 1, ahead));
+    for (int counter = 1; counter <= PeerSettings.BEATS_MISSED_MAX; counter++) {
+      assertEquals(1, questions().getLast().authority());
+      peers.onHeartbeat(beat(2, counter, ahead));
+      pass(BEAT);
+    }
+    assertEquals(2, questions().getLast().authority());
+  }
+
   /** Responds as authority 1 with one payer's certificates and withdrawal receipts. */
   private void answer(List<Certificate> certificates, List<Settlement> receipts) {
     PublicKey payer = TestCommittee.key(1).publicKey();

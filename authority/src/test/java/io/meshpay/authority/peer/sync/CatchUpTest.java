@@ -26,6 +26,8 @@ import io.meshpay.protocol.value.Digest;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.state.rules.AccountView;
 import io.meshpay.testing.TestCommittee;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +49,8 @@ final class CatchUpTest {
   private static final SigningKey OTHER = TestCommittee.key(2);
   private static final List<String> PEERS = List.of("authority-2", "authority-3", "authority-4");
 
+  private record DelayedRead(long dueAtMicros, Runnable completion) {}
+
   private final TestCommittee committee = TestCommittee.of(1, 1, 1, 1);
   private final FakePeerEnvironment around = new FakePeerEnvironment();
   private final Map<PublicKey, Long> nextNumbers = new HashMap<>();
@@ -56,6 +60,8 @@ final class CatchUpTest {
   private @Nullable ErrorCode ownRefusal;
   private boolean hasEnded;
   private int contradictions;
+  private final Deque<DelayedRead> delayedReads = new ArrayDeque<>();
+  private long readDelayMicros;
   private final AntiEntropy peers = peers();
 
   @BeforeEach
@@ -94,6 +100,9 @@ final class CatchUpTest {
     for (int i = 0; i < beats; i++) {
       for (int authority = 1; authority < 4; authority++) {
         peers.onHeartbeat(beat(authority, theirs));
+      }
+      while (!delayedReads.isEmpty() && delayedReads.getFirst().dueAtMicros() <= around.nowMicros) {
+        delayedReads.removeFirst().completion().run();
       }
       while (!around.sent.isEmpty()) {
         Sent sent = around.sent.removeFirst();
@@ -205,6 +214,47 @@ final class CatchUpTest {
     };
   }
 
+  /** The peers' journals hold one payment. */
+  private Message.Response servePayment(Message.Request request) {
+    return request instanceof SyncRequest
+        ? servePruned(request)
+        : new ExecutionsResponse(
+            request.requestId(), END + 1, List.of(new Execution(OTHER.publicKey(), 0)));
+  }
+
+  private Message.Response withholdPayment(Message.Request request) {
+    return request instanceof SyncRequest
+        ? refuse(request, ErrorCode.OVERLOADED, 0)
+        : servePayment(request);
+  }
+
+  @Test
+  void catchesUpWhileLocalReadsOutlastRetryTimeout() {
+    readDelayMicros = 5 * BEAT;
+    run(30, this::servePayment);
+    assertEquals(Map.of(OTHER.publicKey(), 1L), nextNumbers);
+  }
+
+  @Test
+  void doesNotPausePeersWhenLocalReadsUseUpSession() {
+    readDelayMicros = 9 * BEAT; // A session lasts ten heartbeat intervals.
+    run(35, this::withholdPayment);
+    assertEquals(Map.of(), nextNumbers);
+    readDelayMicros = 0;
+    run(15, this::servePayment);
+    assertEquals(Map.of(OTHER.publicKey(), 1L), nextNumbers);
+  }
+
+  @Test
+  void pausesPeersThatWithholdListedCertificates() {
+    run(35, this::withholdPayment);
+    run(15, this::servePayment);
+    assertEquals(Map.of(), nextNumbers);
+    around.nowMicros += 60_000_000;
+    run(15, this::servePayment);
+    assertEquals(Map.of(OTHER.publicKey(), 1L), nextNumbers);
+  }
+
   @Test
   void skipsAndReportsGapUntilClosed() {
     run(60, this::servePruned);
@@ -292,12 +342,18 @@ final class CatchUpTest {
 
     @Override
     public void progress(List<PublicKey> accounts, Consumer<List<AccountProgress>> use) {
-      use.accept(
+      List<AccountProgress> found =
           accounts.stream()
               .map(
                   account ->
                       new AccountProgress(nextNumbers.getOrDefault(account, 0L), openWithdrawal))
-              .toList());
+              .toList();
+      if (readDelayMicros == 0) {
+        use.accept(found);
+      } else {
+        delayedReads.add(
+            new DelayedRead(around.nowMicros + readDelayMicros, () -> use.accept(found)));
+      }
     }
 
     @Override
