@@ -60,11 +60,12 @@ final class EntryKeys {
     return find(bucket(account, offset, slot), account, offset, slot);
   }
 
-  /** Gives a key the next ordinal, unless it has one. */
-  void add(DirectBuffer account, int offset, int slot) {
+  /** Gives a key the next ordinal, unless it has one. Returns the key's ordinal. */
+  int add(DirectBuffer account, int offset, int slot) {
     int bucket = bucket(account, offset, slot);
-    if (find(bucket, account, offset, slot) != ABSENT) {
-      return;
+    int existing = find(bucket, account, offset, slot);
+    if (existing != ABSENT) {
+      return existing;
     }
     if (size >>> chunkBits == chunks.length) {
       chunks = Arrays.copyOf(chunks, chunks.length + 1);
@@ -74,7 +75,8 @@ final class EntryKeys {
     chunk.putBytes(offset(size), account, offset, PublicKey.BYTES);
     chunk.putInt(offset(size) + SLOT_OFFSET, slot);
     chunk.putInt(offset(size) + LINK_OFFSET, buckets.getInt(bucket));
-    buckets.putInt(bucket, ++size);
+    buckets.putInt(bucket, size + 1);
+    return size++;
   }
 
   /** Returns the buffer that holds an ordinal's account at {@link #offset}. */

@@ -25,7 +25,6 @@ public final class StoreCopy {
   private static final int RECORD_OFFSET = AccountSlot.BYTES;
 
   private final WriteBackAccountStore store;
-  private final EntryKeys keys;
   private final int entries;
   private final long checksum;
   private final UnsafeBuffer ring;
@@ -43,12 +42,11 @@ public final class StoreCopy {
   private final AccountRecord drainedRecord = new AccountRecord();
   private long drainedChecksum;
 
-  StoreCopy(WriteBackAccountStore store, EntryKeys keys, long checksum, UnsafeBuffer ring) {
+  StoreCopy(WriteBackAccountStore store, int entries, long checksum, UnsafeBuffer ring) {
     this.store = store;
-    this.keys = keys;
+    this.entries = entries;
     this.checksum = checksum;
     this.ring = ring;
-    entries = keys.size();
     capacity = ring.capacity() / ENTRY_BYTES;
     isCopied = new BitSet(entries);
   }
@@ -68,8 +66,7 @@ public final class StoreCopy {
   }
 
   /** Copies an entry that is about to be replaced, if the image still needs it. */
-  void preserve(DirectBuffer account, int offset, int slot) {
-    int ordinal = keys.ordinal(account, offset, slot);
+  void preserve(int ordinal) {
     if (ordinal != EntryKeys.ABSENT && ordinal < entries) {
       copy(ordinal);
     }

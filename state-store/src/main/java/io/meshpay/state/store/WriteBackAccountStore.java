@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * copies} can read every entry where it is, without writing back or evicting any.
  *
  * <table>
- *  <caption>A cell</caption> <tr><th>offset</th><th>bytes</th><th>field</th></tr> <tr><td>0</td><td>32</td><td>account</td></tr> <tr><td>32</td><td>4</td><td>slot</td></tr> <tr><td>36</td><td>4</td><td>state: 0 free, 1 clean, 2 dirty</td></tr> <tr><td>40</td><td>192</td><td>record, as written by {@link AccountRecord#write}</td></tr> <tr><td>232</td><td>24</td><td>unused</td></tr>
+ *  <caption>A cell</caption> <tr><th>offset</th><th>bytes</th><th>field</th></tr> <tr><td>0</td><td>32</td><td>account</td></tr> <tr><td>32</td><td>4</td><td>slot</td></tr> <tr><td>36</td><td>4</td><td>bits 0 and 1: 0 free, 1 clean, 2 dirty; the others: the ordinal plus 1, or 0 if it is not known yet</td></tr> <tr><td>40</td><td>192</td><td>record, as written by {@link AccountRecord#write}</td></tr> <tr><td>232</td><td>24</td><td>unused</td></tr>
  * </table>
  *
  * <p>An account without a pending order uses only the first 96 bytes: two CPU cache lines instead
@@ -55,6 +55,10 @@ public final class WriteBackAccountStore implements AccountStore {
   /** How many entries a scan prefetches at once, so that their CPU cache misses overlap. */
   private static final int PREFETCH_ENTRIES = 32;
 
+  /** The remaining 30 bits hold any ordinal, because a store has at most 200 million entries. */
+  private static final int STATE_BITS = 2;
+
+  private static final int STATE_MASK = (1 << STATE_BITS) - 1;
   private static final int FREE = 0;
   private static final int CLEAN = 1;
   private static final int DIRTY = 2;
@@ -104,7 +108,7 @@ public final class WriteBackAccountStore implements AccountStore {
         new EntryKeys(backingStore.entriesMax(), new SipHash(random.nextLong(), random.nextLong()));
     backingStore.forEach(
         (account, offset, slot, record) -> {
-          keys.add(account, offset, slot);
+          var _ = keys.add(account, offset, slot);
           own.checksum += EntryChecksum.of(account, offset, slot, record);
         });
   }
@@ -117,7 +121,7 @@ public final class WriteBackAccountStore implements AccountStore {
     if (!backingStore.load(account, offset, slot, into)) {
       return false;
     }
-    insert(account, offset, slot, into);
+    insert(account, offset, slot, into, EntryKeys.ABSENT);
     return true;
   }
 
@@ -152,18 +156,45 @@ public final class WriteBackAccountStore implements AccountStore {
   public void store(DirectBuffer account, int offset, int slot, AccountRecord record) {
     StoreCopy active = activeCopy();
     if (active != null) {
-      active.preserve(account, offset, slot);
+      active.preserve(ordinal(account, offset, slot));
     }
     if (!own.replace(account, offset, slot, record)) {
       int known = keys.size();
-      keys.add(account, offset, slot);
-      if (keys.size() == known && backingStore.load(account, offset, slot, replaced)) {
+      int ordinal = keys.add(account, offset, slot);
+      if (ordinal < known && backingStore.load(account, offset, slot, replaced)) {
         own.checksum -= EntryChecksum.of(account, offset, slot, replaced);
       }
       own.checksum += EntryChecksum.of(account, offset, slot, record);
       backingStore.store(account, offset, slot, record);
-      insert(account, offset, slot, record);
+      insert(account, offset, slot, record, ordinal);
     }
+  }
+
+  /**
+   * Returns an entry's ordinal, or {@link EntryKeys#ABSENT}. A copy needs it for every write, and a
+   * lookup costs several CPU cache misses, so the entry's cell remembers it.
+   */
+  private int ordinal(DirectBuffer account, int offset, int slot) {
+    int cell = find(account, offset, slot);
+    if (cell < 0) {
+      return keys.ordinal(account, offset, slot);
+    }
+    if (cachedOrdinal(cell) == EntryKeys.ABSENT) {
+      putState(cell, state(cell), keys.ordinal(account, offset, slot));
+    }
+    return cachedOrdinal(cell);
+  }
+
+  private int state(int cell) {
+    return cells.getInt(cell + STATE_OFFSET) & STATE_MASK;
+  }
+
+  private int cachedOrdinal(int cell) {
+    return (cells.getInt(cell + STATE_OFFSET) >>> STATE_BITS) - 1;
+  }
+
+  private void putState(int cell, int state, int ordinal) {
+    cells.putInt(cell + STATE_OFFSET, ((ordinal + 1) << STATE_BITS) | state);
   }
 
   /** Reads an entry if it is cached; returns whether it was. */
@@ -223,23 +254,24 @@ public final class WriteBackAccountStore implements AccountStore {
   }
 
   private boolean isFree(int cell) {
-    return cells.getInt(cell + STATE_OFFSET) == FREE;
+    return state(cell) == FREE;
   }
 
-  private void insert(DirectBuffer account, int offset, int slot, AccountRecord record) {
+  private void insert(
+      DirectBuffer account, int offset, int slot, AccountRecord record, int ordinal) {
     int cell = chooseCell(hash(account, offset, slot));
     writeBack(cell);
     cells.putBytes(cell, account, offset, ACCOUNT_BYTES);
     cells.putInt(cell + SLOT_OFFSET, slot);
-    cells.putInt(cell + STATE_OFFSET, CLEAN);
+    putState(cell, CLEAN, ordinal);
     record.write(cells, cell + RECORD_OFFSET);
   }
 
   private void writeBack(int cell) {
-    if (cells.getInt(cell + STATE_OFFSET) == DIRTY) {
+    if (state(cell) == DIRTY) {
       evicted.read(cells, cell + RECORD_OFFSET);
       backingStore.store(cells, cell, cells.getInt(cell + SLOT_OFFSET), evicted);
-      cells.putInt(cell + STATE_OFFSET, CLEAN);
+      putState(cell, CLEAN, cachedOrdinal(cell));
     }
   }
 
@@ -315,7 +347,7 @@ public final class WriteBackAccountStore implements AccountStore {
     if (copyBuffer == null || copyBuffer.capacity() != bytes) {
       copyBuffer = new UnsafeBuffer(TableMemory.allocate(bytes).asByteBuffer());
     }
-    copy = new StoreCopy(this, keys, checksum(), copyBuffer);
+    copy = new StoreCopy(this, keys.size(), checksum(), copyBuffer);
     return copy;
   }
 
@@ -395,7 +427,7 @@ public final class WriteBackAccountStore implements AccountStore {
           EntryChecksum.of(account, offset, slot, record)
               - EntryChecksum.of(account, offset, slot, cells, cell + RECORD_OFFSET);
       record.write(cells, cell + RECORD_OFFSET);
-      cells.putInt(cell + STATE_OFFSET, DIRTY);
+      putState(cell, DIRTY, cachedOrdinal(cell));
       return true;
     }
 
