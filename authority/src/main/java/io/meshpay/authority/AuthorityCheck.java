@@ -238,7 +238,8 @@ public final class AuthorityCheck {
 
   private void checkMemory() {
     AuthorityConfig.Limits limits = config.limits();
-    long mapBytes = AccountMap.isHeldInMemory(limits) ? limits.accountsMax() * ACCOUNT_BYTES : 0;
+    long mapBytes =
+        AccountMap.isHeldInMemory(limits, /* maps= */ 1) ? limits.accountsMax() * ACCOUNT_BYTES : 0;
     long bytesOutsideHeap =
         limits.accountsCached() * ACCOUNT_BYTES + config.verifier().tableBytesMax() + mapBytes;
     String obstacle = MemoryLimitCheck.warning(bytesOutsideHeap);

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.authority.config.AuthorityConfig.Limits;
+import io.meshpay.authority.data.AccountMap;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.certificate.TransferCertificate;
 import io.meshpay.state.store.AccountRecord;
@@ -74,6 +75,13 @@ final class AccountMapTest extends RestartTestBase {
       assertEquals(config.limits().accountsOnDisk(), Files.exists(map));
     }
     assertNextStartResumes(unconfirmed);
+  }
+
+  @Test
+  void mapsOfManyShardsAreLeftToTheKernel() {
+    Limits large = new Limits(1_200_000, 64, 300_000, 256, 1, 5_000, true);
+    assertTrue(AccountMap.isHeldInMemory(large, 1));
+    assertFalse(AccountMap.isHeldInMemory(large, 1_000_000));
   }
 
   /** Such a map is written only at shutdown. */

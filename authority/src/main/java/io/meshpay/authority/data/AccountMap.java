@@ -2,6 +2,7 @@ package io.meshpay.authority.data;
 
 import com.sun.management.OperatingSystemMXBean;
 import io.meshpay.authority.config.AuthorityConfig;
+import io.meshpay.state.shard.Shard;
 import io.meshpay.state.store.AccountStore;
 import io.meshpay.state.store.ChronicleAccountStore;
 import io.meshpay.state.store.WriteBackAccountStore;
@@ -37,12 +38,14 @@ public final class AccountMap {
    * Returns whether a running authority holds the map in its own memory. A large file is then
    * written only at shutdown, because its writeback would delay the journal's fsyncs. A file that
    * could take more than half of the machine's memory is left to the kernel, which can evict it.
+   *
+   * @param maps the number of such maps that the machine may hold: one for each shard
    */
-  public static boolean isHeldInMemory(AuthorityConfig.Limits limits) {
+  public static boolean isHeldInMemory(AuthorityConfig.Limits limits, int maps) {
     return !limits.accountsOnDisk()
         || (fileBytes(limits) > WRITEBACK_BYTES_MAX
             && ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system
-            && fileBytes(limits) <= system.getTotalMemorySize() / 2);
+            && fileBytes(limits) <= system.getTotalMemorySize() / 2 / maps);
   }
 
   /**
@@ -50,9 +53,9 @@ public final class AccountMap {
    *
    * @throws IOException if the file is unusable or memory is insufficient
    */
-  static AccountStore open(DataDirectory directory, AuthorityConfig.Limits limits)
+  static AccountStore open(DataDirectory directory, AuthorityConfig.Limits limits, Shard shard)
       throws IOException {
-    return open(directory.accounts(), limits, isHeldInMemory(limits));
+    return open(directory.accounts(), limits, isHeldInMemory(limits, shard.count()));
   }
 
   private static AccountStore open(Path file, AuthorityConfig.Limits limits, boolean isHeld)
@@ -86,10 +89,10 @@ public final class AccountMap {
   }
 
   /** Opens an empty map for the live ledger, replacing any existing one. */
-  static AccountStore openEmpty(DataDirectory directory, AuthorityConfig.Limits limits)
+  static AccountStore openEmpty(DataDirectory directory, AuthorityConfig.Limits limits, Shard shard)
       throws IOException {
     directory.deleteMap(directory.accounts());
-    return open(directory, limits);
+    return open(directory, limits, shard);
   }
 
   /** Opens an empty map for a snapshot under construction, replacing any existing one. */

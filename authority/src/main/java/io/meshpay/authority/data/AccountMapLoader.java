@@ -91,7 +91,7 @@ final class AccountMapLoader {
     RebuiltState built =
         rebuild.rebuildAt(
             journal.position(),
-            () -> AccountMap.openEmpty(directory, config.limits()),
+            () -> AccountMap.openEmpty(directory, config.limits(), shard),
             new RebuildLog());
     LOG.info(
         "built the account map from {} and the journal up to position {} in {} ms",
@@ -110,7 +110,7 @@ final class AccountMapLoader {
   private @Nullable RebuiltState reuseMap(CleanStop cleanStop) {
     AccountStore store;
     try {
-      store = AccountMap.open(directory, config.limits());
+      store = AccountMap.open(directory, config.limits(), shard);
     } catch (IOException e) {
       // For example, limits.accountsMax was changed.
       LOG.info("rebuilding the account map: {}", e.getMessage());
