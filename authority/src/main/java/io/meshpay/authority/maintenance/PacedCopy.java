@@ -3,11 +3,13 @@ package io.meshpay.authority.maintenance;
 import io.meshpay.pipeline.Pipeline;
 import io.meshpay.pipeline.request.PipelineTask;
 import io.meshpay.state.snapshot.LedgerCopy;
+import io.meshpay.state.snapshot.LedgerCorruptException;
 import io.meshpay.state.snapshot.Snapshot;
 import io.meshpay.state.snapshot.SnapshotStore;
 import io.meshpay.state.store.WriteBackAccountStore;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.io.UncheckedIOException;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
@@ -94,9 +96,31 @@ public final class PacedCopy {
     point.complete(isJournaled ? copied : copied.withoutCopy());
   }
 
-  /** Writes the snapshot. The journal must be durable up to its position. */
+  /**
+   * Writes the snapshot. The journal must be durable up to its position.
+   *
+   * @throws LedgerCorruptException after stopping the pipeline
+   */
   Snapshot write(SnapshotStore snapshots) throws IOException {
-    return Objects.requireNonNull(copy).write(snapshots, this::advance);
+    try {
+      return Objects.requireNonNull(copy).write(snapshots, this::advance);
+    } catch (LedgerCorruptException corrupt) {
+      stopPipeline(corrupt);
+      throw corrupt;
+    }
+  }
+
+  /** A ledger that has lost a vote could vote twice. An exception in a stage stops the pipeline. */
+  private void stopPipeline(LedgerCorruptException cause) throws IOException {
+    PipelineTask failing =
+        PipelineTask.ofLedger(
+            _ -> {
+              throw new UncheckedIOException(cause.getMessage(), cause);
+            },
+            () -> {});
+    for (int attempt = 0; attempt < STALLS_MAX && !pipeline.offer(failing); attempt++) {
+      pause();
+    }
   }
 
   void abort() {
@@ -119,6 +143,10 @@ public final class PacedCopy {
     if (step == null || step.isDone()) {
       step = pipeline.read(_ -> scan());
     }
+    pause();
+  }
+
+  private static void pause() throws InterruptedIOException {
     try {
       TimeUnit.MILLISECONDS.sleep(STEP_MILLIS);
     } catch (InterruptedException e) {

@@ -7,6 +7,7 @@ import io.meshpay.pipeline.metrics.SingleWriterCounter;
 import io.meshpay.protocol.file.FailureText;
 import io.meshpay.state.disk.Disk;
 import io.meshpay.state.journal.write.Journal;
+import io.meshpay.state.snapshot.LedgerCorruptException;
 import io.meshpay.state.snapshot.SnapshotStore;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
@@ -155,6 +156,11 @@ public final class SnapshotScheduler {
     } catch (ExecutionException | TimeoutException busy) {
       // The pipeline is too busy to rotate the segment; the next call retries.
       LOG.info("snapshot postponed: {}", busy.toString());
+    } catch (LedgerCorruptException corrupt) {
+      point = null;
+      failed.add(1);
+      var _ = retry.failed();
+      LOG.error("cannot create a snapshot, and voting stops: {}", corrupt.getMessage());
     } catch (IOException | RuntimeException | Error failure) {
       // A memory-mapped file throws an Error when its disk fails, and lack of memory may be
       // temporary.

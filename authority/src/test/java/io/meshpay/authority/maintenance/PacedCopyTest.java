@@ -2,6 +2,8 @@ package io.meshpay.authority.maintenance;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.authority.AuditFixture;
@@ -23,12 +25,15 @@ import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.sbe.TransferOrderDecoder;
 import io.meshpay.state.rules.AccountStoreChecksum;
 import io.meshpay.state.rules.AccountView;
+import io.meshpay.state.snapshot.LedgerCorruptException;
 import io.meshpay.state.store.AccountStore;
 import io.meshpay.state.store.HeapAccountStore;
 import io.meshpay.state.store.WriteBackAccountStore;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
@@ -46,6 +51,7 @@ final class PacedCopyTest {
   private OpenedStorage state;
   private PipelineComponent stages;
   private Pipeline pipeline;
+  private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
   private volatile Role role = Role.LEADER;
 
   /** Starts a pipeline whose ledger and journal hold one vote. */
@@ -57,7 +63,8 @@ final class PacedCopyTest {
     state.ledger().restoreVote(decoder(order()));
     new AuditFixture(folder).append(state.journal(), order());
     state.journal().commit();
-    stages = new PipelineComponent(folder.config, () -> 0, new ServiceState(), _ -> {}, 2);
+    stages =
+        new PipelineComponent(folder.config, () -> 0, new ServiceState(), failure::complete, 2);
     pipeline =
         stages.open(
             AuthorityFiles.read(folder.config, null),
@@ -142,6 +149,20 @@ final class PacedCopyTest {
     assertEquals(
         new SnapshotPoint(1, null),
         PacedCopy.start(pipeline, new WriteBackAccountStore(backing, 1)).get(60, TimeUnit.SECONDS));
+  }
+
+  @Test
+  void copyThatDiffersFromTheLedgerStopsThePipeline() throws Exception {
+    WriteBackAccountStore lostEverything = new WriteBackAccountStore(new HeapAccountStore(1), 1);
+    SnapshotPoint point = PacedCopy.start(pipeline, lostEverything).get(60, TimeUnit.SECONDS);
+    SnapshotBuilder builder =
+        new SnapshotBuilder(state.rebuild(), directory, folder.config.limits());
+    List<Long> before = state.rebuild().snapshots().positions();
+
+    Exception corrupt = assertThrows(LedgerCorruptException.class, () -> builder.create(point));
+    assertSame(corrupt, failure.get(60, TimeUnit.SECONDS).getCause());
+    assertEquals(before, state.rebuild().snapshots().positions());
+    pipeline.close(); // An authority's failure listener does this.
   }
 
   @Test

@@ -146,11 +146,7 @@ public final class CorpusWriter implements AutoCloseable {
         free != null
             ? free
             : new CorpusBlockBuilder(
-                accounts,
-                committee.signingContext(),
-                header.token(),
-                header.amount(),
-                voters);
+                accounts, committee.signingContext(), header.token(), header.amount(), voters);
     int offset = i * CorpusFormat.GROUP_ORDERS;
     builder.fill(blocks[i], firstBlock * CorpusFormat.GROUP_ORDERS + offset, batch, offset);
     builders.add(builder);

@@ -50,7 +50,8 @@ final class OrderSigner {
     sha512.update(nonce.point());
     sha512.update(accounts.account(account).toBytes());
     BigInteger challenge = littleEndian(sha512.digest(message));
-    byte[] bigEndian = challenge.multiply(secret).add(nonce.scalar()).mod(GROUP_ORDER).toByteArray();
+    byte[] bigEndian =
+        challenge.multiply(secret).add(nonce.scalar()).mod(GROUP_ORDER).toByteArray();
     for (int i = 0; i < SCALAR_BYTES; i++) {
       signature[offset + PublicKey.BYTES + i] =
           i < bigEndian.length ? bigEndian[bigEndian.length - 1 - i] : 0;

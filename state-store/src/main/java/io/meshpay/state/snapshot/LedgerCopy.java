@@ -55,8 +55,9 @@ public final class LedgerCopy {
    * Writes the snapshot, once. The journal must be durable up to {@link #position}, and must hold
    * the very changes that the ledger has applied up to there.
    *
-   * @throws IOException also if the copy was aborted, or if its entries do not match the number,
-   *     the checksum and the state digest that the ledger had; no snapshot is then created
+   * @throws LedgerCorruptException if the entries do not match the checksum and the state digest
+   *     that the ledger had
+   * @throws IOException also if the copy was aborted; in either case no snapshot is created
    */
   public Snapshot write(SnapshotStore snapshots, Pacer pacer) throws IOException {
     try {
@@ -80,10 +81,7 @@ public final class LedgerCopy {
       pacer.advance();
     }
     if (!digest.value().equals(snapshot.stateDigest()) || !entries.matchesChecksum()) {
-      throw new IOException(
-          "the accounts in memory do not match the ledger's state digest or checksum at position "
-              + position()
-              + "; check the machine's memory and restart the authority");
+      throw new LedgerCorruptException(position());
     }
   }
 }
