@@ -101,6 +101,15 @@ final class SimulationTest {
     assertTrue(run(Scenario.ALL.with(4, 2, 1), 40083198).payments() > 0);
   }
 
+  /**
+   * With this seed, a device resumes a thaw that the other device has completed. Three authorities
+   * have pruned its certificate, and the fourth does not vote.
+   */
+  @Test
+  void deviceFinishesAPrunedThawWithoutOneAuthority() {
+    assertTrue(run(Scenario.ALL, -2278496732027512797L).payments() > 0);
+  }
+
   @Test
   void sameSeedProducesSameEvents() {
     long seed = Seed.printed();

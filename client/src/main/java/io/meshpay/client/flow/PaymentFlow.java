@@ -42,7 +42,9 @@ import org.jspecify.annotations.Nullable;
  *       performed as above.
  *   <li>A certificate of an earlier epoch is never executed. The flow shows it to obtain new votes.
  *   <li>If the committee has epochs, a spent sequence number is not yet a rejection, because this
- *       very order may have used it; see {@link SpentNumberRound}.
+ *       very order may have used it; see {@link SpentNumberRound}. Once a quorum has responded
+ *       without proof, a flow that holds no certificate waits at most {@link
+ *       FlowSettings#patienceMicros()} for the other authorities.
  * </ul>
  */
 public final class PaymentFlow implements Flow {
@@ -87,6 +89,9 @@ public final class PaymentFlow implements Flow {
   private long startedMicros = NEVER;
   private long certifiedMicros;
   private long deadlineMicros = NEVER;
+
+  /** When the flow stops waiting for proof of the order that has used its sequence number. */
+  private long proofDeadlineMicros = NEVER;
 
   private PaymentFlow(PaymentContext context, Evidence evidence, long firstRequestId) {
     this.context = context;
@@ -379,7 +384,15 @@ public final class PaymentFlow implements Flow {
       end(round.refusal());
     } else if (round.isExhausted()) {
       end(withoutVotes(nowMicros));
+    } else if (round.hasQuorum() && certificate == null && proofDeadlineMicros == NEVER) {
+      // The caller needs time to act on the rejection, so a faulty authority must not use it all.
+      long halfMicros = (deadlineMicros - nowMicros) / 2;
+      proofDeadlineMicros = nowMicros + Math.min(settings.patienceMicros(), halfMicros);
     }
+  }
+
+  private long phaseDeadlineMicros() {
+    return phase == Phase.VOTING ? Math.min(deadlineMicros, proofDeadlineMicros) : deadlineMicros;
   }
 
   private void endAsPaidBy(Certificate executed, long nowMicros) {
@@ -480,7 +493,7 @@ public final class PaymentFlow implements Flow {
 
   @Override
   public List<Effect> onTime(long nowMicros) {
-    if (nowMicros >= deadlineMicros) {
+    if (nowMicros >= phaseDeadlineMicros()) {
       onDeadline(nowMicros);
     }
     if (chain != null && chain.isAwaited() && chain.untilMicros() <= nowMicros) {
@@ -576,7 +589,8 @@ public final class PaymentFlow implements Flow {
     if (phase == Phase.ENDED) {
       return NEVER;
     }
-    long earliest = chain != null && chain.isAwaited() ? chain.untilMicros() : deadlineMicros;
+    long earliest =
+        chain != null && chain.isAwaited() ? chain.untilMicros() : phaseDeadlineMicros();
     for (AuthorityPaymentState peer : peers) {
       earliest = Math.min(earliest, dueAtMicros(peer));
     }

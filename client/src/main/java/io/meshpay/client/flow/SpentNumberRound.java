@@ -222,8 +222,16 @@ final class SpentNumberRound {
 
   /** Returns whether every authority has responded, so that no further proof can arrive. */
   boolean isExhausted() {
-    long open = power(State.NOT_ASKED) + power(State.ASKED) + power(State.ASKED_FOR_THAW);
-    return open == 0;
+    return concludedPower() == context.committee().totalPower();
+  }
+
+  /** Returns whether a quorum has responded. The other authorities may never respond. */
+  boolean hasQuorum() {
+    return concludedPower() >= context.committee().quorum();
+  }
+
+  private long concludedPower() {
+    return power(State.EXECUTED) + power(State.OTHER_ORDER) + power(State.UNKNOWN);
   }
 
   private boolean isProven(long power) {

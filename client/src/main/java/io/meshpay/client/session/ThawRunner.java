@@ -169,7 +169,7 @@ final class ThawRunner {
                   .formatted(unfreeze);
           default ->
               "authorities reject the unfreeze: %s. To try again, run: %s"
-                  .formatted(code.advice(), resumeCommand);
+                  .formatted(Wording.advice(code), resumeCommand);
         });
   }
 

@@ -454,7 +454,7 @@ final class WalletOperation {
             "the committee rejects the payment of "
                 + Wording.payment(calls.committee(), last.order())
                 + ", which was certified in an earlier epoch: "
-                + refused.code().advice()
+                + Wording.advice(refused.code())
                 + ". Tell the committee's operator")
         : result(outcome, true);
   }

@@ -316,7 +316,7 @@ final class WalletReconciler {
                   + Wording.payment(calls.committee(), other)
                   + ", which a copy of this wallet started and which must be completed first,"
                   + " was rejected: "
-                  + refused.code().advice()
+                  + Wording.advice(refused.code())
                   + ". "
                   + staysPending());
     };

@@ -105,6 +105,11 @@ public final class Wording {
     return code == ErrorCode.SEVERAL_CARRIED || code == ErrorCode.THAW_PENDING;
   }
 
+  /** Returns a code's advice without its final period, for use within a longer message. */
+  static String advice(ErrorCode code) {
+    return code.advice().replaceFirst("\\.$", "");
+  }
+
   /** Derives the command that unfreezes the account from the one that resumes its payments. */
   static String unfreezeCommand(String resumeCommand) {
     Matcher resume = RESUME.matcher(resumeCommand);
@@ -199,7 +204,7 @@ public final class Wording {
       case BAD_SIGNATURE, WRONG_EPOCH ->
           "the authorities belong to a different committee than the one in this"
               + " committee file; use their committee file";
-      default -> code.advice();
+      default -> advice(code);
     };
   }
 

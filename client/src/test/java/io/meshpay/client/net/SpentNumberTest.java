@@ -32,8 +32,11 @@ import io.meshpay.testing.TestCommittee;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests payments whose sequence number is spent, by an earlier epoch or by a thaw. */
 final class SpentNumberTest {
@@ -47,6 +50,9 @@ final class SpentNumberTest {
   private static final Certificate OLD_RIVAL = FIRST.certificate(RIVAL, 1, 2, 3);
   private static final ThawOrder THAW =
       ThawOrder.sign(ALICE, FIRST.context(), List.of(ORDER, RIVAL));
+  private static final PaymentOutcome SPENT =
+      new PaymentOutcome.Refused(ErrorCode.SEQUENCE_ALREADY_USED, 1, null);
+  private static final long PATIENCE_MILLIS = FlowSettings.DEFAULT.patienceMicros() / 1_000;
 
   private final ChangingNetwork network = new ChangingNetwork(SECOND);
   private final Payment payment = new Payment();
@@ -144,8 +150,66 @@ final class SpentNumberTest {
   @Test
   void aCertificateWithoutAQuorumIsNoEvidence() {
     network.setMembers(SECOND, i -> executed(i, FIRST.certificate(ORDER, 0, 1)));
-    assertEquals(new PaymentOutcome.Refused(ErrorCode.SEQUENCE_ALREADY_USED, 1, null), pay());
+    assertEquals(SPENT, pay());
     assertEquals(List.of(), payment.certified);
+  }
+
+  static Stream<Node> faultyAuthorities() {
+    return Stream.of(
+        _ -> null,
+        refusing(ErrorCode.NOT_VOTING, 0),
+        refusing(ErrorCode.SEQUENCE_ALREADY_USED, 1),
+        request ->
+            request instanceof SyncRequest sync
+                ? new SyncResponse(sync.requestId(), sync.account(), 1, List.of())
+                : FakeAuthority.error(request, ErrorCode.SEQUENCE_ALREADY_USED, 1));
+  }
+
+  @ParameterizedTest
+  @MethodSource("faultyAuthorities")
+  void aFaultyAuthorityDelaysARejectionOnlyBriefly(Node faulty) {
+    network.setMembers(SECOND, i -> i == 0 ? faulty : executed(i));
+    Payment thaw = new Payment();
+    network.runner.pay(ORDER, Evidence.NONE, FlowSettings.DEFAULT, payment);
+    network.runner.thaw(THAW, Evidence.NONE, FlowSettings.DEFAULT, thaw);
+    network.runMillis(PATIENCE_MILLIS + 100);
+    assertEquals(SPENT, payment.outcome());
+    assertEquals(
+        new PaymentOutcome.Refused(ErrorCode.SEQUENCE_ALREADY_USED, 2, null), thaw.outcome());
+  }
+
+  @Test
+  void aRejectionLeavesPartOfAShortDeadline() {
+    network.setMembers(SECOND, i -> i == 0 ? _ -> null : executed(i));
+    network.runner.pay(
+        ORDER, Evidence.NONE, FlowSettings.DEFAULT.withDeadlineMicros(400_000), payment);
+    network.runMillis(250);
+    assertEquals(SPENT, payment.outcome());
+  }
+
+  @Test
+  void aLateProofRestoresTheFullDeadline() {
+    Certificate finished = certificate(SECOND, ORDER);
+    network.setMembers(SECOND, i -> i == 0 ? _ -> null : executed(i));
+    network.runner.pay(ORDER, Evidence.NONE, FlowSettings.DEFAULT, payment);
+    network.runMillis(100);
+    network.setMembers(SECOND, i -> i == 0 ? executed(i, finished) : _ -> null);
+    network.runMillis(2 * PATIENCE_MILLIS);
+    assertEquals(List.of(finished), payment.certified);
+    assertEquals(List.of(), payment.outcomes);
+    network.setMembers(SECOND, i -> executed(i, finished));
+    network.runMillis(20_000);
+    assertEquals(finished, confirmed(payment.outcome()));
+  }
+
+  @Test
+  void aPayeeWaitsForASlowAuthorityThatHasTheHistory() {
+    network.setMembers(SECOND, i -> i == 0 ? _ -> null : i == 1 ? executed(i, OLD) : executed(i));
+    network.runner.deliver(OLD, Evidence.NONE, FlowSettings.DEFAULT, payment);
+    network.runMillis(2 * PATIENCE_MILLIS);
+    network.set(0, executed(0, OLD));
+    network.runMillis(20_000);
+    assertEquals(OLD, confirmed(payment.outcome()));
   }
 
   @Test

@@ -46,6 +46,13 @@ final class WordingTest {
   }
 
   @Test
+  void adviceWithinAMessageHasNoFinalPeriod() {
+    for (ErrorCode code : ErrorCode.values()) {
+      assertEquals(code.advice(), Wording.advice(code) + ".");
+    }
+  }
+
+  @Test
   void reportsAuthorityClocksThatAreBehind() {
     assertEquals(
         "the authorities' clocks are behind this machine's: they accept payments signed"
