@@ -65,6 +65,7 @@ public final class PaymentFlow implements Flow {
   private final long firstRequestId;
   private final AuthorityPaymentState[] peers;
   private final List<Effect> effects = new ArrayList<>();
+  private final Courier courier;
   private final RequestSender sender;
   private final VoteRound votes;
   private final ConfirmationRound confirmations;
@@ -104,7 +105,7 @@ public final class PaymentFlow implements Flow {
     for (int i = 0; i < peers.length; i++) {
       peers[i] = new AuthorityPaymentState(i, committee.members().get(i).votingPower());
     }
-    Courier courier =
+    courier =
         new Courier(
             committee.requiresEpochs()
                 ? new CurrentEpochEvidence(evidence, committee.epoch())
@@ -570,13 +571,23 @@ public final class PaymentFlow implements Flow {
   }
 
   /**
-   * Signals that an authority has responded to the next payment, which now waits for this one. A
-   * request that has backed off is resent at once. A first attempt may still be in flight.
+   * Signals that an authority has refused a later payment, which now waits for this one. A request
+   * that has backed off is resent at once, unless the authority would refuse it too: the flow then
+   * acts as if it had. A first attempt may still be in flight, and is left alone.
+   *
+   * @param firstMissing the payer's next sequence number at the authority
    */
-  public List<Effect> onSuccessorWaiting(int authority, long nowMicros) {
+  public List<Effect> onSuccessorWaiting(int authority, long firstMissing, long nowMicros) {
     AuthorityPaymentState peer = peers[authority];
     boolean hasBackedOff = peer.isAwaitingResponse && peer.attempt > 1;
-    return hasBackedOff ? onReachable(authority, nowMicros) : List.of();
+    if (!hasBackedOff || dueAtMicros(peer) == NEVER) {
+      return List.of();
+    }
+    if (!courier.bringPredecessors(peer.delivery, firstMissing, nowMicros)) {
+      return onReachable(authority, nowMicros);
+    }
+    peer.resetAttempts();
+    return Effect.take(effects);
   }
 
   /** Returns the order being paid. */

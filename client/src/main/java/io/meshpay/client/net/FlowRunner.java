@@ -25,6 +25,7 @@ import io.meshpay.protocol.certificate.WithdrawalCertificate;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.InvalidLinkException;
 import io.meshpay.protocol.layout.MalformedMessageException;
+import io.meshpay.protocol.message.ErrorMessage;
 import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.message.MessageCodec;
 import io.meshpay.protocol.message.Settlement;
@@ -404,8 +405,9 @@ public final class FlowRunner implements CommitteeFlows {
     }
     if (isBack) {
       onReachable(authority);
-    } else if (active.flow instanceof PaymentFlow payment && payment.awaitsPredecessor(authority)) {
-      notifyPredecessor(payment, authority, now);
+    } else if (response instanceof ErrorMessage refusal
+        && active.flow instanceof PaymentFlow payment) {
+      notifyPredecessors(payment, authority, refusal.detail(), now);
     }
   }
 
@@ -498,13 +500,21 @@ public final class FlowRunner implements CommitteeFlows {
   }
 
   /**
-   * Notifies a payment's predecessor that the payment is waiting for it. Over UDP or a web node, no
-   * reconnection announces that an authority has returned.
+   * Notifies the predecessors of a payment that is waiting for them, newest first, until one does
+   * not start to wait itself. Over UDP or a web node, no reconnection announces that an authority
+   * has returned.
    */
-  private void notifyPredecessor(PaymentFlow waiting, int authority, long now) {
-    ActiveFlow previous = payments.get(OrderKey.of(waiting, -1));
-    if (previous != null && previous.flow instanceof PaymentFlow predecessor) {
-      step(previous, predecessor.onSuccessorWaiting(authority, now));
+  private void notifyPredecessors(PaymentFlow refused, int authority, long firstMissing, long now) {
+    PaymentFlow waiting = refused;
+    while (waiting.awaitsPredecessor(authority)) {
+      ActiveFlow previous = payments.get(OrderKey.of(waiting, -1));
+      if (previous == null
+          || !(previous.flow instanceof PaymentFlow predecessor)
+          || predecessor.awaitsPredecessor(authority)) {
+        return;
+      }
+      step(previous, predecessor.onSuccessorWaiting(authority, firstMissing, now));
+      waiting = predecessor;
     }
   }
 

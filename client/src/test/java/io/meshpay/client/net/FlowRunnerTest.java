@@ -22,15 +22,24 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 final class FlowRunnerTest {
   private static final SigningKey ALICE = TestCommittee.key(1);
   private static final SigningKey BOB = TestCommittee.key(2);
+
+  /** The settings of the load generator. */
+  private static final FlowSettings LONG_DELIVERY =
+      FlowSettings.DEFAULT
+          .withRetryMicros(TimeUnit.SECONDS.toMicros(2), TimeUnit.SECONDS.toMicros(8))
+          .withDeliveryMicros(TimeUnit.SECONDS.toMicros(30));
 
   /** Records every callback. */
   private static class RecordingListener
@@ -192,16 +201,12 @@ final class FlowRunnerTest {
   /** A rolling restart, as seen through a web node: no reconnection is reported. */
   @Test
   void paymentDoesNotWaitForBackoffOfItsPredecessors() {
-    FlowSettings settings =
-        FlowSettings.DEFAULT
-            .withRetryMicros(TimeUnit.SECONDS.toMicros(2), TimeUnit.SECONDS.toMicros(8))
-            .withDeliveryMicros(TimeUnit.SECONDS.toMicros(30));
     network.setUnreachable(3, true);
     for (int number = 0; number < 2; number++) {
       runner.pay(
           committee.order(ALICE, BOB.publicKey(), 10, number),
           new ListEvidence(),
-          settings,
+          LONG_DELIVERY,
           new RecordingListener());
       letPass(300);
     }
@@ -210,11 +215,49 @@ final class FlowRunnerTest {
     network.setUnreachable(2, true);
 
     RecordingListener heard = new RecordingListener();
-    runner.pay(committee.order(ALICE, BOB.publicKey(), 10, 2), new ListEvidence(), settings, heard);
+    runner.pay(
+        committee.order(ALICE, BOB.publicKey(), 10, 2), new ListEvidence(), LONG_DELIVERY, heard);
     letPass(1_000);
 
     assertEquals(3, network.authorities().get(3).next(ALICE.publicKey()));
     assertInstanceOf(PaymentOutcome.Confirmed.class, heard.all.getFirst());
+  }
+
+  /** With 20 missed payments, the deliveries of the oldest have already ended. */
+  @ParameterizedTest
+  @ValueSource(ints = {8, 20})
+  void sendsEachMissedCertificateOnceToAuthorityThatQuorumNeeds(int missed) {
+    ListEvidence evidence = new ListEvidence();
+    network.setUnreachable(3, true);
+    for (int number = 0; number < missed; number++) {
+      payAndKeep(number, evidence);
+      letPass(2_400);
+    }
+    network.setUnreachable(3, false);
+    network.setUnreachable(2, true);
+
+    RecordingListener heard = payAndKeep(missed, evidence);
+    network.settle();
+
+    assertInstanceOf(PaymentOutcome.Confirmed.class, heard.all.getFirst());
+    assertEquals(
+        LongStream.rangeClosed(0, missed).boxed().toList(),
+        network.authorities().get(3).requests().stream()
+            .filter(ConfirmationRequest.class::isInstance)
+            .map(request -> ((ConfirmationRequest) request).certificate().order().sequenceNumber())
+            .toList());
+  }
+
+  private RecordingListener payAndKeep(int number, ListEvidence evidence) {
+    RecordingListener heard =
+        new RecordingListener() {
+          @Override
+          public void onCertified(Certificate certificate) {
+            evidence.sent(certificate);
+          }
+        };
+    runner.pay(committee.order(ALICE, BOB.publicKey(), 1, number), evidence, LONG_DELIVERY, heard);
+    return heard;
   }
 
   @Test

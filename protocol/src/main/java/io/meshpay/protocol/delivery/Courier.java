@@ -60,9 +60,10 @@ public final class Courier {
   }
 
   /**
-   * Starts delivering the payer's certificates from sequence number {@code first}, or waits if
-   * another flow is already doing so. Otherwise each of many concurrent payments would resend all
-   * its predecessors and overload the lagging authority.
+   * Starts delivering the payer's certificates from sequence number {@code first}, or waits if the
+   * preceding payment's flow is still serving this authority. Of a payer's concurrent flows, only
+   * the oldest therefore delivers earlier certificates. Otherwise each would resend all its
+   * predecessors and overload the lagging authority.
    *
    * @return false if there is nothing to deliver
    */
@@ -70,7 +71,7 @@ public final class Courier {
     if (first < 0 || first >= order.sequenceNumber()) {
       return false;
     }
-    if (source.isBrought(to.authority, order.payer(), first)) {
+    if (source.isBrought(to.authority, order.payer(), order.sequenceNumber() - 1)) {
       to.awaitPredecessor();
       return true;
     }
