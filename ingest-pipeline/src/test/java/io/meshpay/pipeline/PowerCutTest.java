@@ -36,6 +36,9 @@ import org.junit.jupiter.api.Timeout;
 @Tag("slow")
 final class PowerCutTest {
   private static final int ROUNDS = 20 * Seed.ROUNDS;
+  private static final int ROUNDS_MAX = 10 * ROUNDS;
+  private static final List<String> KINDS =
+      List.of("account", "acknowledgement", "pending order", "spent number", "vote");
   private static final int MESSAGES = 150;
   private static final int PAYERS = 4;
 
@@ -47,13 +50,15 @@ final class PowerCutTest {
   @Test
   void everyResponseSurvivesPowerFailure() throws Exception {
     long lost = 0;
-    for (int round = 0; round < ROUNDS; round++) {
+    // What a round covers depends on how the threads form batches, so extra rounds may be needed.
+    for (int round = 0; round < ROUNDS_MAX; round++) {
       lost += cutPower(random.nextBoolean());
+      if (round >= ROUNDS && lost > ROUNDS && told.size() == KINDS.size()) {
+        break;
+      }
     }
     assertTrue(lost > ROUNDS, "the disk has lost " + lost + " changes");
-    assertEquals(
-        List.of("account", "acknowledgement", "pending order", "spent number", "vote"),
-        List.copyOf(told.keySet()));
+    assertEquals(KINDS, List.copyOf(told.keySet()));
   }
 
   /** Cuts the power and returns the number of ledger changes that were lost. */
