@@ -2,6 +2,8 @@ package io.meshpay.node.http;
 
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.node.run.VertxFutures;
+import io.netty.channel.EventLoop;
+import io.netty.util.concurrent.EventExecutor;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -12,6 +14,8 @@ import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.internal.ContextInternal;
+import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.net.KeyCertOptions;
 import io.vertx.core.net.ServerSSLOptions;
 import java.util.ArrayList;
@@ -135,8 +139,8 @@ public final class NodeHttpServer implements AutoCloseable {
   }
 
   /**
-   * Binds the port and serves on an event loop of its own, until this server or its Vert.x instance
-   * is closed.
+   * Binds the port and serves on the next event loop, until this server or its Vert.x instance is
+   * closed.
    *
    * @param port 0 for any free port
    * @return the bound port
@@ -161,6 +165,20 @@ public final class NodeHttpServer implements AutoCloseable {
     Promise<HttpServer> binding = Promise.promise();
     loop.runOnContext(_ -> created.listen(port, host).onComplete(binding));
     return awaitBound(created, binding.future(), host, port);
+  }
+
+  /** Like {@link #listen(String, int)}, but never serves on the event loop of {@code busy}. */
+  public int listenApartFrom(Context busy, String host, int port)
+      throws OperatorException, InterruptedException {
+    // Vert.x assigns its event loops in rotation, so any other new context shifts the choice.
+    VertxInternal internal = (VertxInternal) vertx;
+    for (EventExecutor loop : internal.nettyEventLoopGroup()) {
+      if (!loop.equals(((ContextInternal) busy).nettyEventLoop())) {
+        return listen(
+            internal.contextBuilder().withEventLoop((EventLoop) loop).build(), host, port);
+      }
+    }
+    throw new IllegalStateException("Vert.x has only one event loop");
   }
 
   private HttpServer create() {

@@ -132,7 +132,7 @@ public final class RunningWebNode implements AutoCloseable {
     // It stops with Vert.x, so probes get an answer throughout the shutdown.
     statusPort =
         NodeHttpServer.forStatus(mesh.vertx(), telemetry.pages(mesh.vertx(), registry))
-            .listen(config.status().host(), config.status().port());
+            .listenApartFrom(relay.context(), config.status().host(), config.status().port());
     String warning = FileDescriptorLimit.warning("limits", config.limits().connectionsMax());
     if (warning != null) {
       LOG.warn("{}", warning);
