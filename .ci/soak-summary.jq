@@ -8,20 +8,22 @@ def trend(value): [(window(0.25; 0.45), window(0.65; 0.85)) | map(value) | media
 def show: map(. * 10 | round / 10 | tostring) | join(" -> ");
 def check($isMet; $problem): if $isMet then empty else "FAILED: \($problem)" end;
 
-$bench[0] as $run | $gateway[0].tokens[0] as $ledger | $wallet[0].withdrawals as $withdrawals
-| ($run.errors | add // 0) as $failed
+$gateway[0].tokens[0] as $ledger | $wallet[0].withdrawals as $withdrawals
+| ($bench | map(.payments) | add) as $payments
 | ($authorities[0].executions | tonumber) as $executed
-| ($run.check.acknowledged + $topUps + ($withdrawals | length)) as $confirmed
-| "\($run.payments) payments at \($run.paymentsPerSecond)/s, \($failed) failed, \($topUps) top-ups, \($withdrawals | length) withdrawals",
-  check($failed == 0 and $run.dropped == 0 and ($run.ordersRanOut | not)
-    and $run.check.differences - ["not every phone stayed connected to the web node"] == []; "the load is invalid or has failed payments: \($run | {errors, dropped, ordersRanOut, check})"),
-  check($run.payments >= 0.99 * $rate * $seconds; "the machine did not sustain \($rate) payments/s"),
+| (($bench | map(.check.acknowledged) | add) + $topUps + ($withdrawals | length)) as $confirmed
+| "\($topUps) top-ups, \($withdrawals | length) withdrawals",
+  ($bench[] | (.errors | add // 0) as $failed
+    | "\(.generator): \(.payments) payments at \(.paymentsPerSecond)/s, \($failed) failed",
+      check($failed == 0 and .dropped == 0 and (.ordersRanOut | not) and .check.differences - ["not every phone stayed connected to the web node"] == [];
+        "the load is invalid or has failed payments: \({errors, dropped, ordersRanOut, check})")),
+  check($payments >= 0.99 * $rate * $seconds; "the machine did not sustain \($rate) payments/s"),
   check($executed == $confirmed; "authority-1 has executed \($executed) certificates, but \($confirmed) were confirmed"),
   check(($ledger.paidOut | tonumber) == $topUps and ($ledger.withdrawn | tonumber) == ($withdrawals | length)
     and ($withdrawals | length > 0 and all(.status == "paid_out")); "the top-ups and withdrawals do not match the gateway's ledger: \($ledger)"),
 
   "Medians, early -> late window:",
-  ($run.seconds | "  latency of each second: p50 \(trend(.p50 / 1000) | show) ms, p99 \(trend(.p99 / 1000) | show) ms"),
+  ($bench[] | .generator as $name | .seconds | "  \($name), latency of each second: p50 \(trend(.p50 / 1000) | show) ms, p99 \(trend(.p99 / 1000) | show) ms"),
   ($processes | csv | group_by(.process)[] | .[0].process as $name
     | (window(0.25; 0.85) | map(.pid) | unique | length > 1) as $wasRestarted
     | trend(.anonymous_kib / 1024) as $memory | trend(.files) as $files | trend(.threads) as $threads

@@ -46,6 +46,7 @@ final class BenchCommandTest {
           --web --udp                                  | --web cannot be used with --udp
           --clients 0                                  | --clients must be 1 to 5000
           --clients 5001                               | --clients must be 1 to 5000
+          --payment-timeout 0                          | --payment-timeout must be at least 1
           --threads 0                                  | --threads must be 1 to 64
           --accounts 1                                 | --accounts must be 2 to
           --accounts 100001                            | --accounts must be at most 100,000
