@@ -7,12 +7,14 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /** A disk wrapper that throws an injected {@link Error} on every operation while a fault is set. */
 public final class FailingDisk implements Disk {
   private final Disk disk;
   public final AtomicInteger failures = new AtomicInteger();
+  public final AtomicLong bytesRead = new AtomicLong();
 
   /** The error to throw, or null for normal operation. */
   public volatile @Nullable Error failure;
@@ -81,7 +83,9 @@ public final class FailingDisk implements Disk {
     @Override
     public int read(ByteBuffer into, long offset) throws IOException {
       var _ = disk();
-      return file.read(into, offset);
+      int bytes = file.read(into, offset);
+      bytesRead.addAndGet(Math.max(0, bytes));
+      return bytes;
     }
 
     @Override

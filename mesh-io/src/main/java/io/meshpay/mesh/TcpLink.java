@@ -63,6 +63,12 @@ public final class TcpLink implements CloseableLink {
     return limits.frameBytesMax();
   }
 
+  @Override
+  public int bulkBytesMax() {
+    int bufferedBytesMax = limits.outboundBytesMax() - TcpOutbox.PREFIX_BYTES;
+    return Math.clamp(MeshLimits.DEFAULT.frameBytesMax(), limits.frameBytesMax(), bufferedBytesMax);
+  }
+
   /** Returns the peer's address, or null once the connection is closed. */
   public @Nullable SocketAddress remoteAddress() {
     return context.channel().remoteAddress();
@@ -90,9 +96,9 @@ public final class TcpLink implements CloseableLink {
 
   @Override
   public void send(DirectBuffer buffer, int offset, int length) {
-    if (length > limits.frameBytesMax()) {
+    if (length > limits.frameBytesMax() && length > bulkBytesMax()) {
       throw new IllegalArgumentException(
-          "cannot send a message of " + length + " bytes: the limit is " + limits.frameBytesMax());
+          "cannot send a message of " + length + " bytes: the limit is " + bulkBytesMax());
     }
     if (!accepting) {
       counters.droppedOut(1);

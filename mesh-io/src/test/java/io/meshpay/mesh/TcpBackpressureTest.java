@@ -3,6 +3,7 @@ package io.meshpay.mesh;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.mesh.transport.MeshTransport;
@@ -12,11 +13,13 @@ import io.meshpay.testing.Await;
 import io.meshpay.testing.Seed;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Arrays;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -70,6 +73,31 @@ final class TcpBackpressureTest {
         Await.until(
             () -> node.network.tcpCounters().framesIn() == frames,
             () -> node.network.tcpCounters().framesIn() + " counted");
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void sendsBulkMessageAboveTheLimitForRequests(MeshTransport transport) throws Exception {
+    try (LoopbackNetworkFixture node = LoopbackNetworkFixture.on(transport)) {
+      QueueingReceiver holding = new QueueingReceiver();
+      MeshServer server =
+          Futures.result(node.network.listenTcp(LoopbackNetworkFixture.ANY_PORT, holding, LIMITS));
+      try (RawTcpClient peer = new RawTcpClient(server.port())) {
+        peer.send(TestFrames.message(0, MESSAGE_BYTES));
+        Await.until(() -> !holding.held.isEmpty(), () -> "no request");
+        Link link = holding.held.remove().link();
+        assertEquals(64 * 1024, link.bulkBytesMax());
+        UnsafeBuffer response = new UnsafeBuffer(TestFrames.message(1, link.bulkBytesMax() + 1));
+        assertThrows(
+            IllegalArgumentException.class, () -> link.send(response, 0, response.capacity()));
+
+        link.send(response, 0, link.bulkBytesMax());
+        link.flush();
+        link.completed(1);
+
+        assertArrayEquals(Arrays.copyOf(response.byteArray(), link.bulkBytesMax()), peer.receive());
       }
     }
   }

@@ -64,6 +64,8 @@ public final class ExecutionPager implements Closeable {
     long end = Math.min(durablePosition, first + POSITIONS_MAX - 1) + 1;
     long next = first;
     try {
+      // Without this, a new reader would first read its segment up to the position.
+      reader.seek(first);
       while (next < end && executions.size() < executionsMax) {
         long to = Math.min(end, next + executionsMax - executions.size()) - 1;
         reader.forEach(

@@ -79,6 +79,7 @@ public final class HistoryService implements MessageHandler {
   private final Thread thread;
   private final AtomicReference<@Nullable CompletableFuture<Long>> flush = new AtomicReference<>();
   private volatile boolean isClosing;
+  private volatile boolean isOnRadio;
   private volatile boolean areCommitsAnnounced;
 
   /** Whether the history thread waits for {@link #IDLE_POLL_MILLIS} unless it is woken. */
@@ -144,6 +145,11 @@ public final class HistoryService implements MessageHandler {
   /** Sets how members' links are recognised, see {@link PeerRateLimiter#memberOf}. */
   public void reserveFor(ToIntFunction<Link> members) {
     memberOf = members;
+  }
+
+  /** Keeps responses to members short, because a large one could outlast their retry timeout. */
+  public void saveAirtime() {
+    isOnRadio = true;
   }
 
   /**
@@ -340,7 +346,8 @@ public final class HistoryService implements MessageHandler {
 
   private void answer(PendingRequest pending) {
     Message.Request request = pending.request();
-    int bytesMax = Math.min(messageBytesMax, pending.link().messageBytesMax());
+    boolean isBulk = !isOnRadio && memberOf.applyAsInt(pending.link()) != PeerRateLimiter.NO_MEMBER;
+    int bytesMax = ResponseLimits.bytesMax(request, pending.link(), messageBytesMax, isBulk);
     try {
       handOver(pending, responder.find(request, bytesMax));
     } catch (HistoryUnavailableException e) {
@@ -402,7 +409,7 @@ public final class HistoryService implements MessageHandler {
   private static void answer(PendingRequest pending, Message.Response message) {
     Link link = pending.link();
     byte[] bytes = MessageCodec.encode(message);
-    if (bytes.length > link.messageBytesMax()) {
+    if (bytes.length > link.bulkBytesMax()) {
       // A single certificate exceeds the datagram size.
       bytes =
           MessageCodec.encode(

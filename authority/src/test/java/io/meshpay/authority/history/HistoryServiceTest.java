@@ -18,6 +18,8 @@ import io.meshpay.protocol.committee.ShardMap;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.layout.MalformedMessageException;
 import io.meshpay.protocol.message.ErrorMessage;
+import io.meshpay.protocol.message.ExecutionsRequest;
+import io.meshpay.protocol.message.ExecutionsResponse;
 import io.meshpay.protocol.message.HistoryRequest;
 import io.meshpay.protocol.message.HistoryResponse;
 import io.meshpay.protocol.message.Message;
@@ -80,6 +82,7 @@ final class HistoryServiceTest {
   private FailingDisk journalDisk;
   private FailingDisk indexDisk;
   private HistoryService service;
+  private int messageBytesMax = BYTES_MAX;
   private volatile boolean isStopped;
   private volatile boolean isDeposed;
   private final AtomicLong nanos = new AtomicLong();
@@ -105,7 +108,7 @@ final class HistoryServiceTest {
             this::read,
             () -> isStopped,
             state.tokens(),
-            BYTES_MAX,
+            messageBytesMax,
             nanos::get);
     service.start();
   }
@@ -184,6 +187,55 @@ final class HistoryServiceTest {
       awaitIndexed(2L * payments);
     }
     assertEquals(3, assertInstanceOf(SyncResponse.class, ask()).certificates().size());
+  }
+
+  private int listedFrom(long position) throws InterruptedException {
+    return assertInstanceOf(ExecutionsResponse.class, ask(new ExecutionsRequest(9, position)))
+        .executions()
+        .size();
+  }
+
+  private int certificatesSent() throws InterruptedException {
+    return assertInstanceOf(SyncResponse.class, ask()).certificates().size();
+  }
+
+  @Test
+  void onlyMembersOffRadioGetLargeResponses() throws Exception {
+    service.close(TimeUnit.SECONDS.toMillis(30));
+    messageBytesMax = 600;
+    start(this::openHistory);
+    IntStream.range(0, 20).forEach(this::pay);
+    awaitIndexed(40);
+    assertEquals(14, listedFrom(1));
+    assertEquals(2, certificatesSent());
+
+    service.reserveFor(_ -> 1);
+    assertEquals(20, listedFrom(1));
+    assertEquals(20, certificatesSent());
+
+    service.saveAirtime();
+    assertEquals(14, listedFrom(1));
+    assertEquals(2, certificatesSent());
+  }
+
+  @Test
+  void listsLatePageWithoutReadingTheWholeSegment() throws Exception {
+    TransferOrder order = fixture.order(folder.payer, 1, 0);
+    int votes = 20_000;
+    for (int i = 1; i <= votes; i++) {
+      fixture.append(state.journal(), order);
+      if (i % 200 == 0) {
+        state.journal().commit();
+      }
+    }
+    pay(0);
+    awaitIndexed(votes + 2);
+    long indexingBytes = journalDisk.bytesRead.getAndSet(0);
+
+    assertEquals(1, listedFrom(votes));
+
+    long bytes = journalDisk.bytesRead.get();
+    assertTrue(bytes < indexingBytes / 2, bytes + " of " + indexingBytes + " bytes were read");
   }
 
   @Test

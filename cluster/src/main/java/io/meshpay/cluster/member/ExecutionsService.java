@@ -1,6 +1,8 @@
 package io.meshpay.cluster.member;
 
 import io.meshpay.authority.history.HistoryQueue;
+import io.meshpay.authority.history.ResponseLimits;
+import io.meshpay.authority.peer.PeerRateLimiter;
 import io.meshpay.pipeline.admission.MessageHandler;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.layout.MalformedMessageException;
@@ -29,6 +31,7 @@ final class ExecutionsService implements MessageHandler, AutoCloseable {
   private record PendingRequest(Link link, ExecutionsRequest request) {}
 
   private final VirtualJournal journal;
+  private final ToIntFunction<Link> memberOf;
   private final int messageBytesMax;
   private final HistoryQueue<PendingRequest> queue;
   private final ExecutorService thread;
@@ -37,6 +40,7 @@ final class ExecutionsService implements MessageHandler, AutoCloseable {
   ExecutionsService(
       String authority, VirtualJournal journal, ToIntFunction<Link> memberOf, int messageBytesMax) {
     this.journal = journal;
+    this.memberOf = memberOf;
     this.messageBytesMax = messageBytesMax;
     queue = new HistoryQueue<>(memberOf);
     // It has one task per queued request, so the queue bounds it too.
@@ -66,7 +70,9 @@ final class ExecutionsService implements MessageHandler, AutoCloseable {
     Message.Response response = refusal(pending.request());
     try {
       if (!isClosed) {
-        int bytesMax = Math.min(messageBytesMax, pending.link().messageBytesMax());
+        boolean isMember = memberOf.applyAsInt(pending.link()) != PeerRateLimiter.NO_MEMBER;
+        int bytesMax =
+            ResponseLimits.bytesMax(pending.request(), pending.link(), messageBytesMax, isMember);
         response = journal.find(pending.request(), bytesMax);
       }
     } catch (IOException e) {

@@ -29,6 +29,11 @@ class EncryptedLink implements Link {
   }
 
   @Override
+  public int bulkBytesMax() {
+    return link.bulkBytesMax() - SessionCipher.OVERHEAD_BYTES_MAX;
+  }
+
+  @Override
   public boolean isConnection() {
     return link.isConnection();
   }

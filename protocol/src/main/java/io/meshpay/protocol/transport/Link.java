@@ -17,6 +17,14 @@ public interface Link {
   int messageBytesMax();
 
   /**
+   * Returns the maximum size of a message to a party that is known to accept more than {@link
+   * #messageBytesMax()}, as committee members do.
+   */
+  default int bulkBytesMax() {
+    return messageBytesMax();
+  }
+
+  /**
    * Returns whether this link is a connection. A datagram's source address may be spoofed, and
    * there is no notification when its sender goes away.
    */
@@ -43,7 +51,7 @@ public interface Link {
    * dropped and counted if the link is closed, or if the remote side is not reading and its send
    * buffer limit is reached.
    *
-   * @param length at most {@link #messageBytesMax()}
+   * @param length at most {@link #messageBytesMax()}, or {@link #bulkBytesMax()} where that applies
    */
   void send(DirectBuffer buffer, int offset, int length);
 

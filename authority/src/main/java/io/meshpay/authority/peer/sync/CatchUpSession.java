@@ -110,7 +110,7 @@ final class CatchUpSession {
     isEnded = true;
     fetcher.stop();
     if (scan.hasSearched() && fetched() == 0) {
-      peer.markNoGap();
+      peer.onFruitlessSearch(scan.isInOrder());
     }
   }
 

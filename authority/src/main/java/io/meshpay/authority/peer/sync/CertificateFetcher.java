@@ -16,10 +16,12 @@ import io.meshpay.protocol.message.SyncRequest;
 import io.meshpay.protocol.message.SyncResponse;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.state.rules.AccountView;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.function.Consumer;
 
 /**
@@ -31,14 +33,21 @@ import java.util.function.Consumer;
  * execute the payer's new certificates and falls further behind with each of them.
  */
 final class CertificateFetcher {
-  /** The maximum per request and account. Usually only one certificate fits in a message. */
-  private static final int CERTIFICATES_MAX = 16;
+  /**
+   * The maximum number of accounts with a request in flight. Their requests fit in the peer's
+   * reserve for a member, and their certificates in the default ring buffer.
+   */
+  static final int ACCOUNTS_MAX = 128;
+
+  /** The maximum per request and account. On a radio link, usually only one fits in a response. */
+  private static final int CERTIFICATES_MAX = 8;
 
   private final LocalState local;
   private final CatchUpRequests requests;
   private final Runnable onDone;
   private final CatchUpProgress progress;
   private final Map<PublicKey, MissingCertificates> missingByAccount = new LinkedHashMap<>();
+  private final Queue<MissingCertificates> waiting = new ArrayDeque<>();
   private boolean hasGivenUp;
   private boolean hasTimedOut;
   private long fetched;
@@ -57,10 +66,19 @@ final class CertificateFetcher {
 
   /** Starts fetching for these accounts. No other fetch may be in progress. */
   void fetch(List<MissingCertificates> wanted) {
-    wanted.forEach(missing -> missingByAccount.put(missing.account, missing));
-    wanted.forEach(this::requestNext);
-    if (wanted.isEmpty()) {
+    waiting.addAll(wanted);
+    startWaiting();
+  }
+
+  private void startWaiting() {
+    if (missingByAccount.isEmpty() && waiting.isEmpty()) {
       onDone.run();
+      return;
+    }
+    while (missingByAccount.size() < ACCOUNTS_MAX && !waiting.isEmpty()) {
+      MissingCertificates missing = waiting.remove();
+      missingByAccount.put(missing.account, missing);
+      requestNext(missing);
     }
   }
 
@@ -68,6 +86,7 @@ final class CertificateFetcher {
   void stop() {
     hasGivenUp |= !missingByAccount.isEmpty();
     missingByAccount.clear();
+    waiting.clear();
   }
 
   /** Returns whether any account was abandoned. */
@@ -248,9 +267,7 @@ final class CertificateFetcher {
 
   private void remove(MissingCertificates missing) {
     missingByAccount.remove(missing.account);
-    if (missingByAccount.isEmpty()) {
-      onDone.run();
-    }
+    startWaiting();
   }
 
   /**

@@ -66,6 +66,11 @@ final class JournalScan {
     return phase == Phase.LEAPING || phase == Phase.HALVING;
   }
 
+  /** Returns whether no search is in progress, and no gap is being read. */
+  boolean isInOrder() {
+    return phase == Phase.IN_ORDER;
+  }
+
   boolean hasSearched() {
     return pagePositions > 0;
   }

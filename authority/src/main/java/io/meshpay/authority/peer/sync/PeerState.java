@@ -13,6 +13,9 @@ public final class PeerState {
   /** Three seconds with the default heartbeat interval. Clients retry within two. */
   private static final int SETTLING_TIMEOUTS = 3;
 
+  /** A session that has just started in a cold JVM may run out of time during the search. */
+  private static final int SEARCHES_MAX = 3;
+
   final int authority;
   final CatchUpProgress progress = new CatchUpProgress();
 
@@ -42,8 +45,8 @@ public final class PeerState {
   /** Whether certificates may have been missed because either side was offline. */
   private boolean mayBeAhead = true;
 
-  /** Whether searching the peer's journal for a gap is worthwhile; see {@link JournalScan}. */
-  private boolean mayHaveGap = true;
+  /** How many more sessions may search the peer's journal for a gap; see {@link JournalScan}. */
+  private int searchesLeft = SEARCHES_MAX;
 
   /** When the peer last appeared to be ahead; cleared once in sync. */
   private long suspectedAtMicros = NEVER;
@@ -71,7 +74,7 @@ public final class PeerState {
     }
     if (wasAway) {
       mayBeAhead = true;
-      mayHaveGap = true;
+      searchesLeft = SEARCHES_MAX;
       settledAtMicros = nowMicros + SETTLING_TIMEOUTS * timeoutMicros;
     }
     isIdle = before != null && before.journalPosition() == beat.journalPosition();
@@ -206,19 +209,19 @@ public final class PeerState {
   /** Records that the peer may have certificates that are missing locally. */
   void suspectAhead(long nowMicros) {
     suspectedAtMicros = nowMicros;
-    mayHaveGap = true;
+    searchesLeft = SEARCHES_MAX;
   }
 
   boolean mayHaveGap() {
-    return mayHaveGap;
+    return searchesLeft > 0;
   }
 
   /**
-   * Disables the gap search after it found nothing. Another search would only delay the sequential
-   * scan.
+   * Records that a gap search has led to nothing. Repeating a finished search would only delay the
+   * sequential scan.
    */
-  void markNoGap() {
-    mayHaveGap = false;
+  void onFruitlessSearch(boolean isFinished) {
+    searchesLeft = isFinished ? 0 : searchesLeft - 1;
   }
 
   boolean isSuspected() {

@@ -246,6 +246,27 @@ final class CatchUpTest {
   }
 
   @Test
+  void repeatsGapSearchThatRanOutOfTime() {
+    theirs = standing(1_000_000, 2);
+    Function<Message.Request, Message.Response> gapAtEnd =
+        request ->
+            request instanceof ExecutionsRequest page
+                ? new ExecutionsResponse(
+                    page.requestId(),
+                    page.firstPosition() + 10,
+                    page.firstPosition() < 999_000
+                        ? List.of()
+                        : List.of(new Execution(OTHER.publicKey(), 0)))
+                : servePruned(request);
+    readDelayMicros = 4 * BEAT;
+    run(33, gapAtEnd); // One session with each peer.
+    assertEquals(Map.of(), nextNumbers);
+    readDelayMicros = 0;
+    run(15, gapAtEnd);
+    assertEquals(Map.of(OTHER.publicKey(), 1L), nextNumbers);
+  }
+
+  @Test
   void pausesPeersThatWithholdListedCertificates() {
     run(35, this::withholdPayment);
     run(15, this::servePayment);

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Tests the certificate fetcher with a pipeline whose responses the test controls. */
@@ -146,6 +147,29 @@ final class CertificateFetcherTest {
   void unansweredSearchForThawedTransfersDoesNotFailCatchUp() {
     var _ = fetchThaw();
     fetching.onTime(0);
+    assertEquals(1, timesDone);
+    assertFalse(fetching.hasGivenUp());
+  }
+
+  private static List<MissingCertificates> accountsMissingOneCertificate(int count) {
+    return IntStream.range(0, count)
+        .mapToObj(i -> new MissingCertificates(TestCommittee.key(i).publicKey(), 0, 0))
+        .toList();
+  }
+
+  @Test
+  void limitsTheAccountsInFlightAndFetchesThemAll() {
+    int accounts = CertificateFetcher.ACCOUNTS_MAX + 2;
+    fetching.fetch(accountsMissingOneCertificate(accounts));
+    for (int i = 0; i < accounts; i++) {
+      assertEquals(Math.min(accounts, CertificateFetcher.ACCOUNTS_MAX + i), sent.size());
+      assertEquals(0, timesDone);
+      TransferOrder order = committee.order(TestCommittee.key(i), PAYER, 5, 0);
+      fetching.onResponse(
+          new SyncResponse(sent.get(i).requestId(), order.payer(), 1, List.of(certificate(order))));
+      executions.remove().run();
+    }
+    assertEquals(accounts, fetching.fetched());
     assertEquals(1, timesDone);
     assertFalse(fetching.hasGivenUp());
   }
