@@ -33,7 +33,6 @@ import io.meshpay.mesh.dtn.DtnSocketConfig;
 import io.meshpay.mesh.link.NodeConnector;
 import io.meshpay.mesh.security.MeshSecurity;
 import io.meshpay.mesh.transport.MeshVertx;
-import io.meshpay.mesh.wifi.WirelessInterfaces;
 import io.meshpay.node.file.DirectoryLock;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.node.run.ShutdownSteps;
@@ -210,9 +209,6 @@ final class AuthorityAssembly implements Assembly {
             votingGuard::revoke);
     shutdownSteps.add("peer links", millis -> VertxFutures.await(peers.close(), millis));
     history.reserveFor(peers.inbox()::memberOf);
-    if (WirelessInterfaces.isRadio(config.mesh().networkInterface())) {
-      history.saveAirtime();
-    }
     QueueMetrics.register(registry, peers.inbox(), history, change.service());
     services.put(AuxiliaryService.HISTORY, history);
     services.put(AuxiliaryService.PEERS, peers.messages());

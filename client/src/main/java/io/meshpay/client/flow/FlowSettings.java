@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
  * @param deliveryMicros how long after the outcome a certificate is still delivered to authorities
  *     that have not acknowledged it
  * @param patienceMicros how long an account query is repeated after a quorum has responded with
- *     differing states, and how long other flows wait for the authorities beyond a quorum
+ *     differing states
  * @param catchUpCertificatesMax the maximum number of certificates sent to one lagging authority
  */
 public record FlowSettings(

@@ -43,8 +43,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>A certificate of an earlier epoch is never executed. The flow shows it to obtain new votes.
  *   <li>If the committee has epochs, a spent sequence number is not yet a rejection, because this
  *       very order may have used it; see {@link SpentNumberRound}. Once a quorum has responded
- *       without proof, a flow that holds no certificate waits at most {@link
- *       FlowSettings#patienceMicros()} for the other authorities.
+ *       without proof, a flow that holds no certificate waits half of its remaining time for the
+ *       other authorities.
  * </ul>
  */
 public final class PaymentFlow implements Flow {
@@ -387,8 +387,7 @@ public final class PaymentFlow implements Flow {
       end(withoutVotes(nowMicros));
     } else if (round.hasQuorum() && certificate == null && proofDeadlineMicros == NEVER) {
       // The caller needs time to act on the rejection, so a faulty authority must not use it all.
-      long halfMicros = (deadlineMicros - nowMicros) / 2;
-      proofDeadlineMicros = nowMicros + Math.min(settings.patienceMicros(), halfMicros);
+      proofDeadlineMicros = nowMicros + (deadlineMicros - nowMicros) / 2;
     }
   }
 

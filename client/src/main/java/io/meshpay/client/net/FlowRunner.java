@@ -24,6 +24,7 @@ import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.certificate.WithdrawalCertificate;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.InvalidLinkException;
+import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.layout.MalformedMessageException;
 import io.meshpay.protocol.message.ErrorMessage;
 import io.meshpay.protocol.message.Message;
@@ -406,6 +407,8 @@ public final class FlowRunner implements CommitteeFlows {
     if (isBack) {
       onReachable(authority);
     } else if (response instanceof ErrorMessage refusal
+        && (refusal.code() == ErrorCode.SEQUENCE_TOO_HIGH
+            || refusal.code() == ErrorCode.MISSING_PREDECESSOR)
         && active.flow instanceof PaymentFlow payment) {
       notifyPredecessors(payment, authority, refusal.detail(), now);
     }

@@ -52,7 +52,7 @@ final class SpentNumberTest {
       ThawOrder.sign(ALICE, FIRST.context(), List.of(ORDER, RIVAL));
   private static final PaymentOutcome SPENT =
       new PaymentOutcome.Refused(ErrorCode.SEQUENCE_ALREADY_USED, 1, null);
-  private static final long PATIENCE_MILLIS = FlowSettings.DEFAULT.patienceMicros() / 1_000;
+  private static final long HALF_DEADLINE_MILLIS = FlowSettings.DEFAULT.deadlineMicros() / 2_000;
 
   private final ChangingNetwork network = new ChangingNetwork(SECOND);
   private final Payment payment = new Payment();
@@ -167,12 +167,14 @@ final class SpentNumberTest {
 
   @ParameterizedTest
   @MethodSource("faultyAuthorities")
-  void aFaultyAuthorityDelaysARejectionOnlyBriefly(Node faulty) {
+  void aFaultyAuthorityDelaysARejectionByHalfOfTheDeadline(Node faulty) {
     network.setMembers(SECOND, i -> i == 0 ? faulty : executed(i));
     Payment thaw = new Payment();
     network.runner.pay(ORDER, Evidence.NONE, FlowSettings.DEFAULT, payment);
     network.runner.thaw(THAW, Evidence.NONE, FlowSettings.DEFAULT, thaw);
-    network.runMillis(PATIENCE_MILLIS + 100);
+    network.runMillis(HALF_DEADLINE_MILLIS - 100);
+    assertEquals(List.of(), payment.outcomes, "a slow authority may still have the proof");
+    network.runMillis(200);
     assertEquals(SPENT, payment.outcome());
     assertEquals(
         new PaymentOutcome.Refused(ErrorCode.SEQUENCE_ALREADY_USED, 2, null), thaw.outcome());
@@ -194,7 +196,7 @@ final class SpentNumberTest {
     network.runner.pay(ORDER, Evidence.NONE, FlowSettings.DEFAULT, payment);
     network.runMillis(100);
     network.setMembers(SECOND, i -> i == 0 ? executed(i, finished) : _ -> null);
-    network.runMillis(2 * PATIENCE_MILLIS);
+    network.runMillis(HALF_DEADLINE_MILLIS + 1_000);
     assertEquals(List.of(finished), payment.certified);
     assertEquals(List.of(), payment.outcomes);
     network.setMembers(SECOND, i -> executed(i, finished));
@@ -206,7 +208,7 @@ final class SpentNumberTest {
   void aPayeeWaitsForASlowAuthorityThatHasTheHistory() {
     network.setMembers(SECOND, i -> i == 0 ? _ -> null : i == 1 ? executed(i, OLD) : executed(i));
     network.runner.deliver(OLD, Evidence.NONE, FlowSettings.DEFAULT, payment);
-    network.runMillis(2 * PATIENCE_MILLIS);
+    network.runMillis(HALF_DEADLINE_MILLIS + 1_000);
     network.set(0, executed(0, OLD));
     network.runMillis(20_000);
     assertEquals(OLD, confirmed(payment.outcome()));
