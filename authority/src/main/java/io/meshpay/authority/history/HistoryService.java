@@ -79,7 +79,6 @@ public final class HistoryService implements MessageHandler {
   private final Thread thread;
   private final AtomicReference<@Nullable CompletableFuture<Long>> flush = new AtomicReference<>();
   private volatile boolean isClosing;
-  private volatile boolean isOnRadio;
   private volatile boolean areCommitsAnnounced;
 
   /** Whether the history thread waits for {@link #IDLE_POLL_MILLIS} unless it is woken. */
@@ -145,11 +144,6 @@ public final class HistoryService implements MessageHandler {
   /** Sets how members' links are recognised, see {@link PeerRateLimiter#memberOf}. */
   public void reserveFor(ToIntFunction<Link> members) {
     memberOf = members;
-  }
-
-  /** Keeps responses to members short, because a large one could outlast their retry timeout. */
-  public void saveAirtime() {
-    isOnRadio = true;
   }
 
   /**
@@ -346,8 +340,8 @@ public final class HistoryService implements MessageHandler {
 
   private void answer(PendingRequest pending) {
     Message.Request request = pending.request();
-    boolean isBulk = !isOnRadio && memberOf.applyAsInt(pending.link()) != PeerRateLimiter.NO_MEMBER;
-    int bytesMax = ResponseLimits.bytesMax(request, pending.link(), messageBytesMax, isBulk);
+    boolean isMember = memberOf.applyAsInt(pending.link()) != PeerRateLimiter.NO_MEMBER;
+    int bytesMax = ResponseLimits.bytesMax(request, pending.link(), messageBytesMax, isMember);
     try {
       handOver(pending, responder.find(request, bytesMax));
     } catch (HistoryUnavailableException e) {

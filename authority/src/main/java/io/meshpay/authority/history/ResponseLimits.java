@@ -1,14 +1,15 @@
 package io.meshpay.authority.history;
 
+import io.meshpay.authority.peer.sync.AntiEntropy;
 import io.meshpay.protocol.message.ExecutionsRequest;
 import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.message.SyncRequest;
 import io.meshpay.protocol.transport.Link;
 
 /**
- * The maximum size of a history response. A client gets at most the committee's longest message. A
- * member gets more for catch-up, which waits for a commit on both sides in every round trip and
- * would otherwise be slower than a moderate load. Members of all versions accept frames of 64 KiB.
+ * The maximum size of a history response, which is normally that of the committee's longest
+ * message. A member can ask for a bulk response instead. Catch-up waits for a commit on both sides
+ * in every round trip, and with short responses it is slower than a moderate load.
  */
 public final class ResponseLimits {
   /** About 1,500 executions. */
@@ -23,10 +24,11 @@ public final class ResponseLimits {
    * Returns the limit for the response to a request.
    *
    * @param messageBytesMax the committee's maximum message size
-   * @param isBulk whether the link is a member's, and fast enough for large responses
+   * @param isMember whether the link is a member's
    */
   public static int bytesMax(
-      Message.Request request, Link link, int messageBytesMax, boolean isBulk) {
+      Message.Request request, Link link, int messageBytesMax, boolean isMember) {
+    boolean isBulk = isMember && (request.requestId() & AntiEntropy.BULK_REQUEST) != 0;
     int ordinaryBytes = Math.min(messageBytesMax, link.messageBytesMax());
     int bulkBytes =
         switch (request) {

@@ -11,6 +11,7 @@ import io.meshpay.authority.FailingDisk;
 import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.authority.data.EpochDirectories;
 import io.meshpay.authority.data.OpenedStorage;
+import io.meshpay.authority.peer.sync.AntiEntropy;
 import io.meshpay.node.run.RetrySchedule;
 import io.meshpay.pipeline.commit.NotLeaderException;
 import io.meshpay.protocol.certificate.TransferCertificate;
@@ -189,33 +190,33 @@ final class HistoryServiceTest {
     assertEquals(3, assertInstanceOf(SyncResponse.class, ask()).certificates().size());
   }
 
-  private int listedFrom(long position) throws InterruptedException {
-    return assertInstanceOf(ExecutionsResponse.class, ask(new ExecutionsRequest(9, position)))
+  private int listedFrom(long position, long requestId) throws InterruptedException {
+    return assertInstanceOf(
+            ExecutionsResponse.class, ask(new ExecutionsRequest(requestId, position)))
         .executions()
         .size();
   }
 
-  private int certificatesSent() throws InterruptedException {
-    return assertInstanceOf(SyncResponse.class, ask()).certificates().size();
+  private int certificatesSent(long requestId) throws InterruptedException {
+    Message response = ask(new SyncRequest(requestId, folder.payer.publicKey(), 0, 100));
+    return assertInstanceOf(SyncResponse.class, response).certificates().size();
   }
 
   @Test
-  void onlyMembersOffRadioGetLargeResponses() throws Exception {
+  void onlyMembersThatAskGetBulkResponses() throws Exception {
     service.close(TimeUnit.SECONDS.toMillis(30));
     messageBytesMax = 600;
     start(this::openHistory);
     IntStream.range(0, 20).forEach(this::pay);
     awaitIndexed(40);
-    assertEquals(14, listedFrom(1));
-    assertEquals(2, certificatesSent());
+    assertEquals(14, listedFrom(1, AntiEntropy.BULK_REQUEST));
+    assertEquals(2, certificatesSent(AntiEntropy.BULK_REQUEST));
 
     service.reserveFor(_ -> 1);
-    assertEquals(20, listedFrom(1));
-    assertEquals(20, certificatesSent());
-
-    service.saveAirtime();
-    assertEquals(14, listedFrom(1));
-    assertEquals(2, certificatesSent());
+    assertEquals(20, listedFrom(1, AntiEntropy.BULK_REQUEST));
+    assertEquals(20, certificatesSent(AntiEntropy.BULK_REQUEST));
+    assertEquals(14, listedFrom(1, 9));
+    assertEquals(2, certificatesSent(9));
   }
 
   @Test
@@ -232,7 +233,7 @@ final class HistoryServiceTest {
     awaitIndexed(votes + 2);
     long indexingBytes = journalDisk.bytesRead.getAndSet(0);
 
-    assertEquals(1, listedFrom(votes));
+    assertEquals(1, listedFrom(votes, 9));
 
     long bytes = journalDisk.bytesRead.get();
     assertTrue(bytes < indexingBytes / 2, bytes + " of " + indexingBytes + " bytes were read");

@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  * coordinator may then change the ledger.
  */
 public final class AntiEntropy implements ChainRelay.PeerStatus {
+  /** The bit of a request id that asks for a bulk response. Older versions ignore it. */
+  public static final long BULK_REQUEST = 1L << 60;
+
   /** The network, clock and event ports of the anti-entropy service. */
   public interface Environment {
     /** Sends a message to a peer. Delivery is not guaranteed. */

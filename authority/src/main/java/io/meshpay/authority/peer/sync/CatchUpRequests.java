@@ -14,6 +14,9 @@ interface CatchUpRequests {
 
   long nextRequestId();
 
+  /** Reports that a response is overdue. Call it before the retry. */
+  default void onTimeout() {}
+
   /**
    * Returns the deadline for a request that is sent now.
    *

@@ -122,6 +122,7 @@ final class CatchUpScheduler {
   }
 
   private void startSession(PeerState peer) {
+    peer.bulk.startSession(environment.nowMicros());
     CatchUpSession started =
         new CatchUpSession(
             peer,
@@ -136,7 +137,13 @@ final class CatchUpScheduler {
 
               @Override
               public long nextRequestId() {
-                return requestIds.getAsLong();
+                boolean isBulk = peer.bulk.isEnabled() && !settings.isOnRadio();
+                return requestIds.getAsLong() | (isBulk ? AntiEntropy.BULK_REQUEST : 0);
+              }
+
+              @Override
+              public void onTimeout() {
+                peer.bulk.onTimeout(environment.nowMicros(), settings.timeoutMicros());
               }
 
               @Override

@@ -134,6 +134,7 @@ final class CatchUpSession {
     if (now >= endMicros) {
       end();
     } else if (pageDueAtMicros <= now) {
+      requests.onTimeout();
       requestPage();
     } else {
       fetcher.onTime(now);
@@ -222,7 +223,7 @@ final class CatchUpSession {
   private void fetch(List<MissingCertificates> missingCertificates, long nextPosition) {
     pageEnd = nextPosition;
     pageHasMissing = missingCertificates.stream().anyMatch(MissingCertificates::isMissingListed);
-    fetcher.fetch(scan.isSearching() ? List.of() : missingCertificates);
+    fetcher.fetch(missingCertificates);
   }
 
   /** Requests the next page, after the current one has been processed. */

@@ -107,7 +107,10 @@ final class CertificateFetcher {
   void onTime(long nowMicros) {
     for (MissingCertificates missing : List.copyOf(missingByAccount.values())) {
       if (missing.sendAtMicros <= nowMicros) {
-        hasTimedOut |= missing.executing == 0;
+        if (missing.executing == 0) {
+          hasTimedOut = true;
+          requests.onTimeout();
+        }
         requestNext(missing);
       }
     }

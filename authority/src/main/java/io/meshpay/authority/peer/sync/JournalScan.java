@@ -10,6 +10,7 @@ package io.meshpay.authority.peer.sync;
  * searches for the gap: exponentially backwards from the end, then by bisection (Bentley and Yao,
  * "An almost optimal algorithm for unbounded searching", 1976). The gap is read first, and then all
  * pages sequentially. A search that misses the gap, or is misled by the peer, costs only time.
+ * Whatever a probe finds is fetched at once, so the accounts that are paying now catch up first.
  */
 final class JournalScan {
   /** The minimum number of remaining pages for a search to pay off. */
@@ -59,11 +60,6 @@ final class JournalScan {
   /** Returns the first position of the page to read next. */
   long position() {
     return position;
-  }
-
-  /** Returns whether the page is only a search probe, so its certificates need not be fetched. */
-  boolean isSearching() {
-    return phase == Phase.LEAPING || phase == Phase.HALVING;
   }
 
   /** Returns whether no search is in progress, and no gap is being read. */

@@ -18,6 +18,7 @@ public final class PeerState {
 
   final int authority;
   final CatchUpProgress progress = new CatchUpProgress();
+  final BulkBackoff bulk = new BulkBackoff();
 
   /** The latest heartbeat, or null before the first. */
   private @Nullable Heartbeat last;

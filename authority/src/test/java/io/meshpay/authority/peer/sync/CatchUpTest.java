@@ -2,6 +2,7 @@ package io.meshpay.authority.peer.sync;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import io.meshpay.authority.peer.sync.FakePeerEnvironment.Sent;
 import io.meshpay.authority.peer.sync.LocalState.StateSummary;
@@ -27,6 +28,7 @@ import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.state.rules.AccountView;
 import io.meshpay.testing.TestCommittee;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -258,12 +260,42 @@ final class CatchUpTest {
                         ? List.of()
                         : List.of(new Execution(OTHER.publicKey(), 0)))
                 : servePruned(request);
-    readDelayMicros = 4 * BEAT;
+    readDelayMicros = 6 * BEAT;
     run(33, gapAtEnd); // One session with each peer.
     assertEquals(Map.of(), nextNumbers);
     readDelayMicros = 0;
     run(15, gapAtEnd);
     assertEquals(Map.of(OTHER.publicKey(), 1L), nextNumbers);
+  }
+
+  private static boolean isBulk(Message.Request request) {
+    return (request.requestId() & AntiEntropy.BULK_REQUEST) != 0;
+  }
+
+  @Test
+  void asksForBulkResponsesWhileTheyArrive() {
+    run(15, request -> isBulk(request) ? servePayment(request) : fail("not bulk: " + request));
+    assertEquals(Map.of(OTHER.publicKey(), 1L), nextNumbers);
+  }
+
+  @Test
+  void catchesUpOverLinkThatIsTooSlowForBulkResponses() {
+    List<Long> bulkAtMicros = new ArrayList<>();
+    theirs = standing(Long.MAX_VALUE, 2); // The scan never ends.
+    run(
+        2_000,
+        request -> {
+          if (isBulk(request)) {
+            bulkAtMicros.add(around.nowMicros);
+            return refuse(request, ErrorCode.OVERLOADED, 0); // Retried after the timeout.
+          }
+          return servePayment(request);
+        });
+    assertEquals(Map.of(OTHER.publicKey(), 1L), nextNumbers);
+    assertEquals(END, peers.completePosition(1));
+    long lateAttempts =
+        bulkAtMicros.stream().filter(at -> at > around.nowMicros - 1_000 * BEAT).count();
+    assertTrue(lateAttempts <= 2L * PEERS.size(), bulkAtMicros::toString);
   }
 
   @Test

@@ -15,13 +15,11 @@ final class JournalScanTest {
   /** The positions that are missing locally. */
   private final BitSet missing = new BitSet();
 
-  /** Reads one page and, unless it is a search probe, fetches what is missing. */
+  /** Reads one page and fetches what is missing. */
   private void readPage(JournalScan walk, int positions) {
     int first = Math.toIntExact(walk.position());
     boolean hasNews = !missing.get(first, first + positions).isEmpty();
-    if (!walk.isSearching()) {
-      missing.clear(first, first + positions);
-    }
+    missing.clear(first, first + positions);
     walk.advance(first + positions, hasNews);
   }
 
@@ -94,11 +92,11 @@ final class JournalScanTest {
   void deletedHistoryEndsSearch() {
     JournalScan walk = new JournalScan(1, 1_000_000, true);
     readPage(walk, PAGE);
-    assertTrue(walk.isSearching());
+    assertFalse(walk.isInOrder());
 
     walk.skipTo(999_990);
 
-    assertFalse(walk.isSearching());
+    assertTrue(walk.isInOrder());
     assertEquals(999_990, walk.position());
   }
 }
