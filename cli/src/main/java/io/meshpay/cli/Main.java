@@ -1,6 +1,7 @@
 package io.meshpay.cli;
 
 import io.meshpay.cli.cluster.JavaCommand;
+import io.meshpay.node.run.OldGenerationLimit;
 
 /** The entry point of the {@code meshpay} executable, called by the launcher script. */
 public final class Main {
@@ -11,6 +12,9 @@ public final class Main {
   public static void main(String[] arguments) {
     exitWithParent();
     setLogLevel(arguments);
+    if (arguments.length > 1 && arguments[1].equals("run")) {
+      OldGenerationLimit.start();
+    }
     System.exit(MeshPayCommand.run(MeshPayCommand.commandLine(arguments), arguments));
   }
 

@@ -1,0 +1,39 @@
+package io.meshpay.node.run;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import org.junit.jupiter.api.Test;
+
+final class OldGenerationLimitTest {
+  private long liveBytes = 40L << 20;
+  private long garbageBytes;
+  private int collections;
+  private final OldGenerationLimit limit =
+      new OldGenerationLimit(
+          () -> liveBytes + garbageBytes,
+          () -> {
+            garbageBytes = 0;
+            collections++;
+          });
+
+  @Test
+  void collectsOnlyWhenGarbageExceedsItsShare() {
+    limit.check();
+    garbageBytes = liveBytes / 4 + OldGenerationLimit.GARBAGE_BYTES_MIN;
+    limit.check();
+    assertEquals(1, collections);
+    garbageBytes++;
+    limit.check();
+    assertEquals(2, collections);
+  }
+
+  @Test
+  void doesNotKeepCollectingLiveData() {
+    limit.check();
+    liveBytes *= 10;
+    for (int i = 0; i < 5; i++) {
+      limit.check();
+    }
+    assertEquals(2, collections);
+  }
+}
