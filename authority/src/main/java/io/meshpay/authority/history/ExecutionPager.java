@@ -29,6 +29,9 @@ public final class ExecutionPager implements Closeable {
   /** The maximum number of changes scanned for one response. Most of them may be votes. */
   private static final int POSITIONS_MAX = 4096;
 
+  /** The key of a reader that another has displaced. It is not a valid position. */
+  private static final long SPARE = 0;
+
   /** Opens a new journal reader. */
   @FunctionalInterface
   public interface ReaderFactory {
@@ -137,16 +140,27 @@ public final class ExecutionPager implements Closeable {
     if (reader != null) {
       return reader;
     }
-    if (readers.size() >= READERS_MAX) {
+    // Each reader has 2 MiB of native memory, which only a garbage collection frees.
+    reader = readers.remove(SPARE);
+    if (reader == null && readers.size() >= READERS_MAX) {
       Iterator<JournalReader> eldest = readers.values().iterator();
-      eldest.next().close();
+      reader = eldest.next();
       eldest.remove();
+    }
+    if (reader != null) {
+      if (reader.firstPosition() <= first) {
+        return reader;
+      }
+      reader.close(); // A new reader may find an archive that has been mounted since.
     }
     return readerFactory.open();
   }
 
   private void keep(long next, JournalReader reader) throws IOException {
     @Nullable JournalReader other = readers.put(next, reader);
+    if (other != null) {
+      other = readers.put(SPARE, other);
+    }
     if (other != null) {
       other.close();
     }

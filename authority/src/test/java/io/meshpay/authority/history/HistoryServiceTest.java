@@ -35,6 +35,7 @@ import io.meshpay.protocol.transport.Link;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.state.disk.FileDisk;
 import io.meshpay.state.journal.format.JournalIdentity;
+import io.meshpay.state.journal.read.JournalReader;
 import io.meshpay.state.journal.write.Journal;
 import io.meshpay.state.journal.write.JournalEnvironment;
 import io.meshpay.state.journal.write.JournalSettings;
@@ -60,6 +61,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -237,6 +239,29 @@ final class HistoryServiceTest {
 
     long bytes = journalDisk.bytesRead.get();
     assertTrue(bytes < indexingBytes / 2, bytes + " of " + indexingBytes + " bytes were read");
+  }
+
+  @Test
+  void pagesAtAnyPositionReuseAFewReaders() throws Exception {
+    AtomicLong opened = new AtomicLong();
+    try (ExecutionPager pager =
+        new ExecutionPager(
+            () -> {
+              opened.incrementAndGet();
+              return JournalReader.open(journalDisk, state.rebuild().identity());
+            })) {
+      for (int payments = 1; payments <= 12; payments++) {
+        pay(payments - 1);
+        for (int first = payments - 1; first >= 0; first--) {
+          ExecutionsResponse page =
+              pager.find(new ExecutionsRequest(9, 2L * first + 1), 2L * payments, BYTES_MAX);
+          assertEquals(
+              LongStream.range(first, payments).boxed().toList(),
+              page.executions().stream().map(each -> each.sequenceNumber()).toList());
+        }
+      }
+    }
+    assertEquals(2, opened.get());
   }
 
   @Test
