@@ -1,5 +1,6 @@
 package io.meshpay.client.testing;
 
+import io.meshpay.mesh.FreePorts;
 import io.meshpay.mesh.MeshLimits;
 import io.meshpay.mesh.MeshNetwork;
 import io.meshpay.mesh.MeshServer;
@@ -20,6 +21,8 @@ import io.meshpay.testing.TestCommittee;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -46,16 +49,24 @@ public final class FakeCommitteeServer implements AutoCloseable {
             TransportChoice.AUTO,
             null);
     network = new MeshNetwork(mesh, 1);
-    int[] ports = new int[size];
+    int[] ports = freePorts(size);
     for (int i = 0; i < size; i++) {
       Member member = new Member();
       members.add(member);
-      member.listen(0);
-      ports[i] = member.port;
+      member.listen(ports[i]);
     }
     committee = TestCommittee.atPorts(ports);
     for (int i = 0; i < size; i++) {
       members.get(i).authority = new FakeAuthority(committee, i);
+    }
+  }
+
+  /** An ephemeral TCP port would not do, because a UDP socket may have the same number. */
+  private static int[] freePorts(int count) {
+    try {
+      return FreePorts.onLoopback(count).stream().mapToInt(Integer::intValue).toArray();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 
