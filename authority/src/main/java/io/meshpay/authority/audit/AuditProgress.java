@@ -40,7 +40,7 @@ final class AuditProgress implements JournalAudit.Progress {
             position,
             " of %d (%d%%)".formatted(end, percent(position, end)),
             perSecond,
-            ", " + duration((long) ((end - position) / perSecond)) + " left");
+            perSecond > 0 ? ", " + duration((long) ((end - position) / perSecond)) + " left" : "");
   }
 
   private static long percent(long position, long end) {

@@ -17,6 +17,16 @@ final class AuditProgressTest {
   }
 
   @Test
+  void estimatesNothingBeforeThereIsARate() {
+    AuditProgress progress =
+        new AuditProgress(new Progress(new PrintWriter(text), false, () -> nanos), () -> nanos);
+    progress.verified(128, 18_261);
+    passSeconds(2);
+    progress.verified(128, 18_261);
+    assertEquals("verified position 128 of 18261 (0%), 0 changes/s\n", text.toString());
+  }
+
+  @Test
   void reportsPositionRateAndRemainingTime() {
     AuditProgress progress =
         new AuditProgress(new Progress(new PrintWriter(text), false, () -> nanos), () -> nanos);

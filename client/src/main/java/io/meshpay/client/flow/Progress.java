@@ -33,6 +33,9 @@ public record Progress(Step step, long havePower, long needPower) {
 
   /** Returns a one-line status for display. */
   public String describe() {
+    if (step == Step.ACCOUNT && havePower >= needPower) {
+      return "waiting for the authorities to agree on the account";
+    }
     return "waiting for " + step.text() + ": " + havePower + " of " + needPower;
   }
 }
