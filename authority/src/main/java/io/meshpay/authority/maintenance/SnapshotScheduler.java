@@ -206,6 +206,8 @@ public final class SnapshotScheduler {
     long seconds = TimeUnit.NANOSECONDS.toSeconds(nanoClock.getAsLong() - lastNanos);
     // With many millions of accounts, snapshots would otherwise write more than the journal does.
     long bytes = Math.max(settings.snapshotBytes(), lastBytes);
+    // The open segment counts in full, so a lower limit would be reached by the first record.
+    bytes = Math.max(bytes, 2L * settings.segmentBytes());
     return seconds >= settings.snapshotSeconds() || journalledBytes() >= bytes;
   }
 

@@ -58,7 +58,7 @@ final class SnapshotSchedulerTest {
     archive = Files.createDirectory(temporary.resolve("archive"));
     AuthorityConfig config =
         folder.with(
-            new JournalConfig("commit", false, SEGMENT_BYTES, SNAPSHOT_SECONDS, 1L << 40)
+            new JournalConfig("commit", false, SEGMENT_BYTES, SNAPSHOT_SECONDS, SEGMENT_BYTES)
                 .with(new SegmentPolicy("archive", archive, 0)));
     directory = folder.openData();
     state = folder.openState(directory, config);
@@ -167,6 +167,24 @@ final class SnapshotSchedulerTest {
   private void assertNoDraft() {
     assertFalse(Files.exists(directory.draft()));
     assertFalse(Files.exists(folder.config.data().resolve("snapshots/draft.part")));
+  }
+
+  @Test
+  void lowestByteLimitWaitsForAFullSegment() throws Exception {
+    pay();
+    runAfter(1);
+    assertEquals(0, scheduler.created());
+
+    awaitNextSegment();
+    state.journal().rotate();
+    state.journal().commit();
+    pay();
+    runAfter(1);
+    assertEquals(1, scheduler.created());
+
+    pay();
+    runAfter(1);
+    assertEquals(1, scheduler.created());
   }
 
   @Test
