@@ -8,8 +8,7 @@ import java.util.function.LongSupplier;
 /**
  * Keeps a server's heap near its live size under the serial collector. In JDK 25, that collector
  * expands the old generation up to the maximum heap size before it collects it: with {@code
- * -Xlog:gc}, a program with 4 MB of live data passes 450 MB without a full collection. No option
- * changes this.
+ * -Xlog:gc}, a program with 4 MB of live data passes 450 MB without a full collection.
  */
 public final class OldGenerationLimit {
   /** The name of the serial collector's old generation. */
