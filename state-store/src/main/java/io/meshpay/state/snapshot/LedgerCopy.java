@@ -8,6 +8,7 @@ import io.meshpay.state.store.StoreCopy;
 import io.meshpay.state.store.WriteBackAccountStore;
 import java.io.IOException;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state of a running ledger at one journal position, on its way into a snapshot file. A ledger
@@ -17,6 +18,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 public final class LedgerCopy {
   private final Snapshot snapshot;
   private final StoreCopy entries;
+  private volatile @Nullable RuntimeException scanFailure;
 
   /** Sets the pace of a copy. */
   @FunctionalInterface
@@ -41,9 +43,14 @@ public final class LedgerCopy {
     return snapshot.position();
   }
 
-  /** See {@link StoreCopy#scan}. */
+  /** See {@link StoreCopy#scan}. A failure is reported by {@link #write}. */
   public void scan(int entriesMax) {
-    entries.scan(entriesMax);
+    try {
+      entries.scan(entriesMax);
+    } catch (RuntimeException e) {
+      scanFailure = e;
+      abort();
+    }
   }
 
   /** Frees the ledger from copying. Thread-safe. */
@@ -55,8 +62,8 @@ public final class LedgerCopy {
    * Writes the snapshot, once. The journal must be durable up to {@link #position}, and must hold
    * the very changes that the ledger has applied up to there.
    *
-   * @throws LedgerCorruptException if the entries do not match the checksum and the state digest
-   *     that the ledger had
+   * @throws LedgerCorruptException if an entry cannot be read, or if the entries do not match the
+   *     checksum and the state digest that the ledger had
    * @throws IOException also if the copy was aborted; in either case no snapshot is created
    */
   public Snapshot write(SnapshotStore snapshots, Pacer pacer) throws IOException {
@@ -76,12 +83,15 @@ public final class LedgerCopy {
         };
     while (!entries.drain(both)) {
       if (entries.isAborted()) {
+        if (scanFailure != null) {
+          throw new LedgerCorruptException(position(), scanFailure);
+        }
         throw new IOException("accounts changed faster than the disk could store their copies");
       }
       pacer.advance();
     }
     if (!digest.value().equals(snapshot.stateDigest()) || !entries.matchesChecksum()) {
-      throw new LedgerCorruptException(position());
+      throw new LedgerCorruptException(position(), null);
     }
   }
 }

@@ -14,6 +14,7 @@ import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.state.disk.SimulatedDisk;
 import io.meshpay.state.journal.format.JournalIdentity;
 import io.meshpay.state.snapshot.LedgerCopy;
+import io.meshpay.state.snapshot.LedgerCorruptException;
 import io.meshpay.state.snapshot.Snapshot;
 import io.meshpay.state.snapshot.SnapshotStore;
 import io.meshpay.state.store.AccountRecord;
@@ -22,10 +23,12 @@ import io.meshpay.state.store.HeapAccountStore;
 import io.meshpay.state.store.WriteBackAccountStore;
 import io.meshpay.testing.Seed;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -213,6 +216,26 @@ final class LedgerCopyTest {
       memory.store(TestOrder.buffer(account(0)), 0, AccountStore.HEAD_SLOT, record);
       assertNoSnapshot(new LedgerCopy(ledger, reopened, 64), "do not match");
     }
+  }
+
+  @Test
+  void entryThatTheMapHasLostIsReportedAsCorruption() throws IOException {
+    AtomicReference<AccountStore> memory = new AtomicReference<>(new HeapAccountStore(ENTRIES_MAX));
+    AccountStore replaceable =
+        (AccountStore)
+            Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {AccountStore.class},
+                (_, method, arguments) -> method.invoke(memory.get(), arguments));
+    WriteBackAccountStore oneCell = new WriteBackAccountStore(replaceable, 1);
+    LedgerCopy copy = new LedgerCopy(genesis(oneCell).ledger, oneCell, 64);
+    memory.set(new HeapAccountStore(ENTRIES_MAX));
+
+    Exception corrupt =
+        assertThrows(
+            LedgerCorruptException.class, () -> copy.write(snapshots, () -> copy.scan(50)));
+    assertTrue(String.valueOf(corrupt.getCause()).endsWith("has lost entry 0"));
+    assertEquals(List.of(), disk.list());
   }
 
   @Test
