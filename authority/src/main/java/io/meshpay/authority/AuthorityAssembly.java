@@ -154,7 +154,7 @@ final class AuthorityAssembly implements Assembly {
         new PipelineComponent(config, clockMicros, serviceState, onFailure, cores);
     OpenedStorage state = storage.openState();
     LedgerStats opened = LedgerStats.of(state.ledger());
-    shutdownSteps.add(
+    shutdownSteps.addUntimed(
         "state",
         _ -> {
           stages.requireStopped();

@@ -159,20 +159,22 @@ public final class StorageComponent {
    */
   public void closeState(OpenedStorage state, boolean hasFailed, boolean hasEnded)
       throws IOException, OperatorException {
-    CleanStop stop =
-        hasEnded
-            ? CleanStop.withoutMap(state.ledger())
-            : CleanStop.of(state.ledger(), state.store());
-    boolean isConsistent = !isReadOnly() && !hasFailed && state.isConsistent();
-    state.journal().close();
-    state.store().close();
+    boolean isTrusted = !isReadOnly() && !hasFailed && state.isConsistent();
+    try {
+      state.journal().close();
+      if (isTrusted && !hasEnded) {
+        // Done first, because a service manager may kill the process while a large map is saved.
+        renewDataId();
+      }
+    } catch (IOException | OperatorException | RuntimeException e) {
+      state.store().discard();
+      throw e;
+    }
+    CleanStop stop = state.closeStore(isTrusted, hasEnded);
     if (hasEnded) {
       directory.deleteMap(directory.accounts());
     }
-    if (isConsistent) {
-      if (!directory.isNew() && !hasEnded) {
-        dataLossGuard.recordNextId(directory);
-      }
+    if (stop != null) {
       directory.markCleanStop(stop);
     }
   }

@@ -7,6 +7,7 @@ import io.meshpay.state.rules.Ledger;
 import io.meshpay.state.rules.TokenSet;
 import io.meshpay.state.store.AccountStore;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An authority's opened persistent state: the ledger, its account store and the journal.
@@ -34,12 +35,32 @@ public record OpenedStorage(
   /**
    * Returns whether the journal contains every change that the ledger has applied. If the pipeline
    * was aborted, the last changes may be missing: they were never acknowledged, but the store no
-   * longer matches the journal. Neither does a store that a scan has found to be corrupt, so call
-   * this after {@link CleanStop#of}.
+   * longer matches the journal. Neither does a store that a scan has found to be corrupt.
    */
   public boolean isConsistent() {
     return !journal.isBroken()
         && journal.position() == ledger.journalPosition()
         && !store.isCorrupt();
+  }
+
+  /**
+   * Closes the store. It is checked and saved only if the next start may reuse it, because that
+   * takes time in proportion to the number of accounts.
+   *
+   * @param isTrusted whether the state {@linkplain #isConsistent was consistent} when the journal
+   *     was closed, and nothing has failed
+   * @param hasEnded whether the epoch is over, so that the account map is not needed again
+   * @return the marker to write; null if the next start must trust only the journal
+   */
+  public @Nullable CleanStop closeStore(boolean isTrusted, boolean hasEnded) {
+    if (!isTrusted || hasEnded) {
+      CleanStop stop = isTrusted ? CleanStop.withoutMap(ledger) : null;
+      store.discard();
+      return stop;
+    }
+    try (store) {
+      CleanStop stop = CleanStop.of(ledger, store);
+      return store.isCorrupt() ? null : stop;
+    }
   }
 }

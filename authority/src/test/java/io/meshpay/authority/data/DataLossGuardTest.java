@@ -9,12 +9,17 @@ import io.meshpay.authority.Authority;
 import io.meshpay.authority.AuthorityFixture;
 import io.meshpay.authority.DirectoryContents;
 import io.meshpay.authority.LockHolder;
+import io.meshpay.authority.StorageComponent;
 import io.meshpay.authority.config.AuthorityConfig;
+import io.meshpay.authority.config.AuthorityFiles;
 import io.meshpay.authority.state.AuthorityState;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.crypto.KeyDocument;
 import io.meshpay.protocol.crypto.SigningKey;
+import io.meshpay.state.store.AccountStore;
 import io.meshpay.testing.TestCommittee;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +27,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -85,6 +91,43 @@ final class DataLossGuardTest {
     assertTrue(message.contains("Restore the newest data"), message);
     assertTrue(DataLossGuard.reasonOf(refused).endsWith(".used"), DataLossGuard.reasonOf(refused));
     assertEquals(before, DirectoryContents.of(folder.config.data()));
+  }
+
+  /** A service manager may kill the process while it checks and saves a large account map. */
+  @Test
+  void rejectsCopyOfRunningAuthorityWhoseStopWasInterrupted() throws Exception {
+    Path data = folder.config.data();
+    StorageComponent storage =
+        StorageComponent.openDirectory(
+            folder.config, AuthorityFiles.read(folder.config, null), false);
+    OpenedStorage state = storage.openState();
+    storage.beginVoting();
+    copy(data, elsewhere);
+
+    InvocationHandler failsDuringScan =
+        (_, method, arguments) -> {
+          if (method.getName().equals("forEach")) {
+            throw new CancellationException();
+          }
+          return method.invoke(state.store(), arguments);
+        };
+    AccountStore store =
+        (AccountStore)
+            Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {AccountStore.class}, failsDuringScan);
+    OpenedStorage interrupted =
+        new OpenedStorage(state.ledger(), store, state.journal(), state.tokens(), state.rebuild());
+    assertThrows(CancellationException.class, () -> storage.closeState(interrupted, false, false));
+    storage.closeDirectory();
+    storage.unlockKey();
+
+    Path newest = temporary.resolve("newest");
+    Files.move(data, newest);
+    Files.move(elsewhere, data);
+    assertIsOlder();
+    Files.move(data, elsewhere);
+    Files.move(newest, data);
+    startAndStop();
   }
 
   /** The older copy is missing later votes. */

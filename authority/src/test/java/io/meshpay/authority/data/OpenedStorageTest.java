@@ -68,7 +68,7 @@ final class OpenedStorageTest {
 
       head.clearPending();
       memory.store(payer, 0, AccountStore.HEAD_SLOT, head);
-      var _ = CleanStop.of(state.ledger(), store);
+      assertNull(state.closeStore(true, false));
       assertFalse(state.isConsistent());
 
       opened.journal().close();

@@ -193,20 +193,18 @@ public final class ReplicaPipeline {
 
   private void closeState() throws IOException {
     boolean hasEnded = host.hasEnded().getAsBoolean();
-    CleanStop stop =
-        hasEnded
-            ? CleanStop.withoutMap(storage.ledger())
-            : CleanStop.of(storage.ledger(), storage.store());
-    boolean isConsistent = !isSuspect && !hasProcessFailed() && storage.isConsistent();
+    boolean isTrusted = !isSuspect && !hasProcessFailed() && storage.isConsistent();
     try {
       storage.journal().close();
-    } finally {
-      storage.store().close();
+    } catch (IOException | RuntimeException e) {
+      storage.store().discard();
+      throw e;
     }
+    CleanStop stop = storage.closeStore(isTrusted, hasEnded);
     if (hasEnded) {
       directory.deleteMap(directory.accounts());
     }
-    if (isConsistent) {
+    if (stop != null) {
       directory.markCleanStop(stop);
     }
   }

@@ -31,14 +31,23 @@ public final class ShutdownSteps {
     void close(long millisLeft) throws Exception;
   }
 
-  private record Named(String what, Step step) {}
+  private record Named(String what, Step step, boolean isTimed) {}
 
   /**
    * Registers a resource that was just opened. If shutdown has already started, closes the resource
    * immediately.
    */
-  public synchronized void add(String what, Step step) {
-    steps.push(new Named(what, step));
+  public void add(String what, Step step) {
+    push(new Named(what, step, true));
+  }
+
+  /** Like {@link #add}, for work that grows with the data. It does not use up the timeout. */
+  public void addUntimed(String what, Step step) {
+    push(new Named(what, step, false));
+  }
+
+  private synchronized void push(Named step) {
+    steps.push(step);
     if (isClosed) {
       var _ = close(LATE_MILLIS);
     }
@@ -55,15 +64,18 @@ public final class ShutdownSteps {
     boolean succeeded = true;
     while (!steps.isEmpty()) {
       Named next = steps.pop();
-      long millisLeft = TimeUnit.NANOSECONDS.toMillis(deadlineNanos - System.nanoTime());
+      long nanosLeft = deadlineNanos - System.nanoTime();
       try {
-        next.step().close(Math.max(1, millisLeft));
+        next.step().close(Math.max(1, TimeUnit.NANOSECONDS.toMillis(nanosLeft)));
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
         succeeded = false;
       } catch (Exception e) {
         LOG.warn("failed to stop {}: {}", next.what(), FailureText.describe(e));
         succeeded = false;
+      }
+      if (!next.isTimed()) {
+        deadlineNanos = System.nanoTime() + nanosLeft;
       }
     }
     return succeeded;

@@ -35,6 +35,18 @@ final class ShutdownStepsTest {
   }
 
   @Test
+  void untimedStepLeavesTheTimeoutToLaterSteps() {
+    List<Long> millisLeft = new ArrayList<>();
+    closing.add("last", millisLeft::add);
+    closing.add("slow and timed", Thread::sleep);
+    closing.add("next", millisLeft::add);
+    closing.addUntimed("slow", Thread::sleep);
+    assertTrue(closing.close(1_000));
+    assertTrue(millisLeft.getFirst() > 1, millisLeft.toString());
+    assertEquals(1, millisLeft.getLast());
+  }
+
+  @Test
   void resourceAddedAfterShutdownIsClosedImmediately() {
     assertTrue(closing.close(1_000));
     closing.add("late", millis -> closed.add("late"));

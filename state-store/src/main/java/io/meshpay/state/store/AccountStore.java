@@ -88,6 +88,11 @@ public interface AccountStore extends AccountEntries, AutoCloseable {
   @Override
   void close();
 
+  /** Closes a store whose contents will not be used again, without saving them. */
+  default void discard() {
+    close();
+  }
+
   /** Receives one entry; the arguments are valid only during the call. */
   @FunctionalInterface
   interface Visitor {

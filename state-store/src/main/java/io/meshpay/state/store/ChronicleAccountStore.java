@@ -310,6 +310,12 @@ public final class ChronicleAccountStore implements AccountStore {
   }
 
   @Override
+  public void discard() {
+    unsaved = null;
+    close();
+  }
+
+  @Override
   public void close() {
     PrivateMapping changes = unsaved;
     unsaved = null; // Closing the map unmaps its memory.

@@ -389,6 +389,11 @@ public final class WriteBackAccountStore implements AccountStore {
     backingStore.close();
   }
 
+  @Override
+  public void discard() {
+    backingStore.discard();
+  }
+
   private final class CachedEntries implements SharedEntries {
     private boolean missed;
 

@@ -93,6 +93,21 @@ final class ChronicleAccountStoreTest extends AccountStoreContract {
     }
   }
 
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void discardingSavesNothingAndUnlocksTheFile() throws IOException {
+    File file = newFile();
+    AccountStore store =
+        new WriteBackAccountStore(ChronicleAccountStore.openWithoutWriteback(file, 5_000), 16);
+    for (int i = 0; i < 100; i++) {
+      store.store(ACCOUNT, 0, i, new AccountRecord());
+    }
+    store.discard();
+    try (AccountStore reopened = ChronicleAccountStore.open(file, 5_000)) {
+      assertEquals(0, reopened.entries());
+    }
+  }
+
   /** The file and its checksum were produced by commit 8e50caa. */
   @Test
   void opensAFileOfTheFirstRelease() throws IOException {
