@@ -348,7 +348,7 @@ public final class PeerComponent {
     @Override
     public void certificatesFetched(int authority, long certificates) {
       Authority.LOG.info(
-          "{} caught up by fetching {} missing certificates from {}",
+          "{} fetched {} missing certificates from {}",
           config.name(),
           certificates,
           files.committee().members().get(authority).name());
