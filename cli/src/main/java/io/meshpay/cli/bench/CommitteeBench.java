@@ -27,6 +27,7 @@ import io.meshpay.protocol.console.Progress;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,6 +44,9 @@ import org.jspecify.annotations.Nullable;
 public final class CommitteeBench {
   /** An authority skipped by a vote chain receives the certificate with the next heartbeat. */
   private static final int HEARTBEAT_WAIT_SECONDS = 2;
+
+  /** Authorities that have just started on a busy machine can be slow to respond. */
+  static final Duration COLD_COMMITTEE_TIMEOUT = Duration.ofSeconds(30);
 
   private final CommitteeBenchPlan plan;
   private final boolean measuresOpenSsl;
@@ -83,11 +87,7 @@ public final class CommitteeBench {
             null);
     return new CommitteeBench(
         new CommitteeBenchPlan(
-            load,
-            1,
-            ClientOptions.ofThisMachine(),
-            /* paymentTimeout= */ null,
-            new LinkedHashMap<>()),
+            load, 1, ClientOptions.ofThisMachine(), COLD_COMMITTEE_TIMEOUT, new LinkedHashMap<>()),
         /* measuresOpenSsl= */ false,
         statistics,
         progress);
@@ -187,12 +187,10 @@ public final class CommitteeBench {
             plan.threads(),
             plan.network().withMetrics(clients),
             relay,
+            plan.paymentTimeout(),
             progress,
             System::nanoTime)) {
       noteFewAccounts(payers);
-      if (plan.paymentTimeout() != null) {
-        payers.setPaymentTimeout(plan.paymentTimeout());
-      }
       OpenSslSpeed openSsl = measuresOpenSsl ? OpenSslSpeed.measure() : OpenSslSpeed.NOT_MEASURED;
       LoadPhaseRunner.Measurement measured =
           new LoadPhaseRunner(

@@ -88,7 +88,8 @@ final class CommitteeBenchOptions {
       paramLabel = "SECONDS",
       description =
           "Time after which a payment counts as failed. Raise it to let payments wait"
-              + " through an outage (default: 10, as in a wallet).")
+              + " through an outage (default: 10, as in a wallet). The initial queries of"
+              + " the accounts wait as long, and at least 5 seconds.")
   private @Nullable Integer paymentTimeoutSeconds;
 
   /**

@@ -5,6 +5,7 @@ import io.meshpay.cli.cluster.ClusterException;
 import io.meshpay.cli.cluster.LocalCommittee;
 import io.meshpay.cli.committee.AuthorityTuning;
 import io.meshpay.cli.console.TemporaryDirectory;
+import io.meshpay.client.flow.FlowSettings;
 import io.meshpay.client.net.ClientOptions;
 import io.meshpay.client.net.NoTransportException;
 import io.meshpay.load.engine.LoadModel;
@@ -16,6 +17,8 @@ import io.meshpay.protocol.console.Progress;
 import io.meshpay.protocol.error.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -58,6 +61,10 @@ final class RecoveryBenchCommand implements Callable<Integer> {
   private static final long RECOVERY_TIMEOUT_MILLIS = 120_000;
   private static final long POLL_MILLIS = 100;
   private static final double P99 = 99;
+
+  /** A payment counts as failed if a wallet would have given up. */
+  private static final Duration WALLET_TIMEOUT =
+      Duration.of(FlowSettings.DEFAULT.deadlineMicros(), ChronoUnit.MICROS);
 
   /**
    * One kill and restart.
@@ -118,6 +125,7 @@ final class RecoveryBenchCommand implements Callable<Integer> {
         LocalCommittee committee =
             LocalCommittee.start(folder.path().resolve("committee"), size, progress);
         PaymentFlowLoad payers = payers(committee, progress)) {
+      payers.setPaymentTimeout(WALLET_TIMEOUT);
       payers.prepare((long) (rate * (WARMUP_NANOS / 1e9)));
       var _ = payers.run(model(), WARMUP_NANOS, (_, _) -> {});
       List<Round> done = new ArrayList<>();
@@ -153,6 +161,7 @@ final class RecoveryBenchCommand implements Callable<Integer> {
         1,
         ClientOptions.ofThisMachine(),
         /* relay= */ null,
+        CommitteeBench.COLD_COMMITTEE_TIMEOUT,
         progress,
         System::nanoTime);
   }

@@ -2,9 +2,11 @@ package io.meshpay.cli.bench;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.cli.CommandRun;
+import io.meshpay.cli.cluster.AuthorityHttpClient;
 import io.meshpay.cli.cluster.AuthorityProcess;
 import io.meshpay.cli.cluster.CommitteeFixture;
 import io.meshpay.cli.cluster.JavaCommand;
@@ -20,6 +22,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
@@ -66,14 +70,22 @@ final class BenchIT {
     return arguments;
   }
 
+  /** Runs with a long timeout, because other tests share the cores. */
   private static CommandRun bench(String... more) {
-    return CommandRun.of(arguments(more).toArray(String[]::new));
+    List<String> arguments = arguments(more);
+    arguments.add("--payment-timeout=120");
+    return CommandRun.of(arguments.toArray(String[]::new));
+  }
+
+  private static JsonNode status(AuthorityProcess authority)
+      throws IOException, InterruptedException {
+    return authority.http().status(AuthorityHttpClient.UNDER_LOAD_TIMEOUT);
   }
 
   private static List<String> digests() throws IOException, InterruptedException {
     List<String> digests = new ArrayList<>();
     for (AuthorityProcess authority : cluster.authorities()) {
-      digests.add(authority.http().status().path("stateDigest").asString());
+      digests.add(status(authority).path("stateDigest").asString());
     }
     return digests.stream().distinct().toList();
   }
@@ -158,7 +170,7 @@ final class BenchIT {
   @Order(3)
   void killedRunLeavesWalletsUsable() throws Exception {
     Process killed =
-        new ProcessBuilder(JavaCommand.of(arguments("--duration", "9")))
+        new ProcessBuilder(JavaCommand.of(arguments("--duration", "9", "--payment-timeout=120")))
             .redirectErrorStream(true)
             .start();
     try (BufferedReader said = killed.inputReader(StandardCharsets.UTF_8)) {
@@ -178,8 +190,32 @@ final class BenchIT {
     assertEquals("0", equivocations());
   }
 
+  @Test
+  @Order(3)
+  void paymentTimeoutAlsoAppliesToAccountQueries() throws Exception {
+    signalHalfOfCommittee("STOP");
+    CompletableFuture<CommandRun> pending =
+        CompletableFuture.supplyAsync(
+            () -> bench("--rate", "20", "--duration", "1"), Thread.ofPlatform()::start);
+    try {
+      // With the default timeout of 5 s, the run would have ended by then.
+      assertThrows(TimeoutException.class, () -> pending.get(10, TimeUnit.SECONDS));
+    } finally {
+      signalHalfOfCommittee("CONT");
+    }
+    CommandRun run = pending.get();
+    assertEquals(0, run.exitCode(), run.out() + run.err());
+  }
+
+  private static void signalHalfOfCommittee(String signal) throws Exception {
+    for (AuthorityProcess authority : cluster.authorities().subList(0, 2)) {
+      String pid = Long.toString(authority.handle().pid());
+      assertEquals(0, new ProcessBuilder("kill", "-" + signal, pid).start().waitFor());
+    }
+  }
+
   private static String equivocations() throws IOException, InterruptedException {
-    return cluster.authorities().getFirst().http().status().path("equivocations").asString();
+    return status(cluster.authorities().getFirst()).path("equivocations").asString();
   }
 
   @Test
@@ -204,7 +240,9 @@ final class BenchIT {
     cluster.authority("authority-1").kill();
     cluster.authority("authority-2").kill();
     CompletableFuture<CommandRun> other =
-        CompletableFuture.supplyAsync(() -> bench("--duration", "1"));
+        CompletableFuture.supplyAsync(
+            () -> CommandRun.of(arguments("--duration", "1").toArray(String[]::new)),
+            Thread.ofPlatform()::start);
     assertErrorStandsOnALineOfItsOwn();
     CommandRun run = other.get();
     assertEquals(3, run.exitCode(), run.out() + run.err());

@@ -1,5 +1,6 @@
 package io.meshpay.cli.bench;
 
+import static io.meshpay.cli.cluster.AuthorityHttpClient.UNDER_LOAD_TIMEOUT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -78,7 +79,7 @@ final class MetricsIT {
                   throw new IllegalStateException(e);
                 }
               });
-      PrometheusScrape before = PrometheusScrape.parse(http.metrics());
+      PrometheusScrape before = PrometheusScrape.parse(http.metrics(UNDER_LOAD_TIMEOUT));
       assertEquals(0, ScrapeAssertions.value(before, "meshpay_load_payments_finished_total", DONE));
       PrometheusScrape during = awaitPayments(http, run);
       assertEquals(200, ScrapeAssertions.value(during, "meshpay_load_target_rate"));
@@ -87,7 +88,7 @@ final class MetricsIT {
       assertTrue(during.has("jvm_gc_memory_allocated_bytes_total"));
 
       LoadResult result = run.get(60, TimeUnit.SECONDS);
-      PrometheusScrape after = PrometheusScrape.parse(http.metrics());
+      PrometheusScrape after = PrometheusScrape.parse(http.metrics(UNDER_LOAD_TIMEOUT));
       JsonNode json =
           JsonMapper.builder()
               .build()
@@ -139,7 +140,7 @@ final class MetricsIT {
   private static PrometheusScrape awaitPayments(
       AuthorityHttpClient http, CompletableFuture<LoadResult> run) throws Exception {
     while (!run.isDone()) {
-      PrometheusScrape scraped = PrometheusScrape.parse(http.metrics());
+      PrometheusScrape scraped = PrometheusScrape.parse(http.metrics(UNDER_LOAD_TIMEOUT));
       if (ScrapeAssertions.value(scraped, "meshpay_load_payments_finished_total", DONE) > 0) {
         return scraped;
       }

@@ -27,6 +27,9 @@ import tools.jackson.databind.json.JsonMapper;
 /** Runs load tests against temporary committees. */
 @Order(1) // Starts first, because it takes longest.
 final class TemporaryCommitteeBenchIT {
+  /** Cold JVMs that share two cores with other tests can need more than the default. */
+  private static final List<String> LONG_TIMEOUT = List.of("--payment-timeout", "60");
+
   @TempDir private Path folder;
 
   @BeforeAll
@@ -41,6 +44,7 @@ final class TemporaryCommitteeBenchIT {
         new ArrayList<>(
             List.of(
                 "bench --web --clients 300 --rate 30 --warmup 1 --duration 2 --json -".split(" ")));
+    arguments.addAll(LONG_TIMEOUT);
     arguments.addAll(CommitteeFixture.benchOptions());
     CommandRun run = CommandRun.of(arguments.toArray(String[]::new));
     assertEquals(0, run.exitCode(), run.out() + run.err());
@@ -73,6 +77,7 @@ final class TemporaryCommitteeBenchIT {
                 data.toString(),
                 "--json",
                 "-"));
+    arguments.addAll(LONG_TIMEOUT);
     arguments.addAll(CommitteeFixture.benchOptions());
     CommandRun run = CommandRun.of(arguments.toArray(String[]::new));
     assertEquals(0, run.exitCode(), run.out() + run.err());

@@ -258,9 +258,14 @@ final class LoadClientPool implements AutoCloseable {
   CompletableFuture<LoadPaymentResult> finish(TransferOrder order) {
     CompletableFuture<LoadPaymentResult> end = new CompletableFuture<>();
     RecentCertificates recent = new RecentCertificates();
+    FlowSettings settings = groups.getFirst().settings;
     client(order.sender())
-        .pay(order, recent, SETTINGS, new Listener(order.sequenceNumber(), recent, end::complete));
+        .pay(order, recent, settings, new Listener(order.sequenceNumber(), recent, end::complete));
     return end;
+  }
+
+  long paymentTimeoutMicros() {
+    return groups.getFirst().settings.deadlineMicros();
   }
 
   /** Sets the timeout of the payments that start from now on. */

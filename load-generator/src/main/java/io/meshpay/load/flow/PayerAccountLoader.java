@@ -7,6 +7,7 @@ import io.meshpay.protocol.console.Progress;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.order.TransferOrder;
 import java.math.BigInteger;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -14,6 +15,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,19 +30,27 @@ final class PayerAccountLoader {
   /** The maximum number of queries in flight. */
   private static final int WINDOW = 128;
 
-  private static final FlowSettings SETTINGS =
-      FlowSettings.DEFAULT.withDeadlineMicros(TimeUnit.SECONDS.toMicros(5));
+  /** Short, so that a committee that is not running is reported quickly. */
+  private static final Duration TIMEOUT_MIN = Duration.ofSeconds(5);
 
   private final LoadClientPool clients;
   private final RingOrders orders;
   private final int token;
+  private final FlowSettings settings;
   private final Progress progress;
 
-  PayerAccountLoader(LoadClientPool clients, RingOrders orders, int token, Progress progress) {
+  PayerAccountLoader(
+      LoadClientPool clients,
+      RingOrders orders,
+      int token,
+      @Nullable Duration timeout,
+      Progress progress) {
     this.clients = clients;
     this.orders = orders;
     this.token = token;
     this.progress = progress;
+    Duration wait = timeout == null || timeout.compareTo(TIMEOUT_MIN) < 0 ? TIMEOUT_MIN : timeout;
+    settings = FlowSettings.DEFAULT.withDeadlineMicros(TimeUnit.MICROSECONDS.convert(wait));
   }
 
   /** Returns the accounts of the wallets that can pay, and reports why others are skipped. */
@@ -69,23 +79,31 @@ final class PayerAccountLoader {
   }
 
   private List<CompletableFuture<QueryOutcome>> queryAll(List<PayingWallet> wallets)
-      throws InterruptedException {
+      throws NoQuorumException, InterruptedException {
     List<CompletableFuture<QueryOutcome>> responses = new ArrayList<>();
     Semaphore window = new Semaphore(WINDOW);
     AtomicInteger answered = new AtomicInteger();
+    AtomicReference<QueryOutcome.@Nullable NoQuorum> failure = new AtomicReference<>();
     progress.start();
     for (PayingWallet wallet : wallets) {
       window.acquire();
+      QueryOutcome.NoQuorum failed = failure.get();
+      if (failed != null) {
+        throw new NoQuorumException(failed); // Each further window would wait for the timeout.
+      }
       CompletableFuture<QueryOutcome> response = new CompletableFuture<>();
       responses.add(response);
       clients
           .client(wallet.account())
           .query(
               wallet.account(),
-              SETTINGS,
+              settings,
               new QueryListener() {
                 @Override
                 public void onOutcome(QueryOutcome outcome) {
+                  if (outcome instanceof QueryOutcome.NoQuorum none) {
+                    failure.set(none);
+                  }
                   response.complete(outcome);
                 }
 

@@ -32,9 +32,6 @@ import org.jspecify.annotations.Nullable;
  * the payers' wallets, clients and pre-signed orders.
  */
 public final class PaymentFlowLoad implements AutoCloseable {
-  /** A payment's deadline is 10 s, so one still in flight after this time will never end. */
-  private static final long DRAIN_NANOS = TimeUnit.SECONDS.toNanos(20);
-
   private static final long DELIVERY_SECONDS_MAX = 60;
   private static final String NO_QUORUM = LoadOutcomeCodes.name(LoadOutcomeCodes.NO_QUORUM);
 
@@ -77,6 +74,7 @@ public final class PaymentFlowLoad implements AutoCloseable {
    * @param options the client options
    * @param relay the WebSocket address of a web node, to which each client connects as a phone;
    *     null to connect to the authorities directly
+   * @param timeout the timeout of each account query and each payment; null for the defaults
    * @throws NoSuchFileException if there are no wallets
    * @throws NoQuorumException if no quorum responds
    * @throws LoadFlowException if no wallet can pay
@@ -89,6 +87,7 @@ public final class PaymentFlowLoad implements AutoCloseable {
       int threads,
       ClientOptions options,
       @Nullable URI relay,
+      @Nullable Duration timeout,
       Progress progress,
       LongSupplier nanoClock)
       throws IOException,
@@ -102,10 +101,13 @@ public final class PaymentFlowLoad implements AutoCloseable {
             committee, options, count, Math.min(Math.min(threads, count), read.size()), relay);
     boolean isOpen = false;
     try {
+      if (timeout != null) {
+        clients.setPaymentTimeout(TimeUnit.MICROSECONDS.convert(timeout));
+      }
       clients.awaitConnected(progress);
       RingOrders orders = new RingOrders(committee.signingContext(), token.id());
       List<PayingAccount> accounts =
-          new PayerAccountLoader(clients, orders, token.id(), progress).run(read);
+          new PayerAccountLoader(clients, orders, token.id(), timeout, progress).run(read);
       if (accounts.isEmpty()) {
         throw new LoadFlowException("none of the wallets can pay");
       }
@@ -246,9 +248,11 @@ public final class PaymentFlowLoad implements AutoCloseable {
           new LoadPhaseMonitor.ThreadPhase(
               payments.engine(), recorder, loop.run(payments.engine()), loop::stop));
     }
+    // A payment that is still in flight long after its timeout will never end.
+    long drainNanos = 2 * TimeUnit.MICROSECONDS.toNanos(clients.paymentTimeoutMicros());
     LoadPhaseResult result =
         new LoadPhaseMonitor(
-                parts, begin, durationNanos, DRAIN_NANOS, sampleIntervalNanos, nanoClock)
+                parts, begin, durationNanos, drainNanos, sampleIntervalNanos, nanoClock)
             .await(FlowWorkload.ROUNDS, listener);
     shortage =
         running.stream()
