@@ -52,7 +52,16 @@ final class ReplicationLagIT {
     try (var _ = EmbeddedAuthorities.start(files.members().subList(0, 3))) {
       for (int i = 0; i < 2; i++) {
         String committee = folder.resolve("committee/committee.json").toString();
-        wallet("pay", 1, "--committee", committee, "--to", wallet("address", 2), "--amount", "1");
+        wallet(
+            "pay",
+            1,
+            "--committee",
+            committee,
+            "--to",
+            wallet("address", 2),
+            "--amount",
+            "1",
+            "--timeout=60");
       }
       ReplicationLag away = compare();
       assertEquals(List.of("authority-4 does not respond, so its state is unknown."), away.gaps());

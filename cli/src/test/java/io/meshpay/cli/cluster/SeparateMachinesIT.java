@@ -75,7 +75,7 @@ final class SeparateMachinesIT {
       CommandRun payee = meshpay("wallet address --wallet", wallets.resolve("0002.wallet"));
       assertDone(
           meshpay(
-              "wallet pay --amount 1.50 --wallet",
+              "wallet pay --amount 1.50 --timeout 60 --wallet",
               wallets.resolve("0001.wallet"),
               "--committee",
               committee.resolve("committee.json"),

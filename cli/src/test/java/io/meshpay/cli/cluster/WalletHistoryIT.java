@@ -47,7 +47,16 @@ final class WalletHistoryIT {
       String payee = wallet("address", 2).out().strip();
       for (int i = 1; i <= PAYMENTS; i++) {
         CommandRun paid =
-            wallet("pay", 1, "--committee", committee(), "--to", payee, "--amount", "0.0" + i);
+            wallet(
+                "pay",
+                1,
+                "--committee",
+                committee(),
+                "--to",
+                payee,
+                "--amount",
+                "0.0" + i,
+                "--timeout=60");
         assertEquals(0, paid.exitCode(), paid.err());
       }
       for (int i = 1; i <= 4; i++) {

@@ -41,8 +41,8 @@ final class CancelledWithdrawalIT {
     Path backup = Files.copy(lost, folder.resolve("backup.wallet"));
     try (LocalCluster cluster = files.start(folder.resolve("logs"))) {
       for (Path each : List.of(wallet, lost)) {
-        JsonNode locked = run(3, each, "withdraw", "--to=desk", "--amount=5", "--timeout=4");
-        assertEquals("NO_RECEIPT", locked.path("code").asString());
+        UnansweredWithdrawal.lock(
+            () -> run(3, each, "withdraw", "--to=desk", "--amount=5", "--timeout=4"));
       }
       run(3, wallet, "withdraw", "--cancel", "--timeout=0.5");
       files.startGateway(cluster, 1, folder.resolve("logs"));

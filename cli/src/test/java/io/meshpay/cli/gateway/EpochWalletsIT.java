@@ -153,11 +153,8 @@ final class EpochWalletsIT {
         "--to=" + payee,
         "--amount=5",
         "--receipt=" + folder.resolve("early"));
-    assertEquals(
-        "NO_RECEIPT",
-        wallet(3, wallet(WITHDRAWING), "withdraw", "--to=desk", "--amount=4", "--timeout=4")
-            .path("code")
-            .asString());
+    UnansweredWithdrawal.lock(
+        () -> wallet(3, wallet(WITHDRAWING), "withdraw", "--to=desk", "--amount=4", "--timeout=4"));
     var _ = sign(wallet(SIGNED), 200);
 
     Certificate hidden =

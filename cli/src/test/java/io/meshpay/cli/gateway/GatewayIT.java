@@ -154,11 +154,9 @@ final class GatewayIT {
   @Test
   void interruptedWithdrawalIsSettledOnce() throws Exception {
     String[] wanted = {"--to", "DE02 1203 0000 0000 2020 51", "--amount", "5"};
-    JsonNode locked =
-        withdraw(
-            3,
-            Stream.concat(Stream.of(wanted), Stream.of("--timeout", "3")).toArray(String[]::new));
-    assertEquals("NO_RECEIPT", locked.path("code").asString());
+    String[] brief =
+        Stream.concat(Stream.of(wanted), Stream.of("--timeout", "3")).toArray(String[]::new);
+    JsonNode locked = UnansweredWithdrawal.lock(() -> withdraw(3, brief));
     assertEquals(
         "WITHDRAWAL_UNDER_WAY",
         withdraw(1, "--to", "DE03", "--amount", "5").path("code").asString());
