@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The JDK's AES uses tables too in a JVM without the optimising compiler, such as an authority
  * with the small profile. Conscrypt's native AES is used there if it is loaded, as in every
- * authority that signs with it.
+ * authority where it can be.
  */
 final class HardwareAes implements BlockCipher {
   private static final int BLOCK_BYTES = 16;

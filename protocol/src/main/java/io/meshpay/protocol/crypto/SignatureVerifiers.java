@@ -1,6 +1,5 @@
 package io.meshpay.protocol.crypto;
 
-import com.amazon.corretto.crypto.provider.AmazonCorrettoCryptoProvider;
 import java.security.GeneralSecurityException;
 import java.security.Provider;
 import java.security.Security;
@@ -41,12 +40,7 @@ public final class SignatureVerifiers {
    * null if it is available.
    */
   public static @Nullable String obstacle() {
-    try {
-      Throwable failure = AmazonCorrettoCryptoProvider.INSTANCE.getLoadingError();
-      return failure == null ? null : NativeLoadErrors.explain("accp", failure);
-    } catch (LinkageError notHere) {
-      return NativeLoadErrors.explain("accp", notHere);
-    }
+    return Accp.obstacle();
   }
 
   /**
@@ -61,7 +55,7 @@ public final class SignatureVerifiers {
         switch (name) {
           case "accp" -> accpOrNull();
           case "tink" -> new TinkVerifier();
-          case "jdk" -> jdkOrNull();
+          case "jdk" -> verifierOrNull("jdk", Security.getProvider("SunEC"));
           default ->
               throw new IllegalArgumentException(
                   "unknown signature verifier '" + name + "': expected accp, tink or jdk");
@@ -73,23 +67,14 @@ public final class SignatureVerifiers {
     return verifier;
   }
 
-  /**
-   * ACCP has native libraries only for Linux, and offers Ed25519 only with the system property that
-   * {@code .mvn/meshpay.jvmargs} sets.
-   */
   private static @Nullable SignatureVerifier accpOrNull() {
-    try {
-      AmazonCorrettoCryptoProvider accp = AmazonCorrettoCryptoProvider.INSTANCE;
-      return accp.getLoadingError() == null ? new ProviderVerifier("accp", accp) : null;
-    } catch (GeneralSecurityException | LinkageError notHere) {
-      return null;
-    }
+    return verifierOrNull("accp", Accp.providerOrNull());
   }
 
-  private static @Nullable SignatureVerifier jdkOrNull() {
-    Provider provider = Security.getProvider("SunEC");
+  private static @Nullable SignatureVerifier verifierOrNull(
+      String name, @Nullable Provider provider) {
     try {
-      return provider != null ? new ProviderVerifier("jdk", provider) : null;
+      return provider != null ? new ProviderVerifier(name, provider) : null;
     } catch (GeneralSecurityException notHere) {
       return null;
     }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * An Ed25519 key pair, backed by Tink. Signatures are plain RFC 8032 (Tink's variant without an
  * output prefix), so the same key and message give the same 64 bytes everywhere. The first few
- * signatures use Tink's pure Java code; later ones use Conscrypt if it loads.
+ * signatures use Tink's pure Java code; later ones use a native library if one loads.
  *
  * <p>Thread-safe. Use {@link KeyDocument} to serialize a key.
  */
@@ -73,19 +73,21 @@ public final class SigningKey implements Signer {
   }
 
   /**
-   * Returns the name of the signing implementation on this machine: {@code tink-conscrypt} or
-   * {@code tink-java}.
+   * Returns the name of the signing implementation on this machine: {@code tink-accp}, {@code
+   * tink-conscrypt} or {@code tink-java}.
    */
   public static String implementation() {
     return TinkEd25519.implementation();
   }
 
   /**
-   * Returns an operator-facing explanation of why the faster {@code tink-conscrypt} is unavailable,
-   * or null if it is available.
+   * Returns an operator-facing explanation of why no native library is available for signing, or
+   * null if one is.
    */
   public static @Nullable String obstacle() {
-    return TinkEd25519.obstacle();
+    // Also registers Conscrypt, whose AES an authority uses from its first session on.
+    String ofConscrypt = TinkEd25519.obstacle();
+    return Accp.providerOrNull() == null ? ofConscrypt : null;
   }
 
   @Override

@@ -6,20 +6,23 @@ import com.google.crypto.tink.PublicKeySign;
 import com.google.crypto.tink.PublicKeyVerify;
 import com.google.crypto.tink.signature.Ed25519PrivateKey;
 import com.google.crypto.tink.signature.Ed25519PublicKey;
+import com.google.crypto.tink.signature.internal.Ed25519SignJce;
 import com.google.crypto.tink.subtle.Ed25519Sign;
 import com.google.crypto.tink.subtle.Ed25519Verify;
 import java.security.GeneralSecurityException;
+import java.security.Provider;
 import java.security.Security;
 import org.conscrypt.Conscrypt;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates Tink Ed25519 signers and verifiers. They use the native Conscrypt library if it loads,
- * and Tink's pure Java code otherwise. Tink uses Conscrypt only when called through Tink's
- * key-object API, and only if Conscrypt is a registered security provider. Conscrypt is registered
- * as the last provider, so that other code does not use it by default.
+ * Creates Tink Ed25519 signers and verifiers. They use a native library if one loads, and Tink's
+ * pure Java code otherwise. Signers prefer the Amazon Corretto Crypto Provider (ACCP), which is
+ * faster, to Conscrypt. Tink uses Conscrypt only when called through Tink's key-object API, and
+ * only if Conscrypt is a registered security provider. Conscrypt is registered as the last
+ * provider, so that other code does not use it by default.
  *
- * <p>Loading Conscrypt takes 0.3 seconds of CPU time, as much as a few hundred pure Java
+ * <p>Loading a library takes 0.3 seconds of CPU time, as much as a few hundred pure Java
  * signatures, so the pure Java implementations are also offered directly.
  */
 @AccessesPartialKey
@@ -31,8 +34,13 @@ final class TinkEd25519 {
 
   private TinkEd25519() {}
 
-  /** Returns {@code tink-conscrypt}, or {@code tink-java} if Conscrypt does not load. */
+  /**
+   * Returns the name of the signer: {@code tink-accp}, {@code tink-conscrypt} or {@code tink-java}.
+   */
   static String implementation() {
+    if (Accp.providerOrNull() != null) {
+      return "tink-accp";
+    }
     return obstacle() == null ? "tink-conscrypt" : "tink-java";
   }
 
@@ -45,8 +53,15 @@ final class TinkEd25519 {
   }
 
   static PublicKeySign signer(Ed25519PrivateKey key) throws GeneralSecurityException {
+    return signer(key, Accp.providerOrNull());
+  }
+
+  static PublicKeySign signer(Ed25519PrivateKey key, @Nullable Provider accp)
+      throws GeneralSecurityException {
+    // Conscrypt is registered in any case, because encrypted sessions use its AES if it is there.
     String _ = obstacle();
-    return Ed25519Sign.create(key);
+    // Tink 1.24 accepts another provider only in this internal class, which Ed25519Sign also uses.
+    return accp != null ? Ed25519SignJce.createWithProvider(key, accp) : Ed25519Sign.create(key);
   }
 
   static PublicKeySign javaSigner(Ed25519PrivateKey key) throws GeneralSecurityException {

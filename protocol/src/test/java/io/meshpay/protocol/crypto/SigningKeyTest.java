@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.google.crypto.tink.signature.Ed25519PrivateKey;
 import com.google.crypto.tink.subtle.Ed25519Sign;
 import io.meshpay.testing.Seed;
 import java.security.GeneralSecurityException;
@@ -24,6 +26,23 @@ final class SigningKeyTest {
       assertEquals(vector.publicKey(), key.publicKey().toHex());
       assertEquals(vector.signature(), key.sign(vector.messageBytes()).toHex());
     }
+  }
+
+  /** The first signatures of a process are made in Java, so the test above may use no library. */
+  @Test
+  void nativeSignersMatchRfc8032TestVectors() throws GeneralSecurityException {
+    for (Rfc8032Vectors.Vector vector : Rfc8032Vectors.ALL) {
+      Ed25519PrivateKey key = SigningKey.fromSeed(vector.seedBytes()).privateKey();
+      byte[] expected = HexFormat.of().parseHex(vector.signature());
+      assertArrayEquals(expected, TinkEd25519.signer(key).sign(vector.messageBytes()));
+      assertArrayEquals(expected, TinkEd25519.signer(key, null).sign(vector.messageBytes()));
+    }
+  }
+
+  @Test
+  void signsWithAccpWhereItVerifies() {
+    assumeTrue(SignatureVerifiers.obstacle() == null, "ACCP does not load on this machine");
+    assertEquals("tink-accp", SigningKey.implementation());
   }
 
   @Test
