@@ -1,6 +1,7 @@
 package io.meshpay.cli.committee;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.authority.config.AuthorityConfig;
@@ -86,8 +87,10 @@ final class ClusterAudit {
     Files.writeString(file, proof);
     assertTrue(succeed(verify).contains(payment.path("orderId").asString()));
     // The opening commits to the heads of all shards.
-    Files.writeString(
-        file, proof.replaceFirst("(\"shardHeads\":\\[\\{\"treeSize\":\")", "$1" + "9"));
-    assertEquals(1, CommandRun.of(verify).exitCode());
+    String altered = proof.replaceFirst("(\"shardHeads\":\\[\\{\"treeSize\":\")", "$1" + "9");
+    assertNotEquals(proof, altered);
+    Files.writeString(file, altered);
+    CommandRun refused = CommandRun.of(verify);
+    assertEquals(1, refused.exitCode(), altered + refused);
   }
 }

@@ -102,8 +102,25 @@ final class ClusterCommitteeChangeIT {
 
   @BeforeEach
   void createCommittee() throws IOException {
-    base = CommitteeFixture.create(folder.resolve("c"), ACCOUNTS, 1);
+    int attempt = 0;
+    do {
+      base = CommitteeFixture.create(folder.resolve("c" + attempt++), ACCOUNTS, 1);
+    } while (!hasAccountsInBothShards());
     committee = Files.copy(base.files().committee(), folder.resolve("committee.json"));
+  }
+
+  /**
+   * One in eight sets of random keys falls into a single shard. No payment would then need a
+   * credit, and that shard's Merkle tree could equal an unsharded member's, so that a proof would
+   * be valid without the shards' heads.
+   */
+  private boolean hasAccountsInBothShards() {
+    ShardMap shards = ShardMap.of(base.committee(), 2);
+    Set<Integer> used = new HashSet<>();
+    for (int account = 1; account <= ACCOUNTS; account++) {
+      used.add(shards.shardOf(Address.parse(address(account))));
+    }
+    return used.size() == 2;
   }
 
   @AfterEach
