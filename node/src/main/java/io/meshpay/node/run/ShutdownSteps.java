@@ -4,6 +4,7 @@ import io.meshpay.protocol.file.FailureText;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,7 +18,16 @@ public final class ShutdownSteps {
   private static final long LATE_MILLIS = 1_000;
 
   private final Deque<Named> steps = new ArrayDeque<>();
+  private final LongSupplier nanoClock;
   private boolean isClosed;
+
+  public ShutdownSteps() {
+    this(System::nanoTime);
+  }
+
+  ShutdownSteps(LongSupplier nanoClock) {
+    this.nanoClock = nanoClock;
+  }
 
   /** Closes one resource. */
   @FunctionalInterface
@@ -60,11 +70,11 @@ public final class ShutdownSteps {
    */
   public synchronized boolean close(long timeoutMillis) {
     isClosed = true;
-    long deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
+    long deadlineNanos = nanoClock.getAsLong() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
     boolean succeeded = true;
     while (!steps.isEmpty()) {
       Named next = steps.pop();
-      long nanosLeft = deadlineNanos - System.nanoTime();
+      long nanosLeft = deadlineNanos - nanoClock.getAsLong();
       try {
         next.step().close(Math.max(1, TimeUnit.NANOSECONDS.toMillis(nanosLeft)));
       } catch (InterruptedException e) {
@@ -75,7 +85,7 @@ public final class ShutdownSteps {
         succeeded = false;
       }
       if (!next.isTimed()) {
-        deadlineNanos = System.nanoTime() + nanosLeft;
+        deadlineNanos = nanoClock.getAsLong() + nanosLeft;
       }
     }
     return succeeded;

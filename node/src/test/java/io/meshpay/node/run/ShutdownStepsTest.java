@@ -11,7 +11,8 @@ import org.junit.jupiter.api.Test;
 
 final class ShutdownStepsTest {
   private final List<String> closed = new ArrayList<>();
-  private final ShutdownSteps closing = new ShutdownSteps();
+  private long nowNanos;
+  private final ShutdownSteps closing = new ShutdownSteps(() -> nowNanos);
 
   @Test
   void closesInReverseOrderExactlyOnce() {
@@ -38,12 +39,11 @@ final class ShutdownStepsTest {
   void untimedStepLeavesTheTimeoutToLaterSteps() {
     List<Long> millisLeft = new ArrayList<>();
     closing.add("last", millisLeft::add);
-    closing.add("slow and timed", Thread::sleep);
+    closing.add("slow and timed", millis -> nowNanos += 400_000_000);
     closing.add("next", millisLeft::add);
-    closing.addUntimed("slow", Thread::sleep);
+    closing.addUntimed("slow", millis -> nowNanos += 5_000_000_000L);
     assertTrue(closing.close(1_000));
-    assertTrue(millisLeft.getFirst() > 1, millisLeft.toString());
-    assertEquals(1, millisLeft.getLast());
+    assertEquals(List.of(1_000L, 600L), millisLeft);
   }
 
   @Test
