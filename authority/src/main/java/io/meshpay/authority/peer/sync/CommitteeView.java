@@ -48,7 +48,7 @@ public record CommitteeView(
     return summary
         + clause("; no heartbeat from %s", unheard)
         + clause(
-            "; receives heartbeats but cannot connect to %s (check the endpoint in the"
+            "; receives heartbeats but cannot connect to %s (if this lasts, check the endpoint in the"
                 + " committee file and the firewall)",
             unreachable)
         + clause("; missing history that was deleted by %s", historyGap);
