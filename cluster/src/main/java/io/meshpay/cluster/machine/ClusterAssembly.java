@@ -211,6 +211,8 @@ final class ClusterAssembly implements Assembly {
             services.change()::hasEnded),
         raft,
         shards);
+    // Also done before the replicas close: a service manager may kill the process while they save.
+    renewDataIdOnStop(storage);
 
     AdminService admin = new AdminService(machine.cluster(), shards, peers);
     TransferService transfer = new TransferService(config.name() + "-transfer", shards::replica);
@@ -265,14 +267,19 @@ final class ClusterAssembly implements Assembly {
     steps.add("key", _ -> storage.dataLossGuard().close());
     storage.check();
     EpochStore.finish(process.config(), membership, process.keys());
+    renewDataIdOnStop(storage);
+    return storage;
+  }
+
+  /** Adds the shutdown step that keeps copies made during this run from starting. */
+  private void renewDataIdOnStop(MachineStorage storage) {
     steps.add(
         "data id",
         _ -> {
           if (isStopping()) {
-            storage.renewDataId(); // Copies from this run must not start.
+            storage.renewDataId();
           }
         });
-    return storage;
   }
 
   /** Returns whether the process is ending normally, rather than failing or changing its epoch. */
