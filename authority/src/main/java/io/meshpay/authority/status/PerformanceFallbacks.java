@@ -32,7 +32,7 @@ public final class PerformanceFallbacks {
             transport(transport),
             verifier(config.verifier().name(), SignatureVerifiers.obstacle()),
             emulatedVerifier(config.verifier().name(), System.getProperty("java.vm.info", "")),
-            prefixed("using a slower signing implementation: ", SigningKey.obstacle()),
+            prefixed("signing or encryption may use slower code: ", SigningKey.obstacle()),
             HugePagesCheck.warning(),
             UdpReceiveBuffer.limitWarning(),
             FileDescriptorLimit.warning(config.mesh().connectionsMax()),

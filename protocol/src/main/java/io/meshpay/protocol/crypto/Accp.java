@@ -14,7 +14,7 @@ final class Accp {
 
   /** Returns the provider, or null if it cannot sign and verify in this process. */
   static @Nullable Provider providerOrNull() {
-    return obstacle() == null ? withEd25519Keys() : null;
+    return obstacle() == null ? Loaded.withEd25519Keys() : null;
   }
 
   /** Returns why the native library does not load, or null if it does. */
@@ -27,8 +27,14 @@ final class Accp {
     }
   }
 
-  private static @Nullable Provider withEd25519Keys() {
-    Provider accp = AmazonCorrettoCryptoProvider.INSTANCE;
-    return accp.getService("KeyFactory", "Ed25519") == null ? null : accp;
+  /**
+   * A separate class, because verifying this code loads ACCP's class (JVMS, section 4.10.1.2), and
+   * a program may have excluded its jar.
+   */
+  private static final class Loaded {
+    static @Nullable Provider withEd25519Keys() {
+      Provider accp = AmazonCorrettoCryptoProvider.INSTANCE;
+      return accp.getService("KeyFactory", "Ed25519") == null ? null : accp;
+    }
   }
 }

@@ -81,13 +81,11 @@ public final class SigningKey implements Signer {
   }
 
   /**
-   * Returns an operator-facing explanation of why no native library is available for signing, or
-   * null if one is.
+   * Returns an operator-facing explanation of why Conscrypt is unavailable, or null if it is
+   * available. Conscrypt signs where ACCP does not load, and also provides a native AES.
    */
   public static @Nullable String obstacle() {
-    // Also registers Conscrypt, whose AES an authority uses from its first session on.
-    String ofConscrypt = TinkEd25519.obstacle();
-    return Accp.providerOrNull() == null ? ofConscrypt : null;
+    return TinkEd25519.obstacle();
   }
 
   @Override
