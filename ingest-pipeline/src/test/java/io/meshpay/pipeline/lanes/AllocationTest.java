@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.sun.management.ThreadMXBean;
 import io.meshpay.protocol.crypto.SignatureBatch;
 import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
@@ -30,8 +31,9 @@ final class AllocationTest {
   @ValueSource(strings = {"1", "4000000"})
   void verifyingAllocatesNothing(String tableBytesMax) {
     assumeTrue(LaneWidth.BITS_512.isSupported() || LaneWidth.BITS_256.isSupported());
-    List<String> vectors = List.of("--add-modules=jdk.incubator.vector");
-    String output = ChildJvm.output(vectors, Verifying.class, tableBytesMax);
+    // Escape analysis depends on inlining, which these flags limit.
+    Path flags = Path.of(System.getProperty("meshpay.root"), ".mvn", "meshpay.jvmargs");
+    String output = ChildJvm.output(List.of("@" + flags), Verifying.class, tableBytesMax);
     assertEquals("0 bytes a batch", output.lines().toList().getLast());
   }
 
