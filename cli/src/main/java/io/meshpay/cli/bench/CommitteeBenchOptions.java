@@ -89,7 +89,7 @@ final class CommitteeBenchOptions {
       description =
           "Time after which a payment counts as failed. Raise it to let payments wait"
               + " through an outage (default: 10, as in a wallet). The initial queries of"
-              + " the accounts wait as long, and at least 5 seconds.")
+              + " the accounts wait 5 seconds, or this long if you set it higher.")
   private @Nullable Integer paymentTimeoutSeconds;
 
   /**
