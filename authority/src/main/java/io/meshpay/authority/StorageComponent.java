@@ -34,6 +34,7 @@ public final class StorageComponent {
   private final DataLossGuard dataLossGuard;
   private final DataDirectory directory;
   private final long writtenMicros;
+  private volatile boolean hasBegunVoting;
 
   private StorageComponent(
       AuthorityConfig config,
@@ -162,7 +163,9 @@ public final class StorageComponent {
     boolean isTrusted = !isReadOnly() && !hasFailed && state.isConsistent();
     try {
       state.journal().close();
-      if (isTrusted && !hasEnded) {
+      // An older copy that its peers stopped before it could vote must not displace the newest
+      // data.
+      if (isTrusted && !hasEnded && hasBegunVoting) {
         // Done first, because a service manager may kill the process while a large map is saved.
         renewDataId();
       }
@@ -230,6 +233,7 @@ public final class StorageComponent {
       directory.beginVoting();
       // Done second, so that a crash between the two steps does not look like data loss.
       dataLossGuard.recordNextId(directory);
+      hasBegunVoting = true;
     } catch (IOException e) {
       throw unusable(e);
     }

@@ -27,11 +27,11 @@ import org.slf4j.LoggerFactory;
  * Without the marker, an empty mount point would look like a first start, and an older copy would
  * look like the newest data.
  *
- * <p>The data gets a new id whenever the authority starts with voting enabled, and after each clean
- * stop. The new and previous ids are written to the data directory first; then the new id is
- * written to the marker. So even after a crash at any point, the newest data contains the marker's
- * id, while copies made before the last start or stop do not. The marker is fsynced before it is
- * relied on; see {@link DurableFiles#writeAndForce}.
+ * <p>The data gets a new id whenever the authority starts with voting enabled, and when such a run
+ * stops cleanly. The new and previous ids are written to the data directory first; then the new id
+ * is written to the marker. So even after a crash at any point, the newest data contains the
+ * marker's id, while copies made before the last start or stop do not. The marker is fsynced before
+ * it is relied on; see {@link DurableFiles#writeAndForce}.
  *
  * <p>The marker is locked while the authority votes, so that no other process on this machine votes
  * with the same key, for example on a copy of the data.

@@ -113,7 +113,7 @@ public final class StoragePreflight {
               .formatted(
                   config.data(),
                   config.name(),
-                  directory.isReadOnly() ? "backup (voting disabled)" : "newest data",
+                  directory.isReadOnly() ? "backup (voting disabled)" : "data",
                   position);
     } catch (IOException e) {
       throw DataDirectory.unusable(config.data(), e);

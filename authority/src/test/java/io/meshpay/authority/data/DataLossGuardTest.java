@@ -130,6 +130,35 @@ final class DataLossGuardTest {
     startAndStop();
   }
 
+  /** Only the peers can recognize a copy of an authority that later crashed. */
+  @Test
+  void acceptsNewestDataAfterCopyWasStoppedBeforeVoting() throws Exception {
+    Path data = folder.config.data();
+    AuthorityFiles files = AuthorityFiles.read(folder.config, null);
+    StorageComponent crashing = StorageComponent.openDirectory(folder.config, files, false);
+    OpenedStorage state = crashing.openState();
+    crashing.beginVoting();
+    copy(data, elsewhere);
+    crashing.closeState(state, true, false);
+    crashing.closeDirectory();
+    crashing.unlockKey();
+
+    Path newest = Files.move(data, temporary.resolve("newest"));
+    Files.move(elsewhere, data);
+    StorageComponent older = StorageComponent.openDirectory(folder.config, files, false);
+    older.closeState(older.openState(), false, false);
+    older.closeDirectory();
+    older.unlockKey();
+
+    Files.move(data, elsewhere);
+    Files.move(newest, data);
+    startAndStop();
+
+    Files.move(data, newest);
+    Files.move(elsewhere, data);
+    assertIsOlder();
+  }
+
   /** The older copy is missing later votes. */
   @Test
   void rejectsOlderCopyUntilNewestIsRestored() throws Exception {

@@ -212,6 +212,7 @@ final class ClusterAssembly implements Assembly {
         raft,
         shards);
     // Also done before the replicas close: a service manager may kill the process while they save.
+    // The renewal after they close is still needed, because they accept Raft entries until then.
     renewDataIdOnStop(storage);
 
     AdminService admin = new AdminService(machine.cluster(), shards, peers);
