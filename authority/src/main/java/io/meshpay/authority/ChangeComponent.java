@@ -1,6 +1,7 @@
 package io.meshpay.authority;
 
 import io.meshpay.authority.EpochContext.StartKind;
+import io.meshpay.authority.change.member.ApprovalFiles;
 import io.meshpay.authority.change.member.ChangeHost;
 import io.meshpay.authority.change.member.ChangeLedger;
 import io.meshpay.authority.change.member.ChangeParticipant;
@@ -255,7 +256,12 @@ final class ChangeComponent implements ChangeHost, ChangeService.Listener {
   public boolean hasKeyIn(Committee next) {
     try {
       context.keys().requireReadableNextKeys();
-      return context.keys().find(next) != null;
+      // A member whose approved key is missing waits for that file, and keeps its other keys.
+      return context.keys().find(next) != null
+          || ApprovalFiles.list(FileDisk.forInspection(folder()), membership.committee().epoch())
+              .stream()
+              .map(each -> each.approval().nextKey())
+              .anyMatch(key -> key != null && next.indexOf(key) >= 0);
     } catch (OperatorException unreadable) {
       // The key may be in that file. Starting the epoch reports the problem, whereas retiring is
       // irreversible.
@@ -270,7 +276,10 @@ final class ChangeComponent implements ChangeHost, ChangeService.Listener {
       PublicKey key = context.keys().find(next);
       if (key == null) {
         context.keys().requireReadableNextKeys();
-        throw new IOException("no key file beside " + config.key() + " belongs to the next epoch");
+        throw new IOException(
+            ("no key file beside %s belongs to the next epoch. Restore the next key that this"
+                    + " authority approved, or replace this member")
+                .formatted(config.key()));
       }
       var _ = context.keys().load(key);
     } catch (OperatorException e) {

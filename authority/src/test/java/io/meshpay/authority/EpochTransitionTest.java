@@ -200,6 +200,26 @@ final class EpochTransitionTest {
   }
 
   @Test
+  void refusesAnOutdatedKeyFileAndChangesNothing() throws Exception {
+    member.start();
+    String outdated = Files.readString(member.config.key());
+    Committee next = committee.rotate(member);
+    member.stop();
+    String current = Files.readString(member.config.key());
+    member.writeKey(outdated);
+    Map<String, ByteBuffer> untouched = DirectoryContents.of(member.folder);
+
+    assertRefusal("is outdated");
+    assertFalse(member.check().isStartPossible());
+    assertEquals(untouched, DirectoryContents.of(member.folder));
+
+    member.writeKey(current);
+    member.start();
+    member.await(VOTING, next.epoch());
+    committee.pay(10, member);
+  }
+
+  @Test
   void encryptsTheNextKeyAndErasesTheOthers() throws Exception {
     char[] passphrase = "correct horse".toCharArray();
     SigningKey key = KeyDocument.read(Files.readString(member.config.key()), null);

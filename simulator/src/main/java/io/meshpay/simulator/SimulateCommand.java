@@ -98,8 +98,8 @@ public final class SimulateCommand implements Callable<Integer> {
               + " thief, wallet-disk, transient-errors, separate-ledgers, ledger-restore,"
               + " equivocating-gateway, pruned-segments, isolated-authorities, member-flood,"
               + " client-flood, full-account-map, committee-change, two-operators,"
-              + " coordinator-kill, two-openings, change-crash, disk-loss, hidden-certificates,"
-              + " sleeping-wallet, leaked-keys, forged-links and two-devices. A cluster also"
+              + " coordinator-kill, two-openings, change-crash, disk-loss, new-member-loss,"
+              + " hidden-certificates, sleeping-wallet, leaked-keys, forged-links and two-devices. A cluster also"
               + " has failover, deposed-leader, failed-proposal, late-commit, handover,"
               + " abandoned-votes and replica-copy. See docs/simulator.md.")
   private @Nullable String faults;

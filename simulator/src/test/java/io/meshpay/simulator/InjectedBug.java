@@ -164,6 +164,9 @@ enum InjectedBug {
       new Patch("", ReportQuorum.class, "verify", "nothing")),
   A_MEMBER_IGNORES_ITS_LOCK(
       "committee-change,two-openings", new Patch("", SealingState.class, "lockPermits", "yes")),
+  A_COMMITTEE_WITHOUT_A_QUORUM_IS_SEALED(
+      "committee-change,new-member-loss",
+      new Patch("", "io.meshpay.authority.change.coordinator.NextQuorumProbe", "isReady", "yes")),
   SEALS_OF_LINKS_ARE_NOT_VERIFIED(
       "committee-change,forged-links",
       new Patch(

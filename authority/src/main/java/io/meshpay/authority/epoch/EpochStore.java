@@ -108,6 +108,13 @@ public final class EpochStore {
         : !hasRetired();
   }
 
+  /** Returns the newest stored epoch if this authority has joined it through a change, or null. */
+  @Nullable Committee joined() {
+    return storedEpoch == newest.genesisEpoch() || hasRetired()
+        ? null
+        : newest.chain().of(storedEpoch);
+  }
+
   /** Returns whether the newest stored epoch is one of which this authority is not a member. */
   boolean hasRetired() {
     return storedEpoch != newest.genesisEpoch()

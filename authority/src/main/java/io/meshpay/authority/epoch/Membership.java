@@ -78,10 +78,28 @@ public record Membership(
         configured == null ? store.hasRetired() : plan != null || wasMember(newest, configured);
     if (hasRetired) {
       keys.requireReadableNextKeys();
+      // A machine of a cluster never retires because of its key: it fetches the current one.
+      if (config.cluster() == null && configured != null) {
+        requireLatestKey(config, store, configured);
+      }
       return new Membership(Role.RETIRED, newest, newest, null, null);
     }
     // Loading the key file reports what is wrong with it.
     return new Membership(Role.MEMBER, newest, newest, null, null);
+  }
+
+  /** Refuses to retire with a key that is older than the data, which shows a later membership. */
+  private static void requireLatestKey(AuthorityConfig config, EpochStore store, PublicKey key)
+      throws OperatorException {
+    Committee joined = store.joined();
+    if (joined != null && joined.indexOf(key) < 0) {
+      throw OperatorException.configuration(
+          ("key file %s is outdated: data directory %s belongs to a member of epoch %d, and every"
+                  + " committee change replaces the key. Nothing was changed. Restore the key of that"
+                  + " epoch. If it is lost, replace this member; see"
+                  + " docs/committee-change.md#a-dead-machine")
+              .formatted(config.key(), config.data(), joined.epoch()));
+    }
   }
 
   private static boolean wasMember(Committee newest, PublicKey key) {

@@ -18,7 +18,9 @@ import io.meshpay.authority.change.ballot.SignedBallot;
 import io.meshpay.authority.change.codec.BlobId;
 import io.meshpay.authority.change.coordinator.ChangeCoordinator;
 import io.meshpay.authority.change.coordinator.ChangeFailedException;
+import io.meshpay.authority.change.coordinator.ChangeListener;
 import io.meshpay.authority.change.coordinator.ChangeOutcome;
+import io.meshpay.authority.change.coordinator.ChangeStep;
 import io.meshpay.authority.change.coordinator.CommitteeStatus;
 import io.meshpay.authority.change.coordinator.Preflight;
 import io.meshpay.authority.change.message.Answer;
@@ -42,9 +44,12 @@ import io.meshpay.state.rules.EndedWithdrawal;
 import io.meshpay.testing.Seed;
 import io.meshpay.testing.TestCommittee;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.CancellationException;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
@@ -312,6 +317,138 @@ class ChangeCoordinatorTest {
     assertFalse(outcome.isOwnPlan());
     assertTrue(first.isFulfilledBy(outcome.next()));
     started(network, outcome, 0, 1, 2, 3);
+  }
+
+  /** Returns an approved plan that replaces the last two members with nodes 4 and 5. */
+  private ChangePlan approvedDoubleReplacement() throws Exception {
+    ChangePlan one = network.replacing(2, 1);
+    List<ChangePlan.Member> members = new ArrayList<>(one.members());
+    members.set(3, network.replacing(3, 1).members().get(3));
+    ChangePlan plan =
+        new ChangePlan(
+            one.committeeId(),
+            one.epoch(),
+            1,
+            one.coordinator(),
+            members,
+            one.gateways(),
+            one.retired(),
+            one.tokens());
+    network.approve(plan, 0, 1, 2);
+    return plan;
+  }
+
+  private void setNewMembersUp(boolean isUp) {
+    network.node(4).isUp = isUp;
+    network.node(5).isUp = isUp;
+  }
+
+  private ChangeOutcome apply(ChangePlan plan, ChangeListener listener) throws Exception {
+    return new ChangeCoordinator(
+            genesis.committee(), plan, network, network.verifier, network.random, listener)
+        .apply(COORDINATOR, Duration.ofMinutes(1));
+  }
+
+  private void interruptAt(ChangePlan plan, ChangeStep last) {
+    assertThrows(
+        CancellationException.class,
+        () ->
+            apply(
+                plan,
+                (step, _) -> {
+                  if (step == last) {
+                    throw new CancellationException();
+                  }
+                }));
+    network.run(1_000_000);
+  }
+
+  private List<MemberPhase> phases() {
+    return network.nodes.stream().limit(4).map(node -> node.participant.phase()).toList();
+  }
+
+  private void assertANewPlanFinishesTheChange() throws Exception {
+    ChangePlan rescue = network.rotation(genesis.committee(), 2);
+    network.approve(rescue, 0, 1, 2, 3);
+    ChangeOutcome outcome = network.apply(rescue);
+    assertTrue(outcome.isOwnPlan());
+    assertEquals(
+        10, started(network, outcome, 0, 1, 2, 3).balance(CAROL.publicKey(), USD).longValueExact());
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"RECONCILING", "OPENING", "SEALING"})
+  void refusesToResumeWithoutTheNextQuorum(ChangeStep interrupted) throws Exception {
+    pay(ALICE, 10, 0, 0, 1, 2);
+    ChangePlan plan = approvedDoubleReplacement();
+    interruptAt(plan, interrupted);
+    setNewMembersUp(false);
+
+    Preflight preflight = network.coordinator(genesis.committee(), plan).dryRun();
+    assertContains(preflight.problems().getFirst(), "apply a new plan without them");
+    assertFails(plan, ChangeFailedException.Reason.NOT_READY);
+    assertEquals(Collections.nCopies(4, MemberPhase.STOPPED), phases());
+    assertANewPlanFinishesTheChange();
+  }
+
+  @Test
+  void doesNotSealIfTheNextQuorumIsLostWhileItRuns() throws Exception {
+    pay(ALICE, 10, 0, 0, 1, 2);
+    ChangePlan plan = approvedDoubleReplacement();
+
+    ChangeFailedException failure =
+        assertThrows(
+            ChangeFailedException.class,
+            () -> apply(plan, (step, _) -> setNewMembersUp(step == ChangeStep.CHECKING)));
+
+    assertContains(failure.getMessage(), "authority-3: no answer; authority-4: no answer");
+    assertEquals(Collections.nCopies(4, MemberPhase.STOPPED), phases());
+    assertANewPlanFinishesTheChange();
+  }
+
+  /** Applies a plan whose seal reaches only the first members. */
+  private void sealAt(ChangePlan plan, int members) {
+    assertThrows(
+        ChangeFailedException.class,
+        () ->
+            apply(
+                plan,
+                (step, _) ->
+                    IntStream.range(members, 4)
+                        .forEach(index -> network.node(index).isUp = step != ChangeStep.SEALING)));
+    network.run(1_000_000);
+    network.nodes.forEach(node -> node.isUp = true);
+    assertEquals(members, Collections.frequency(phases(), MemberPhase.LOCKED));
+  }
+
+  @Test
+  void abandonsALostCommitteeThatTooFewHaveSealed() throws Exception {
+    pay(ALICE, 10, 0, 0, 1, 2);
+    sealAt(approvedDoubleReplacement(), 1);
+    setNewMembersUp(false);
+
+    assertANewPlanFinishesTheChange();
+  }
+
+  @Test
+  void keepsEveryMemberInItsEpochUntilTheSealedCommitteeCanStart() throws Exception {
+    ChangePlan plan = approvedDoubleReplacement();
+    sealAt(plan, 2);
+    setNewMembersUp(false);
+    assertFails(plan, ChangeFailedException.Reason.NOT_READY);
+    ChangePlan later = network.rotation(genesis.committee(), 2);
+    network.approve(later, 0, 1, 2, 3);
+
+    assertContains(
+        assertThrows(ChangeFailedException.class, () -> network.apply(later)).getMessage(),
+        "so start its members");
+    assertEquals(2, Collections.frequency(phases(), MemberPhase.LOCKED));
+    assertEquals(2, Collections.frequency(phases(), MemberPhase.STOPPED));
+
+    setNewMembersUp(true);
+    ChangeOutcome outcome = network.apply(later);
+    assertTrue(plan.isFulfilledBy(outcome.next()));
+    started(network, outcome, 0, 1, 4, 5);
   }
 
   @Test

@@ -148,7 +148,7 @@ final class ChangeApplyCommand extends ChangeSubcommand {
   private static int dryRun(Preflight preflight, ChangePlan plan, Committee base, Output output) {
     ObjectNode json = json(preflight.isReady() ? "ready" : "not_ready", plan, base);
     preflight.problems().forEach(json.putArray("problems")::add);
-    preflight.warnings().forEach(json.putArray("warnings")::add);
+    preflight.warnings().forEach(json.withArrayProperty("warnings")::add);
     List<String> lines = describe(plan, base);
     lines.add("");
     lines.addAll(ChangeStatusCommand.members(preflight.status(), json));

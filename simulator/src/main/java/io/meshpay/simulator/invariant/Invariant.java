@@ -26,6 +26,7 @@ public enum Invariant {
   FOUND_OUT("every honest authority detects each equivocating payer, and accuses no other"),
   ACCOUNTED("exactly the payments reported as final are executed, each once"),
   ONE_SUCCESSOR("an epoch has at most one successor"),
+  LIVE_SUCCESSOR("no committee is sealed after it has lost its quorum"),
   STOP_IS_FINAL("an authority signs no vote or acknowledgement after it has reported its state"),
   CERTIFICATE_PAID("every certificate is paid exactly once, in whichever epoch it is shown"),
   CARRIED_OVER("balances, sequence numbers and withdrawals carry over to the next epoch"),

@@ -70,6 +70,11 @@ final class ChangePlanner {
         replace(base.indexOf(host), host);
       }
     }
+    if (world.changes().mayLoseNewMembers()) {
+      // The loss matters most if the next quorum needs the new members.
+      apply(Edit.REPLACE);
+      apply(Edit.REPLACE);
+    }
     for (int left = random.nextInt(EDITS_MAX + 1); left > 0; left--) {
       apply(Edit.values()[random.nextInt(Edit.values().length)]);
     }

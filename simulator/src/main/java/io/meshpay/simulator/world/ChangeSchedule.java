@@ -2,21 +2,27 @@ package io.meshpay.simulator.world;
 
 import io.meshpay.authority.change.opening.Opening;
 import io.meshpay.authority.change.plan.ChangePlan;
+import io.meshpay.authority.change.plan.PlanId;
 import io.meshpay.protocol.certificate.Certificate;
+import io.meshpay.protocol.committee.AuthorityMember;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.simulator.engine.SeededRandom;
 import io.meshpay.simulator.engine.SimulatorMessages;
+import io.meshpay.simulator.invariant.Invariant;
 import io.meshpay.simulator.invariant.OpeningChecker;
 import io.meshpay.simulator.replica.EpochStart;
 import io.meshpay.state.epoch.EpochState;
 import io.meshpay.state.rules.AccountView;
 import io.meshpay.state.rules.TokenSet;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Tracks the committee changes of a run, and lets faults and wallets time themselves by them. */
 final class ChangeSchedule {
@@ -39,6 +45,11 @@ final class ChangeSchedule {
   private final List<ChangePlan> plans = new ArrayList<>();
 
   private int begun;
+
+  /** The plans whose new machines are safe from {@link Fault#NEW_MEMBER_LOSS}. */
+  private final Set<PlanId> proposed = new HashSet<>();
+
+  private long newMemberLossEpoch;
 
   ChangeSchedule(SimulatedWorld world) {
     this.world = world;
@@ -133,6 +144,10 @@ final class ChangeSchedule {
     if (next.epoch() <= previous.committee().epoch()) {
       return world.epoch(next.epoch());
     }
+    if (!keepsQuorum(next.members(), null)) {
+      throw Invariant.LIVE_SUCCESSOR.violation(
+          "epoch " + next.epoch() + " was sealed although too many of its members are destroyed");
+    }
     EpochStart start = previous.start().next(next, state, opening.carried());
     previous
         .checker()
@@ -197,10 +212,49 @@ final class ChangeSchedule {
     }
   }
 
+  /** Records that a plan's successor may get sealed from now on. */
+  void proposed(PlanId plan) {
+    proposed.add(plan);
+  }
+
+  /**
+   * Destroys the new machines of a plan that has not been proposed yet, at most once in an epoch. A
+   * Byzantine coordinator would seal their committee regardless, so runs with one are exempt.
+   *
+   * @return whether it has destroyed them
+   */
+  boolean destroyNewMembers(ChangePlan plan) {
+    if (!mayLoseNewMembers()
+        || plan.epoch() != world.epoch().committee().epoch()
+        || proposed.contains(plan.id())
+        || plan.newMembers().isEmpty()) {
+      return false;
+    }
+    newMemberLossEpoch = plan.epoch();
+    for (AuthorityMember member : plan.newMembers()) {
+      AuthorityHost host = world.topology().at(member.endpoint());
+      host.trace("is destroyed in standby");
+      host.destroy();
+    }
+    return true;
+  }
+
+  boolean mayLoseNewMembers() {
+    return world.has(Fault.NEW_MEMBER_LOSS)
+        && !world.has(Fault.TWO_OPENINGS)
+        && newMemberLossEpoch < world.epoch().committee().epoch();
+  }
+
+  /** Returns whether a plan's committee has a quorum without the destroyed machines and another. */
   private boolean tolerates(ChangePlan plan, AuthorityHost lost) {
+    return keepsQuorum(
+        plan.members().stream().map(each -> each.withKey(plan.coordinator())).toList(), lost);
+  }
+
+  private boolean keepsQuorum(List<AuthorityMember> members, @Nullable AuthorityHost lost) {
     long total = 0;
     long dead = 0;
-    for (ChangePlan.Member member : plan.members()) {
+    for (AuthorityMember member : members) {
       AuthorityHost host = world.topology().at(member.endpoint());
       total += member.votingPower();
       dead += host == lost || host.isDestroyed() ? member.votingPower() : 0;

@@ -194,6 +194,9 @@ final class CoordinatorProcess implements Node, ChangeNetwork {
   }
 
   private void observe(@Nullable Command command) {
+    if (command instanceof Command.Reconcile || command instanceof Command.Propose) {
+      loseNewMembers(requireNonNull(stop).mandate().plan(), command instanceof Command.Propose);
+    }
     switch (command) {
       case Command.Stop sending -> stop = sending;
       case Command.Seal seal -> epoch.seals().onSealCommand(seal.quorum());
@@ -203,6 +206,19 @@ final class CoordinatorProcess implements Node, ChangeNetwork {
         killAfter(1);
       }
       case null, default -> {}
+    }
+  }
+
+  private void loseNewMembers(ChangePlan plan, boolean isProposing) {
+    ChangeSchedule changes = world.changes();
+    if (changes.mayLoseNewMembers()
+        && random.nextInt(8) == 0
+        && changes.destroyNewMembers(plan)
+        && random.nextBoolean()) {
+      killAfter(1);
+    }
+    if (isProposing) {
+      changes.proposed(plan.id());
     }
   }
 

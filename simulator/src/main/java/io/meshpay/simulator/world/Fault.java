@@ -342,6 +342,8 @@ public enum Fault {
                       .after(SeededRandom.logUniform(1000, world.pauseMicrosMax(), random), loss));
     }
   },
+  /** The new machines of a plan are destroyed after the stop, and its coordinator may be killed. */
+  NEW_MEMBER_LOSS(Fault.OCCASIONAL),
   /** Payees accept certificates offline, and show them one or more epochs later. */
   HIDDEN_CERTIFICATES {
     @Override

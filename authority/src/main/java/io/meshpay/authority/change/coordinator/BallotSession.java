@@ -53,6 +53,7 @@ final class BallotSession {
   /** The members that have promised, and whose lock, if any, has been verified. */
   private final BitSet disclosed = new BitSet();
 
+  private final BitSet unlocked = new BitSet();
   private final BitSet superseded = new BitSet();
   private @Nullable Broadcast broadcast;
   private BooleanSupplier isObsolete = () -> false;
@@ -103,6 +104,14 @@ final class BallotSession {
     return VotingPower.exceedsFaulty(base, superseded::get);
   }
 
+  /**
+   * Returns whether a quorum has promised this ballot without having sealed anything. No link of an
+   * earlier ballot can then exist, and these members accept any successor.
+   */
+  boolean isQuorumUnlocked() {
+    return VotingPower.isQuorum(base, unlocked::get);
+  }
+
   /** Sets a further condition that ends the ballot. */
   void endWhen(BooleanSupplier condition) {
     isObsolete = condition;
@@ -129,6 +138,7 @@ final class BallotSession {
     BlobId lock = promise.lock();
     if (lock == null) {
       disclosed.set(index);
+      unlocked.set(index);
     } else if (lock.bytes() <= AcceptQuorum.BYTES_MAX) {
       new BlobDownload(
               requests(), scope, lock, bytes -> disclosed.set(index, history.addLock(bytes)))

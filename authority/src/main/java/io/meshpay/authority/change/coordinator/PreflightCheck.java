@@ -16,6 +16,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Decides whether a change may begin. A stop is final, so it begins only if it can complete. */
 final class PreflightCheck {
+  static final String UNSEALED_ADVICE =
+      "Start them with `meshpay authority run`. If they are lost, write, approve and apply a new"
+          + " plan without them";
+
+  static final String SEALED_ADVICE =
+      "Members have already sealed a next committee, so start its members, and all current ones."
+          + " If its members are lost, see docs/committee-change.md#a-change-is-stuck";
 
   private final Committee base;
   private final ChangePlan plan;
@@ -40,10 +47,10 @@ final class PreflightCheck {
     PreflightCheck check = new PreflightCheck(mandate, status);
     check.checkApprovals();
     check.checkSerial();
-    // Once payments have halted, trying to complete the change cannot make things worse.
-    List<String> findings = status.isHalted() ? check.warnings : check.problems;
-    check.checkCurrentQuorum(findings);
-    check.checkNextQuorum(findings);
+    // Once payments have halted, waiting for current members cannot make things worse. Sealing a
+    // committee that lacks a quorum can: no later plan could repair it.
+    check.checkCurrentQuorum(status.isHalted() ? check.warnings : check.problems);
+    check.checkNextQuorum();
     return new Preflight(status, check.problems, check.warnings.stream().distinct().toList());
   }
 
@@ -152,7 +159,7 @@ final class PreflightCheck {
     return isReady ? null : entry.stateText();
   }
 
-  private void checkNextQuorum(List<String> findings) {
+  private void checkNextQuorum() {
     long total = 0;
     long power = 0;
     List<String> reasons = new ArrayList<>();
@@ -166,12 +173,22 @@ final class PreflightCheck {
       }
     }
     long quorum = total - Math.ceilDiv(total, 3) + 1;
-    if (power >= quorum) {
-      warnings.addAll(reasons);
-    } else {
-      findings.add(
-          "the next members that are ready have voting power %d, but payments will need %d (%s). Start new members with `meshpay authority run` first"
-              .formatted(power, quorum, String.join("; ", reasons)));
+    boolean isSealed = status.power(each -> each.phase() == MemberPhase.LOCKED) > base.faultyMax();
+    if (power < quorum) {
+      problems.add(
+          "the next members that are ready have voting power %d, but payments will need %d (%s). %s"
+              .formatted(
+                  power,
+                  quorum,
+                  String.join("; ", reasons),
+                  isSealed ? SEALED_ADVICE : UNSEALED_ADVICE));
+      return;
+    }
+    warnings.addAll(reasons);
+    if (isSealed) {
+      warnings.add(
+          "members have already sealed a next committee. Only that one can take effect, even if it"
+              + " is another plan's, and only when a quorum of its members runs");
     }
   }
 

@@ -34,6 +34,8 @@ final class SealingAttempt {
   private final Mandate mandate;
   private final ChangeListener listener;
   private final int number;
+  private final NextQuorumProbe probe;
+  private boolean hasReportedWait;
   private @Nullable Opening opening;
 
   /**
@@ -52,6 +54,7 @@ final class SealingAttempt {
     this.number = number;
     signatures = session.signatures();
     base = signatures.committee();
+    probe = new NextQuorumProbe(session, mandate);
   }
 
   /** Returns the opening that this attempt has derived, if any. */
@@ -66,10 +69,41 @@ final class SealingAttempt {
     AcceptQuorum lock = history.highestLock();
     // A member whose promise arrives late may be locked above what this attempt proposes.
     session.endWhen(() -> !Objects.equals(lock, history.highestLock()));
-    AcceptQuorum accepted = lock == null ? proposeNew() : proposeLocked(lock);
+    AcceptQuorum accepted = lock != null && mustComplete(lock) ? proposeLocked(lock) : proposeNew();
     session.endWhen(() -> false);
+    Committee draft = accepted.successor().draft(base);
+    while (!probe.isReady(draft)) {
+      reportWait(draft);
+    }
     history.addLock(accepted);
     return seal(accepted);
+  }
+
+  /** Waits until a sealed successor either could start, or provably has no link. */
+  private boolean mustComplete(AcceptQuorum lock)
+      throws BallotSession.EndedException, InterruptedException, InvalidChangeException {
+    Committee draft = lock.successor().draft(base);
+    while (!probe.isReady(draft)) {
+      if (session.isQuorumUnlocked()) {
+        return false;
+      }
+      reportWait(draft);
+    }
+    return true;
+  }
+
+  private void reportWait(Committee draft) {
+    boolean isBinding = history.highestLock() != null && !session.isQuorumUnlocked();
+    String obstacle =
+        "too few of the next members are ready (%s). %s"
+            .formatted(
+                probe.missing(draft),
+                isBinding ? PreflightCheck.SEALED_ADVICE : PreflightCheck.UNSEALED_ADVICE);
+    history.setObstacle(obstacle);
+    if (!hasReportedWait) {
+      hasReportedWait = true;
+      listener.onProgress(ChangeStep.OPENING, "waiting, because " + obstacle);
+    }
   }
 
   private AcceptQuorum proposeNew()
