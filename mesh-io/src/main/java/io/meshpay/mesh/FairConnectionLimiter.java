@@ -72,6 +72,14 @@ public final class FairConnectionLimiter<T> {
     return connectionsByHolder.getOrDefault(holder, Set.of()).size();
   }
 
+  /** Returns an address with the most connections, preferring the given one. */
+  public synchronized String largestHolder(String preferred) {
+    Map.Entry<Integer, Set<String>> most = holdersByCount.lastEntry();
+    return most == null || most.getValue().contains(preferred)
+        ? preferred
+        : most.getValue().iterator().next();
+  }
+
   private void move(String holder, int before, int now) {
     Set<String> left = holdersByCount.get(before);
     if (left != null && left.remove(holder) && left.isEmpty()) {
@@ -94,7 +102,11 @@ public final class FairConnectionLimiter<T> {
     if (most == null || most.getKey() <= wanted) {
       return null;
     }
-    String holder = most.getValue().iterator().next();
+    return evictOldest(most.getValue().iterator().next());
+  }
+
+  /** Removes and returns the oldest connection of an address that has at least one. */
+  public synchronized T evictOldest(String holder) {
     T oldest = connectionsByHolder.getOrDefault(holder, Set.of()).iterator().next();
     remove(holder, oldest);
     return oldest;

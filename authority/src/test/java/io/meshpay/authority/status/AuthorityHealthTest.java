@@ -91,22 +91,19 @@ final class AuthorityHealthTest {
   }
 
   @Test
-  void closesConnectionsAboveLimitAndServesOthers() throws Exception {
+  void heldConnectionsMakeRoomForAProbe() throws Exception {
     List<Socket> held = new ArrayList<>();
     try {
       for (int i = 0; i < NodeHttpServer.Limits.STATUS_ONLY.connectionsMax(); i++) {
         held.add(connect());
       }
-      try (Socket refused = connect()) {
-        assertEquals(-1, refused.getInputStream().read());
-      }
+      assertEquals(200, http.get("/health").statusCode());
+      assertEquals(-1, held.getFirst().getInputStream().read());
       Socket last = held.getLast();
       last.getOutputStream()
           .write("GET /health HTTP/1.0\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
       String answer = new String(last.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
       assertTrue(answer.contains("200 OK"), answer);
-      // That connection has closed, so a slot is free again.
-      assertEquals(200, http.get("/health").statusCode());
     } finally {
       for (Socket socket : held) {
         socket.close();

@@ -5,6 +5,7 @@ import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.status.GatewayMetrics;
 import io.meshpay.node.http.NodeHttpServer;
 import io.meshpay.node.http.NodeHttpServer.Limits;
+import io.meshpay.node.http.RequestBody;
 import io.meshpay.node.http.SourceQuota;
 import io.meshpay.node.http.StatusPages;
 import io.meshpay.node.run.OperatorException;
@@ -12,7 +13,6 @@ import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.file.FailureText;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import java.net.URLDecoder;
@@ -150,21 +150,13 @@ public final class HttpApi implements AutoCloseable {
   }
 
   private void readBody(HttpServerRequest request, BodyHandler bodyHandler) {
-    Buffer body = Buffer.buffer();
-    request.handler(
-        part -> {
-          if (body.length() <= BODY_BYTES_MAX) {
-            body.appendBuffer(part);
-          }
-        });
-    request.endHandler(
-        _ -> {
-          if (body.length() > BODY_BYTES_MAX) {
-            answer(request, ApiResponse.error(413, "the request body exceeds the limit of 16 KiB"));
-          } else {
-            work(request, () -> bodyHandler.handle(body.getBytes()));
-          }
-        });
+    RequestBody.read(
+        request,
+        BODY_BYTES_MAX,
+        body -> work(request, () -> bodyHandler.handle(body.getBytes())),
+        () ->
+            answer(
+                request, ApiResponse.error(413, "the request body exceeds the limit of 16 KiB")));
   }
 
   /**
@@ -232,7 +224,7 @@ public final class HttpApi implements AutoCloseable {
    */
   private <T> Future<T> executeBlocking(HttpServerRequest request, Callable<T> work) {
     SourceQuota quota = request.method().equals(HttpMethod.POST) ? writes : reads;
-    String source = request.remoteAddress().hostAddress();
+    String source = NodeHttpServer.source(request);
     if (!quota.tryAcquire(source)) {
       return Future.failedFuture(
           new LedgerException(

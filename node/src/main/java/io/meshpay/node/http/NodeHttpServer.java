@@ -2,6 +2,7 @@ package io.meshpay.node.http;
 
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.node.run.VertxFutures;
+import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.EventExecutor;
 import io.vertx.core.Context;
@@ -18,52 +19,66 @@ import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.net.KeyCertOptions;
 import io.vertx.core.net.ServerSSLOptions;
+import io.vertx.core.net.impl.ConnectionBase;
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The HTTP/1.1 server of a node. It limits connections and dispatches each request to the first
- * route whose predicate accepts the path. Handlers run on one event loop.
+ * The HTTP/1.1 server of a node. It dispatches each request to the first route whose predicate
+ * accepts the path, and a {@link ConnectionTable} enforces its limits. Handlers run on one event
+ * loop. A handler that upgrades requests to WebSockets must limit their number itself.
  */
 public final class NodeHttpServer implements AutoCloseable {
   private static final long CLOSE_MILLIS = 5_000;
-  private static final int SWITCHING_PROTOCOLS = 101;
+  private static final long DEADLINE_CHECK_MILLIS = 250;
 
   /**
-   * Connection limits. A connection beyond a limit is closed immediately.
+   * Connection limits. A connection counts from the moment it is accepted.
    *
    * @param idleSeconds how long a connection may stay idle before it is closed
+   * @param bufferedBytesMax the memory for unfinished input, unanswered requests and unsent output
+   *     of all connections together, including WebSockets
    */
-  public record Limits(int idleSeconds, int connectionsPerSourceMax, int connectionsMax) {
+  public record Limits(
+      int idleSeconds, int connectionsPerSourceMax, int connectionsMax, long bufferedBytesMax) {
     /** Ample for probes and scrapers, yet too few to exhaust the process's file descriptors. */
-    public static final Limits STATUS_ONLY = new Limits(30, 256, 256);
+    public static final Limits STATUS_ONLY = new Limits(30, 256, 256, 8 << 20);
+
+    /** Limits with a budget of 32 MiB, a third of the web node's direct memory. */
+    public Limits(int idleSeconds, int connectionsPerSourceMax, int connectionsMax) {
+      this(idleSeconds, connectionsPerSourceMax, connectionsMax, 32 << 20);
+    }
   }
 
   private record Route(Predicate<String> paths, Handler<HttpServerRequest> handler) {}
 
   private final Vertx vertx;
   private final HttpServerOptions options;
-  private final SourceQuota connections;
-  private final Map<HttpConnection, String> sources = new ConcurrentHashMap<>();
-  private final LongAdder refused = new LongAdder();
+  private final ConnectionTable connections;
   private final List<Route> routes = new ArrayList<>();
   private final Handler<HttpServerRequest> fallback;
+  private boolean isBehindProxy;
+  private volatile long deadlineTimer;
   private volatile @Nullable HttpServer server;
 
   /**
    * @param fallback handles the requests that match no route
    */
   public NodeHttpServer(Vertx vertx, Limits limits, Handler<HttpServerRequest> fallback) {
+    this(vertx, limits, fallback, System::nanoTime);
+  }
+
+  NodeHttpServer(
+      Vertx vertx, Limits limits, Handler<HttpServerRequest> fallback, LongSupplier nanoClock) {
     this.vertx = vertx;
     this.fallback = fallback;
-    connections = new SourceQuota(limits.connectionsPerSourceMax(), limits.connectionsMax());
+    connections = new ConnectionTable(limits, nanoClock);
     // No client needs HTTP/2 or WebSocket compression, and both enlarge the attack surface.
     options =
         new HttpServerOptions()
@@ -86,25 +101,28 @@ public final class NodeHttpServer implements AutoCloseable {
   }
 
   /**
-   * Adds a route whose handler upgrades requests to WebSockets. Their connections leave this
-   * server's limits, so the handler must limit them. A connection that is not upgraded is closed.
+   * Takes each client's address from X-Forwarded-For. Use it only on a listener that no client can
+   * reach directly, and call it before {@link #listen}.
    */
-  public NodeHttpServer webSocketRoute(
-      Predicate<String> paths, Handler<HttpServerRequest> handler) {
-    return route(
-        paths,
-        request -> {
-          release(request.connection());
-          request
-              .response()
-              .bodyEndHandler(
-                  _ -> {
-                    if (request.response().getStatusCode() != SWITCHING_PROTOCOLS) {
-                      var _ = request.connection().close();
-                    }
-                  });
-          handler.handle(request);
-        });
+  public NodeHttpServer trustProxy() {
+    isBehindProxy = true;
+    return this;
+  }
+
+  /** Returns the source against which a request counts: an IPv4 address or an IPv6 prefix. */
+  public static String source(HttpServerRequest request) {
+    Channel channel = channel(request.connection());
+    TrackedConnection tracked = channel.pipeline().get(TrackedConnection.class);
+    if (tracked != null) {
+      return tracked.source;
+    }
+    return channel.remoteAddress() instanceof InetSocketAddress peer
+        ? SourceAddress.of(peer.getAddress())
+        : "";
+  }
+
+  private static Channel channel(HttpConnection connection) {
+    return ((ConnectionBase) connection).channel();
   }
 
   /** Changes the Vert.x options. Call it before {@link #listen}. */
@@ -130,12 +148,22 @@ public final class NodeHttpServer implements AutoCloseable {
 
   /** Returns the number of open connections, without WebSockets. */
   public int openConnections() {
-    return sources.size();
+    return connections.httpCount();
   }
 
-  /** Returns the number of connections that were closed because of a limit. */
+  /** Returns the number of connections that were closed to make room for others. */
   public long refusedConnections() {
-    return refused.sum();
+    return connections.evicted.sum();
+  }
+
+  /** Returns the number of connections that were closed because their input did not end. */
+  public long timedOutConnections() {
+    return connections.timedOut.sum();
+  }
+
+  /** Returns how much of {@link Limits#bufferedBytesMax} is in use. */
+  public long bufferedBytes() {
+    return connections.chargedBytes();
   }
 
   /**
@@ -152,7 +180,7 @@ public final class NodeHttpServer implements AutoCloseable {
         new VerticleBase() {
           @Override
           public Future<?> start() {
-            return created.listen(port, host);
+            return bind(created, host, port);
           }
         };
     return awaitBound(created, vertx.deployVerticle(listener), host, port);
@@ -163,7 +191,7 @@ public final class NodeHttpServer implements AutoCloseable {
       throws OperatorException, InterruptedException {
     HttpServer created = create();
     Promise<HttpServer> binding = Promise.promise();
-    loop.runOnContext(_ -> created.listen(port, host).onComplete(binding));
+    loop.runOnContext(_ -> bind(created, host, port).onComplete(binding));
     return awaitBound(created, binding.future(), host, port);
   }
 
@@ -182,9 +210,9 @@ public final class NodeHttpServer implements AutoCloseable {
   }
 
   private HttpServer create() {
-    return vertx
+    return new AcceptHook(vertx, connections::accept)
         .createHttpServer(options)
-        .connectionHandler(this::admit)
+        .connectionHandler(NodeHttpServer::onEstablished)
         .requestHandler(this::serve);
   }
 
@@ -195,25 +223,33 @@ public final class NodeHttpServer implements AutoCloseable {
     return created.actualPort();
   }
 
-  private void admit(HttpConnection connection) {
-    String source = connection.remoteAddress().hostAddress();
-    if (connections.tryAcquire(source)) {
-      sources.put(connection, source);
-      connection.closeHandler(_ -> release(connection));
-    } else {
-      refused.increment();
-      var _ = connection.close();
-    }
+  /** Runs on the server's event loop, which the timer inherits. */
+  private Future<HttpServer> bind(HttpServer created, String host, int port) {
+    return created
+        .listen(port, host)
+        .onSuccess(
+            _ ->
+                deadlineTimer =
+                    vertx.setPeriodic(DEADLINE_CHECK_MILLIS, _ -> connections.closeOverdue()));
   }
 
-  private void release(HttpConnection connection) {
-    String source = sources.remove(connection);
-    if (source != null) {
-      connections.release(source);
+  private static void onEstablished(HttpConnection connection) {
+    TrackedConnection tracked = channel(connection).pipeline().get(TrackedConnection.class);
+    if (tracked != null) {
+      tracked.onEstablished();
     }
   }
 
   private void serve(HttpServerRequest request) {
+    TrackedConnection tracked =
+        channel(request.connection()).pipeline().get(TrackedConnection.class);
+    if (tracked != null) {
+      String forwarded =
+          isBehindProxy
+              ? SourceAddress.forwarded(request.headers().getAll("X-Forwarded-For"))
+              : null;
+      connections.onRequest(tracked, forwarded == null ? tracked.source : forwarded);
+    }
     for (Route route : routes) {
       if (route.paths().test(request.path())) {
         route.handler().handle(request);
@@ -228,6 +264,7 @@ public final class NodeHttpServer implements AutoCloseable {
   public void close() {
     HttpServer open = server;
     if (open != null) {
+      vertx.cancelTimer(deadlineTimer);
       open.shutdown(CLOSE_MILLIS, TimeUnit.MILLISECONDS)
           .toCompletionStage()
           .toCompletableFuture()

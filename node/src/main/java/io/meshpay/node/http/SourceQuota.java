@@ -4,8 +4,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * A concurrency limit with a total maximum and a maximum per source address, so that one client
- * cannot take all slots. Thread-safe.
+ * A concurrency limit with a total maximum and a maximum per caller, so that one client cannot take
+ * all slots. Thread-safe.
  */
 public final class SourceQuota {
   private final int perSourceMax;

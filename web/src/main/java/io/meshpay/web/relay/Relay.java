@@ -1,9 +1,9 @@
 package io.meshpay.web.relay;
 
-import io.meshpay.mesh.FairConnectionLimiter;
 import io.meshpay.mesh.MeshNetwork;
 import io.meshpay.mesh.security.MeshKeys;
 import io.meshpay.mesh.transport.MeshVertx;
+import io.meshpay.node.http.NodeHttpServer;
 import io.meshpay.protocol.committee.Committee;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.netty.handler.codec.http.HttpResponseStatus;
@@ -14,7 +14,6 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.internal.ContextInternal;
-import java.net.InetAddress;
 import java.security.SecureRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -147,7 +146,7 @@ public final class Relay {
       refuse(request, HttpResponseStatus.BAD_REQUEST, "This address accepts only WebSockets.");
       return;
     }
-    String source = FairConnectionLimiter.holder(InetAddress.ofLiteral(withoutZone(request)));
+    String source = NodeHttpServer.source(request);
     PhoneSocket socket = new PhoneSocket(context.owner(), router);
     Phone phone = isClosed ? null : router.phones().admit(source, socket);
     if (phone == null) {
@@ -168,11 +167,6 @@ public final class Relay {
     String length = request.getHeader(HttpHeaders.CONTENT_LENGTH);
     return (length != null && !length.equals("0"))
         || request.headers().contains(HttpHeaders.TRANSFER_ENCODING);
-  }
-
-  /** Returns the client's address without an IPv6 zone, which parsing would have to look up. */
-  private static String withoutZone(HttpServerRequest request) {
-    return request.remoteAddress().hostAddress().split("%", 2)[0];
   }
 
   private static void refuse(HttpServerRequest request, HttpResponseStatus code, String text) {

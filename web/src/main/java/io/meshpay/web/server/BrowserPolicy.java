@@ -4,14 +4,17 @@ import io.meshpay.web.config.Loopback;
 import io.meshpay.web.config.WebConfig;
 import io.vertx.core.MultiMap;
 import java.net.URI;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The rules that protect the pages in a browser: security headers and the origin check. */
 final class BrowserPolicy {
-  /** 'self' includes WebSockets to the page's host (CSP Level 3, 6.7.2.8). */
   private static final String CONTENT_SECURITY_POLICY =
       "default-src 'self'; img-src 'self' data: blob:; object-src 'none'; frame-src 'none';"
-          + " base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
+          + " base-uri 'none'; form-action 'none'; frame-ancestors 'none'; connect-src 'self'";
+
+  /** The origins that a policy can name, which excludes IPv6 literals (CSP Level 3, 2.3.1). */
+  private static final Pattern HOST_SOURCE = Pattern.compile("https?://[A-Za-z0-9.-]+(:\\d+)?");
 
   private final WebConfig config;
   private final MultiMap headers = MultiMap.caseInsensitiveMultiMap();
@@ -19,23 +22,38 @@ final class BrowserPolicy {
   BrowserPolicy(WebConfig config) {
     this.config = config;
     headers
-        .add("Content-Security-Policy", CONTENT_SECURITY_POLICY)
         .add("X-Content-Type-Options", "nosniff")
         .add("X-Frame-Options", "DENY")
         .add("Referrer-Policy", "same-origin")
         .add("Cross-Origin-Resource-Policy", "same-origin")
         .add("Permissions-Policy", "camera=(self), microphone=(), geolocation=()")
         .add("Cache-Control", "no-store");
-    if (config.tls() != null) {
+    // The node's own listener is plain HTTP if a proxy terminates TLS.
+    if (config.origin().startsWith("https:")) {
       headers
           .add("Strict-Transport-Security", "max-age=31536000")
           .add("Cross-Origin-Opener-Policy", "same-origin");
     }
   }
 
-  /** Returns the headers of every response. A handler may replace Cache-Control. */
-  MultiMap headers() {
-    return headers;
+  /**
+   * Adds the headers of every response. A handler may replace Cache-Control.
+   *
+   * @param host the request's Host header
+   */
+  void addHeaders(MultiMap response, @Nullable String host) {
+    // 'self' includes WebSockets (CSP Level 3, 6.7.2.8), but not in early iOS 15 (WebKit bug
+    // 201591).
+    String policy = CONTENT_SECURITY_POLICY + webSocketSource(String.valueOf(config.url()));
+    String requested = config.scheme() + "://" + host;
+    if (!requested.equals(String.valueOf(config.url())) && allows(requested, host)) {
+      policy += webSocketSource(requested);
+    }
+    response.addAll(headers).add("Content-Security-Policy", policy);
+  }
+
+  private static String webSocketSource(String origin) {
+    return HOST_SOURCE.matcher(origin).matches() ? " ws" + origin.substring("http".length()) : "";
   }
 
   /**

@@ -194,7 +194,7 @@ public final class RunningWebNode implements AutoCloseable {
 
   private NodeHttpServer.Limits httpLimits() {
     WebConfig.Limits limits = config.limits();
-    // On loopback, all phones arrive through a proxy and share its address.
+    // On loopback, a new connection comes from a proxy; only its requests name the phone.
     int perAddressMax =
         Loopback.includes(config.http().host())
             ? limits.connectionsMax()

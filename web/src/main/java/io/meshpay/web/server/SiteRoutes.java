@@ -3,6 +3,7 @@ package io.meshpay.web.server;
 import io.meshpay.node.http.NodeHttpServer;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.CommitteeJson;
+import io.meshpay.web.config.Loopback;
 import io.meshpay.web.config.WebConfig;
 import io.meshpay.web.status.WebMetrics;
 import io.meshpay.web.status.WebMetrics.Outcome;
@@ -52,7 +53,10 @@ final class SiteRoutes {
       @Nullable Handler<HttpServerRequest> desk) {
     NodeHttpServer server =
         new NodeHttpServer(vertx, limits, this::serveFile)
-            .webSocketRoute("/relay"::equals, request -> serveApi(request, Outcome.RELAY, relay));
+            .route("/relay"::equals, request -> serveApi(request, Outcome.RELAY, relay));
+    if (Loopback.includes(config.http().host())) {
+      server.trustProxy();
+    }
     return desk == null
         ? server
         : server.route(
@@ -62,7 +66,7 @@ final class SiteRoutes {
 
   private void serveApi(
       HttpServerRequest request, Outcome outcome, Handler<HttpServerRequest> api) {
-    request.response().headers().addAll(policy.headers());
+    addHeaders(request);
     if (policy.allows(request.getHeader("Origin"), request.getHeader("Host"))) {
       metrics.count(outcome);
       api.handle(request);
@@ -72,7 +76,7 @@ final class SiteRoutes {
   }
 
   private void serveFile(HttpServerRequest request) {
-    request.response().headers().addAll(policy.headers());
+    addHeaders(request);
     String path = String.valueOf(request.path());
     StaticFile file = path.equals("/site.json") ? site : pages.find(path);
     if (file == null && !path.equals("/stalls.json")) {
@@ -88,6 +92,10 @@ final class SiteRoutes {
       metrics.count(Outcome.FILE);
       file.serve(request);
     }
+  }
+
+  private void addHeaders(HttpServerRequest request) {
+    policy.addHeaders(request.response().headers(), request.getHeader("Host"));
   }
 
   private void refuse(HttpServerRequest request, int code, Outcome outcome, String advice) {

@@ -64,7 +64,16 @@ public final class WebMetrics {
         .register(registry);
     FunctionCounter.builder(
             "meshpay.web.http.connections.refused", server, NodeHttpServer::refusedConnections)
-        .description("HTTP connections closed because of a connection limit")
+        .description("Connections closed because of a connection limit or the memory budget")
+        .register(registry);
+    FunctionCounter.builder(
+            "meshpay.web.http.connections.timed.out", server, NodeHttpServer::timedOutConnections)
+        .description(
+            "Connections closed because a request or WebSocket message did not end in time")
+        .register(registry);
+    Gauge.builder("meshpay.web.http.buffered", server::bufferedBytes)
+        .description("Memory held for the input and output of all phones' connections")
+        .baseUnit("bytes")
         .register(registry);
   }
 

@@ -13,6 +13,7 @@ import io.meshpay.testing.Seed;
 import io.meshpay.web.config.WebConfig.Tls;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -98,6 +99,31 @@ final class CertificateTest {
       String response = new String(earlier.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
       assertTrue(response.contains("Strict-Transport-Security: max-age="), response);
       assertTrue(response.endsWith("wallet"), response);
+    }
+  }
+
+  @Test
+  void unfinishedHandshakesAreCountedAndMakeRoomForAPhone() throws Exception {
+    List<Socket> held = new ArrayList<>();
+    try (TestSite site = TestSite.start(folder, TestSite.TLS + "[limits]\nconnectionsMax = 4")) {
+      for (int i = 0; i < 20; i++) {
+        held.add(new Socket(InetAddress.getLoopbackAddress(), site.node().port()));
+        // The start of a handshake record of 16 KiB.
+        held.getLast().getOutputStream().write(new byte[] {22, 3, 1, 64, 0, 1});
+      }
+      Await.until(() -> site.metric("meshpay_web_http_connections_refused_total") == 16);
+      assertEquals(4, site.metric("meshpay_web_http_connections"));
+      Await.until(() -> site.metric("meshpay_web_http_buffered_bytes") > 0);
+      try (SSLSocket phone = connect(site)) {
+        for (Socket socket : held) {
+          socket.close();
+        }
+        phone.getOutputStream().write(TestSite.utf8("GET / HTTP/1.1\r\nHost: a\r\n\r\n"));
+        assertEquals('H', phone.getInputStream().read());
+        // An idle connection holds nothing, so it has no deadline either.
+        Await.until(() -> site.metric("meshpay_web_http_buffered_bytes") == 0);
+        assertEquals(1, site.metric("meshpay_web_http_connections"));
+      }
     }
   }
 

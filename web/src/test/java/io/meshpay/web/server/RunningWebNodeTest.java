@@ -81,6 +81,21 @@ final class RunningWebNodeTest {
   }
 
   @Test
+  void anHttpsUrlBehindAProxyGetsHstsAndNamesItsWebSocket() throws Exception {
+    try (TestSite site = TestSite.start(folder, "url = \"https://pay.example.org\"")) {
+      HttpResponse<byte[]> page = site.send("GET", "/");
+      assertEquals("max-age=31536000", header(page, "Strict-Transport-Security"));
+      assertEquals("same-origin", header(page, "Cross-Origin-Opener-Policy"));
+      String policy = header(page, "Content-Security-Policy");
+      String sources = "'self' wss://pay.example.org ws://127.0.0.1:" + site.node().port();
+      assertTrue(policy.endsWith("; connect-src " + sources), policy);
+    }
+    try (TestSite site = TestSite.start(folder, "")) {
+      assertEquals("", header(site.send("GET", "/"), "Strict-Transport-Security"));
+    }
+  }
+
+  @Test
   void compressesAndCachesOnlyHashedFilesForever() throws Exception {
     try (TestSite site = TestSite.start(folder, "")) {
       String asset = "/assets/wallet-1a2b.js";
@@ -159,13 +174,14 @@ final class RunningWebNodeTest {
       try (Socket first = new Socket(host, site.node().port())) {
         Await.until(() -> site.metric("meshpay_web_http_connections") == 1);
         try (Socket second = new Socket(host, site.node().port())) {
-          assertEquals(-1, second.getInputStream().read());
+          first.setSoTimeout(60_000);
+          assertEquals(-1, first.getInputStream().read());
+          second.setSoTimeout(60_000);
+          second.getOutputStream().write(TestSite.utf8("GET /relay HTTP/1.1\r\nHost: a\r\n\r\n"));
+          String response =
+              new String(second.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+          assertTrue(response.startsWith("HTTP/1.1 4"), response);
         }
-        // A request that is not upgraded has left the limit, so its connection must end.
-        first.setSoTimeout(60_000);
-        first.getOutputStream().write(TestSite.utf8("GET /relay HTTP/1.1\r\nHost: a\r\n\r\n"));
-        String response = new String(first.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertTrue(response.startsWith("HTTP/1.1 4"), response);
       }
       assertEquals(1, site.metric("meshpay_web_http_connections_refused_total"));
       assertEquals("wallet", site.text("/"));
