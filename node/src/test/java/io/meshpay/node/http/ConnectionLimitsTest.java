@@ -56,8 +56,7 @@ final class ConnectionLimitsTest {
     BODY(false, POST + "Content-Length: 9000\r\n\r\n" + "a".repeat(8_000)),
     CHUNKS(false, POST + "Transfer-Encoding: chunked\r\n\r\n" + "1\r\na\r\n".repeat(1_000)),
     FRAME(true, "\u0082\u00fe\100\0\0\0\0\0" + "a".repeat(8_000)),
-    FRAGMENT_AND_PONG(
-        true, "\2\u00fe\040\0\0\0\0\0" + "a".repeat(0x2000) + "\u008a\u0080\0\0\0\0");
+    FRAGMENT_AND_PONG(true, "\2\u00fe\040\0\0\0\0\0" + "a".repeat(0x2000) + "\u008a\u0080\0\0\0\0");
 
     final boolean isWebSocket;
     final String text;

@@ -11,6 +11,7 @@ import io.meshpay.protocol.file.FailureText;
 import io.meshpay.protocol.file.FilePermissions;
 import io.meshpay.web.config.Loopback;
 import io.meshpay.web.config.WebConfig;
+import io.meshpay.web.desk.DeskApi;
 import io.meshpay.web.desk.GatewayClient;
 import io.meshpay.web.desk.GatewayException;
 import java.io.IOException;
@@ -134,6 +135,7 @@ final class ReachabilityCheck {
       return Finding.ok("desk", "off, because [desk] is not set");
     }
     try (GatewayClient gateway = GatewayClient.open(desk.gateway(), desk.tokenFile())) {
+      DeskApi.checkJournal(config.directory(), committee);
       gateway.check();
       if (FilePermissions.isOpenToOthers(desk.tokenFile())) {
         return Finding.warning(

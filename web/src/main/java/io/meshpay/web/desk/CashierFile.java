@@ -10,7 +10,10 @@ import java.io.Reader;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -18,16 +21,17 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/**
- * Reads and writes {@code cashiers.json}. Nothing is cached, so a revocation applies to the next
- * request.
- */
+/** Reads and writes {@code cashiers.json}. Thread-safe. */
 final class CashierFile {
   static final int CASHIERS_MAX = 1_000;
   private static final int VERSION = 1;
 
+  /** The logins by hash, as of one version of the file. */
+  private record Logins(List<?> fileVersion, Map<String, String> names) {}
+
   private final Path file;
   private final Supplier<Committee> committee;
+  private volatile Logins logins = new Logins(List.of(), Map.of());
 
   CashierFile(Path directory, Supplier<Committee> committee) {
     file = directory.resolve("cashiers.json");
@@ -43,6 +47,28 @@ final class CashierFile {
     // Comparing hashes in variable time reveals nothing about a code.
     String hash = Secrets.loginHash(code);
     return read().stream().filter(each -> each.codeHash().equals(hash)).findFirst().orElse(null);
+  }
+
+  /**
+   * Returns the name that has this login code, or null. It reads the file only after a change, so
+   * wrong logins cost almost nothing. It only admits a request; {@link #authenticate} decides.
+   */
+  @Nullable String recognise(String code) throws IOException {
+    BasicFileAttributes now;
+    try {
+      now = Files.readAttributes(file, BasicFileAttributes.class);
+    } catch (NoSuchFileException _) {
+      return null;
+    }
+    List<?> version = Arrays.asList(now.fileKey(), now.lastModifiedTime(), now.size());
+    Logins known = logins;
+    if (!known.fileVersion().equals(version)) {
+      Map<String, String> names = new HashMap<>();
+      read().forEach(each -> names.put(each.codeHash(), each.name()));
+      known = new Logins(version, names);
+      logins = known;
+    }
+    return known.names().get(Secrets.loginHash(code));
   }
 
   /** Returns all cashiers, including revoked ones, as a list that the caller may modify. */

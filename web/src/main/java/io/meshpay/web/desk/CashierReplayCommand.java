@@ -77,6 +77,16 @@ final class CashierReplayCommand extends DeskSubcommand {
           "Withdrawal %d was paid in cash but is %s. Run: meshpay gateway withdrawals --paid %d --reference '%s'"
               .formatted(
                   found.number(), found.status(), found.number(), cashOut.ledgerReference()));
+    } else if (!found.reference().equals(cashOut.ledgerReference())) {
+      problems.add(
+          "Withdrawal %d may have been paid twice: %s handed out %s %s for it, but the ledger has a payout with the reference '%s'. Ask who recorded that payout whether money left for it, and reclaim it from %s if so."
+              .formatted(
+                  found.number(),
+                  cashOut.cashier(),
+                  found.amount(),
+                  found.token(),
+                  found.reference(),
+                  cashOut.address()));
     }
   }
 }

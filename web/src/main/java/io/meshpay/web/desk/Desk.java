@@ -1,6 +1,7 @@
 package io.meshpay.web.desk;
 
 import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.committee.Token;
 import io.meshpay.web.desk.DeskRefusal.Code;
 import io.meshpay.web.desk.GatewayClient.Decision;
 import io.meshpay.web.desk.GatewayClient.Recorded;
@@ -12,10 +13,10 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,8 +45,14 @@ final class Desk implements AutoCloseable {
    */
   record Standing(Shift shift, long remaining, List<LedgerFollower.TopUp> unjournaled) {}
 
-  /** A cash withdrawal with its amount in smallest units and its status at the desk. */
-  record CashWithdrawal(long sequenceNumber, long amount, String status) {}
+  /**
+   * A cash withdrawal with its amount in smallest units and its status at the desk.
+   *
+   * @param paidBy the cashier who paid it; empty if none did
+   * @param paidMillis when it was paid; 0 if it was not
+   */
+  record CashWithdrawal(
+      long sequenceNumber, long amount, String status, String paidBy, long paidMillis) {}
 
   private final DeskJournal journal;
   private final GatewayClient gateway;
@@ -76,6 +83,16 @@ final class Desk implements AutoCloseable {
     return new Standing(shift, remaining(cashier), unjournaled);
   }
 
+  /** Returns the oldest of the cashier's completed top-ups that have not reached their wallet. */
+  synchronized List<JournalEntry> notArrived(Cashier cashier, int countMax)
+      throws GatewayException {
+    ledger.catchUp(clockMillis.getAsLong());
+    return ledger.notArrived(cashier, countMax).stream()
+        .flatMap(each -> Stream.ofNullable(journal.find(each.key())))
+        .filter(each -> each.state() == State.DONE)
+        .toList();
+  }
+
   /** An unresolved top-up counts however old it is, because it can still be booked. */
   private long remaining(Cashier cashier) {
     long sinceMillis = clockMillis.getAsLong() - LedgerFollower.WINDOW_MILLIS;
@@ -104,7 +121,7 @@ final class Desk implements AutoCloseable {
       ledger.catchUp(clockMillis.getAsLong());
       long remaining = remaining(cashier);
       // A retry that this journal has not seen must not be refused: its credit exists.
-      if (topUp.amount() > remaining && !gateway.hasCredit(topUp.ledgerId())) {
+      if (topUp.amount() > remaining && gateway.findCredit(topUp.ledgerId()) == null) {
         throw new DeskRefusal(
             Code.LIMIT_EXCEEDED,
             "the top-up exceeds your limit for 24 hours: %s %s remain"
@@ -123,27 +140,44 @@ final class Desk implements AutoCloseable {
   /** Returns the visitor's withdrawals to a recipient in the cashier's currency, oldest first. */
   synchronized List<CashWithdrawal> cashWithdrawals(
       Cashier cashier, String address, String recipient) throws GatewayException {
-    Set<Long> handedOut = handedOut(address);
+    Map<Long, JournalEntry> handedOut = handedOut(address);
     return gateway.withdrawalsOf(address).stream()
         .filter(
             each -> each.to().equals(recipient) && each.token().equals(cashier.token().symbol()))
-        .map(
-            each ->
-                new CashWithdrawal(
-                    each.sequenceNumber(),
-                    cashier.token().parseAmount(each.amount()),
-                    handedOut.contains(each.sequenceNumber()) ? "paid" : each.status()))
+        .map(each -> describe(each, cashier.token(), handedOut.get(each.sequenceNumber())))
         .toList();
   }
 
-  /** A restored ledger forgets payouts, so the journal has a veto. */
-  private Set<Long> handedOut(String address) {
+  private static CashWithdrawal describe(
+      Withdrawal booked, Token token, @Nullable JournalEntry cashOut) {
+    long amount = token.parseAmount(booked.amount());
+    return cashOut == null
+        ? new CashWithdrawal(
+            booked.sequenceNumber(),
+            amount,
+            booked.status(),
+            Operation.cashierOf(booked.reference()),
+            booked.paidMillis())
+        : new CashWithdrawal(
+            booked.sequenceNumber(),
+            amount,
+            "paid",
+            cashOut.operation().cashier(),
+            cashOut.atMillis());
+  }
+
+  /**
+   * Returns an account's completed cash-outs by sequence number. A restored ledger forgets payouts,
+   * so the journal has a veto.
+   */
+  private Map<Long, JournalEntry> handedOut(String address) {
     return journal.entries().stream()
         .filter(
             each ->
                 each.is(Kind.CASH_OUT, State.DONE) && each.operation().address().equals(address))
-        .map(each -> each.operation().sequenceNumber())
-        .collect(Collectors.toSet());
+        .collect(
+            Collectors.toMap(
+                each -> each.operation().sequenceNumber(), each -> each, (first, _) -> first));
   }
 
   /**
@@ -176,7 +210,7 @@ final class Desk implements AutoCloseable {
 
   /** Returns the withdrawal if it is payable or this same operation has claimed it. */
   private @Nullable Withdrawal claimable(Operation cashOut) throws GatewayException {
-    if (handedOut(cashOut.address()).contains(cashOut.sequenceNumber())) {
+    if (handedOut(cashOut.address()).containsKey(cashOut.sequenceNumber())) {
       return null;
     }
     return gateway.withdrawalsOf(cashOut.address()).stream()

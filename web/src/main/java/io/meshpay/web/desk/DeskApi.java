@@ -1,6 +1,7 @@
 package io.meshpay.web.desk;
 
 import io.meshpay.client.command.Output;
+import io.meshpay.node.http.RequestBody;
 import io.meshpay.node.http.SourceQuota;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Committee;
@@ -10,7 +11,6 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
-import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import java.io.IOException;
@@ -39,7 +39,7 @@ public final class DeskApi implements AutoCloseable {
   private static final String PATH = "/api/desk/";
   private static final String BEARER = "Bearer ";
   private static final int BODY_BYTES_MAX = 1_024;
-  private static final int IN_FLIGHT_PER_SOURCE_MAX = 16;
+  static final int IN_FLIGHT_PER_CASHIER_MAX = 16;
   private static final int IN_FLIGHT_MAX = 256;
   private static final int CLOSE_SECONDS = 5;
 
@@ -59,24 +59,49 @@ public final class DeskApi implements AutoCloseable {
     }
   }
 
+  private static final Response TOO_LARGE =
+      Response.error(
+          413, Result.REFUSED, "INVALID_REQUEST", "the body exceeds " + BODY_BYTES_MAX + " bytes");
+  private static final Response UNAUTHORIZED =
+      Response.error(
+          401,
+          Result.UNAUTHORIZED,
+          "UNAUTHORIZED",
+          "the login is unknown or revoked; ask the operator for a new link");
+  private static final Response OVERLOADED =
+      Response.error(
+          429,
+          Result.OVERLOADED,
+          "OVERLOADED",
+          "too many requests are waiting; repeat this one later");
+  private static final Response UNAVAILABLE =
+      Response.error(
+          503,
+          Result.UNAVAILABLE,
+          "UNAVAILABLE",
+          "the outcome is unknown because the gateway or the node's disk failed; repeat the same request");
+
   private final CashierFile cashiers;
   private final GatewayClient gateway;
-  private final Desk desk;
-  private final DeskEndpoints endpoints;
-  private final MeterRegistry registry;
-  private final SourceQuota inFlight = new SourceQuota(IN_FLIGHT_PER_SOURCE_MAX, IN_FLIGHT_MAX);
 
-  /** A thread per request, so that a wrong login is refused without waiting for the gateway. */
+  /** Both are null if the journal is unusable. */
+  private final @Nullable Desk desk;
+
+  private final @Nullable DeskEndpoints endpoints;
+  private final MeterRegistry registry;
+  private final SourceQuota inFlight = new SourceQuota(IN_FLIGHT_PER_CASHIER_MAX, IN_FLIGHT_MAX);
+
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
   private volatile @Nullable String problem;
 
-  private DeskApi(CashierFile cashiers, GatewayClient gateway, Desk desk, MeterRegistry registry) {
+  private DeskApi(
+      CashierFile cashiers, GatewayClient gateway, @Nullable Desk desk, MeterRegistry registry) {
     this.cashiers = cashiers;
     this.gateway = gateway;
     this.desk = desk;
     this.registry = registry;
-    endpoints = new DeskEndpoints(desk);
+    endpoints = desk == null ? null : new DeskEndpoints(desk, gateway);
     // An alert on increase() needs the series to exist before its first event.
     for (Endpoint endpoint : Endpoint.values()) {
       for (Result result : Result.values()) {
@@ -86,7 +111,8 @@ public final class DeskApi implements AutoCloseable {
   }
 
   /**
-   * Opens the desk's journal in the node's directory. Does not contact the gateway.
+   * Opens the desk's journal in the node's directory. Does not contact the gateway. If the journal
+   * is unusable, the desk answers 503, so that the node can still relay payments.
    *
    * @param gatewayOrigin the origin of the gateway's HTTP API
    * @param tokenFile the file with the gateway's API token
@@ -100,18 +126,30 @@ public final class DeskApi implements AutoCloseable {
       MeterRegistry registry)
       throws OperatorException, IOException {
     GatewayClient gateway = GatewayClient.open(gatewayOrigin, tokenFile);
+    CashierFile cashiers = new CashierFile(directory, committee);
     try {
-      Desk desk =
-          new Desk(
-              DeskJournal.open(directory, committee.get()),
-              gateway,
-              committee,
-              System::currentTimeMillis);
-      return new DeskApi(new CashierFile(directory, committee), gateway, desk, registry);
-    } catch (OperatorException | IOException | RuntimeException e) {
+      DeskJournal journal = DeskJournal.open(directory, committee.get());
+      Desk desk = new Desk(journal, gateway, committee, System::currentTimeMillis);
+      return new DeskApi(cashiers, gateway, desk, registry);
+    } catch (OperatorException | IOException e) {
+      if (e instanceof OperatorException refusal && !refusal.isConfiguration()) {
+        gateway.close(); // Another node runs in this directory.
+        throw e;
+      }
+      DeskApi closed = new DeskApi(cashiers, gateway, null, registry);
+      closed.problem = FailureText.describe(e);
+      LOG.error("the cash desk is off until the web node is restarted: {}", closed.problem);
+      return closed;
+    } catch (RuntimeException e) {
       gateway.close();
       throw e;
     }
+  }
+
+  /** Checks that a node could use the journal in this directory. Changes nothing. */
+  public static void checkJournal(Path directory, Committee committee)
+      throws OperatorException, IOException {
+    var _ = DeskJournal.read(directory, committee);
   }
 
   /** Serves a request. Call it on the event loop, before the body is read. */
@@ -128,67 +166,59 @@ public final class DeskApi implements AutoCloseable {
               404, Result.REFUSED, "NOT_FOUND", "unknown method or path; see docs/web-desk.md"));
       return;
     }
-    Buffer body = Buffer.buffer();
-    request.handler(
-        part -> {
-          if (body.length() <= BODY_BYTES_MAX) {
-            body.appendBuffer(part);
-          }
-        });
-    request.endHandler(_ -> admit(request, endpoint, body));
+    RequestBody.read(
+        request,
+        BODY_BYTES_MAX,
+        body -> admit(request, endpoint, body.toString(StandardCharsets.UTF_8)),
+        () -> respond(request, endpoint, TOO_LARGE));
   }
 
-  private void admit(HttpServerRequest request, Endpoint endpoint, Buffer body) {
-    String source = request.remoteAddress().hostAddress();
-    if (body.length() > BODY_BYTES_MAX) {
-      respond(
-          request,
-          endpoint,
-          Response.error(
-              413,
-              Result.REFUSED,
-              "INVALID_REQUEST",
-              "the body exceeds " + BODY_BYTES_MAX + " bytes"));
-    } else if (threads.isShutdown() || !inFlight.tryAcquire(source)) {
-      respond(
-          request,
-          endpoint,
-          Response.error(
-              429,
-              Result.OVERLOADED,
-              "OVERLOADED",
-              "too many requests are waiting; repeat this one later"));
+  /** Only a known login gets a slot, and the slots are shared by cashier, not by address. */
+  private void admit(HttpServerRequest request, Endpoint endpoint, String body) {
+    String authorization = String.valueOf(request.getHeader("Authorization"));
+    String code = authorization.startsWith(BEARER) ? authorization.substring(BEARER.length()) : "";
+    String name;
+    try {
+      name = cashiers.recognise(code);
+    } catch (IOException e) {
+      respond(request, endpoint, unavailable(String.valueOf(e.getMessage()), null));
+      return;
+    }
+    DeskEndpoints open = endpoints;
+    if (name == null) {
+      respond(request, endpoint, UNAUTHORIZED);
+    } else if (open == null) {
+      respond(request, endpoint, UNAVAILABLE);
+    } else if (threads.isShutdown() || !inFlight.tryAcquire(name)) {
+      respond(request, endpoint, OVERLOADED);
     } else {
       Context context = Objects.requireNonNull(Vertx.currentContext());
-      String authorization = String.valueOf(request.getHeader("Authorization"));
       threads.execute(
           () -> {
-            Response response =
-                handle(endpoint, authorization, body.toString(StandardCharsets.UTF_8));
-            inFlight.release(source);
+            Response response = handle(open, endpoint, code, body);
+            inFlight.release(name);
             context.runOnContext(_ -> respond(request, endpoint, response));
           });
     }
   }
 
-  private Response handle(Endpoint endpoint, String authorization, String body) {
+  private Cashier authenticate(String code) throws DeskEndpoints.UnknownLogin, IOException {
+    Cashier cashier = cashiers.authenticate(code);
+    if (cashier == null) {
+      throw new DeskEndpoints.UnknownLogin();
+    }
+    return cashier;
+  }
+
+  private Response handle(DeskEndpoints open, Endpoint endpoint, String code, String body) {
     try {
-      Cashier cashier =
-          authorization.startsWith(BEARER)
-              ? cashiers.authenticate(authorization.substring(BEARER.length()))
-              : null;
-      if (cashier == null) {
-        return Response.error(
-            401,
-            Result.UNAUTHORIZED,
-            "UNAUTHORIZED",
-            "the login is unknown or revoked; ask the operator for a new link");
-      }
-      ObjectNode result = endpoints.call(endpoint, cashier, body);
+      ObjectNode result = open.call(endpoint, () -> authenticate(code), body);
       if (endpoint != Endpoint.LOGIN) {
         problem = null;
       }
       return new Response(200, Result.OK, result);
+    } catch (DeskEndpoints.UnknownLogin _) {
+      return UNAUTHORIZED;
     } catch (DeskEndpoints.InvalidRequest e) {
       return Response.error(400, Result.REFUSED, "INVALID_REQUEST", e.getMessage());
     } catch (DeskRefusal e) {
@@ -206,11 +236,7 @@ public final class DeskApi implements AutoCloseable {
       LOG.warn("the cash desk is unavailable: {}", reason, bug);
     }
     problem = reason;
-    return Response.error(
-        503,
-        Result.UNAVAILABLE,
-        "UNAVAILABLE",
-        "the outcome is unknown because the gateway or the node's disk failed; repeat the same request");
+    return UNAVAILABLE;
   }
 
   private void respond(HttpServerRequest request, Endpoint endpoint, Response response) {
@@ -254,7 +280,9 @@ public final class DeskApi implements AutoCloseable {
     }
     gateway.close();
     try {
-      desk.close();
+      if (desk != null) {
+        desk.close();
+      }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

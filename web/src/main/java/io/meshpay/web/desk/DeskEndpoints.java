@@ -8,7 +8,9 @@ import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.web.desk.Operation.Kind;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.time.Duration;
 import java.util.Locale;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import tools.jackson.databind.node.ArrayNode;
@@ -22,6 +24,8 @@ final class DeskEndpoints {
   /** Bounds the lists in a response. */
   private static final int LISTED_MAX = 20;
 
+  private static final Duration ARRIVAL_WAIT = Duration.ofSeconds(2);
+  private static final Duration ARRIVAL_POLL = Duration.ofMillis(50);
   private static final Pattern NUMBER = Pattern.compile("0|[1-9][0-9]{0,18}");
 
   /** Every endpoint takes a POST with a JSON object. */
@@ -48,13 +52,66 @@ final class DeskEndpoints {
     }
   }
 
-  private final Desk desk;
-
-  DeskEndpoints(Desk desk) {
-    this.desk = desk;
+  /** Finds the cashier of a request. */
+  @FunctionalInterface
+  interface Login {
+    Cashier authenticate() throws UnknownLogin, IOException;
   }
 
-  ObjectNode call(Endpoint endpoint, Cashier cashier, String body)
+  /** The login is unknown or revoked. */
+  static final class UnknownLogin extends Exception {
+    private static final long serialVersionUID = 1;
+  }
+
+  private final Desk desk;
+  private final GatewayClient gateway;
+
+  /** Runs requests one at a time, in their order of arrival. */
+  private final ReentrantLock turn = new ReentrantLock(/* fair= */ true);
+
+  DeskEndpoints(Desk desk, GatewayClient gateway) {
+    this.desk = desk;
+    this.gateway = gateway;
+  }
+
+  /** Authenticates a request only when its turn has come, so a revocation stops waiting ones. */
+  ObjectNode call(Endpoint endpoint, Login login, String body)
+      throws UnknownLogin, InvalidRequest, DeskRefusal, GatewayException, IOException {
+    if (endpoint == Endpoint.LOGIN) {
+      return run(endpoint, login.authenticate(), body);
+    }
+    ObjectNode result;
+    turn.lock();
+    try {
+      result = run(endpoint, login.authenticate(), body);
+    } finally {
+      turn.unlock();
+    }
+    return endpoint == Endpoint.TOP_UP
+        ? result.put("arrived", awaitArrival(result.path("key").asString()))
+        : result;
+  }
+
+  /** The top-up is booked, so a failure here must not make its outcome look unknown. */
+  private boolean awaitArrival(String key) {
+    long endNanos = System.nanoTime() + ARRIVAL_WAIT.toNanos();
+    try {
+      while (!gateway.hasArrived(Operation.LEDGER_ID_PREFIX + key)) {
+        if (System.nanoTime() - endNanos >= 0) {
+          return false;
+        }
+        Thread.sleep(ARRIVAL_POLL);
+      }
+      return true;
+    } catch (GatewayException _) {
+      return false;
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
+  }
+
+  private ObjectNode run(Endpoint endpoint, Cashier cashier, String body)
       throws InvalidRequest, DeskRefusal, GatewayException, IOException {
     return switch (endpoint) {
       case LOGIN ->
@@ -159,6 +216,8 @@ final class DeskEndpoints {
     json.set("totals", totals(shift));
     json.putArray("unresolved")
         .addAll(shift.unresolved().stream().limit(LISTED_MAX).map(JournalEntry::toJson).toList());
+    json.putArray("notArrived")
+        .addAll(desk.notArrived(cashier, LISTED_MAX).stream().map(JournalEntry::toJson).toList());
     json.putArray("recent")
         .addAll(
             shift.entries().reversed().stream()
@@ -182,15 +241,21 @@ final class DeskEndpoints {
     ObjectNode json =
         Output.object().put("remainingUnits", Long.toString(desk.standing(cashier).remaining()));
     ArrayNode withdrawals = json.putArray("withdrawals");
-    desk.cashWithdrawals(cashier, address, recipient).stream()
-        .limit(LISTED_MAX)
-        .forEach(
-            each ->
-                withdrawals
-                    .addObject()
-                    .put("sequenceNumber", Long.toString(each.sequenceNumber()))
-                    .put("units", Long.toString(each.amount()))
-                    .put("status", each.status()));
+    for (Desk.CashWithdrawal each :
+        desk.cashWithdrawals(cashier, address, recipient).stream().limit(LISTED_MAX).toList()) {
+      ObjectNode withdrawal =
+          withdrawals
+              .addObject()
+              .put("sequenceNumber", Long.toString(each.sequenceNumber()))
+              .put("units", Long.toString(each.amount()))
+              .put("status", each.status());
+      if (!each.paidBy().isEmpty()) {
+        withdrawal.put("paidBy", each.paidBy());
+      }
+      if (each.paidMillis() != 0) {
+        withdrawal.put("paidAtMillis", Long.toString(each.paidMillis()));
+      }
+    }
     return json;
   }
 

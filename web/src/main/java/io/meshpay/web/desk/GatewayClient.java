@@ -22,6 +22,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -50,9 +52,24 @@ public final class GatewayClient implements AutoCloseable {
   /** The gateway refused, and nothing changed. */
   public record Rejected(String reason) implements Decision {}
 
-  /** A credit in the ledger; {@code number} is its position there. */
+  /**
+   * A credit in the ledger.
+   *
+   * @param number its position there
+   * @param hasArrived whether the gateway has paid it to its account
+   */
   record Credit(
-      long number, String id, String name, String token, String amount, long bookedMillis) {}
+      long number,
+      String id,
+      String name,
+      String token,
+      String amount,
+      long bookedMillis,
+      boolean hasArrived) {
+    boolean isSameBooking(Credit other) {
+      return number == other.number && id.equals(other.id) && bookedMillis == other.bookedMillis;
+    }
+  }
 
   /**
    * A withdrawal in the ledger.
@@ -60,6 +77,7 @@ public final class GatewayClient implements AutoCloseable {
    * @param number its position in the ledger, which a restore can change
    * @param status as in the gateway's API, or {@code ordered} if a bank order contains it
    * @param reference the reference of its payout; empty while it is unpaid
+   * @param paidMillis when its payout was recorded; 0 while it is unpaid
    */
   record Withdrawal(
       long number,
@@ -68,7 +86,8 @@ public final class GatewayClient implements AutoCloseable {
       String token,
       String amount,
       String status,
-      String reference) {}
+      String reference,
+      long paidMillis) {}
 
   private record Response(int status, JsonNode body) {}
 
@@ -130,29 +149,36 @@ public final class GatewayClient implements AutoCloseable {
         JSON.createObjectNode().put("reference", reference));
   }
 
-  boolean hasCredit(String id) throws GatewayException {
+  /** Returns the credit with this id, or null if the ledger has none. */
+  @Nullable Credit findCredit(String id) throws GatewayException {
     Response response = send(request("/credits/" + URLEncoder.encode(id, StandardCharsets.UTF_8)));
     return switch (response.status()) {
-      case 200 -> true;
-      case 404 -> false;
+      case 200 -> parse("credits", () -> credit(response.body()));
+      case 404 -> null;
       default -> throw unexpected(response);
     };
   }
 
+  /** Returns whether the gateway has paid the credit with this id to its account. */
+  boolean hasArrived(String id) throws GatewayException {
+    Credit credit = findCredit(id);
+    return credit != null && credit.hasArrived();
+  }
+
   /** Returns the next page of credits, in booking order. */
   List<Credit> creditsAfter(long number) throws GatewayException {
-    return list(
-        "credits",
-        number,
-        "",
-        json ->
-            new Credit(
-                Long.parseLong(text(json, "number")),
-                text(json, "id"),
-                text(json, "name"),
-                text(json, "token"),
-                text(json, "amount"),
-                Instant.parse(text(json, "bookedAt")).toEpochMilli()));
+    return list("credits", number, "", GatewayClient::credit);
+  }
+
+  private static Credit credit(JsonNode json) {
+    return new Credit(
+        Long.parseLong(text(json, "number")),
+        text(json, "id"),
+        text(json, "name"),
+        text(json, "token"),
+        text(json, "amount"),
+        Instant.parse(text(json, "bookedAt")).toEpochMilli(),
+        text(json, "status").equals("paid_out"));
   }
 
   /** Returns all withdrawals of a valid address, oldest first. */
@@ -175,14 +201,19 @@ public final class GatewayClient implements AutoCloseable {
         text(json, "token"),
         text(json, "amount"),
         json.has("order") ? "ordered" : text(json, "status"),
-        json.path("reference").asString(""));
+        json.path("reference").asString(""),
+        json.has("paidAt") ? Instant.parse(text(json, "paidAt")).toEpochMilli() : 0);
   }
 
   private <T> List<T> list(String name, long after, String filter, Function<JsonNode, T> parse)
       throws GatewayException {
     JsonNode body = get("/" + name + "?limit=" + PAGE_ENTRIES_MAX + "&after=" + after + filter);
+    return parse(name, () -> body.required(name).valueStream().map(parse).toList());
+  }
+
+  private <T> T parse(String name, Supplier<T> parser) throws GatewayException {
     try {
-      return body.required(name).valueStream().map(parse).toList();
+      return parser.get();
     } catch (JacksonException | IllegalArgumentException | DateTimeException e) {
       throw new GatewayException(
           "cannot read the %s of the gateway at %s: %s; upgrade it to this version of MeshPay"

@@ -4,8 +4,12 @@ import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Token;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +30,10 @@ final class LedgerFollower {
   private final GatewayClient gateway;
   private final Supplier<Committee> committee;
   private final Deque<TopUp> topUps = new ArrayDeque<>();
+
+  /** The top-ups of any age that had not reached their wallet when last seen, oldest first. */
+  private final Set<TopUp> awaited = new LinkedHashSet<>();
+
   private GatewayClient.@Nullable Credit last;
 
   LedgerFollower(GatewayClient gateway, Supplier<Committee> committee) {
@@ -41,9 +49,10 @@ final class LedgerFollower {
       GatewayClient.Credit overlap = last;
       List<GatewayClient.Credit> page =
           gateway.creditsAfter(overlap == null ? 0 : overlap.number() - 1);
-      if (overlap != null && (page.isEmpty() || !page.getFirst().equals(overlap))) {
+      if (overlap != null && (page.isEmpty() || !page.getFirst().isSameBooking(overlap))) {
         last = null;
         topUps.clear();
+        awaited.clear();
         continue;
       }
       page.stream().skip(overlap == null ? 0 : 1).forEach(this::add);
@@ -63,13 +72,17 @@ final class LedgerFollower {
       if (topUps.size() == TOP_UPS_MAX) {
         topUps.removeFirst();
       }
-      topUps.add(
+      TopUp topUp =
           new TopUp(
               credit.id().substring(Operation.LEDGER_ID_PREFIX.length()),
               credit.name().substring(Operation.LEDGER_NAME_PREFIX.length()),
               token,
               token.parseAmount(credit.amount()),
-              credit.bookedMillis()));
+              credit.bookedMillis());
+      topUps.add(topUp);
+      if (!credit.hasArrived() && awaited.size() < TOP_UPS_MAX) {
+        awaited.add(topUp);
+      }
     }
   }
 
@@ -79,5 +92,21 @@ final class LedgerFollower {
         .filter(
             each -> each.cashier().equals(cashier.name()) && each.token().equals(cashier.token()))
         .toList();
+  }
+
+  /** Returns a cashier's oldest top-ups that have still not reached their wallet. */
+  List<TopUp> notArrived(Cashier cashier, int countMax) throws GatewayException {
+    List<TopUp> found = new ArrayList<>();
+    for (Iterator<TopUp> all = awaited.iterator(); all.hasNext() && found.size() < countMax; ) {
+      TopUp each = all.next();
+      if (each.cashier().equals(cashier.name()) && each.token().equals(cashier.token())) {
+        if (gateway.hasArrived(Operation.LEDGER_ID_PREFIX + each.key())) {
+          all.remove();
+        } else {
+          found.add(each);
+        }
+      }
+    }
+    return found;
   }
 }

@@ -1,6 +1,7 @@
 package io.meshpay.web.desk;
 
 import io.meshpay.protocol.committee.Token;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -26,6 +27,8 @@ record Operation(
   static final String LEDGER_NAME_PREFIX = "cashier ";
 
   private static final Pattern KEY = Pattern.compile("[0-9a-f]{32}");
+  private static final Pattern REFERENCE =
+      Pattern.compile(LEDGER_ID_PREFIX + KEY.pattern() + " " + LEDGER_NAME_PREFIX + "(.+)");
 
   /** The journal stores these names. */
   enum Kind {
@@ -53,5 +56,11 @@ record Operation(
   /** The reference of a cash-out's payout. */
   String ledgerReference() {
     return ledgerId() + " " + ledgerName();
+  }
+
+  /** Returns the cashier that a {@link #ledgerReference} names; empty for any other reference. */
+  static String cashierOf(String reference) {
+    Matcher match = REFERENCE.matcher(reference);
+    return match.matches() ? match.group(1) : "";
   }
 }

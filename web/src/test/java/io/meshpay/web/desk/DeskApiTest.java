@@ -3,9 +3,12 @@ package io.meshpay.web.desk;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.error.ExitCode;
+import io.meshpay.testing.Await;
 import io.meshpay.testing.Seed;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -16,8 +19,14 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -42,6 +51,10 @@ final class DeskApiTest {
   @BeforeEach
   void open() throws Exception {
     node = new TestNode(directory);
+    start();
+  }
+
+  private void start() throws Exception {
     api =
         DeskApi.open(
             directory, node.gateway.origin(), node.tokenFile(), () -> TestNode.COMMITTEE, registry);
@@ -147,20 +160,91 @@ final class DeskApiTest {
     assertEquals(List.of(), DeskJournal.read(directory, TestNode.COMMITTEE));
   }
 
+  @Test
+  void aTopUpSaysWhetherItHasReachedTheWallet() throws Exception {
+    String code = addCashier();
+    node.gateway.paysCredits = false;
+    assertTrue(post("top-up", code, TOP_UP).body().contains("\"arrived\":false"));
+    assertTrue(post("shift", code, "{}").body().contains("\"notArrived\":[{"));
+
+    node.gateway.credits.getFirst().put("status", "paid_out");
+    assertTrue(post("top-up", code, TOP_UP).body().contains("\"arrived\":true"));
+    assertTrue(post("shift", code, "{}").body().contains("\"notArrived\":[]"));
+    assertEquals(1, node.gateway.credits.size());
+  }
+
+  @Test
+  void slotsBelongToCashiersAndARevocationStopsWaitingRequests() throws Exception {
+    String anna = addCashier();
+    String ben = addCashier("ben");
+    CompletableFuture<Boolean> gatewayResumes = new CompletableFuture<>();
+    node.gateway.losesResponse = gatewayResumes::join;
+    List<CompletableFuture<HttpResponse<String>>> requests = new ArrayList<>();
+    try {
+      for (int i = 0; i <= DeskApi.IN_FLIGHT_PER_CASHIER_MAX; i++) {
+        requests.add(send("top-up", anna, TOP_UP.replace("a".repeat(32), "%032x".formatted(i))));
+      }
+      Await.until(
+          () -> requests.stream().anyMatch(Future::isDone) && !node.gateway.credits.isEmpty());
+      // All of these come from Anna's address.
+      assertEquals(429, post("login", anna, "{}").statusCode());
+      assertEquals(401, post("login", "wrong", "{}").statusCode());
+      assertEquals(200, post("login", ben, "{}").statusCode());
+      assertEquals(ExitCode.DONE, node.run(new CashierCommand(), "revoke", "anna").exitCode());
+    } finally {
+      gatewayResumes.complete(false);
+    }
+    assertEquals(
+        Map.of(200, 1L, 401, DeskApi.IN_FLIGHT_PER_CASHIER_MAX - 1L, 429, 1L),
+        requests.stream()
+            .collect(
+                Collectors.groupingBy(each -> each.join().statusCode(), Collectors.counting())));
+    assertEquals(1, node.gateway.credits.size());
+  }
+
+  @Test
+  void aCorruptJournalClosesOnlyTheDeskUntilItIsMovedAside() throws Exception {
+    String code = addCashier();
+    api.close();
+    Path journal = directory.resolve(DeskJournal.FILE);
+    Files.writeString(journal, "damaged\n", StandardOpenOption.APPEND);
+    String corrupt = Files.readString(journal);
+    start();
+    assertEquals(503, post("top-up", code, TOP_UP).statusCode());
+    assertTrue(String.valueOf(api.problem()).contains("move it aside"), api.problem());
+    assertThrows(
+        OperatorException.class, () -> DeskApi.checkJournal(directory, TestNode.COMMITTEE));
+    assertEquals(List.of(), node.gateway.credits);
+    assertEquals(corrupt, Files.readString(journal));
+
+    Files.move(journal, directory.resolve("aside"));
+    api.close();
+    start();
+    assertEquals(200, post("top-up", code, TOP_UP).statusCode());
+  }
+
   private String addCashier() {
+    return addCashier("anna");
+  }
+
+  private String addCashier(String name) {
     String link =
-        node.run(new CashierCommand(), "add", "anna", "--limit", "100", "--token", "USD")
+        node.run(new CashierCommand(), "add", name, "--limit", "100", "--token", "USD")
             .text("link");
     assertTrue(link.contains("/desk#login="), link);
     return link.substring(link.indexOf('=') + 1);
   }
 
   private HttpResponse<String> post(String path, String code, String body) throws Exception {
+    return send(path, code, body).get();
+  }
+
+  private CompletableFuture<HttpResponse<String>> send(String path, String code, String body) {
     HttpRequest request =
         HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/api/desk/" + path))
             .header("Authorization", "Bearer " + code)
             .POST(HttpRequest.BodyPublishers.ofString(body))
             .build();
-    return http.send(request, HttpResponse.BodyHandlers.ofString());
+    return http.sendAsync(request, HttpResponse.BodyHandlers.ofString());
   }
 }

@@ -193,8 +193,40 @@ final class DeskTest {
     gateway.losesResponse = () -> false;
     assertTrue(
         desk.cashOut(cashOut, "").isRepeat(), "another phone finishes it without the secret");
+    List<Desk.CashWithdrawal> paid =
+        List.of(new Desk.CashWithdrawal(0, 500, "paid", "anna", node.clockMillis.get()));
+    assertEquals(paid, desk.cashWithdrawals(BEN, VISITOR, CASH));
+    restart(new byte[0]);
     assertEquals(
-        List.of(new Desk.CashWithdrawal(0, 500, "paid")), desk.cashWithdrawals(BEN, VISITOR, CASH));
+        paid, desk.cashWithdrawals(BEN, VISITOR, CASH), "the ledger also names the cashier");
+  }
+
+  @Test
+  void aTopUpIsListedUntilItArrivesAcrossShiftsAndRestarts() throws Exception {
+    desk.topUp(ANNA, topUp(ANNA, 100));
+    gateway.paysCredits = false;
+    JournalEntry waiting = desk.topUp(ANNA, topUp(ANNA, 200)).entry();
+    desk.closeShift(ANNA, closing(ANNA));
+    node.clockMillis.addAndGet(2 * LedgerFollower.WINDOW_MILLIS);
+    restart(journal());
+    assertEquals(List.of(waiting), desk.notArrived(ANNA, 20));
+    assertEquals(List.of(), desk.notArrived(BEN, 20));
+
+    gateway.credits.getLast().put("status", "paid_out");
+    assertEquals(List.of(), desk.notArrived(ANNA, 20));
+  }
+
+  @Test
+  void replayReportsACashOutThatTheLedgerShowsAsPaidBySomeoneElse() throws Exception {
+    gateway.withdraw(VISITOR, 3, CASH, "payable");
+    desk.cashOut(cashOut(ANNA, 3), CASH);
+    assertEquals(ExitCode.DONE, node.run(new CashierCommand(), "replay").exitCode());
+
+    gateway.withdrawals.getFirst().put("reference", "treasurer");
+    TestNode.Run replay = node.run(new CashierCommand(), "replay");
+    assertEquals(ExitCode.REFUSED, replay.exitCode());
+    String problem = replay.json().path("problems").path(0).asString();
+    assertTrue(problem.contains("paid twice") && problem.contains("'treasurer'"), problem);
   }
 
   @Test

@@ -35,6 +35,7 @@ public final class FakeGateway implements AutoCloseable {
   public volatile BooleanSupplier losesResponse = () -> false;
 
   volatile boolean refusesPosts;
+  volatile boolean paysCredits = true;
 
   private final LongSupplier clockMillis;
   private final HttpServer server;
@@ -94,7 +95,9 @@ public final class FakeGateway implements AutoCloseable {
   private int get(URI uri, ObjectNode body) {
     String path = uri.getPath().substring(1);
     if (path.startsWith("credits/")) {
-      return credit(path.substring("credits/".length())).isPresent() ? 200 : 404;
+      Optional<ObjectNode> found = credit(path.substring("credits/".length()));
+      found.ifPresent(body::setAll);
+      return found.isPresent() ? 200 : 404;
     }
     Matcher query =
         Pattern.compile("limit=(\\d+)(?:&after=(\\d+))?(?:&address=(\\w+))?")
@@ -127,6 +130,7 @@ public final class FakeGateway implements AutoCloseable {
     credits.add(
         request
             .put("number", Integer.toString(credits.size() + 1))
+            .put("status", paysCredits ? "paid_out" : "booked")
             .put("bookedAt", Instant.ofEpochMilli(clockMillis.getAsLong()).toString()));
     return 201;
   }
@@ -138,6 +142,7 @@ public final class FakeGateway implements AutoCloseable {
     ObjectNode withdrawal = withdrawals.get(Integer.parseInt(path.replaceAll("\\D", "")) - 1);
     if (withdrawal.path("status").asString().equals("payable") && !withdrawal.has("order")) {
       withdrawal.put("status", "paid").setAll(request);
+      withdrawal.put("paidAt", Instant.ofEpochMilli(clockMillis.getAsLong()).toString());
       return 201;
     }
     return withdrawal.path("reference").equals(request.path("reference")) ? 200 : 409;
