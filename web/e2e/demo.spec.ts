@@ -25,6 +25,9 @@ test('the links of "demo --web" lead to a paid till @demo', async ({ context }) 
     expect(links).toHaveLength(3);
     const [tillLink = '', walletLink = '', deskLink = ''] = links;
 
+    const site = await fetch(new URL('/site.json', tillLink));
+    expect(await site.json()).toMatchObject({ reads: 'owner' });
+
     // One browser with three tabs, as on a reader's computer.
     const till = await context.newPage();
     await till.goto(tillLink);

@@ -107,6 +107,8 @@ port = ${this.basePort + PORTS.web}
 [status]
 host = "127.0.0.1"
 port = ${this.basePort + PORTS.webStatus}
+[privacy]
+reads = "owner"
 [desk]
 gateway = "${this.gateway.statusUrl}"
 tokenFile = "../gateway-1/token"

@@ -179,7 +179,7 @@ test('a watch-only terminal takes payments but cannot refund', async ({
   await button(page, 'Back').click();
   await button(page, 'Add a terminal').click();
   const link = await page.getByRole('img', { name: 'Add a terminal' }).getAttribute('data-text');
-  expect(link).toBe(`${site.url}/till#watch=${address}`);
+  expect(link).toMatch(new RegExp(`^${site.url}/till#watch=${address}&read=[\\w-]{128}$`));
 
   const terminal = await newPhone();
   await terminal.goto(link ?? '');

@@ -2,7 +2,7 @@ import {
   Account,
   Committee,
   MemoryStore,
-  Relay,
+  ReadKey, Relay,
   randomOrderId,
   signTransfer,
 } from '../client/src/index.js';
@@ -95,6 +95,7 @@ test('a frozen wallet explains, asks, and finishes unfreezing after a reload @ht
     relay,
     new MemoryStore(),
     grocer.key.publicKey,
+    { readKey: ReadKey.of(Committee.parse(site.committeeJson), grocer.key) },
   );
   const sync = await account.syncHistory().finally(() => relay.close());
   expect([sync.proven, await account.history()]).toMatchObject([true, [{ amount: 750n }]]);

@@ -1,17 +1,17 @@
 // Observes a wallet from outside the page: its frames, and its account at each authority.
-import { once } from 'node:events';
 import { type BrowserContext, type Page, expect } from '@playwright/test';
 import {
   Committee,
   type Message,
   PaymentRequest,
+  ReadKey,
+  Relay,
+  type SigningKey,
   type Token,
   decode,
-  encode,
   formatAmount,
   nodeAddress,
   parseAmount,
-  randomRequestId,
   toHex,
 } from '../client/src/index.js';
 import type { Site } from './site.js';
@@ -101,25 +101,22 @@ export async function expectAccount(
   for (const [node, authority] of site.authorities.entries()) {
     if (!authority.isRunning) continue;
     await expect
-      .poll(() => readAccount(site, node, key.publicKey))
+      .poll(() => readAccount(site, node, key))
       .toEqual({ ...facts, isPending: false });
   }
 }
 
-async function readAccount(site: Site, node: number, account: Uint8Array): Promise<unknown> {
-  const socket = new site.WebSocket(site.relayUrl);
-  socket.binaryType = 'arraybuffer';
+async function readAccount(site: Site, node: number, key: SigningKey): Promise<unknown> {
+  const committee = Committee.parse(site.committeeJson);
+  const relay = Relay.connect(site.relayUrl, { WebSocket: site.WebSocket });
   try {
-    await once(socket, 'open');
-    const request = encode({ type: 'accountInfoRequest', requestId: randomRequestId(), account });
-    const address = Buffer.alloc(2);
-    address.writeUInt16LE(nodeAddress(Committee.parse(site.committeeJson), node));
-    socket.send(Buffer.concat([address, request]));
-    // The relay drops requests while it has no connection to the authority.
-    const signal = AbortSignal.timeout(2_000);
-    const [payload] = (await once(socket, 'message', { signal })) as [ArrayBuffer];
-    const { message } = parseFrame(Buffer.from(payload));
-    if (message.type !== 'accountInfoResponse') return message;
+    const message = await relay.request(
+      nodeAddress(committee, node),
+      { type: 'accountInfoRequest', account: key.publicKey },
+      relay.deadline(4_000),
+      ReadKey.of(committee, key),
+    );
+    if (message?.type !== 'accountInfoResponse') return message;
     const { balances, nextSequenceNumber, pendingOrder } = message.info;
     const token = usd(site);
     return {
@@ -127,10 +124,8 @@ async function readAccount(site: Site, node: number, account: Uint8Array): Promi
       orders: Number(nextSequenceNumber),
       isPending: pendingOrder !== undefined,
     };
-  } catch (error) {
-    return error;
   } finally {
-    socket.close();
+    relay.close();
   }
 }
 

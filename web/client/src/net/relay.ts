@@ -4,7 +4,9 @@ import {
   encode,
   type Message,
   randomRequestId,
+  type ReadKey,
   type RequestBody,
+  WITHHELD,
 } from '../protocol/index.js';
 import { Backoff, Deadline } from './deadline.js';
 
@@ -34,6 +36,7 @@ interface OpenRequest {
 
 const NODE_INDEX_BYTES = 2;
 const OPEN_REQUESTS_MAX = 4_096;
+const PROOF_MILLIS = 5_000;
 // The retry schedule of docs/protocol.md, section 2.
 const RESEND_FIRST_MILLIS = 500;
 const RESEND_MAX_MILLIS = 4_000;
@@ -56,7 +59,16 @@ export class Relay {
   /** Replaces the socket: after a pause if there is none, and otherwise if it stays silent. */
   private reconnectTimer: ReturnType<typeof setTimeout> | undefined;
 
-  private constructor(private readonly createSocket: () => RelaySocket) {}
+  /** The proofs in progress, which the requests of an account share. */
+  private readonly proofs = new Map<ReadKey, Promise<void>>();
+  /** The number of accepted proofs, and its value after the latest proof with each key. */
+  private proofCount = 0;
+  private readonly provenAt = new WeakMap<ReadKey, number>();
+
+  private constructor(
+    private readonly url: string,
+    private readonly createSocket: () => RelaySocket,
+  ) {}
 
   /** Starts to connect, for example to `wss://pay.example.org/relay`. Requests wait for that. */
   static connect(url: string, options: RelayOptions = {}): Relay {
@@ -64,7 +76,7 @@ export class Relay {
     if (Socket === undefined) {
       throw new TypeError('this runtime has no WebSocket: pass the one of the "ws" package');
     }
-    const relay = new Relay(() => new Socket(url));
+    const relay = new Relay(url, () => new Socket(url));
     relay.reconnect();
     return relay;
   }
@@ -120,9 +132,61 @@ export class Relay {
    * Sends a request under a fresh random id, and resends it until the first response arrives.
    *
    * @param node a {@link nodeAddress}
+   * @param readKey is proven if the web node withholds the answer, which only one with private reads does
    * @returns undefined at the deadline, or at once if too many requests are open
    */
-  request(node: number, body: RequestBody, deadline: Deadline): Promise<Message | undefined> {
+  request(
+    node: number,
+    body: RequestBody,
+    deadline: Deadline,
+    readKey?: ReadKey,
+  ): Promise<Message | undefined> {
+    return readKey
+      ? this.exchangeAsOwner(node, body, deadline, readKey)
+      : this.exchange(node, body, deadline);
+  }
+
+  private async exchangeAsOwner(
+    node: number,
+    body: RequestBody,
+    deadline: Deadline,
+    readKey: ReadKey,
+  ): Promise<Message | undefined> {
+    const proofsBefore = this.proofCount;
+    const response = await this.exchange(node, body, deadline);
+    if (response?.type !== 'error' || response.detail !== WITHHELD) return response;
+    // A refusal from a slow authority can arrive after the proof that another refusal caused.
+    if ((this.provenAt.get(readKey) ?? 0) <= proofsBefore) {
+      const wait = deadline.child();
+      void this.prove(readKey).then(() => wait.end());
+      await wait.expiry();
+    }
+    return this.exchange(node, body, deadline);
+  }
+
+  /** A failed proof is not repeated here: the caller's next attempt is refused, and starts another. */
+  private prove(readKey: ReadKey): Promise<void> {
+    const attempt = async (): Promise<void> => {
+      const deadline = this.deadline(PROOF_MILLIS);
+      const issued = await this.exchange(0, { type: 'challengeRequest' }, deadline);
+      if (issued?.type === 'challengeResponse') {
+        const proof = readKey.prove(issued.challenge, originOf(this.url));
+        const response = await this.exchange(0, proof, deadline);
+        if (response?.type === 'proofResponse') this.provenAt.set(readKey, ++this.proofCount);
+      }
+      deadline.end();
+      this.proofs.delete(readKey);
+    };
+    const proof = this.proofs.get(readKey) ?? attempt();
+    this.proofs.set(readKey, proof);
+    return proof;
+  }
+
+  private exchange(
+    node: number,
+    body: RequestBody,
+    deadline: Deadline,
+  ): Promise<Message | undefined> {
     if (deadline.ended() || this.requests.size >= OPEN_REQUESTS_MAX) {
       return Promise.resolve(undefined);
     }
@@ -218,6 +282,12 @@ export class Relay {
  */
 export function nodeAddress({ epoch, genesis }: Committee, index: number): number {
   return (Number((epoch - genesis.epoch) % 256n) << 8) | index;
+}
+
+/** Returns the origin of the pages that belong to a relay. Browsers also accept a relative URL. */
+function originOf(url: string): string {
+  const base = (globalThis as { location?: { href: string } }).location?.href;
+  return new URL(url, base).origin.replace(/^ws/, 'http');
 }
 
 function frameOf(node: number, message: Uint8Array): Uint8Array<ArrayBuffer> {

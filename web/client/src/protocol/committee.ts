@@ -22,6 +22,8 @@ const GENESIS_DOMAINS = [
   'settle',
   'void',
   'stall',
+  'read key',
+  'read',
 ] as const;
 
 /** What a signature is for. Its tag is `MeshPay ` followed by this name. */

@@ -4,6 +4,7 @@ import { fromBase64Url, toBase64Url } from './bytes.js';
 import type { Committee } from './committee.js';
 import { InputError } from './input-error.js';
 import { PaymentRequest, URI_SCHEME } from './payment-request.js';
+import { ReadKey } from './read-key.js';
 import { checkSeed } from './signature.js';
 import { withoutGaps } from './text.js';
 
@@ -12,11 +13,12 @@ export type Link = Readonly<
   | { kind: 'address'; address: Uint8Array }
   | { kind: 'voucher'; seed: Uint8Array }
   | { kind: 'restore'; seed: Uint8Array }
-  | { kind: 'watch'; address: Uint8Array }
+  | { kind: 'watch'; address: Uint8Array; readKey?: ReadKey | undefined }
   | { kind: 'login'; code: string }
 >;
 
 const CHARACTERS_MAX = 2_300;
+const READ_KEY_FIELD = '&read=';
 const LOGIN_CODE = /^[\w.~-]{1,256}$/;
 
 /**
@@ -38,13 +40,23 @@ export function parseLink(text: string, committee: Committee): Link {
     case 'restore':
       return { kind, seed: checkSeed(fromBase64Url(value) ?? new Uint8Array()) };
     case 'watch':
-      return { kind, address: parsePayee(value) };
+      return parseWatch(value, committee);
     case 'login':
       if (!LOGIN_CODE.test(value)) throw invalid('the login code is damaged');
       return { kind, code: value };
     default:
       throw invalid('expected a MeshPay address, payment request, voucher or recovery card');
   }
+}
+
+function parseWatch(value: string, committee: Committee): Link {
+  const [payee = '', ...secrets] = value.split(READ_KEY_FIELD);
+  const address = parsePayee(payee);
+  if (secrets.length === 0) return { kind: 'watch', address };
+  const bytes = fromBase64Url(secrets.join(READ_KEY_FIELD));
+  const readKey = bytes && ReadKey.fromBytes(committee, address, bytes);
+  if (readKey === undefined) throw invalid('the read key is damaged, or is for another account');
+  return { kind: 'watch', address, readKey };
 }
 
 /** Returns the URL of a link. `path` overrides the page that normally opens this kind of link. */
@@ -67,7 +79,7 @@ function fragment(link: Link): string {
     case 'restore':
       return `${link.kind}=${toBase64Url(checkSeed(link.seed))}`;
     case 'watch':
-      return `watch=${formatAddress(link.address)}`;
+      return `watch=${formatAddress(link.address)}${link.readKey ? READ_KEY_FIELD + toBase64Url(link.readKey.toBytes()) : ''}`;
     case 'login':
       return `login=${link.code}`;
   }

@@ -1,5 +1,6 @@
 // The layouts of docs/protocol.md, section 9. Fields are read in the order in which they are listed.
 import { decodeAccountInfo, encodeAccountInfo } from './account-info.js';
+import { utf8ToBytes } from './bytes.js';
 import { decodeCertificate, encodeCertificate } from './certificate.js';
 import { ERROR_CODES } from './error-code.js';
 import {
@@ -15,6 +16,7 @@ import type { Message, MessageBody, MessageType } from './message.js';
 import { decodePendingOrder, pendingKindNumber, readOrder } from './order.js';
 import { encodeSettlement, readSettlement } from './settlement.js';
 import { readSignedLeaf, writeSignedLeaf } from './signed-leaf.js';
+import { decodeUtf8 } from './text.js';
 import { decodeThaw, readThaw } from './thaw.js';
 
 export const MESSAGE_TEMPLATES: Readonly<Record<MessageType, Template>> = {
@@ -37,6 +39,10 @@ export const MESSAGE_TEMPLATES: Readonly<Record<MessageType, Template>> = {
   voidRequest: { id: 28, blockLength: 72 },
   arrivalRequest: { id: 29, blockLength: 50 },
   arrivalResponse: { id: 30, blockLength: 24 },
+  challengeRequest: { id: 60, blockLength: 8 },
+  challengeResponse: { id: 61, blockLength: 40 },
+  proofRequest: { id: 62, blockLength: 200 },
+  proofResponse: { id: 63, blockLength: 8 },
   linkRequest: { id: 37, blockLength: 20 },
   linkResponse: { id: 38, blockLength: 24 },
   recertifyRequest: { id: 41, blockLength: 8 },
@@ -118,6 +124,15 @@ function writeBody(out: Writer, body: MessageBody): Writer {
       return out.bytes(body.account, KEY_BYTES).i64(body.firstPosition).u16(body.waitMillis);
     case 'arrivalResponse':
       return out.i64(body.position).i64(body.nextPosition);
+    case 'challengeRequest':
+    case 'proofResponse':
+      return out;
+    case 'challengeResponse':
+      return out.bytes(body.challenge, DIGEST_BYTES);
+    case 'proofRequest':
+      out.bytes(body.account, KEY_BYTES).bytes(body.readKey, KEY_BYTES);
+      out.bytes(body.grant, SIGNATURE_BYTES).bytes(body.signature, SIGNATURE_BYTES);
+      return out.data(utf8ToBytes(body.origin));
     case 'linkRequest':
       return out.i64(body.epoch).u32(body.offset);
     case 'linkResponse':
@@ -212,6 +227,20 @@ function readBody(reader: Reader, type: MessageType): MessageBody {
       };
     case 'arrivalResponse':
       return { type, position: reader.i64(), nextPosition: reader.i64() };
+    case 'challengeRequest':
+    case 'proofResponse':
+      return { type };
+    case 'challengeResponse':
+      return { type, challenge: reader.bytes(DIGEST_BYTES) };
+    case 'proofRequest':
+      return {
+        type,
+        account: reader.bytes(KEY_BYTES),
+        readKey: reader.bytes(KEY_BYTES),
+        grant: reader.bytes(SIGNATURE_BYTES),
+        signature: reader.bytes(SIGNATURE_BYTES),
+        origin: readOrigin(reader),
+      };
     case 'linkRequest':
       return { type, epoch: reader.i64(), offset: readLinkPosition(reader) };
     case 'linkResponse':
@@ -223,6 +252,12 @@ function readBody(reader: Reader, type: MessageType): MessageBody {
     case 'thawReceiptRequest':
       return readThawReceiptRequest(reader);
   }
+}
+
+function readOrigin(reader: Reader): string {
+  const origin = decodeUtf8(reader.data()) ?? '';
+  if (!/^[!-~]{1,300}$/.test(origin)) throw malformed('the origin is not printable ASCII');
+  return origin;
 }
 
 function readLinkPosition(reader: Reader): number {

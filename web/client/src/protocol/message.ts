@@ -40,6 +40,15 @@ export type RequestBody = Readonly<
   | { type: 'settlementRequest'; account: Uint8Array; sequenceNumber: bigint }
   | { type: 'voidRequest'; signature: Uint8Array; certificate: AnyCertificate }
   | { type: 'arrivalRequest'; account: Uint8Array; firstPosition: bigint; waitMillis: number }
+  | { type: 'challengeRequest' }
+  | {
+      type: 'proofRequest';
+      account: Uint8Array;
+      readKey: Uint8Array;
+      grant: Uint8Array;
+      signature: Uint8Array;
+      origin: string;
+    }
   | { type: 'linkRequest'; epoch: bigint; offset: number }
   | { type: 'recertifyRequest'; certificate: AnyCertificate }
   | { type: 'thawRequest'; epoch: bigint; thaw: ThawOrder }
@@ -68,6 +77,8 @@ export type ResponseBody = Readonly<
     }
   | { type: 'settlementResponse'; settlement: Settlement }
   | { type: 'arrivalResponse'; position: bigint; nextPosition: bigint }
+  | { type: 'challengeResponse'; challenge: Uint8Array }
+  | { type: 'proofResponse' }
   | { type: 'linkResponse'; epoch: bigint; totalBytes: number; offset: number; chunk: Uint8Array }
   | {
       type: 'conflictResponse';

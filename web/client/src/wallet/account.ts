@@ -5,6 +5,7 @@ import {
   formatAddress,
   parseOrderId,
   type PaymentRequest,
+  type ReadKey,
 } from '../protocol/index.js';
 import { ArrivalWatch } from './arrival-watch.js';
 import { CommitteeFollower } from './committee-follower.js';
@@ -68,6 +69,11 @@ export class Account {
   /** The newest committee that this account has verified. It follows committee changes by itself. */
   get committee(): Committee {
     return this.context.committee;
+  }
+
+  /** What another device needs to watch this account through a web node with private reads. */
+  get readKey(): ReadKey | undefined {
+    return this.context.readKey;
   }
 
   /** Reports each later committee, once it is stored. Returns a function that unsubscribes. */

@@ -1,6 +1,6 @@
 import type { Deadline } from '../net/deadline.js';
 import { nodeAddress, type Relay } from '../net/relay.js';
-import type { Committee, Message, RequestBody } from '../protocol/index.js';
+import type { Committee, Message, ReadKey, RequestBody } from '../protocol/index.js';
 import type { CommitteeFollower } from './committee-follower.js';
 import { Ledger } from './ledger.js';
 import type { WalletStore } from './store.js';
@@ -14,6 +14,7 @@ const CHANGE_WAIT_MILLIS = 90_000;
 export class Context {
   readonly ledger: Ledger;
   readonly timeoutMillis: number;
+  readonly readKey: ReadKey | undefined;
   readonly openingBalances: ReadonlyMap<number, bigint>;
   /** The delivery to slow authorities that continues after a quorum has acknowledged. */
   backgroundDelivery: Deadline | undefined;
@@ -34,6 +35,7 @@ export class Context {
   ) {
     this.ledger = new Ledger(follower, store, account);
     this.timeoutMillis = options.timeoutMillis ?? TIMEOUT_DEFAULT_MILLIS;
+    this.readKey = options.readKey;
     this.openingBalances = options.openingBalances ?? new Map<number, bigint>();
   }
 
@@ -90,7 +92,7 @@ export class Context {
   /** Sends a request to a node of the current committee. Yields undefined once that has changed. */
   async request(node: number, body: RequestBody, deadline: Deadline): Promise<Message | undefined> {
     const { committee } = this;
-    const response = await this.relay.request(nodeAddress(committee, node), body, deadline);
+    const response = await this.relay.request(nodeAddress(committee, node), body, deadline, this.readKey);
     if (this.committee !== committee) return undefined;
     if (response?.type === 'error' && ['WRONG_EPOCH', 'NOT_VOTING'].includes(response.code)) {
       this.follower.onStopped(node);
@@ -113,8 +115,8 @@ export class Context {
   }
 
   /** Returns the context of another account in the same store. */
-  of(account: Uint8Array): Context {
+  of(account: Uint8Array, readKey?: ReadKey): Context {
     const { follower, relay, store, timeoutMillis } = this;
-    return new Context(follower, relay, store, account, { timeoutMillis });
+    return new Context(follower, relay, store, account, { timeoutMillis, readKey });
   }
 }

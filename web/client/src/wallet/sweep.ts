@@ -1,5 +1,5 @@
 // A voucher is an ordinary account. Its orders are stored under its own scope, like the wallet's.
-import { fromHex, type Order, type SigningKey, toHex } from '../protocol/index.js';
+import { fromHex, type Order, ReadKey, type SigningKey, toHex } from '../protocol/index.js';
 import type { Context } from './context.js';
 import { draftTransfer } from './drafts.js';
 import { fetchSent } from './fetch.js';
@@ -12,11 +12,12 @@ import { completeOrders } from './voting.js';
 export async function sweepVoucher(wallet: Context, key: SigningKey): Promise<SweepResult> {
   const { ledger, account } = wallet;
   if (toHex(key.publicKey) === toHex(account)) return refuse('invalidRecipient');
-  const voucher = wallet.of(key.publicKey);
+  const readKey = ReadKey.of(wallet.committee, key);
+  const voucher = wallet.of(key.publicKey, readKey);
   await ledger.load();
   const wasKnown = ledger.snapshot();
-  // First, so that `resume` finds the voucher's order after a crash. The key is never stored.
-  await ledger.put('sweeps', toHex(key.publicKey));
+  // First, so that `resume` finds the voucher's order after a crash. Only its read key is stored.
+  await ledger.put('sweeps', toHex(key.publicKey), readKey.toBytes());
 
   const view = await completeOrders(voucher);
   if ('reason' in view) {
@@ -60,8 +61,9 @@ export async function unfinishedSweeps(
   wallet: Context,
 ): Promise<{ voucher: Context; order: Order }[]> {
   const unfinished = [];
-  for (const publicKey of (await wallet.ledger.list('sweeps')).keys()) {
-    const voucher = wallet.of(fromHex(publicKey));
+  for (const [publicKey, readKey] of await wallet.ledger.list('sweeps')) {
+    const account = fromHex(publicKey);
+    const voucher = wallet.of(account, ReadKey.fromBytes(wallet.committee, account, readKey));
     const order = await voucher.ledger.lastOrder();
     if (order === undefined || !wallet.ledger.isReceived(order) || wallet.ledger.has(order))
       continue;

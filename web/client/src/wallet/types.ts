@@ -2,6 +2,7 @@ import type {
   AnyCertificate,
   ErrorCode,
   Order,
+  ReadKey,
   ThawOrder,
   Token,
   TransferOrder,
@@ -15,6 +16,8 @@ export interface ClientOptions {
    * without this option the account's history cannot be proven complete.
    */
   readonly openingBalances?: ReadonlyMap<number, bigint>;
+  /** Lets a watch-only `Account` read through a web node with private reads. A `Wallet` derives its own. */
+  readonly readKey?: ReadKey | undefined;
 }
 
 export interface TokenBalance {

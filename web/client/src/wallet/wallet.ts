@@ -4,6 +4,7 @@ import {
   equalBytes,
   type Order,
   type PaymentRequest,
+  ReadKey,
   refundId,
   refundNumber,
   type SigningKey,
@@ -54,7 +55,7 @@ export class Wallet extends Account {
     private readonly key: SigningKey,
     options: ClientOptions = {},
   ) {
-    super(committee, relay, store, key.publicKey, options);
+    super(committee, relay, store, key.publicKey, { ...options, readKey: ReadKey.of(committee, key) });
   }
 
   /** Pays an account. With an id, any number of calls from any device pay at most once. */

@@ -22,6 +22,7 @@ import {
   utf8ToBytes,
   verifyCertificate,
   verifyStalls,
+  ReadKey,
 } from '../../src/protocol/index.js';
 import { seedToWords, wordsToSeed } from '../../src/protocol/recovery.js';
 import {
@@ -101,6 +102,16 @@ describe(`MESHPAY_SEED=${seed}`, () => {
     expect(accepted).toBeLessThan(ROUNDS);
   });
 
+  test('an accepted mutant of a read proof has only one encoding', () => {
+    const proof = ReadKey.of(committee, alice).prove(new Uint8Array(32), 'https://pay.example.org');
+    const original = encode({ ...proof, requestId: 1n });
+    expect(decode(original)).toEqual({ ...proof, requestId: 1n });
+    for (const bytes of byteMutants(original)) {
+      const message = attempt(() => decode(bytes));
+      if (!(message instanceof InputError)) expect(toHex(encode(message))).toBe(toHex(bytes));
+    }
+  });
+
   test('no mutant of a certificate verifies, even while the original is cached', () => {
     const { certificate } = golden('confirmation-request', 'confirmationRequest');
     const original = encodeCertificate(certificate);
@@ -118,6 +129,7 @@ describe(`MESHPAY_SEED=${seed}`, () => {
     `meshpay:${address}?amount=1.50&token=USD&order=00112233-4455-6677-8899-aabbccddeeff&for=K%C3%A4se`,
     formatLink('https://pay.example.org', { kind: 'voucher', seed: alice.seed }),
     `/till#watch=${address}`,
+    formatLink('', { kind: 'watch', address: alice.publicKey, readKey: ReadKey.of(committee, alice) }),
     '#login=a-B_3',
   ])('link %#', (link) => {
     fuzzText(

@@ -8,6 +8,8 @@ export interface Site {
   readonly name: string;
   readonly demo: boolean;
   readonly desk: boolean;
+  /** Whether the web node serves an account only to its owner. */
+  readonly privateReads: boolean;
   readonly committee: Committee;
   readonly stalls: Stalls;
 }
@@ -96,12 +98,14 @@ function parseSite(siteText?: string, stallsText?: string): Site | undefined {
       name,
       demo,
       desk,
+      reads,
       committee: file,
     } = JSON.parse(siteText ?? '') as Record<string, unknown>;
     if (typeof name !== 'string') return undefined;
     const committee = Committee.parse(file);
     const stalls = parseStalls(committee, stallsText);
-    const site = { name, demo: demo === true, desk: desk === true, committee, stalls };
+    const flags = { demo: demo === true, desk: desk === true, privateReads: reads === 'owner' };
+    const site = { name, ...flags, committee, stalls };
     sources.set(site, { text: `${siteText}\n${stallsText}`, stallsText });
     return site;
   } catch {

@@ -1,15 +1,16 @@
-import { Account, type SigningKey, Wallet, formatAddress, parseAddress } from '@meshpay/client';
+import { Account, ReadKey, type SigningKey, Wallet, formatAddress, parseAddress, toHex } from '@meshpay/client';
 import type { VNode } from 'preact';
-import { useEffect, useState } from 'preact/hooks';
-import { BackupScreen, WalletGate, keyValues, useAccount, walletStore } from '../common/index.js';
+import { useEffect, useMemo, useState } from 'preact/hooks';
+import { BackupScreen, WalletGate, keyValues, useAccount, useSite, walletStore } from '../common/index.js';
 import { LoadingScreen, Till } from './Till.js';
-import { WatchOffer, WatchSetup } from './WatchSetup.js';
+import { type WatchCode, WatchOffer, WatchRenewal, WatchSetup } from './WatchSetup.js';
 
 const WATCHED_ADDRESS_KEY = 'till/watch';
+const READ_KEY_KEY = 'till/readKey';
 
 type Mode =
   | { readonly kind: 'loading' | 'failed' | 'key' | 'watchSetup' }
-  | { readonly kind: 'watch'; readonly address: string };
+  | { readonly kind: 'watch'; readonly address: string; readonly readKey: unknown };
 
 /** Decides whether this terminal holds the stall's key or only watches its address. */
 export function App(): VNode {
@@ -18,19 +19,22 @@ export function App(): VNode {
   async function load(): Promise<void> {
     try {
       const address = await keyValues.get(WATCHED_ADDRESS_KEY);
-      setMode(typeof address === 'string' ? { kind: 'watch', address } : { kind: 'key' });
+      const readKey = await keyValues.get(READ_KEY_KEY);
+      setMode(typeof address === 'string' ? { kind: 'watch', address, readKey } : { kind: 'key' });
     } catch {
       setMode({ kind: 'failed' });
     }
   }
   useEffect(() => void load(), []);
 
-  async function watch(stall: Uint8Array): Promise<void> {
-    await keyValues.put(WATCHED_ADDRESS_KEY, formatAddress(stall));
+  async function watch({ address, readKey }: WatchCode): Promise<void> {
+    if (readKey) await keyValues.put(READ_KEY_KEY, readKey.toBytes());
+    await keyValues.put(WATCHED_ADDRESS_KEY, formatAddress(address));
     await load();
   }
 
   async function stopWatching(): Promise<void> {
+    await keyValues.delete(READ_KEY_KEY);
     await keyValues.delete(WATCHED_ADDRESS_KEY);
     await load();
   }
@@ -42,7 +46,7 @@ export function App(): VNode {
     case 'watchSetup':
       return <WatchSetup onConfirm={watch} onBack={() => setMode({ kind: 'key' })} />;
     case 'watch':
-      return <WatchOnlyTill address={mode.address} onStopWatching={stopWatching} />;
+      return <Terminal address={mode.address} storedReadKey={mode.readKey} onRenew={watch} onStopWatching={stopWatching} />;
     case 'key':
       // Only a terminal without a key offers watching, so no link can redirect a stall's takings.
       return (
@@ -71,10 +75,32 @@ function KeyTill({ signingKey }: { signingKey: SigningKey }): VNode {
   );
 }
 
-function WatchOnlyTill(props: { address: string; onStopWatching: () => Promise<void> }): VNode {
+/** A terminal without a read key would never see a payment on a site with private reads. */
+function Terminal(props: {
+  address: string;
+  storedReadKey: unknown;
+  onRenew: (code: WatchCode) => Promise<void>;
+  onStopWatching: () => Promise<void>;
+}): VNode {
+  const { address, storedReadKey, onRenew, onStopWatching } = props;
+  const { committee, privateReads } = useSite();
+  const code = useMemo((): WatchCode => {
+    const stall = parseAddress(address);
+    const bytes = storedReadKey instanceof Uint8Array ? storedReadKey : new Uint8Array();
+    return { address: stall, readKey: ReadKey.fromBytes(committee, stall, bytes) };
+  }, [address, storedReadKey, toHex(committee.genesis.id)]);
+  return privateReads && code.readKey === undefined ? (
+    <WatchRenewal stall={code.address} onRenew={onRenew} onStopWatching={onStopWatching} />
+  ) : (
+    <WatchOnlyTill code={code} onStopWatching={onStopWatching} />
+  );
+}
+
+function WatchOnlyTill(props: { code: WatchCode; onStopWatching: () => Promise<void> }): VNode {
+  const { address, readKey } = props.code;
   const account = useAccount(
-    (committee, relay) => new Account(committee, relay, walletStore, parseAddress(props.address)),
-    props.address,
+    (committee, relay) => new Account(committee, relay, walletStore, address, { readKey }),
+    props.code,
   );
   return <Till account={account} onStopWatching={props.onStopWatching} />;
 }

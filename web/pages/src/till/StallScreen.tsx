@@ -1,4 +1,4 @@
-import { formatAddress, formatLink } from '@meshpay/client';
+import { type ReadKey, formatAddress, formatLink } from '@meshpay/client';
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import {
@@ -18,11 +18,12 @@ import { useText } from './text.js';
 /** The stall's address, its sticker, and the code that adds a watch-only terminal. */
 export function StallScreen(props: {
   stall: Uint8Array;
+  readKey: ReadKey | undefined;
   onBackup: (() => void) | undefined;
   onStopWatching: (() => Promise<void>) | undefined;
   onBack: () => void;
 }): VNode {
-  const { stall, onBackup, onStopWatching } = props;
+  const { stall, readKey, onBackup, onStopWatching } = props;
   const t = useText();
   const name = useStallName()(stall);
   const [page, setPage] = useState<'sticker' | 'terminal' | 'stop'>();
@@ -52,7 +53,7 @@ export function StallScreen(props: {
         </Screen>
       );
     case 'terminal': {
-      const link = formatLink(location.origin, { kind: 'watch', address: stall });
+      const link = formatLink(location.origin, { kind: 'watch', address: stall, readKey });
       return (
         <Screen title={t.addTerminal} onBack={back}>
           <p>{t.addTerminalHelp}</p>

@@ -158,6 +158,7 @@ function Screens({ model, backupScreen, onStopWatching }: TillProps & { model: T
         return (
           <StallScreen
             stall={model.account.publicKey}
+            readKey={model.account.readKey}
             onBackup={backupScreen && (() => show({ name: 'backup' }))}
             onStopWatching={onStopWatching}
             onBack={home}

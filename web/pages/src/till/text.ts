@@ -98,7 +98,7 @@ export const useText = defineText(
     backup: 'Back up the key',
     addTerminal: 'Add a terminal',
     addTerminalHelp:
-      'Scan this code with another phone. It can then take payments and see the takings, but not refund or spend.',
+      'Scan this code with another phone. It can then take payments and see the takings, but not refund or spend. Show the code only to your staff.',
     watchOffer: 'Join an existing stall',
     watchScan: 'On the stall’s till, choose Stall, then Add a terminal, and scan the code.',
     watchInvalid: 'This is not a stall’s code. Scan the code under Add a terminal.',
@@ -211,7 +211,7 @@ export const useText = defineText(
     backup: 'Schlüssel sichern',
     addTerminal: 'Terminal hinzufügen',
     addTerminalHelp:
-      'Scannen Sie diesen Code mit einem weiteren Handy. Es kann dann kassieren und die Einnahmen sehen, aber nichts erstatten oder ausgeben.',
+      'Scannen Sie diesen Code mit einem weiteren Handy. Es kann dann kassieren und die Einnahmen sehen, aber nichts erstatten oder ausgeben. Zeigen Sie den Code nur Ihrem Personal.',
     watchOffer: 'Einem Stand beitreten',
     watchScan:
       'Wählen Sie an der Kasse des Stands „Stand“, dann „Terminal hinzufügen“, und scannen Sie den Code.',

@@ -15,6 +15,7 @@ import { type AccountView, holdings } from './account-view.js';
 import { FrozenNotice } from './frozen.js';
 import { OrderList } from './history.js';
 import type { ScreenProps } from './navigation.js';
+import { PrivacyNote } from './privacy.js';
 
 const RECENT_ENTRIES = 3;
 
@@ -111,6 +112,7 @@ export function HomeScreen({ view, navigate }: ScreenProps): VNode {
         )}
         <Row icon="key" title={t.backup} onClick={() => navigate({ screen: 'backup' })} />
       </List>
+      <PrivacyNote />
     </Screen>
   );
 }

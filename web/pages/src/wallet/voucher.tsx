@@ -1,9 +1,9 @@
 import {
-  Account,
   type AccountState,
   MemoryStore,
   type SigningKey,
   type SweepResult,
+  Wallet,
   formatAddress,
 } from '@meshpay/client';
 import type { VNode } from 'preact';
@@ -65,7 +65,7 @@ export function VoucherScreen(props: ScreenProps & { voucher: SigningKey }): VNo
   const [state, setState] = useState<AccountState>();
   const [result, setResult] = useState<SweepResult | { status: 'running' | 'storageFailed' }>();
   useResume(() => {
-    void new Account(committee, relay, new MemoryStore(), voucher.publicKey).state().then(setState);
+    void new Wallet(committee, relay, new MemoryStore(), voucher).state().then(setState);
   });
   const redeem = async (): Promise<void> => {
     setResult({ status: 'running' });

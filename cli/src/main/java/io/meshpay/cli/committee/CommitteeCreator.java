@@ -250,6 +250,7 @@ public final class CommitteeCreator {
             new WebConfig.Listener(WebConfig.HOST_DEFAULT, ports.status()),
             new WebConfig.Mesh(TransportChoice.AUTO, plan.meshInterface(), null),
             WebConfig.Limits.DEFAULT,
+            WebConfig.Reads.OWNER,
             // The API token can issue money, so only one web node gets it.
             number == 1 ? writeDeskToken(files, folder) : null);
     Files.writeString(files.webConfig(number), config.toToml());

@@ -128,6 +128,7 @@ final class WebDemo {
             created.status(),
             created.mesh(),
             created.limits(),
+            created.reads(),
             created.desk());
     Files.writeString(file, demo.toToml());
     return demo.origin();

@@ -43,6 +43,8 @@ final class CommitteeWebNodesTest {
 
     WebConfig second = WebConfig.read(files().webConfig(2));
     assertEquals(List.of(7602, 7603), List.of(second.http().port(), second.status().port()));
+    assertEquals(WebConfig.Reads.OWNER, first.reads());
+    assertEquals(WebConfig.Reads.OWNER, second.reads());
     assertNull(second.desk());
     assertFalse(Files.exists(files().web(2).resolve("token")));
   }

@@ -20,7 +20,6 @@ import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.console.Progress;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.value.PublicKey;
-import java.net.URI;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -164,16 +163,15 @@ final class LoadClientPool implements AutoCloseable {
    * Opens the clients, which connect in the background.
    *
    * @param threads the threads that they share, at most one per client
-   * @param relay the WebSocket address of a web node; null to connect to the authorities directly
+   * @param phones the connectors to a web node; null to connect to the authorities directly
    */
   static LoadClientPool open(
-      Committee committee, ClientOptions options, int clients, int threads, @Nullable URI relay)
+      Committee committee, ClientOptions options, int clients, int threads, @Nullable WebNodeConnectors phones)
       throws NoTransportException {
     ClientLoops loops = ClientLoops.open(options, threads);
     LoadClientPool opened =
         new LoadClientPool(
             loops, options, options.usesDatagrams() ? 0 : clients * committee.members().size());
-    WebNodeConnectors phones = relay == null ? null : new WebNodeConnectors(relay, clients);
     List<AnswerCheck> checks = new ArrayList<>();
     for (int i = 0; i < clients; i++) {
       if (i < threads) {

@@ -9,6 +9,7 @@ import io.meshpay.protocol.order.TransferOrder;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -56,19 +57,23 @@ final class PayerAccountLoader {
   /** Returns the accounts of the wallets that can pay, and reports why others are skipped. */
   List<PayingAccount> run(List<PayingWallet> wallets)
       throws NoQuorumException, InterruptedException {
-    List<CompletableFuture<QueryOutcome>> responses = queryAll(wallets);
+    // A web node with private reads would not answer for a wallet whose key is unavailable.
+    Iterator<CompletableFuture<QueryOutcome>> responses =
+        queryAll(wallets.stream().filter(each -> each.obstacle() == null).toList()).iterator();
     List<PayingAccount> accounts = new ArrayList<>();
     for (int i = 0; i < wallets.size(); i++) {
       PayingWallet wallet = wallets.get(i);
       PayingWallet next = wallets.get((i + 1) % wallets.size());
-      String obstacle = wallet.obstacle();
-      switch (await(responses.get(i))) {
+      if (wallet.obstacle() != null) {
+        progress.note(wallet.name() + " " + wallet.obstacle() + "; skipped");
+        continue;
+      }
+      switch (await(responses.next())) {
         case QueryOutcome.NoQuorum none -> throw new NoQuorumException(none);
         case QueryOutcome.Answered answered -> {
-          PayingAccount account = obstacle == null ? account(wallet, next, answered) : null;
+          PayingAccount account = account(wallet, next, answered);
           if (account == null) {
-            progress.note(
-                wallet.name() + (obstacle == null ? " cannot pay" : " " + obstacle) + "; skipped");
+            progress.note(wallet.name() + " cannot pay; skipped");
           } else {
             accounts.add(account);
           }

@@ -13,7 +13,9 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -54,6 +56,17 @@ record PayingWallet(
     } finally {
       progress.clear();
     }
+  }
+
+  /** Returns the keys of the wallets that can pay, by account. */
+  static Map<PublicKey, Signer> keysOf(List<PayingWallet> wallets) {
+    Map<PublicKey, Signer> keys = new HashMap<>();
+    for (PayingWallet wallet : wallets) {
+      if (wallet.signer != null) {
+        keys.put(wallet.account, wallet.signer);
+      }
+    }
+    return keys;
   }
 
   private static PayingWallet read(Path file) {

@@ -96,9 +96,11 @@ public final class PaymentFlowLoad implements AutoCloseable {
           LoadFlowException,
           InterruptedException {
     List<PayingWallet> read = PayingWallet.readAll(wallets, progress);
+    WebNodeConnectors phones =
+        relay == null ? null : new WebNodeConnectors(relay, count, PayingWallet.keysOf(read));
     LoadClientPool clients =
         LoadClientPool.open(
-            committee, options, count, Math.min(Math.min(threads, count), read.size()), relay);
+            committee, options, count, Math.min(Math.min(threads, count), read.size()), phones);
     boolean isOpen = false;
     try {
       if (timeout != null) {

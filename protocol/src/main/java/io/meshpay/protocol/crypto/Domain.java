@@ -27,7 +27,9 @@ public enum Domain {
   CHANGE_COMMAND("MeshPay command"),
   CHANGE_REPORT("MeshPay report"),
   CHANGE_ACCEPT("MeshPay accept"),
-  COMMITTEE_SEAL("MeshPay seal");
+  COMMITTEE_SEAL("MeshPay seal"),
+  READ_GRANT("MeshPay read key"),
+  READ_PROOF("MeshPay read");
 
   /** Length of a tag in bytes. */
   public static final int TAG_BYTES = 16;
@@ -50,6 +52,8 @@ public enum Domain {
           THAW_ORDER,
           VOID_REQUEST,
           SETTLEMENT_RECEIPT,
+          READ_GRANT,
+          READ_PROOF,
           STALL_NAME ->
           true;
       case VOTE_ROOT,

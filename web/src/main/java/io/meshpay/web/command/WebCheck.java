@@ -25,7 +25,7 @@ import tools.jackson.databind.node.ObjectNode;
 @Command(
     name = "check",
     description = {
-      "Check a web node's name, certificate and connections, without changing anything.",
+      "Check a web node's name, certificate, privacy and connections, without changing anything.",
       "Safe to use while the node is running."
     },
     mixinStandardHelpOptions = true,
@@ -66,6 +66,7 @@ final class WebCheck extends WebSubcommand {
     findings.add(pages());
     findings.add(network.name());
     findings.addAll(CertificateCheck.run(config, roots, Instant.now()));
+    findings.add(privacy(config));
     findings.add(network.authorities());
     findings.addAll(network.withdrawals());
     findings.add(network.desk());
@@ -81,6 +82,24 @@ final class WebCheck extends WebSubcommand {
     } catch (OperatorException e) {
       return Finding.error("pages", FailureText.describe(e));
     }
+  }
+
+  static Finding privacy(WebConfig config) throws OperatorException {
+    if (config.reads() == WebConfig.Reads.PUBLIC) {
+      return Finding.warning(
+          "privacy",
+          "every phone can read every account's balance and payments; set reads = \"owner\" under"
+              + " [privacy], and then scan each watch-only terminal's code again");
+    }
+    return config.readMeshKeys() == null
+        ? Finding.warning(
+            "privacy",
+            "phones read only their own accounts here, but without a mesh key, anyone who reaches an"
+                + " authority's port can read all accounts; keep those ports off the visitors'"
+                + " network, or add a mesh key (see \"meshpay mesh key --help\")")
+        : Finding.ok(
+            "privacy",
+            "phones read only their own accounts; operators and holders of the mesh key see all");
   }
 
   private static void print(List<Finding> findings, boolean hasErrors, Output output) {

@@ -9,6 +9,7 @@ import io.meshpay.node.run.OperatorException;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param http the listener for phones
  * @param tls null for plain HTTP
  * @param status the listener for health probes and Prometheus
+ * @param reads who may read an account through the relay
  * @param desk null if this node serves no cash desk
  */
 public record WebConfig(
@@ -37,6 +39,7 @@ public record WebConfig(
     Listener status,
     Mesh mesh,
     Limits limits,
+    Reads reads,
     @Nullable Desk desk) {
   public static final String HOST_DEFAULT = "127.0.0.1";
   public static final int HTTP_PORT_DEFAULT = 7600;
@@ -87,6 +90,19 @@ public record WebConfig(
       int requestsInFlightMax,
       int requestsPerSecond) {
     public static final Limits DEFAULT = new Limits(10_000, 1_000, 64, 100);
+  }
+
+  /** Who may read an account's balance and history through the relay. */
+  public enum Reads {
+    /** Every phone. Files without the setting mean this, so that released clients keep working. */
+    PUBLIC,
+    /** Only a phone that proves it has the account's key or read key. */
+    OWNER;
+
+    /** Returns the value of {@code privacy.reads}. */
+    public String text() {
+      return name().toLowerCase(Locale.ROOT);
+    }
   }
 
   /**

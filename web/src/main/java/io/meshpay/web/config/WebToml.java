@@ -9,6 +9,7 @@ import io.meshpay.web.config.WebConfig.Desk;
 import io.meshpay.web.config.WebConfig.Limits;
 import io.meshpay.web.config.WebConfig.Listener;
 import io.meshpay.web.config.WebConfig.Mesh;
+import io.meshpay.web.config.WebConfig.Reads;
 import io.meshpay.web.config.WebConfig.Tls;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -47,6 +48,7 @@ final class WebToml {
             status,
             mesh(table.section("mesh"), directory),
             limits(table.section("limits")),
+            reads(table.section("privacy")),
             desk(table.section("desk"), directory));
     table.rejectUnknownKeys();
     String problem = transportProblem(config);
@@ -135,6 +137,11 @@ final class WebToml {
     return Math.toIntExact(table.number(key, 1, high, defaultValue));
   }
 
+  private static Reads reads(TomlTable table) throws OperatorException {
+    String text = table.optionalText("reads", "\"owner\" or \"public\"", "owner|public");
+    return Reads.OWNER.text().equals(text) ? Reads.OWNER : Reads.PUBLIC;
+  }
+
   private static @Nullable Desk desk(TomlTable table, Path directory) throws OperatorException {
     URI gateway = origin(table, "gateway");
     Path tokenFile = table.optionalPath("tokenFile", directory);
@@ -183,6 +190,9 @@ final class WebToml {
     requestsInFlightMax = %d    # per connection
     requestsPerSecond = %d    # per connection
 
+    [privacy]
+    reads = %s    # owner: a phone reads only its own account. public: every phone reads every account
+
     [desk]    # without these two settings, this node serves no cash desk
     %s
     %s    # keep it secret: the API token allows issuing money
@@ -205,6 +215,7 @@ final class WebToml {
             limits.connectionsPerAddressMax(),
             limits.requestsInFlightMax(),
             limits.requestsPerSecond(),
+            TomlText.quoted(config.reads().text()),
             line(
                 "gateway",
                 desk == null ? null : desk.gateway(),

@@ -2,9 +2,7 @@ package io.meshpay.web.relay;
 
 import io.meshpay.mesh.fair.FairShare;
 import io.meshpay.mesh.fair.Sender;
-import io.meshpay.protocol.buffer.Buffers;
 import io.meshpay.protocol.error.ErrorCode;
-import io.meshpay.protocol.layout.MalformedMessageException;
 import io.meshpay.protocol.message.ArrivalRequest;
 import io.meshpay.protocol.message.ArrivalResponse;
 import io.meshpay.protocol.message.ErrorMessage;
@@ -222,7 +220,7 @@ final class ArrivalHub {
 
   private void onPolled(Watch watch, long startMillis, byte @Nullable [] response) {
     watch.isPolling = false;
-    switch (response == null ? null : decode(response)) {
+    switch (response == null ? null : RelayFrame.decodeValidated(response)) {
       case ArrivalResponse arrival -> onArrivalResponse(watch, arrival);
       case ErrorMessage error -> onError(watch, error.code());
       case null, default -> {}
@@ -236,14 +234,6 @@ final class ArrivalHub {
       poll(watch);
     } else {
       refreshLater(watch);
-    }
-  }
-
-  private static Message decode(byte[] response) {
-    try {
-      return MessageCodec.decode(Buffers.of(response), 0, response.length);
-    } catch (MalformedMessageException e) {
-      throw new IllegalStateException("cannot decode a message that passed validation", e);
     }
   }
 

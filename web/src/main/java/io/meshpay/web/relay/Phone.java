@@ -1,6 +1,11 @@
 package io.meshpay.web.relay;
 
 import io.meshpay.mesh.fair.Sender;
+import io.meshpay.protocol.value.Digest;
+import io.meshpay.protocol.value.PublicKey;
+import java.util.LinkedHashSet;
+import java.util.SequencedSet;
+import org.jspecify.annotations.Nullable;
 
 /** One WebSocket and what it holds of the relay's limits. */
 final class Phone {
@@ -24,6 +29,14 @@ final class Phone {
   final Sender sender;
   final TokenBucket requestRate;
   final TokenBucket frameRate;
+
+  /** The accounts that this phone may read, oldest proof first. */
+  final SequencedSet<PublicKey> provenAccounts = new LinkedHashSet<>();
+
+  final SequencedSet<OwnerOnlyFilter.SpentNumber> spentNumbers = new LinkedHashSet<>();
+
+  /** Drawn when the phone first asks for it. */
+  @Nullable Digest challenge;
 
   /** By node, so that a slow node cannot use up the allowance for the others. */
   int[] requestsInFlight;

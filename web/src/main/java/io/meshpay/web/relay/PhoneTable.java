@@ -1,6 +1,7 @@
 package io.meshpay.web.relay;
 
 import io.meshpay.mesh.FairConnectionLimiter;
+import io.meshpay.protocol.value.PublicKey;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -18,6 +19,13 @@ final class PhoneTable {
 
   private static final int UNREAD_MESSAGES_MIN = 4;
 
+  static final int PROVEN_ACCOUNTS_MAX = 256;
+
+  /** Above this total, a phone's proven accounts grow only to {@link #PROVEN_ACCOUNTS_MIN}. */
+  static final int PROVEN_ACCOUNTS_TOTAL_MAX = 65_536;
+
+  static final int PROVEN_ACCOUNTS_MIN = 8;
+
   private final RelayLimits limits;
   private final LongSupplier milliClock;
   private final RelayMetrics metrics;
@@ -26,6 +34,7 @@ final class PhoneTable {
   private int nodes;
   private int unreadBytesMin;
   private long unreadBytes;
+  private int provenAccounts;
 
   PhoneTable(RelayLimits limits, LongSupplier milliClock, RelayMetrics metrics) {
     this.limits = limits;
@@ -92,6 +101,24 @@ final class PhoneTable {
     phone.socket.send(frame);
   }
 
+  /** Answers a request with an ERROR. */
+  void refuse(Phone phone, int address, byte[] request, Refusal refusal, long detail) {
+    metrics.countRefused(refusal);
+    send(phone, RelayFrame.of(address, RelayFrame.error(request, refusal.code(), detail)));
+  }
+
+  /** Lets a connected phone read an account. At the limit, it must prove its oldest one again. */
+  void addProven(Phone phone, PublicKey account) {
+    int before = phone.provenAccounts.size();
+    int allowed =
+        provenAccounts < PROVEN_ACCOUNTS_TOTAL_MAX ? PROVEN_ACCOUNTS_MAX : PROVEN_ACCOUNTS_MIN;
+    phone.provenAccounts.addLast(account);
+    if (phone.provenAccounts.size() > Math.max(before, allowed)) {
+      phone.provenAccounts.removeFirst();
+    }
+    provenAccounts += phone.provenAccounts.size() - before;
+  }
+
   /** Records that a frame no longer occupies memory, because it was written or discarded. */
   void onWritten(Phone phone, int bytes) {
     phone.unreadBytes -= bytes;
@@ -109,6 +136,8 @@ final class PhoneTable {
   void onClosed(Phone phone) {
     phone.isClosed = true;
     phones.remove(phone);
+    provenAccounts -= phone.provenAccounts.size();
+    phone.provenAccounts.clear();
     bySource.remove(phone.source, phone);
   }
 

@@ -9,6 +9,13 @@ enum Refusal {
   UNSUPPORTED(ErrorCode.UNSUPPORTED),
   /** The node address belongs to another epoch than the relay's. */
   WRONG_EPOCH(ErrorCode.WRONG_EPOCH),
+  /** A read of an account that the phone has not proven. */
+  NOT_OWNER(ErrorCode.UNSUPPORTED),
+  BAD_PROOF(ErrorCode.BAD_SIGNATURE),
+  /** The proof names another origin than this node's. */
+  FOREIGN_PROOF(ErrorCode.BAD_SIGNATURE),
+  /** Too many proofs wait for verification. */
+  PROOFS(ErrorCode.OVERLOADED),
   RATE(ErrorCode.OVERLOADED),
   IN_FLIGHT(ErrorCode.OVERLOADED),
   LONG_POLLS(ErrorCode.OVERLOADED),

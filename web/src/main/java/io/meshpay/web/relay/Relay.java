@@ -49,6 +49,7 @@ public final class Relay {
       Committee committee,
       @Nullable MeshKeys meshKeys,
       RelayLimits limits,
+      ReadPolicy policy,
       RelayMetrics metrics) {
     network = new MeshNetwork(mesh, 1);
     context = (ContextInternal) network.loops().getFirst();
@@ -57,6 +58,7 @@ public final class Relay {
         new RelayRouter(
             committee,
             limits,
+            policy,
             links,
             () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
             new SecureRandom(),
@@ -76,9 +78,10 @@ public final class Relay {
       Committee committee,
       @Nullable MeshKeys meshKeys,
       RelayLimits limits,
+      ReadPolicy policy,
       MeterRegistry registry) {
     RelayMetrics metrics = new RelayMetrics(registry);
-    Relay relay = new Relay(mesh, committee, meshKeys, limits, metrics);
+    Relay relay = new Relay(mesh, committee, meshKeys, limits, policy, metrics);
     metrics.observe(relay::status);
     relay.context.runOnContext(_ -> relay.start());
     return relay;

@@ -4,6 +4,7 @@ import io.meshpay.protocol.buffer.Buffers;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.layout.Layout;
+import io.meshpay.protocol.layout.MalformedMessageException;
 import io.meshpay.protocol.message.ErrorMessage;
 import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.message.MessageCodec;
@@ -50,6 +51,15 @@ final class RelayFrame {
 
   static byte[] message(byte[] frame) {
     return Arrays.copyOfRange(frame, NODE_BYTES, frame.length);
+  }
+
+  /** Decodes a message from a node that has passed {@link MessageShape#check}. */
+  static Message decodeValidated(byte[] message) {
+    try {
+      return MessageCodec.decode(Buffers.of(message), 0, message.length);
+    } catch (MalformedMessageException e) {
+      throw new IllegalStateException("cannot decode a message that passed validation", e);
+    }
   }
 
   /** Returns the request id of any bytes, or 0 if they are too short to have one. */

@@ -3,36 +3,27 @@ package io.meshpay.web.relay;
 import io.meshpay.protocol.buffer.Buffers;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.layout.MalformedMessageException;
-import io.meshpay.protocol.message.AccountInfoRequest;
 import io.meshpay.protocol.message.ArrivalRequest;
 import io.meshpay.protocol.message.ConfirmationRequest;
-import io.meshpay.protocol.message.ConflictRequest;
-import io.meshpay.protocol.message.HistoryRequest;
 import io.meshpay.protocol.message.LinkRequest;
 import io.meshpay.protocol.message.LinkResponse;
 import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.message.MessageCodec;
 import io.meshpay.protocol.message.MessageLimits;
 import io.meshpay.protocol.message.MessageShape;
-import io.meshpay.protocol.message.RecertifyRequest;
-import io.meshpay.protocol.message.Settlement;
-import io.meshpay.protocol.message.SettlementRequest;
-import io.meshpay.protocol.message.SyncRequest;
-import io.meshpay.protocol.message.ThawReceiptRequest;
-import io.meshpay.protocol.message.ThawRequest;
-import io.meshpay.protocol.message.TransferRequest;
-import io.meshpay.protocol.message.VoidRequest;
-import io.meshpay.protocol.message.WithdrawalRequest;
 import io.meshpay.protocol.order.DepositOrder;
 import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.order.WithdrawalOrder;
+import io.meshpay.protocol.relay.ReadMessage;
+import io.meshpay.protocol.relay.ReadMessageCodec;
 import io.meshpay.protocol.sbe.ConfirmationResponseDecoder;
 import io.meshpay.protocol.value.PublicKey;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -54,11 +45,13 @@ final class RelayRouter {
   private static final int QUEUED_MAX = 4_096;
 
   private final RelayLimits limits;
+  private final ReadPolicy policy;
   private final Upstream.Links links;
   private final LongSupplier milliClock;
   private final RandomGenerator random;
   private final RelayMetrics metrics;
   private final PhoneTable phones;
+  private final ReadProofs proofs;
   private final List<Upstream> upstreams = new ArrayList<>();
 
   /** One for each authority. */
@@ -74,22 +67,25 @@ final class RelayRouter {
    * Creates a router whose links are all disconnected.
    *
    * @param milliClock a monotonic clock
-   * @param random draws the ids of the relay's own requests, which phones must not predict
+   * @param random draws challenges and the ids of the relay's own requests, which phones must not predict
    */
   RelayRouter(
       Committee committee,
       RelayLimits limits,
+      ReadPolicy policy,
       Upstream.Links links,
       LongSupplier milliClock,
       RandomGenerator random,
       RelayMetrics metrics) {
     this.committee = committee;
     this.limits = limits;
+    this.policy = policy;
     this.links = links;
     this.milliClock = milliClock;
     this.metrics = metrics;
     this.random = random;
     phones = new PhoneTable(limits, milliClock, metrics);
+    proofs = new ReadProofs(policy, committee.signingContext(), phones, milliClock, random);
     sweepAtMillis = milliClock.getAsLong();
     createUpstreams();
   }
@@ -146,10 +142,13 @@ final class RelayRouter {
       metrics.requests.increment();
       Refusal refusal = admit(phone, address, message);
       if (refusal != null) {
-        metrics.countRefused(refusal);
-        long detail = refusal == Refusal.WRONG_EPOCH ? committee.epoch() : 0;
-        phones.send(
-            phone, RelayFrame.of(address, RelayFrame.error(message, refusal.code(), detail)));
+        long detail =
+            switch (refusal) {
+              case WRONG_EPOCH -> committee.epoch();
+              case NOT_OWNER -> ReadMessage.WITHHELD;
+              default -> 0;
+            };
+        phones.refuse(phone, address, message, refusal, detail);
       }
     }
   }
@@ -157,6 +156,10 @@ final class RelayRouter {
   private @Nullable Refusal admit(Phone phone, int address, byte[] bytes) {
     if (!phone.requestRate.tryTake(milliClock.getAsLong())) {
       return Refusal.RATE;
+    }
+    ReadMessage proofStep = ReadMessageCodec.decode(bytes);
+    if (proofStep != null) {
+      return proofs.admit(phone, address, proofStep);
     }
     Message message;
     try {
@@ -176,33 +179,27 @@ final class RelayRouter {
     if (address != RelayFrame.address(committee, node)) {
       return Refusal.WRONG_EPOCH;
     }
-    Lane lane = node < upstreams.size() ? lane(message, isAuthority(node)) : null;
-    if (lane == null) {
+    Route route = node < upstreams.size() ? route(node, message) : null;
+    if (route == null) {
       return Refusal.UNSUPPORTED;
+    }
+    UnaryOperator<byte[]> disclosure = UnaryOperator.identity();
+    if (policy.isOwnerOnly() && !phone.provenAccounts.contains(route.account())) {
+      UnaryOperator<Message> filter = OwnerOnlyFilter.of(phone, route, message);
+      if (filter == null) {
+        return Refusal.NOT_OWNER;
+      }
+      disclosure = response -> MessageCodec.encode(filter.apply(RelayFrame.decodeValidated(response)));
     }
     if (message instanceof ArrivalRequest poll && poll.waitMillis() > 0) {
       return hubs.get(node).admit(phone, poll);
     }
-    return forward(phone, node, lane, bytes, isAuthority(node) ? payee(message) : null);
+    PublicKey payee = isAuthority(node) ? payee(message) : null;
+    return forward(phone, node, route.lane(), bytes, payee, disclosure);
   }
 
-  /** Returns null for a message that phones may not send to this kind of node. */
-  private static @Nullable Lane lane(Message message, boolean isAuthority) {
-    return switch (message) {
-      case ConfirmationRequest _, SettlementRequest _ -> Lane.PAYMENT;
-      case TransferRequest _,
-          WithdrawalRequest _,
-          AccountInfoRequest _,
-          Settlement _,
-          RecertifyRequest _,
-          ThawRequest _,
-          ThawReceiptRequest _,
-          ConflictRequest _ ->
-          isAuthority ? Lane.PAYMENT : null;
-      case SyncRequest _, HistoryRequest _, ArrivalRequest _ -> isAuthority ? Lane.HISTORY : null;
-      case VoidRequest _ -> isAuthority ? null : Lane.PAYMENT;
-      default -> null;
-    };
+  private @Nullable Route route(int node, Message message) {
+    return isAuthority(node) ? Route.toAuthority(message) : Route.toGateway(message);
   }
 
   /** Returns the account that a message credits, if any. */
@@ -218,7 +215,7 @@ final class RelayRouter {
   }
 
   private @Nullable Refusal forward(
-      Phone phone, int node, Lane lane, byte[] request, @Nullable PublicKey payee) {
+      Phone phone, int node, Lane lane, byte[] request, @Nullable PublicKey payee, UnaryOperator<byte[]> disclosure) {
     Upstream upstream = upstreams.get(node);
     if (!upstream.isConnected()) {
       metrics.requestsDropped.increment();
@@ -230,10 +227,9 @@ final class RelayRouter {
     if (phone.requestsInFlight[node] >= limits.requestsInFlightMax()) {
       return Refusal.IN_FLIGHT;
     }
-    Refusal refusal =
-        upstream.submit(
-            new Exchange(
-                lane, phone.sender, request, response -> onEnded(phone, node, payee, response)));
+    Exchange.Listener listener =
+        response -> onEnded(phone, node, payee, response == null ? null : disclosure.apply(response));
+    Refusal refusal = upstream.submit(new Exchange(lane, phone.sender, request, listener));
     if (refusal == null) {
       phone.requestsInFlight[node]++;
       requestsInFlight++;
@@ -292,6 +288,7 @@ final class RelayRouter {
   }
 
   void onTick() {
+    proofs.verifyQueued();
     hubs.forEach(ArrivalHub::refresh);
     long nowMillis = milliClock.getAsLong();
     if (nowMillis < sweepAtMillis) {

@@ -20,6 +20,7 @@ import io.meshpay.protocol.file.FailureText;
 import io.meshpay.web.config.Loopback;
 import io.meshpay.web.config.WebConfig;
 import io.meshpay.web.desk.DeskApi;
+import io.meshpay.web.relay.ReadPolicy;
 import io.meshpay.web.relay.Relay;
 import io.meshpay.web.relay.RelayLimits;
 import io.meshpay.web.status.WebMetrics;
@@ -96,7 +97,7 @@ public final class RunningWebNode implements AutoCloseable {
     shutdown.add("metrics", _ -> process.close());
     MeshVertx mesh = openVertx();
     shutdown.add("Vert.x", millis -> VertxFutures.await(mesh.close(), millis));
-    Relay relay = Relay.open(mesh, committee, config.readMeshKeys(), relayLimits(), registry);
+    Relay relay = Relay.open(mesh, committee, config.readMeshKeys(), relayLimits(), ReadPolicy.of(config), registry);
     DeskApi desk = openDesk(() -> relay.status().committee());
     WebTelemetry telemetry =
         new WebTelemetry(

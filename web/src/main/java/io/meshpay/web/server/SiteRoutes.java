@@ -117,6 +117,7 @@ final class SiteRoutes {
             .put("name", config.name())
             .put("demo", config.isDemo())
             .put("desk", config.desk() != null)
+            .put("reads", config.reads().text())
             .set("committee", members));
   }
 }

@@ -24,6 +24,7 @@ final class WebConfigTest {
       status = {host = '10.0.0.1', port = 1}
       mesh = {transport = 'nio', interface = 'mesh0', key = 'other.key'}
       limits = {connectionsMax = 4, connectionsPerAddressMax = 3, requestsInFlightMax = 2, requestsPerSecond = 1}
+      privacy = {reads = 'owner'}
       desk = {gateway = 'http://[::1]:7500', tokenFile = 'token'}
       """;
 
@@ -67,6 +68,7 @@ final class WebConfigTest {
           url = 'https://pay.example.org:70000' | a port from 1 to 65535
           desk.tokenFile = 'token'              | desk.gateway is missing
           desk.gateway = 'http://127.0.0.1:1'   | desk.tokenFile is missing
+          privacy.reads = 'private'             | "owner" or "public"
           limits.connectionsMax = 0             | from 1 to
           limits.conectionsMax = 1              | did you mean limits.connectionsMax?
           """)

@@ -10,10 +10,14 @@ import io.meshpay.protocol.message.ErrorMessage;
 import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.message.MessageCodec;
 import io.meshpay.protocol.message.SettlementRequest;
+import io.meshpay.protocol.relay.ReadMessage;
+import io.meshpay.protocol.relay.ReadMessageCodec;
+import io.meshpay.protocol.value.Digest;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.testing.TestCommittee;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.net.URI;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,6 +32,8 @@ final class RouterRig implements Upstream.Links {
       TestCommittee.of(1, 1, 1, 1).withGateways(TestCommittee.key(99).publicKey());
   static final int GATEWAY = 4;
   static final int NODES = 5;
+  static final String ORIGIN = "https://pay.example.org";
+  static final ReadPolicy OWNER_ONLY = new ReadPolicy(true, URI.create(ORIGIN), false);
 
   final List<ModelNode> nodes = Stream.generate(ModelNode::new).limit(NODES).toList();
   final RelayRouter router;
@@ -41,12 +47,13 @@ final class RouterRig implements Upstream.Links {
 
   final class TestPhone implements Phone.Socket {
     private final List<Received> inbox = new ArrayList<>();
+    private final List<ReadMessage> readMessages = new ArrayList<>();
     private @Nullable Phone phone;
     boolean isReading = true;
     boolean answersPings = true;
     @Nullable CloseReason closedFor;
 
-    private Phone phone() {
+    Phone phone() {
       return Objects.requireNonNull(phone, "the phone was not admitted");
     }
 
@@ -56,6 +63,21 @@ final class RouterRig implements Upstream.Links {
 
     void request(int node, Message message) {
       sendFrame(RelayFrame.of(node, message));
+    }
+
+    void request(ReadMessage message) {
+      sendFrame(RelayFrame.of(0, ReadMessageCodec.encode(message)));
+    }
+
+    Digest challenge() {
+      request(new ReadMessage.ChallengeRequest(8));
+      return ((ReadMessage.ChallengeResponse) takeReadMessages().getLast()).challenge();
+    }
+
+    List<ReadMessage> takeReadMessages() {
+      List<ReadMessage> taken = List.copyOf(readMessages);
+      readMessages.clear();
+      return taken;
     }
 
     void sendFrame(byte[] frame) {
@@ -84,7 +106,12 @@ final class RouterRig implements Upstream.Links {
     @Override
     public void send(byte[] frame) {
       if (isReading) {
-        inbox.add(new Received(RelayFrame.address(frame), decode(RelayFrame.message(frame))));
+        ReadMessage readMessage = ReadMessageCodec.decode(RelayFrame.message(frame));
+        if (readMessage == null) {
+          inbox.add(new Received(RelayFrame.address(frame), decode(RelayFrame.message(frame))));
+        } else {
+          readMessages.add(readMessage);
+        }
         router.phones().onWritten(phone(), frame.length);
       }
     }
@@ -107,10 +134,15 @@ final class RouterRig implements Upstream.Links {
   }
 
   RouterRig(Committee committee, RelayLimits limits, long seed) {
+    this(committee, limits, ReadPolicy.PUBLIC, seed);
+  }
+
+  RouterRig(Committee committee, RelayLimits limits, ReadPolicy policy, long seed) {
     router =
         new RelayRouter(
             committee,
             limits,
+            policy,
             this,
             () -> nowMillis,
             new SplittableRandom(seed),
@@ -118,6 +150,14 @@ final class RouterRig implements Upstream.Links {
     for (int node = 0; node < NODES; node++) {
       router.onConnected(node);
     }
+  }
+
+  static RouterRig withOwnerReads(long seed) {
+    return new RouterRig(COMMITTEE.committee(), RelayLimits.DEFAULT, OWNER_ONLY, seed);
+  }
+
+  static ErrorMessage withheld(Message.Request request, ErrorCode code) {
+    return new ErrorMessage(request.requestId(), code, request.templateId(), ReadMessage.WITHHELD);
   }
 
   static PublicKey account(int number) {

@@ -1,0 +1,55 @@
+package io.meshpay.web.server;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.meshpay.web.SecurityDocument;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Requests every HTTP route in docs/security.md without a login. */
+final class UnauthenticatedHttpTest {
+  @TempDir private Path folder;
+
+  private static List<String> found(String pattern, String text) {
+    List<String> all =
+        Pattern.compile(pattern).matcher(text).results().map(each -> each.group(1)).toList();
+    assertTrue(all.size() > 1, pattern);
+    return all;
+  }
+
+  @Test
+  void everyRouteIsListedAndAnswersAsListed() throws Exception {
+    Map<String, List<String>> routes = SecurityDocument.table("HTTP routes");
+    String settings = "[privacy]\nreads = 'owner'\n" + TestSite.desk(folder);
+    try (TestSite site = TestSite.start(folder, settings)) {
+      for (Map.Entry<String, List<String>> route : routes.entrySet()) {
+        // The test site has no desk page, and the till page is served in the same way.
+        String path = route.getKey().replace("*", "wallet-1a2b.js").replaceFirst("^/desk$", "/till");
+        List<String> statuses =
+            List.of(
+                String.valueOf(site.send("GET", path).statusCode()),
+                String.valueOf(site.send("POST", path).statusCode()));
+        assertEquals(route.getValue().subList(0, 2), statuses, path);
+      }
+      assertTrue(site.text("/site.json").contains("\"reads\":\"owner\""));
+
+      Stream<String> deskPaths =
+          found("operation=\"([a-z-]+)\"", site.statusPage("/metrics").body()).stream()
+              .map(operation -> "/api/desk/" + operation);
+      Path source = Path.of("web/src/main/java/io/meshpay/web/server/SiteRoutes.java");
+      List<String> routed =
+          found("\"(/[^\"]*[^/\"])\"", Files.readString(SecurityDocument.ROOT.resolve(source)));
+      assertEquals(
+          List.of(),
+          Stream.concat(deskPaths, routed.stream()).filter(path -> !routes.containsKey(path)).toList(),
+          "routes that docs/security.md does not list");
+    }
+  }
+}
