@@ -2,7 +2,8 @@ import {
   Account,
   Committee,
   MemoryStore,
-  ReadKey, Relay,
+  ReadKey,
+  Relay,
   randomOrderId,
   signTransfer,
 } from '../client/src/index.js';

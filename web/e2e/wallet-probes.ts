@@ -100,9 +100,7 @@ export async function expectAccount(
 ): Promise<void> {
   for (const [node, authority] of site.authorities.entries()) {
     if (!authority.isRunning) continue;
-    await expect
-      .poll(() => readAccount(site, node, key))
-      .toEqual({ ...facts, isPending: false });
+    await expect.poll(() => readAccount(site, node, key)).toEqual({ ...facts, isPending: false });
   }
 }
 

@@ -92,7 +92,12 @@ export class Context {
   /** Sends a request to a node of the current committee. Yields undefined once that has changed. */
   async request(node: number, body: RequestBody, deadline: Deadline): Promise<Message | undefined> {
     const { committee } = this;
-    const response = await this.relay.request(nodeAddress(committee, node), body, deadline, this.readKey);
+    const response = await this.relay.request(
+      nodeAddress(committee, node),
+      body,
+      deadline,
+      this.readKey,
+    );
     if (this.committee !== committee) return undefined;
     if (response?.type === 'error' && ['WRONG_EPOCH', 'NOT_VOTING'].includes(response.code)) {
       this.follower.onStopped(node);

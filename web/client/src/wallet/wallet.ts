@@ -55,7 +55,10 @@ export class Wallet extends Account {
     private readonly key: SigningKey,
     options: ClientOptions = {},
   ) {
-    super(committee, relay, store, key.publicKey, { ...options, readKey: ReadKey.of(committee, key) });
+    super(committee, relay, store, key.publicKey, {
+      ...options,
+      readKey: ReadKey.of(committee, key),
+    });
   }
 
   /** Pays an account. With an id, any number of calls from any device pay at most once. */

@@ -129,7 +129,11 @@ describe(`MESHPAY_SEED=${seed}`, () => {
     `meshpay:${address}?amount=1.50&token=USD&order=00112233-4455-6677-8899-aabbccddeeff&for=K%C3%A4se`,
     formatLink('https://pay.example.org', { kind: 'voucher', seed: alice.seed }),
     `/till#watch=${address}`,
-    formatLink('', { kind: 'watch', address: alice.publicKey, readKey: ReadKey.of(committee, alice) }),
+    formatLink('', {
+      kind: 'watch',
+      address: alice.publicKey,
+      readKey: ReadKey.of(committee, alice),
+    }),
     '#login=a-B_3',
   ])('link %#', (link) => {
     fuzzText(

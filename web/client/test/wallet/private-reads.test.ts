@@ -16,7 +16,12 @@ function makePrivate(
 ): () => void {
   const proven = new Set<string>();
   let challenge = p.randomBytes(32);
-  const isValid = ({ account, readKey, grant, signature }: p.MessageOf<'proofRequest'>): boolean => {
+  const isValid = ({
+    account,
+    readKey,
+    grant,
+    signature,
+  }: p.MessageOf<'proofRequest'>): boolean => {
     const body = p.concatBytes(challenge, account, p.utf8ToBytes('http://relay'));
     return (
       p.verify(account, world.genesis.signedMessage('read key', readKey), grant) &&

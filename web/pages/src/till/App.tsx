@@ -1,7 +1,22 @@
-import { Account, ReadKey, type SigningKey, Wallet, formatAddress, parseAddress, toHex } from '@meshpay/client';
+import {
+  Account,
+  ReadKey,
+  type SigningKey,
+  Wallet,
+  formatAddress,
+  parseAddress,
+  toHex,
+} from '@meshpay/client';
 import type { VNode } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
-import { BackupScreen, WalletGate, keyValues, useAccount, useSite, walletStore } from '../common/index.js';
+import {
+  BackupScreen,
+  WalletGate,
+  keyValues,
+  useAccount,
+  useSite,
+  walletStore,
+} from '../common/index.js';
 import { LoadingScreen, Till } from './Till.js';
 import { type WatchCode, WatchOffer, WatchRenewal, WatchSetup } from './WatchSetup.js';
 
@@ -46,7 +61,14 @@ export function App(): VNode {
     case 'watchSetup':
       return <WatchSetup onConfirm={watch} onBack={() => setMode({ kind: 'key' })} />;
     case 'watch':
-      return <Terminal address={mode.address} storedReadKey={mode.readKey} onRenew={watch} onStopWatching={stopWatching} />;
+      return (
+        <Terminal
+          address={mode.address}
+          storedReadKey={mode.readKey}
+          onRenew={watch}
+          onStopWatching={stopWatching}
+        />
+      );
     case 'key':
       // Only a terminal without a key offers watching, so no link can redirect a stall's takings.
       return (

@@ -24,7 +24,8 @@ export interface WatchCode {
 const useReadKeyText = defineText(
   {
     noReadKey: 'This code cannot show the stall’s payments. Scan a new code under Add a terminal.',
-    otherStall: 'This is not the code of this stall. Scan the code under Add a terminal on its till.',
+    otherStall:
+      'This is not the code of this stall. Scan the code under Add a terminal on its till.',
     renew: 'Scan the stall’s code again',
     renewHelp:
       'This site now keeps payments private, so this terminal needs a new code. Its sales are kept.',

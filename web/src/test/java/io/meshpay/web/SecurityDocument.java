@@ -24,7 +24,8 @@ public final class SecurityDocument {
     String document = Files.readString(ROOT.resolve("docs/security.md"));
     int start = document.indexOf("\n### " + heading + "\n");
     Map<String, List<String>> rows = new TreeMap<>();
-    for (String line : document.substring(start, document.indexOf("\n#", start + 1)).lines().toList()) {
+    for (String line :
+        document.substring(start, document.indexOf("\n#", start + 1)).lines().toList()) {
       if (line.startsWith("| `")) {
         List<String> cells = Arrays.stream(line.split("\\|")).skip(1).map(String::strip).toList();
         NAME.matcher(cells.getFirst())

@@ -166,7 +166,11 @@ final class LoadClientPool implements AutoCloseable {
    * @param phones the connectors to a web node; null to connect to the authorities directly
    */
   static LoadClientPool open(
-      Committee committee, ClientOptions options, int clients, int threads, @Nullable WebNodeConnectors phones)
+      Committee committee,
+      ClientOptions options,
+      int clients,
+      int threads,
+      @Nullable WebNodeConnectors phones)
       throws NoTransportException {
     ClientLoops loops = ClientLoops.open(options, threads);
     LoadClientPool opened =

@@ -12,7 +12,8 @@ final class WebNodeConnectorsTest {
     assertEquals(
         "https://pay.example.org",
         WebNodeConnectors.origin(URI.create("wss://Pay.Example.org:443/relay")));
-    assertEquals("http://[::1]:7600", WebNodeConnectors.origin(URI.create("ws://[::1]:7600/relay")));
+    assertEquals(
+        "http://[::1]:7600", WebNodeConnectors.origin(URI.create("ws://[::1]:7600/relay")));
   }
 
   @Test

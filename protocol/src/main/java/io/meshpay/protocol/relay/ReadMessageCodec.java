@@ -1,11 +1,11 @@
 package io.meshpay.protocol.relay;
 
+import io.meshpay.protocol.buffer.Buffers;
+import io.meshpay.protocol.layout.Layout;
 import io.meshpay.protocol.relay.ReadMessage.ChallengeRequest;
 import io.meshpay.protocol.relay.ReadMessage.ChallengeResponse;
 import io.meshpay.protocol.relay.ReadMessage.ProofRequest;
 import io.meshpay.protocol.relay.ReadMessage.ProofResponse;
-import io.meshpay.protocol.buffer.Buffers;
-import io.meshpay.protocol.layout.Layout;
 import io.meshpay.protocol.sbe.MessageHeaderDecoder;
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.protocol.value.PublicKey;
@@ -47,7 +47,10 @@ public final class ReadMessageCodec {
           case ProofRequest proof -> {
             byte[] origin = proof.origin().getBytes(StandardCharsets.US_ASCII);
             yield start(
-                    PROOF_REQUEST, id, PROOF_BLOCK_END, Layout.VAR_DATA_LENGTH_BYTES + origin.length)
+                    PROOF_REQUEST,
+                    id,
+                    PROOF_BLOCK_END,
+                    Layout.VAR_DATA_LENGTH_BYTES + origin.length)
                 .put(proof.account().toBytes())
                 .put(proof.readKey().toBytes())
                 .put(proof.grant().toBytes())

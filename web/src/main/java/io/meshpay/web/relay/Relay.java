@@ -178,6 +178,7 @@ public final class Relay {
             .response()
             .setStatusCode(code.code())
             .putHeader(HttpHeaders.CONTENT_TYPE, "text/plain; charset=utf-8")
+            .putHeader(HttpHeaders.CONNECTION, HttpHeaders.CLOSE)
             .end(text + "\n")
             .eventually(() -> request.connection().close());
   }

@@ -67,7 +67,8 @@ final class RelayRouter {
    * Creates a router whose links are all disconnected.
    *
    * @param milliClock a monotonic clock
-   * @param random draws challenges and the ids of the relay's own requests, which phones must not predict
+   * @param random draws challenges and the ids of the relay's own requests, which phones must not
+   *     predict
    */
   RelayRouter(
       Committee committee,
@@ -189,7 +190,8 @@ final class RelayRouter {
       if (filter == null) {
         return Refusal.NOT_OWNER;
       }
-      disclosure = response -> MessageCodec.encode(filter.apply(RelayFrame.decodeValidated(response)));
+      disclosure =
+          response -> MessageCodec.encode(filter.apply(RelayFrame.decodeValidated(response)));
     }
     if (message instanceof ArrivalRequest poll && poll.waitMillis() > 0) {
       return hubs.get(node).admit(phone, poll);
@@ -215,7 +217,12 @@ final class RelayRouter {
   }
 
   private @Nullable Refusal forward(
-      Phone phone, int node, Lane lane, byte[] request, @Nullable PublicKey payee, UnaryOperator<byte[]> disclosure) {
+      Phone phone,
+      int node,
+      Lane lane,
+      byte[] request,
+      @Nullable PublicKey payee,
+      UnaryOperator<byte[]> disclosure) {
     Upstream upstream = upstreams.get(node);
     if (!upstream.isConnected()) {
       metrics.requestsDropped.increment();
@@ -228,7 +235,8 @@ final class RelayRouter {
       return Refusal.IN_FLIGHT;
     }
     Exchange.Listener listener =
-        response -> onEnded(phone, node, payee, response == null ? null : disclosure.apply(response));
+        response ->
+            onEnded(phone, node, payee, response == null ? null : disclosure.apply(response));
     Refusal refusal = upstream.submit(new Exchange(lane, phone.sender, request, listener));
     if (refusal == null) {
       phone.requestsInFlight[node]++;

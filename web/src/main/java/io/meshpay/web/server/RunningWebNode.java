@@ -97,7 +97,9 @@ public final class RunningWebNode implements AutoCloseable {
     shutdown.add("metrics", _ -> process.close());
     MeshVertx mesh = openVertx();
     shutdown.add("Vert.x", millis -> VertxFutures.await(mesh.close(), millis));
-    Relay relay = Relay.open(mesh, committee, config.readMeshKeys(), relayLimits(), ReadPolicy.of(config), registry);
+    Relay relay =
+        Relay.open(
+            mesh, committee, config.readMeshKeys(), relayLimits(), ReadPolicy.of(config), registry);
     DeskApi desk = openDesk(() -> relay.status().committee());
     WebTelemetry telemetry =
         new WebTelemetry(

@@ -157,7 +157,8 @@ final class PrivateReadsTest {
 
   @Test
   void anOriginIsTheNodesOwnOnlyByItsUrlOrOnLoopback() {
-    for (String own : List.of(ORIGIN, "http://localhost:1", "https://127.0.0.1", "http://[::1]:80")) {
+    for (String own :
+        List.of(ORIGIN, "http://localhost:1", "https://127.0.0.1", "http://[::1]:80")) {
       assertTrue(RouterRig.OWNER_ONLY.isOwnOrigin(own), own);
     }
     for (String other :

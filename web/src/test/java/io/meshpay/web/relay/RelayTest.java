@@ -99,7 +99,8 @@ class RelayTest {
   }
 
   private Relay startRelay(@Nullable MeshKeys keys) throws Exception {
-    Relay opened = Relay.open(mesh, committee.committee(), keys, TWO_PHONES, ReadPolicy.PUBLIC, registry);
+    Relay opened =
+        Relay.open(mesh, committee.committee(), keys, TWO_PHONES, ReadPolicy.PUBLIC, registry);
     relay = opened;
     Promise<HttpServer> listening = Promise.promise();
     opened

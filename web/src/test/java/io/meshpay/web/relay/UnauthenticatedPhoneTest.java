@@ -66,7 +66,8 @@ final class UnauthenticatedPhoneTest {
   void theListHasEveryMessageThatIsNotAResponse() throws IOException {
     Set<String> names =
         Stream.concat(
-                recordsOf(Message.class).filter(type -> !Message.Response.class.isAssignableFrom(type)),
+                recordsOf(Message.class)
+                    .filter(type -> !Message.Response.class.isAssignableFrom(type)),
                 recordsOf(ReadMessage.class).filter(type -> !nameOf(type).endsWith("_RESPONSE")))
             .map(UnauthenticatedPhoneTest::nameOf)
             .collect(Collectors.toCollection(TreeSet::new));
@@ -85,7 +86,8 @@ final class UnauthenticatedPhoneTest {
       String name = nameOf(message.getClass());
       List<String> row = message instanceof Message.Response ? NEVER : listed.get(name);
       assertNotNull(row, name);
-      assertEquals(row.subList(0, 2), List.of(treatment(0, message), treatment(GATEWAY, message)), name);
+      assertEquals(
+          row.subList(0, 2), List.of(treatment(0, message), treatment(GATEWAY, message)), name);
     }
   }
 

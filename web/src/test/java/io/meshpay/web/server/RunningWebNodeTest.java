@@ -120,7 +120,8 @@ final class RunningWebNodeTest {
   void describesTheSiteWithoutAddressesOrSecrets() throws Exception {
     try (TestSite site = TestSite.start(folder, "demo = true\n" + TestSite.desk(folder))) {
       JsonNode json = JsonMapper.shared().readTree(site.text("/site.json"));
-      assertEquals(List.of("name", "demo", "desk", "reads", "committee"), List.copyOf(json.propertyNames()));
+      assertEquals(
+          List.of("name", "demo", "desk", "reads", "committee"), List.copyOf(json.propertyNames()));
       assertEquals("Fête <\"1\">", json.path("name").asString());
       assertTrue(json.path("demo").asBoolean() && json.path("desk").asBoolean());
       assertEquals(

@@ -31,7 +31,8 @@ final class UnauthenticatedHttpTest {
     try (TestSite site = TestSite.start(folder, settings)) {
       for (Map.Entry<String, List<String>> route : routes.entrySet()) {
         // The test site has no desk page, and the till page is served in the same way.
-        String path = route.getKey().replace("*", "wallet-1a2b.js").replaceFirst("^/desk$", "/till");
+        String path =
+            route.getKey().replace("*", "wallet-1a2b.js").replaceFirst("^/desk$", "/till");
         List<String> statuses =
             List.of(
                 String.valueOf(site.send("GET", path).statusCode()),
@@ -48,7 +49,9 @@ final class UnauthenticatedHttpTest {
           found("\"(/[^\"]*[^/\"])\"", Files.readString(SecurityDocument.ROOT.resolve(source)));
       assertEquals(
           List.of(),
-          Stream.concat(deskPaths, routed.stream()).filter(path -> !routes.containsKey(path)).toList(),
+          Stream.concat(deskPaths, routed.stream())
+              .filter(path -> !routes.containsKey(path))
+              .toList(),
           "routes that docs/security.md does not list");
     }
   }
