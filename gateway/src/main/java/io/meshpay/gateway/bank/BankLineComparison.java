@@ -10,14 +10,22 @@ import io.meshpay.gateway.ledger.BankLine.References;
  *
  * <p>Banks should use the same bank reference (AcctSvcrRef) in all three camt formats. However,
  * some omit it, move it between entry and transaction, or assign a different one. Different bank
- * references therefore prove that two payments are distinct only if both lines have the same
- * format. Differences in data supplied by the payer prove it across formats as well.
+ * references therefore suggest that two payments are distinct only if both lines have the same
+ * format. Differences in data supplied by the payer prove it, across formats as well.
  */
 final class BankLineComparison {
   private BankLineComparison() {}
 
-  /** Whether the lines certainly describe two payments. */
+  /** Whether the lines describe two payments, if the bank keeps the references of a payment. */
   static boolean areDistinct(BankLine one, BankLine other) {
+    return areCertainlyDistinct(one, other)
+        || (!one.report().equals(other.report())
+            && one.format() == other.format()
+            && haveOtherBankReferences(one, other));
+  }
+
+  /** Whether the lines describe two payments, even if the bank renumbers them in each file. */
+  static boolean areCertainlyDistinct(BankLine one, BankLine other) {
     if (one.report().equals(other.report())) {
       return one.ordinal() != other.ordinal();
     }
@@ -27,8 +35,7 @@ final class BankLineComparison {
         || differ(one.subject(), other.subject())
         || differ(one.partyAccount(), other.partyAccount())
         || (one.kind() != Kind.PAYOUT && differ(a.endToEndId(), b.endToEndId()))
-        || (one.format() == other.format()
-            && (haveOtherBankReferences(one, other) || haveOtherContents(one, other)));
+        || (one.format() == other.format() && haveOtherContents(one, other));
   }
 
   /** Whether bank references at the same level differ, and no other level explains that. */

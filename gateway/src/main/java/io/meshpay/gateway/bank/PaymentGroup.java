@@ -1,5 +1,6 @@
 package io.meshpay.gateway.bank;
 
+import java.util.function.BiPredicate;
 import io.meshpay.gateway.desk.ShortHash;
 import io.meshpay.gateway.ledger.BankLine;
 import io.meshpay.gateway.ledger.BankLine.Format;
@@ -23,7 +24,7 @@ import java.util.stream.Collectors;
  *
  * <p>References cannot identify a payment, because banks reuse them and vary them between formats.
  * They are used only to count the group's payments: the count is the number of lines found that are
- * all provably distinct from each other. It is never too high, whichever files are read in
+ * all distinct from each other. Apart from {@link #unprovenCount}, it is never too high, whichever files are read in
  * whichever order, and the day's camt.053 makes it exact.
  *
  * <p>The payments of a group are interchangeable and numbered from 1. A payment's idempotency key
@@ -47,7 +48,7 @@ final class PaymentGroup {
   PaymentGroup(List<BankLine> lines) {
     this.lines = lines;
     id = idOf(lines.getFirst());
-    payments = distinct(lines);
+    payments = distinct(lines, BankLineComparison::areDistinct);
     lines.forEach(each -> formats.add(each.format()));
   }
 
@@ -68,7 +69,7 @@ final class PaymentGroup {
   }
 
   /** Extends the largest report of each format greedily, and takes the first largest result. */
-  private static List<BankLine> distinct(List<BankLine> lines) {
+  private static List<BankLine> distinct(List<BankLine> lines, BiPredicate<BankLine, BankLine> areDistinct) {
     Map<Format, List<BankLine>> seeds = new LinkedHashMap<>();
     lines.stream()
         .collect(Collectors.groupingBy(BankLine::report, LinkedHashMap::new, Collectors.toList()))
@@ -79,7 +80,7 @@ final class PaymentGroup {
       List<BankLine> found = new ArrayList<>(seed);
       for (BankLine line : lines) {
         if (!line.report().equals(seed.getFirst().report())
-            && found.stream().allMatch(each -> BankLineComparison.areDistinct(each, line))) {
+            && found.stream().allMatch(each -> areDistinct.test(each, line))) {
           found.add(line);
         }
       }
@@ -101,7 +102,12 @@ final class PaymentGroup {
     return lines;
   }
 
-  /** One line for each payment that certainly exists. */
+  /** How many of the payments differ from another only in the bank's reference in another file. */
+  int unprovenCount() {
+    return payments.size() - distinct(lines, BankLineComparison::areCertainlyDistinct).size();
+  }
+
+  /** One line for each payment. */
   List<BankLine> payments() {
     return payments;
   }

@@ -211,6 +211,10 @@ final class TopUpMatcher {
     if (left <= possible.size()) {
       return "the bank may have reversed it (%s)".formatted(history.describe(possible.getFirst()));
     }
+    if (left <= group.unprovenCount()) {
+      return "another file has an equal payment that differs only in the bank's reference; import"
+          + " a camt.053 that lists both";
+    }
     BankLine manual =
         history
             .sameEntry(line, Kind.UNASSIGNED)

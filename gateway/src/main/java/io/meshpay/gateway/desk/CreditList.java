@@ -1,5 +1,7 @@
 package io.meshpay.gateway.desk;
 
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import io.meshpay.gateway.desk.SpreadsheetTableReader.Header;
 import io.meshpay.gateway.desk.SpreadsheetTableReader.Row;
 import io.meshpay.gateway.document.XlsxWorkbook;
@@ -45,6 +47,15 @@ public record CreditList(List<CreditLine> lines, List<String> problems) {
   private static final Pattern TOTAL_LABEL = Pattern.compile(TOTAL + "|tot|[σ∑]|total(e|es|i)? .*");
   private static final Pattern TOTAL_WORD = Pattern.compile("\\b(" + TOTAL + ")\\b");
 
+  /** Titles of columns for free text, as {@link ListColumn#fold}ed. */
+  private static final Pattern NOTE_TITLE =
+      Pattern.compile(
+          "(note|nota|notiz|memo|remar|comm?ent|komment|bemerk|anmerk|hinweis|descri|beschreib"
+              + "|observa|osserva|info|text|reason|grund|purpose|zweck|verwendung|motiv|motif).*");
+
+  /** What can follow a decimal or grouping comma. */
+  private static final Pattern AMOUNT_TAIL = Pattern.compile("[0-9]{1,3}(\\.[0-9]+)?");
+
   /** An ISO 4217 code or a currency sign. */
   private static final Pattern CURRENCY =
       Pattern.compile(
@@ -80,9 +91,40 @@ public record CreditList(List<CreditLine> lines, List<String> problems) {
           "the column " + header.title(amount),
           token);
     }
-    RowParser parser = new RowParser(token);
+    RowParser parser = new RowParser(token, !rows.isEmpty() && canHideSplitAmounts(rows));
     rows.forEach(parser::add);
     return parser.finish();
+  }
+
+  /**
+   * Whether a small number after the amount may be its second half, as in "Anna,12,50" under
+   * "name,amount,note". It is taken at face value only in a column that has a number in every row,
+   * such as a table number, and whose title does not suggest free text.
+   */
+  private static boolean canHideSplitAmounts(List<Row> rows) {
+    Header header = rows.getFirst().header();
+    int next = Objects.requireNonNull(header.columns().get(ListColumn.AMOUNT)) + 1;
+    return header.isCommaSeparated()
+        && next < header.width()
+        && (NOTE_TITLE.matcher(ListColumn.fold(header.titles().get(next))).matches()
+            || rows.stream().anyMatch(row -> !afterAmount(row).matches("[0-9][0-9.]*")));
+  }
+
+  private static String afterAmount(Row row) {
+    int next = Objects.requireNonNull(row.header().columns().get(ListColumn.AMOUNT)) + 1;
+    return next < row.cells().size() ? row.cells().get(next).strip() : "";
+  }
+
+  private record LineSum(int lines, BigInteger units) {
+    static final LineSum NONE = new LineSum(0, BigInteger.ZERO);
+
+    LineSum plus(CreditLine line) {
+      return new LineSum(lines + 1, units.add(BigInteger.valueOf(line.amount())));
+    }
+
+    boolean isTotaledBy(CreditLine line) {
+      return lines > 1 && units.equals(BigInteger.valueOf(line.amount()));
+    }
   }
 
   private static final class RowParser {
@@ -91,11 +133,14 @@ public record CreditList(List<CreditLine> lines, List<String> problems) {
     private final List<String> problems = new ArrayList<>();
     private final Map<String, Integer> seen = new HashMap<>();
 
-    /** Whether the last line identifies its recipient only by name. */
-    private boolean hasLastOnlyName;
+    private final boolean canHideSplitAmounts;
 
-    RowParser(Token token) {
+    /** The lines that identify their recipient only by name. */
+    private final Set<CreditLine> namedOnly = new HashSet<>();
+
+    RowParser(Token token, boolean canHideSplitAmounts) {
       this.token = token;
+      this.canHideSplitAmounts = canHideSplitAmounts;
     }
 
     void add(Row row) {
@@ -121,17 +166,36 @@ public record CreditList(List<CreditLine> lines, List<String> problems) {
       }
       AmountParser.requireOwnUnit(row.cell(ListColumn.CURRENCY), "the line", token);
       requireNoUnreadCurrency(row);
+      requireUnsplitAmount(row);
       long amount = AmountParser.parse(row.cell(ListColumn.AMOUNT), token);
       String id = given.isEmpty() ? (address.isEmpty() ? name : address) : given;
-      hasLastOnlyName = given.isEmpty() && address.isEmpty();
       int times = seen.merge(id, 1, Integer::sum);
       if (times > 1 && !given.isEmpty()) {
         throw new IllegalArgumentException("duplicate id " + given);
       }
       String once = times == 1 ? id : id + " #" + times;
       String person = given.isEmpty() ? once : name + " " + given;
-      return new CreditLine(
+      CreditLine line = new CreditLine(
           "line " + row.number(), once, name, person, address, token.symbol(), amount);
+      if (given.isEmpty() && address.isEmpty()) {
+        namedOnly.add(line);
+      }
+      return line;
+    }
+
+    private void requireUnsplitAmount(Row row) {
+      String amount = row.cell(ListColumn.AMOUNT);
+      String tail = afterAmount(row);
+      boolean hasDecimals = amount.matches(".*(,[0-9]+|\\.[0-9]{1,2})");
+      if (canHideSplitAmounts
+          && !hasDecimals
+          && amount.matches(".*[0-9]")
+          && AMOUNT_TAIL.matcher(tail).matches()) {
+        throw new IllegalArgumentException(
+            ("the amount may be %1$s or \"%1$s,%2$s\"; put quotes around an amount that contains"
+                    + " a comma, or move the column after the amount")
+                .formatted(amount, tail));
+      }
     }
 
     /** A currency beside the amount is its unit, whatever the title of its column is. */
@@ -153,24 +217,35 @@ public record CreditList(List<CreditLine> lines, List<String> problems) {
           || TOTAL_WORD.matcher(id.isEmpty() ? label : ListColumn.fold(id)).find();
     }
 
-    /** Skips a last row that equals the sum of the others, because lists often end with a total. */
-    private void removeTotalRow() {
-      BigInteger others = BigInteger.ZERO;
-      for (CreditLine line : lines.subList(0, Math.max(0, lines.size() - 1))) {
-        others = others.add(BigInteger.valueOf(line.amount()));
+    /**
+     * Finds totals under labels that {@link #isTotal} does not know. Such a line has only a name,
+     * and equals the sum of at least two lines: all above it, or those since the previous total.
+     */
+    private Set<CreditLine> findTotals() {
+      Set<CreditLine> totals = new LinkedHashSet<>();
+      LineSum all = LineSum.NONE;
+      LineSum section = LineSum.NONE;
+      for (CreditLine line : lines) {
+        if (namedOnly.contains(line) && (all.isTotaledBy(line) || section.isTotaledBy(line))) {
+          totals.add(line);
+          section = LineSum.NONE;
+        } else {
+          all = all.plus(line);
+          section = section.plus(line);
+        }
       }
-      if (lines.size() > 2
-          && hasLastOnlyName
-          && others.equals(BigInteger.valueOf(lines.getLast().amount()))) {
-        problems.add(
-            ("%s: it is the sum of all lines above; if it is a credit and not a total,"
-                    + " give it an id or an address")
-                .formatted(lines.removeLast().location()));
-      }
+      return totals;
     }
 
     CreditList finish() {
-      removeTotalRow();
+      Set<CreditLine> totals = findTotals();
+      lines.removeAll(totals);
+      for (CreditLine total : totals) {
+        problems.add(
+            total.location()
+                + ": it is the sum of the lines above; if it is a credit and not a total, give it"
+                + " an id or an address");
+      }
       return new CreditList(lines, problems);
     }
   }

@@ -37,8 +37,9 @@ final class SpreadsheetTableReader {
    * The header row.
    *
    * @param columns the index of each recognized column; empty if the line is not a header
+   * @param isCommaSeparated whether an unquoted comma in a value splits its cell
    */
-  record Header(List<String> titles, Map<ListColumn, Integer> columns) {
+  record Header(List<String> titles, Map<ListColumn, Integer> columns, boolean isCommaSeparated) {
     /** The number of columns up to the last one with a title. */
     int width() {
       int width = titles.size();
@@ -105,11 +106,15 @@ final class SpreadsheetTableReader {
   /** Finds the header and collects the rows below it. */
   private final class RowCollector {
     final List<Row> rows = new ArrayList<>();
-    private Header header = new Header(List.of(), Map.of());
+    private Header header;
+
+    RowCollector(boolean isCommaSeparated) {
+      header = new Header(List.of(), Map.of(), isCommaSeparated);
+    }
 
     void add(List<String> cells, long number, boolean isHidden) {
       if (header.columns().isEmpty()) {
-        header = new Header(cells, columns(cells));
+        header = new Header(cells, columns(cells), header.isCommaSeparated());
         requireUnambiguous(header);
       } else if (cells.stream().anyMatch(cell -> !cell.isBlank())) {
         Row row = new Row(number, cells, header, isHidden);
@@ -151,10 +156,11 @@ final class SpreadsheetTableReader {
    * @throws IllegalArgumentException if the text is not a valid table; the message says why
    */
   List<Row> read(String text) throws IOException {
+    char separator = separator(text);
     CSVFormat format =
-        CSVFormat.DEFAULT.builder().setDelimiter(separator(text)).setIgnoreEmptyLines(true).get();
+        CSVFormat.DEFAULT.builder().setDelimiter(separator).setIgnoreEmptyLines(true).get();
     try (var parsed = format.parse(new StringReader(text))) {
-      RowCollector collector = new RowCollector();
+      RowCollector collector = new RowCollector(separator == ',');
       for (CSVRecord row : parsed) {
         collector.add(row.toList(), parsed.getCurrentLineNumber(), false);
       }
@@ -166,7 +172,7 @@ final class SpreadsheetTableReader {
 
   /** Reads a table from an XLSX workbook. */
   List<Row> read(XlsxWorkbook workbook) throws IOException {
-    RowCollector collector = new RowCollector();
+    RowCollector collector = new RowCollector(false);
     workbook.forEachRow(collector::add);
     return collector.finish(" of the first sheet");
   }

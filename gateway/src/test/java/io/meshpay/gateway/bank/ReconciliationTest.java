@@ -315,4 +315,26 @@ final class ReconciliationTest {
         importer.read(file(53, credit(11, 25, "B", transaction("", lost, RETURN))));
     assertEquals(withdrawal.id(), result.returned().getFirst().id());
   }
+
+  @Test
+  void aPaymentThatTheBankRenumbersIsCreditedOnce() throws Exception {
+    assertClean(file(53, credit(10, 20, "0001", FOR_ANNA)));
+    String renumbered = file(53, credit(10, 20, "0777", FOR_ANNA));
+    String problem = assertProblem(renumbered, "differs only in the bank's reference");
+    assertEquals(20, importer.credited(ANNA));
+
+    creditAsAdvised(problem, ANNA, 20);
+    assertClean(renumbered);
+    assertEquals(40, importer.credited(ANNA));
+  }
+
+  @Test
+  void aStatementThatListsBothProvesTwoEqualPayments() throws Exception {
+    String first = credit(10, 20, "0001", FOR_ANNA);
+    String second = credit(10, 20, "0002", FOR_ANNA);
+    assertClean(file(54, first));
+    assertProblem(file(54, second), "import a camt.053 that lists both");
+    assertClean(file(53, first, second));
+    assertEquals(40, importer.credited(ANNA));
+  }
 }

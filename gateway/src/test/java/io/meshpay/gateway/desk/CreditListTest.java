@@ -95,7 +95,7 @@ final class CreditListTest {
   void skipsTrailingTotalRow() throws Exception {
     CreditList read = CreditList.read("name,amount\nAnna,12.50\nBen,3\nAll of them,15.50\n", EUR);
     assertEquals(2, read.lines().size());
-    assertTrue(read.problems().getFirst().startsWith("line 4: it is the sum of all lines above"));
+    assertTrue(read.problems().getFirst().startsWith("line 4: it is the sum of the lines above"));
   }
 
   @Test
@@ -192,5 +192,43 @@ final class CreditListTest {
     assertEquals(1, read.problems().size());
     assertTrue(
         read.problems().getFirst().matches("line 3: .*" + cause + ".*"), read.problems()::toString);
+  }
+
+  @Test
+  void skipsSubtotalsUnderUnknownLabels() throws Exception {
+    CreditList read =
+        CreditList.read(
+            "name,amount\nAnna,12\nBen,3\nTent A,15\nCleo,4\nDan,6\nTent B,10\nCamp,25\nEve,9\n",
+            EUR);
+    assertEquals(
+        List.of("Anna", "Ben", "Cleo", "Dan", "Eve"),
+        read.lines().stream().map(CreditLine::name).toList());
+    assertEquals(
+        List.of("line 4", "line 7", "line 8"),
+        read.problems().stream().map(each -> each.split(":")[0]).toList());
+    assertEquals(4, lines("id,name,amount\n,Anna,12\n,Ben,3\nc,Cleo,15\n,Dan,1\n").size());
+  }
+
+  @Test
+  void refusesAnAmountWhoseSecondHalfFillsTheNextColumn() throws Exception {
+    for (String text :
+        List.of(
+            "name,amount,note\nAnna,12,50\n",
+            "name,amount,note\nAnna,1,250.00\n",
+            "name,amount,note,team\nAnna,€ 12,50,late\n",
+            "name,amount,uwagi\nAnna,12,50\nBen,3\n")) {
+      CreditList read = CreditList.read(text, EUR);
+      assertTrue(read.problems().getFirst().startsWith("line 2: the amount may be"), text);
+      assertTrue(read.lines().stream().noneMatch(each -> each.name().equals("Anna")), text);
+    }
+    for (String text :
+        List.of(
+            "name,amount,table\nAnna,12,50\nBen,3,7\n",
+            "name,note,amount\nAnna,50,12\n",
+            "name,amount,note\nAnna,12.00,50\n",
+            "name,amount,note\nAnna,\"12,00\",50\n",
+            "name;amount;note\nAnna;12;50\n")) {
+      assertEquals(1_200, lines(text).getFirst().amount(), text);
+    }
   }
 }
