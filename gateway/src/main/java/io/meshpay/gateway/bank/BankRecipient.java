@@ -1,5 +1,6 @@
 package io.meshpay.gateway.bank;
 
+import io.meshpay.protocol.text.SavedText;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -39,10 +40,13 @@ public record BankRecipient(String iban, String name) {
   /**
    * Extracts the IBAN from free text written by a payer, and uses the remaining text as the name.
    *
-   * @return null if the text has no valid IBAN or several, or if the remaining text is too long for
-   *     a name
+   * @return null if the text has no valid IBAN or several, if the remaining text is too long for
+   *     a name, or if it has invisible characters, which could hide a second IBAN
    */
   public static @Nullable BankRecipient find(String text) {
+    if (!SavedText.visible(text).equals(text)) {
+      return null;
+    }
     BankRecipient found = null;
     Matcher begin = IBAN_PREFIX.matcher(text);
     while (begin.find()) {
@@ -77,7 +81,7 @@ public record BankRecipient(String iban, String name) {
     int end = begin;
     for (; end < text.length() && iban.length() < IbanUtil.getIbanLength(country); end++) {
       char each = text.charAt(end);
-      if (Character.isLetterOrDigit(each)) {
+      if (each <= 'z' && Character.isLetterOrDigit(each)) {
         iban.append(Character.toUpperCase(each));
       } else if (!Character.isWhitespace(each) && !Character.isSpaceChar(each) && each != '-') {
         return 0;

@@ -89,7 +89,7 @@ public record CreditTransfer(String id, Debtor debtor, LocalDateTime time, List<
       if (to == null) {
         throw new IllegalArgumentException(
             "the recipient must be exactly one valid IBAN with a name of at most 70"
-                + " characters");
+                + " characters, all of them visible");
       }
       Currency currency = token == null ? null : currency(token.symbol());
       if (token == null || currency == null) {

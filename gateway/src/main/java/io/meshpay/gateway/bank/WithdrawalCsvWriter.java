@@ -34,7 +34,7 @@ public final class WithdrawalCsvWriter {
       Withdrawal withdrawal = each.withdrawal();
       Token token = committee.tokenBySymbol(withdrawal.token());
       BankRecipient bank = BankRecipient.find(withdrawal.recipient());
-      String recipient = CsvFormulaEscaper.of(withdrawal.recipient());
+      String recipient = CsvFormulaEscaper.of(withdrawal.visibleRecipient());
       String order = CsvFormulaEscaper.of(each.reference());
       boolean hasSeparator = OTHER_SEPARATOR.matcher(recipient + order).find();
       (hasSeparator ? QUOTED : CSVFormat.RFC4180)

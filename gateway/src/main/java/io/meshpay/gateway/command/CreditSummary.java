@@ -184,7 +184,7 @@ final class CreditSummary {
       withdrawals.forEach(
           each ->
               lines.add(
-                  "  withdrawal %d to %s".formatted(each.id(), each.withdrawal().recipient())));
+                  "  withdrawal %d to %s".formatted(each.id(), each.withdrawal().visibleRecipient())));
     }
   }
 

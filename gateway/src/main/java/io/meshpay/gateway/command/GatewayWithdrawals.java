@@ -194,7 +194,7 @@ final class GatewayWithdrawals extends GatewaySubcommand {
                     each.id(),
                     amount,
                     withdrawal.token(),
-                    withdrawal.recipient(),
+                    withdrawal.visibleRecipient(),
                     each.reference().isEmpty() ? "" : " (in order " + each.reference() + ")",
                     order.file == null ? "" : " (" + obstacle + ")"));
       }
@@ -232,7 +232,7 @@ final class GatewayWithdrawals extends GatewaySubcommand {
                   each.id(),
                   amount(withdrawal, members),
                   withdrawal.token(),
-                  withdrawal.recipient(),
+                  withdrawal.visibleRecipient(),
                   advice(each)));
     }
   }
@@ -253,7 +253,7 @@ final class GatewayWithdrawals extends GatewaySubcommand {
     Withdrawal withdrawal = booked.withdrawal();
     return list.addObject()
         .put("number", Long.toString(booked.id()))
-        .put("to", withdrawal.recipient())
+        .put("to", withdrawal.visibleRecipient())
         .put("amount", amount(withdrawal, members))
         .put("token", withdrawal.token())
         .put("address", withdrawal.account());

@@ -159,7 +159,7 @@ final class WithdrawalResource implements LedgerResource {
     json.put("number", Long.toString(booked.id()));
     json.put("address", withdrawal.account());
     json.put("sequenceNumber", Long.toString(withdrawal.number()));
-    json.put("to", withdrawal.recipient());
+    json.put("to", withdrawal.visibleRecipient());
     json.put("amount", token == null ? "?" : token.format(withdrawal.amount()));
     json.put("token", withdrawal.token());
     json.put("endedAt", Instant.ofEpochMilli(booked.endedMillis()).toString());

@@ -1,4 +1,5 @@
 package io.meshpay.gateway.ledger;
+import io.meshpay.protocol.text.SavedText;
 
 /**
  * A withdrawal that a gateway has settled or voided.
@@ -22,4 +23,9 @@ public record Withdrawal(
     boolean isVoided,
     String gateway,
     String certificate,
-    String receipt) {}
+    String receipt) {
+  /** The recipient for display, in which no character hides or reorders others. */
+  public String visibleRecipient() {
+    return SavedText.visible(recipient);
+  }
+}

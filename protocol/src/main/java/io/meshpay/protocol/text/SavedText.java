@@ -23,6 +23,18 @@ public final class SavedText {
   public static final char MARK = '\uFEFF';
 
   private static final Pattern CONTROL = Pattern.compile("[\\x00-\\x1f\\x7f-\\x9f]");
+
+  /**
+   * Characters without a glyph, which include those that reorder text: controls, formats, line
+   * separators, and the rest of Default_Ignorable_Code_Point (Unicode 17.0,
+   * DerivedCoreProperties.txt).
+   */
+  private static final Pattern INVISIBLE =
+      Pattern.compile(
+          "[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}\\x{34f}\\x{115f}\\x{1160}\\x{17b4}\\x{17b5}"
+              + "\\x{180b}-\\x{180f}\\x{2065}\\x{3164}\\x{fe00}-\\x{fe0f}\\x{ffa0}"
+              + "\\x{fff0}-\\x{fff8}\\x{e0000}-\\x{e0fff}]");
+
   private static final int UTF_16_BIG = 0xFEFF;
   private static final int UTF_16_LITTLE = 0xFFFE;
 
@@ -89,6 +101,13 @@ public final class SavedText {
     return CONTROL
         .matcher(message)
         .replaceAll(each -> "\\\\u%04x".formatted((int) each.group().charAt(0)));
+  }
+
+  /** Escapes every invisible character, for text from strangers on which a person acts. */
+  public static String visible(String text) {
+    return INVISIBLE
+        .matcher(text)
+        .replaceAll(each -> "\\\\u%04x".formatted(each.group().codePointAt(0)));
   }
 
   private static boolean isGap(int codePoint) {
