@@ -94,4 +94,9 @@ public final class CommandFailure extends Exception {
   String code() {
     return code;
   }
+
+  /** Returns this failure with another exit code. */
+  CommandFailure withExitCode(int other) {
+    return new CommandFailure(other, status, code, String.valueOf(getMessage()));
+  }
 }

@@ -83,8 +83,8 @@ final class WalletResumeCommand extends WalletSubcommand {
                   : "a withdrawal is still open; to complete it, run this command again");
         }
         connection.linger();
+        return session.isUnchecked() ? ExitCode.NO_QUORUM : ExitCode.DONE;
       }
     }
-    return ExitCode.DONE;
   }
 }

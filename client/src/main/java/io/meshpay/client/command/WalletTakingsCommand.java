@@ -37,8 +37,8 @@ import tools.jackson.databind.node.ObjectNode;
     description = {
       "Total a day's incoming payments (default: today): the count and sum for each"
           + " token, and the amount refunded.",
-      "First fetches the day's payments from the committee. Without a quorum, prints a"
-          + " warning and counts only the wallet's local history."
+      "First fetches the day's payments from the committee. Without a quorum, counts"
+          + " only the wallet's local history and exits with 3."
     },
     mixinStandardHelpOptions = true)
 final class WalletTakingsCommand extends WalletSubcommand {
@@ -77,13 +77,15 @@ final class WalletTakingsCommand extends WalletSubcommand {
     try (DiskWalletStorage storage = wallet.storage()) {
       WalletView view = Wallet.view(storage);
       SortedMap<Integer, Sum> sums = new TreeMap<>();
+      SortedMap<Integer, Sum> otherDays = new TreeMap<>();
       ThawedPayments thawed = ThawedPayments.of(view.history());
       History.Reader reader = view.history().read();
       for (HistoryEntry entry = reader.next(); entry != null; entry = reader.next()) {
-        if (entry instanceof HistoryEntry.Received received && day.includes(received.atMicros())) {
+        if (entry instanceof HistoryEntry.Received received) {
           Order order = received.certificate().order();
           if (!order.payer().equals(view.account())) {
-            sums.merge(order.token(), Sum.ofPayment(order), Sum::plus);
+            (day.includes(received.atMicros()) ? sums : otherDays)
+                .merge(order.token(), Sum.ofPayment(order), Sum::plus);
           }
         } else if (entry instanceof HistoryEntry.Sent(Certificate certificate)) {
           for (Order order : thawed.paidBy(certificate)) {
@@ -94,9 +96,15 @@ final class WalletTakingsCommand extends WalletSubcommand {
         }
       }
       // The query may have stored a later committee, with more tokens.
-      show(output, committeeOption.read(), view, sums, reader.damagedBytes(), isComplete);
+      Committee newest = committeeOption.read();
+      show(output, newest, view, sums, reader.damagedBytes(), isComplete);
+      // A payer's wrong clock can move a payment to another day, but must not hide it.
+      otherDays.forEach(
+          (token, sum) ->
+              output.note(
+                  "Received on other days: " + Wording.amount(newest, token, sum.units()) + "."));
     }
-    return ExitCode.DONE;
+    return isComplete || isOffline ? ExitCode.DONE : ExitCode.NO_QUORUM;
   }
 
   /**

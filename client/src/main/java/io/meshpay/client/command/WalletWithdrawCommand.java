@@ -138,11 +138,13 @@ final class WalletWithdrawCommand extends WalletSubcommand {
       throws CommandFailure, IOException, WalletException {
     try (Connection connection = Connection.open(committee, network, spec.commandLine().getErr())) {
       WalletSession session = connection.session(opened, next);
-      output.warn(
-          session.recoverWithdrawal()
-              ? session.notice()
-              : "no quorum responded, so it is unknown whether a copy of this wallet has"
-                  + " started a withdrawal");
+      if (!session.recoverWithdrawal()) {
+        output.warn(
+            "no quorum responded, so it is unknown whether a copy of this wallet has started a"
+                + " withdrawal; repeat the command when the authorities are reachable");
+        throw nothingToCancel(opened, committee, next).withExitCode(ExitCode.NO_QUORUM);
+      }
+      output.warn(session.notice());
     }
   }
 
@@ -213,13 +215,17 @@ final class WalletWithdrawCommand extends WalletSubcommand {
     if (pending != null && pending.order() instanceof WithdrawalOrder) {
       return false;
     }
+    throw nothingToCancel(opened, committee, next);
+  }
+
+  private static CommandFailure nothingToCancel(Wallet opened, Committee committee, FollowUpCommands next) throws IOException, WalletException {
     List<Withdrawal> all = opened.view().withdrawals();
     if (all.isEmpty()) {
-      throw CommandFailure.refused(
+      return CommandFailure.refused(
           "NOTHING_OPEN", "there is nothing to cancel: this wallet has made no withdrawals");
     }
     Withdrawal last = all.getLast();
-    throw new WithdrawalReport(committee, last.order(), next).nothingToCancelFailure(last);
+    return new WithdrawalReport(committee, last.order(), next).nothingToCancelFailure(last);
   }
 
   private static boolean isCertifiedResult(PaymentResult result) {

@@ -50,6 +50,7 @@ final class WalletOperation {
   private @Nullable Long requiredSequenceNumber;
 
   private @Nullable String notice;
+  private boolean isUnchecked;
   private @Nullable Reception reception;
   private UnfreezeResult.@Nullable Unfrozen unfrozen;
 
@@ -347,6 +348,11 @@ final class WalletOperation {
     return reception;
   }
 
+  /** Returns whether {@link #resume} found nothing pending, but could not ask a quorum. */
+  boolean isUnchecked() {
+    return isUnchecked;
+  }
+
   /** Returns a warning to show with the result, or null if there is none. */
   @Nullable String notice() {
     return notice == null ? reconciler.notice() : notice;
@@ -420,6 +426,7 @@ final class WalletOperation {
         notice =
             "no quorum responded, so it is unknown whether a copy of this wallet has"
                 + " started a payment";
+        isUnchecked = true;
         return new PaymentResult.NothingPending();
       }
       case QueryOutcome.Answered account -> {

@@ -226,6 +226,11 @@ public final class WalletSession {
     return last == null ? null : last.reception();
   }
 
+  /** Returns whether the last {@link #resume} found nothing pending, but could not ask a quorum. */
+  public boolean isUnchecked() {
+    return last != null && last.isUnchecked();
+  }
+
   /** Returns a warning to show with the last result, or null if there is none. */
   public @Nullable String notice() {
     return last == null ? null : last.notice();

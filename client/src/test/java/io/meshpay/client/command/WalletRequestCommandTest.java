@@ -167,7 +167,12 @@ final class WalletRequestCommandTest extends WalletCommandFixture {
     server.setMute(1, true);
     Result partial = with(new Object[] {"--timeout=0.4"}, takings);
     assertEquals("false", partial.text("complete"));
+    assertEquals(3, partial.exitCode());
     assertTrue(partial.err().contains("may be incomplete"), partial.err());
+    Result nextDay =
+        run("takings", "--wallet", bob, "--committee", committee, "--offline", "--zone=UTC", "--day", day.plusDays(1));
+    assertEquals(0, nextDay.exitCode());
+    assertTrue(nextDay.err().contains("Received on other days: 3.00 USD."), nextDay.err());
   }
 
   @Test

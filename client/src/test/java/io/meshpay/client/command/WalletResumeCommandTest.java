@@ -128,7 +128,7 @@ final class WalletResumeCommandTest extends WalletCommandFixture {
     }
     Result nothing =
         run("resume", "--wallet", alice, "--committee", committee, "--timeout", "0.3", "--json");
-    assertEquals(0, nothing.exitCode());
+    assertEquals(3, nothing.exitCode());
     assertEquals("nothing_pending", nothing.text("status"));
     assertTrue(nothing.err().contains("no quorum responded"), nothing.err());
   }

@@ -104,10 +104,15 @@ final class WalletWithdrawCommandTest {
         "--timeout=0.2");
   }
 
-  private void assertRefused(String code, String part, Object... more) throws Exception {
+  /** No authority runs, so a copy of the wallet may have a withdrawal that could be cancelled. */
+  private void assertNothingKnownToCancel(String code, String part) throws Exception {
+    assertRefused(3, code, part, "--cancel");
+  }
+
+  private void assertRefused(int exitCode, String code, String part, Object... more) throws Exception {
     byte[] before = Files.readAllBytes(walletFile);
     Result result = withdraw(more);
-    assertEquals(1, result.exitCode(), result.err());
+    assertEquals(exitCode, result.exitCode(), result.err());
     assertEquals(code, result.text("code"));
     assertTrue(result.err().contains(part), result.err());
     assertArrayEquals(before, Files.readAllBytes(walletFile));
@@ -120,7 +125,7 @@ final class WalletWithdrawCommandTest {
       var _ = lock(wallet);
     }
     for (String[] other : new String[][] {{"bank", "0.10", "USD"}, {"cash desk", "0.11", "USD"}}) {
-      assertRefused(
+      assertRefused(1, 
           "WITHDRAWAL_UNDER_WAY",
           "--cancel",
           "--to",
@@ -136,21 +141,21 @@ final class WalletWithdrawCommandTest {
 
   @Test
   void cannotCancelEndedWithdrawal() throws Exception {
-    assertRefused("NOTHING_OPEN", "has made no withdrawals", "--cancel");
+    assertNothingKnownToCancel("NOTHING_OPEN", "has made no withdrawals");
     end(Outcome.SETTLED, EXPIRY_MICROS);
-    assertRefused("PAID_OUT", "gateway-1 has accepted it", "--cancel");
+    assertNothingKnownToCancel("PAID_OUT", "gateway-1 has accepted it");
   }
 
   @Test
   void reportsCancelledWithdrawal() throws Exception {
     end(Outcome.VOIDED, EXPIRY_MICROS);
-    assertRefused("NOTHING_OPEN", "was cancelled", "--cancel");
+    assertNothingKnownToCancel("NOTHING_OPEN", "was cancelled");
   }
 
   @Test
   void reportsExpiredWithdrawal() throws Exception {
     end(Outcome.VOIDED, EXPIRY_MICROS + 1);
-    assertRefused("NOTHING_OPEN", "expired before", "--cancel");
+    assertNothingKnownToCancel("NOTHING_OPEN", "expired before");
   }
 
   @Test
