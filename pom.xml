@@ -80,7 +80,9 @@
     <bouncycastle.version>1.86</bouncycastle.version>
     <!-- The comments in cluster's package ratis name the parts of Ratis's source to check again after an upgrade. -->
     <ratis.version>3.3.0</ratis.version>
-    <jackson.version>3.2.0</jackson.version>
+    <jackson.version>3.2.4</jackson.version>
+    <!-- Vert.x depends on Jackson 2. -->
+    <jackson2.version>2.18.12</jackson2.version>
     <jfr-converter.version>4.5</jfr-converter.version>
     <picocli.version>4.7.7</picocli.version>
     <jline.version>4.6.0</jline.version>
@@ -93,7 +95,7 @@
     <postgresql.version>42.7.13</postgresql.version>
     <sqlite.version>3.53.2.0</sqlite.version>
     <slf4j.version>2.0.17</slf4j.version>
-    <logback.version>1.5.32</logback.version>
+    <logback.version>1.5.38</logback.version>
     <chart-js.version>4.5.1</chart-js.version>
     <hipparchus.version>4.0.3</hipparchus.version>
     <jspecify.version>1.0.0</jspecify.version>
@@ -267,6 +269,11 @@
         <groupId>org.apache.ratis</groupId>
         <artifactId>ratis-metrics-api</artifactId>
         <version>${ratis.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.fasterxml.jackson.core</groupId>
+        <artifactId>jackson-core</artifactId>
+        <version>${jackson2.version}</version>
       </dependency>
       <dependency>
         <groupId>tools.jackson.core</groupId>

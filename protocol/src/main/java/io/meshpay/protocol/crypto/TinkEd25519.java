@@ -1,12 +1,16 @@
 package io.meshpay.protocol.crypto;
 
+import java.nio.ByteBuffer;
+import java.security.KeyFactory;
+import java.security.PrivateKey;
+import java.security.spec.PKCS8EncodedKeySpec;
+import java.util.HexFormat;
 import com.google.crypto.tink.AccessesPartialKey;
 import com.google.crypto.tink.InsecureSecretKeyAccess;
 import com.google.crypto.tink.PublicKeySign;
 import com.google.crypto.tink.PublicKeyVerify;
 import com.google.crypto.tink.signature.Ed25519PrivateKey;
 import com.google.crypto.tink.signature.Ed25519PublicKey;
-import com.google.crypto.tink.signature.internal.Ed25519SignJce;
 import com.google.crypto.tink.subtle.Ed25519Sign;
 import com.google.crypto.tink.subtle.Ed25519Verify;
 import java.security.GeneralSecurityException;
@@ -27,6 +31,12 @@ import org.jspecify.annotations.Nullable;
  */
 @AccessesPartialKey
 final class TinkEd25519 {
+  private static final String ALGORITHM = "Ed25519";
+
+  /** The DER encoding of a private key up to its seed (RFC 8410, section 10.3). */
+  private static final byte[] PKCS8_PREFIX =
+      HexFormat.of().parseHex("302e020100300506032b657004220420");
+
   /** Lazy holder that registers Conscrypt on first use. */
   private static final class Registration {
     static final @Nullable String OBSTACLE = registerConscrypt();
@@ -60,8 +70,24 @@ final class TinkEd25519 {
       throws GeneralSecurityException {
     // Conscrypt is registered in any case, because encrypted sessions use its AES if it is there.
     String _ = obstacle();
-    // Tink 1.24 accepts another provider only in this internal class, which Ed25519Sign also uses.
-    return accp != null ? Ed25519SignJce.createWithProvider(key, accp) : Ed25519Sign.create(key);
+    return accp != null ? providerSigner(key, accp) : Ed25519Sign.create(key);
+  }
+
+  /** Tink's public API cannot select a provider, so this calls the provider directly. */
+  private static PublicKeySign providerSigner(Ed25519PrivateKey key, Provider provider)
+      throws GeneralSecurityException {
+    byte[] seed = key.getPrivateKeyBytes().toByteArray(InsecureSecretKeyAccess.get());
+    byte[] encoded =
+        ByteBuffer.allocate(PKCS8_PREFIX.length + seed.length).put(PKCS8_PREFIX).put(seed).array();
+    PrivateKey imported =
+        KeyFactory.getInstance(ALGORITHM, provider)
+            .generatePrivate(new PKCS8EncodedKeySpec(encoded));
+    return data -> {
+      java.security.Signature signer = java.security.Signature.getInstance(ALGORITHM, provider);
+      signer.initSign(imported);
+      signer.update(data);
+      return signer.sign();
+    };
   }
 
   static PublicKeySign javaSigner(Ed25519PrivateKey key) throws GeneralSecurityException {
