@@ -218,7 +218,9 @@ final class WalletWithdrawCommand extends WalletSubcommand {
     throw nothingToCancel(opened, committee, next);
   }
 
-  private static CommandFailure nothingToCancel(Wallet opened, Committee committee, FollowUpCommands next) throws IOException, WalletException {
+  private static CommandFailure nothingToCancel(
+      Wallet opened, Committee committee, FollowUpCommands next)
+      throws IOException, WalletException {
     List<Withdrawal> all = opened.view().withdrawals();
     if (all.isEmpty()) {
       return CommandFailure.refused(

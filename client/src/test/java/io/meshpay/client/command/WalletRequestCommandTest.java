@@ -170,7 +170,16 @@ final class WalletRequestCommandTest extends WalletCommandFixture {
     assertEquals(3, partial.exitCode());
     assertTrue(partial.err().contains("may be incomplete"), partial.err());
     Result nextDay =
-        run("takings", "--wallet", bob, "--committee", committee, "--offline", "--zone=UTC", "--day", day.plusDays(1));
+        run(
+            "takings",
+            "--wallet",
+            bob,
+            "--committee",
+            committee,
+            "--offline",
+            "--zone=UTC",
+            "--day",
+            day.plusDays(1));
     assertEquals(0, nextDay.exitCode());
     assertTrue(nextDay.err().contains("Received on other days: 3.00 USD."), nextDay.err());
   }

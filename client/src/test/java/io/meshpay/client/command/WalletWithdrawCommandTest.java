@@ -109,7 +109,8 @@ final class WalletWithdrawCommandTest {
     assertRefused(3, code, part, "--cancel");
   }
 
-  private void assertRefused(int exitCode, String code, String part, Object... more) throws Exception {
+  private void assertRefused(int exitCode, String code, String part, Object... more)
+      throws Exception {
     byte[] before = Files.readAllBytes(walletFile);
     Result result = withdraw(more);
     assertEquals(exitCode, result.exitCode(), result.err());
@@ -125,7 +126,8 @@ final class WalletWithdrawCommandTest {
       var _ = lock(wallet);
     }
     for (String[] other : new String[][] {{"bank", "0.10", "USD"}, {"cash desk", "0.11", "USD"}}) {
-      assertRefused(1, 
+      assertRefused(
+          1,
           "WITHDRAWAL_UNDER_WAY",
           "--cancel",
           "--to",

@@ -40,8 +40,8 @@ public record BankRecipient(String iban, String name) {
   /**
    * Extracts the IBAN from free text written by a payer, and uses the remaining text as the name.
    *
-   * @return null if the text has no valid IBAN or several, if the remaining text is too long for
-   *     a name, or if it has invisible characters, which could hide a second IBAN
+   * @return null if the text has no valid IBAN or several, if the remaining text is too long for a
+   *     name, or if it has invisible characters, which could hide a second IBAN
    */
   public static @Nullable BankRecipient find(String text) {
     if (!SavedText.visible(text).equals(text)) {

@@ -1,6 +1,5 @@
 package io.meshpay.gateway.bank;
 
-import java.util.function.BiPredicate;
 import io.meshpay.gateway.desk.ShortHash;
 import io.meshpay.gateway.ledger.BankLine;
 import io.meshpay.gateway.ledger.BankLine.Format;
@@ -15,6 +14,7 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 
 /**
@@ -24,8 +24,8 @@ import java.util.stream.Collectors;
  *
  * <p>References cannot identify a payment, because banks reuse them and vary them between formats.
  * They are used only to count the group's payments: the count is the number of lines found that are
- * all distinct from each other. Apart from {@link #unprovenCount}, it is never too high, whichever files are read in
- * whichever order, and the day's camt.053 makes it exact.
+ * all distinct from each other. Apart from {@link #unprovenCount}, it is never too high, whichever
+ * files are read in whichever order, and the day's camt.053 makes it exact.
  *
  * <p>The payments of a group are interchangeable and numbered from 1. A payment's idempotency key
  * consists of the group's id and this number, so it depends only on the bank's data and survives a
@@ -69,7 +69,8 @@ final class PaymentGroup {
   }
 
   /** Extends the largest report of each format greedily, and takes the first largest result. */
-  private static List<BankLine> distinct(List<BankLine> lines, BiPredicate<BankLine, BankLine> areDistinct) {
+  private static List<BankLine> distinct(
+      List<BankLine> lines, BiPredicate<BankLine, BankLine> areDistinct) {
     Map<Format, List<BankLine>> seeds = new LinkedHashMap<>();
     lines.stream()
         .collect(Collectors.groupingBy(BankLine::report, LinkedHashMap::new, Collectors.toList()))

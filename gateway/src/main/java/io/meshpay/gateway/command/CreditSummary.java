@@ -184,7 +184,8 @@ final class CreditSummary {
       withdrawals.forEach(
           each ->
               lines.add(
-                  "  withdrawal %d to %s".formatted(each.id(), each.withdrawal().visibleRecipient())));
+                  "  withdrawal %d to %s"
+                      .formatted(each.id(), each.withdrawal().visibleRecipient())));
     }
   }
 

@@ -14,6 +14,7 @@ import io.meshpay.gateway.deposit.DepositProcessor;
 import io.meshpay.gateway.deposit.IssuerAccount;
 import io.meshpay.gateway.desk.PayeeList;
 import io.meshpay.gateway.desk.PayeeList.Payee;
+import io.meshpay.gateway.ledger.BookedCredit;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PeriodClosing;
 import io.meshpay.gateway.ledger.PrimaryLedger;
@@ -22,6 +23,7 @@ import io.meshpay.gateway.report.DailyReportCsv;
 import io.meshpay.gateway.report.DailyReportText;
 import io.meshpay.gateway.report.DailyTokenReport;
 import io.meshpay.gateway.report.DiscrepancyChecker;
+import io.meshpay.gateway.report.PaymentDates;
 import io.meshpay.gateway.report.Takings;
 import io.meshpay.gateway.report.TakingsQuery;
 import io.meshpay.protocol.address.Address;
@@ -37,7 +39,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -67,6 +71,8 @@ import tools.jackson.databind.node.ObjectNode;
       "    --payees stalls.csv --csv 2026-08-14.csv --day 2026-08-14"
     })
 final class GatewayReport extends GatewaySubcommand {
+  private static final int PAGE_CREDITS = 1_000;
+
   @Mixin LedgerOptions ledgerOptions;
   @Mixin GatewayMeshOptions mesh;
   @Mixin DayOption day;
@@ -86,12 +92,14 @@ final class GatewayReport extends GatewaySubcommand {
     List<String> problems = new ArrayList<>();
     List<Payee> payees = payees(output, committee, problems);
     List<PeriodClosing> closings;
+    Map<String, Long> firstTopUpMicros;
     try (PrimaryLedger ledger = ledgerOptions.openToRead()) {
       problems.addAll(recordRefundsAndVerify(output, committee, ledger, date));
       closings = ledger.closings(millis(date), millis(date.plusDays(1)));
+      firstTopUpMicros = payees.isEmpty() ? Map.of() : firstTopUpMicros(ledger);
     }
     requireTokens(committee, closings);
-    List<Takings> takings = takings(committee, date, payees);
+    List<Takings> takings = takings(committee, date, payees, firstTopUpMicros);
     List<DailyTokenReport> tokens = DailyTokenReport.of(committee, closings, takings);
 
     DiscrepancyChecker findings = new DiscrepancyChecker(committee);
@@ -146,10 +154,27 @@ final class GatewayReport extends GatewaySubcommand {
     return Files.exists(other) && Files.isSameFile(one, other);
   }
 
-  private List<Takings> takings(Committee committee, LocalDate date, List<Payee> payees)
+  private static Map<String, Long> firstTopUpMicros(PrimaryLedger ledger) throws LedgerException {
+    Map<String, Long> first = new HashMap<>();
+    List<BookedCredit> page = ledger.after(0, PAGE_CREDITS);
+    for (; !page.isEmpty(); page = ledger.after(page.getLast().id(), PAGE_CREDITS)) {
+      for (BookedCredit each : page) {
+        long micros = TimeUnit.MILLISECONDS.toMicros(each.bookedMillis());
+        first.merge(each.credit().account(), micros, Math::min);
+      }
+    }
+    return first;
+  }
+
+  private List<Takings> takings(
+      Committee committee, LocalDate date, List<Payee> payees, Map<String, Long> firstTopUpMicros)
       throws IOException, CommandFailure {
     List<Takings> takings = new ArrayList<>();
     if (!payees.isEmpty()) {
+      Path file = Path.of(ledgerOptions.wallet + ".takings");
+      PaymentDates dates =
+          PaymentDates.read(
+              file, TimeUnit.MILLISECONDS.toMicros(System.currentTimeMillis()), firstTopUpMicros);
       try (Connection connection =
           Connection.open(committee, mesh.network, spec.commandLine().getErr())) {
         TakingsQuery query =
@@ -162,6 +187,7 @@ final class GatewayReport extends GatewaySubcommand {
                       ? page
                       : new HistoryOutcome.NoAnswer(List.of());
                 },
+                dates,
                 TimeUnit.MILLISECONDS.toMicros(millis(date)),
                 TimeUnit.MILLISECONDS.toMicros(millis(date.plusDays(1))));
         for (Payee each : payees) {
@@ -172,6 +198,7 @@ final class GatewayReport extends GatewaySubcommand {
           }
         }
       }
+      dates.save();
     }
     return takings;
   }
@@ -257,7 +284,9 @@ final class GatewayReport extends GatewaySubcommand {
           .put("paymentsFromOthers", each.fromOthers().payments())
           .put("amountFromOthers", token.format(each.fromOthers().units()))
           .put("refunds", each.refunded().payments())
-          .put("refunded", token.format(each.refunded().units()));
+          .put("refunded", token.format(each.refunded().units()))
+          .put("paymentsOnOtherDays", each.otherDays().payments())
+          .put("amountOnOtherDays", token.format(each.otherDays().units()));
     }
   }
 

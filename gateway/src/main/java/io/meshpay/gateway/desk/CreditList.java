@@ -1,7 +1,5 @@
 package io.meshpay.gateway.desk;
 
-import java.util.HashSet;
-import java.util.LinkedHashSet;
 import io.meshpay.gateway.desk.SpreadsheetTableReader.Header;
 import io.meshpay.gateway.desk.SpreadsheetTableReader.Row;
 import io.meshpay.gateway.document.XlsxWorkbook;
@@ -11,6 +9,8 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Currency;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -175,8 +175,9 @@ public record CreditList(List<CreditLine> lines, List<String> problems) {
       }
       String once = times == 1 ? id : id + " #" + times;
       String person = given.isEmpty() ? once : name + " " + given;
-      CreditLine line = new CreditLine(
-          "line " + row.number(), once, name, person, address, token.symbol(), amount);
+      CreditLine line =
+          new CreditLine(
+              "line " + row.number(), once, name, person, address, token.symbol(), amount);
       if (given.isEmpty() && address.isEmpty()) {
         namedOnly.add(line);
       }

@@ -1,4 +1,5 @@
 package io.meshpay.gateway.ledger;
+
 import io.meshpay.protocol.text.SavedText;
 
 /**

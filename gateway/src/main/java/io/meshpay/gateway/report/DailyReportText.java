@@ -78,6 +78,9 @@ public final class DailyReportText {
     if (day.refunded().payments() > 0) {
       line("    - given back", day.refunded());
     }
+    if (day.otherDays().payments() > 0) {
+      line("    on other days", day.otherDays());
+    }
   }
 
   private void line(String what, PaymentTotal sum) {

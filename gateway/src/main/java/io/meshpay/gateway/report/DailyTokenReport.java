@@ -10,9 +10,11 @@ import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.order.Order;
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * The end-of-day report of one token.
@@ -28,15 +30,21 @@ public record DailyTokenReport(Token token, PeriodClosing closing, List<PayeeTot
    * @param all the payments from all payers
    * @param fromOthers the part paid by other listed payees, who had received that money before
    * @param refunded the refunds that the payee made, also for payments of other days
+   * @param otherDays the payments from all payers that belong to other days
    */
   public record PayeeTotals(
-      Payee payee, PaymentTotal all, PaymentTotal fromOthers, PaymentTotal refunded) {
+      Payee payee,
+      PaymentTotal all,
+      PaymentTotal fromOthers,
+      PaymentTotal refunded,
+      PaymentTotal otherDays) {
     PayeeTotals plus(PayeeTotals other) {
       return new PayeeTotals(
           payee,
           all.plus(other.all),
           fromOthers.plus(other.fromOthers),
-          refunded.plus(other.refunded));
+          refunded.plus(other.refunded),
+          otherDays.plus(other.otherDays));
     }
   }
 
@@ -50,7 +58,8 @@ public record DailyTokenReport(Token token, PeriodClosing closing, List<PayeeTot
   }
 
   private static PayeeTotals zero(Payee payee) {
-    return new PayeeTotals(payee, PaymentTotal.NONE, PaymentTotal.NONE, PaymentTotal.NONE);
+    return new PayeeTotals(
+        payee, PaymentTotal.NONE, PaymentTotal.NONE, PaymentTotal.NONE, PaymentTotal.NONE);
   }
 
   /** Builds the day's report for each token with activity or an amount in circulation. */
@@ -81,29 +90,23 @@ public record DailyTokenReport(Token token, PeriodClosing closing, List<PayeeTot
 
   private static PayeeTotals sum(
       Takings takings, Token token, Set<String> payees, Set<String> gateways) {
-    PayeeTotals day = zero(takings.payee());
-    for (Order order : takings.payments().values()) {
-      if (order.token() == token.id()) {
-        day = day.plus(sum(takings.payee(), order, payees, gateways));
-      }
-    }
-    return day;
+    String payee = takings.payee().address();
+    Predicate<Order> isOwn = order -> Address.format(order.payer()).equals(payee);
+    Predicate<Order> isSale =
+        isOwn.negate().and(order -> !gateways.contains(Address.format(order.payer())));
+    Collection<Order> day = takings.payments().values();
+    return new PayeeTotals(
+        takings.payee(),
+        sum(day, token, isSale),
+        sum(day, token, isSale.and(order -> payees.contains(Address.format(order.payer())))),
+        sum(day, token, isOwn.and(RefundId::isLikely)),
+        sum(takings.otherDays(), token, isSale));
   }
 
-  private static PayeeTotals sum(
-      Payee payee, Order order, Set<String> payees, Set<String> gateways) {
-    String payer = Address.format(order.payer());
-    PaymentTotal one = new PaymentTotal(1, BigInteger.valueOf(order.amount()));
-    if (payer.equals(payee.address())) {
-      return new PayeeTotals(
-          payee,
-          PaymentTotal.NONE,
-          PaymentTotal.NONE,
-          RefundId.isLikely(order) ? one : PaymentTotal.NONE);
-    }
-    return gateways.contains(payer)
-        ? zero(payee)
-        : new PayeeTotals(
-            payee, one, payees.contains(payer) ? one : PaymentTotal.NONE, PaymentTotal.NONE);
+  private static PaymentTotal sum(Collection<Order> orders, Token token, Predicate<Order> filter) {
+    return orders.stream()
+        .filter(order -> order.token() == token.id() && filter.test(order))
+        .map(order -> new PaymentTotal(1, BigInteger.valueOf(order.amount())))
+        .reduce(PaymentTotal.NONE, PaymentTotal::plus);
   }
 }

@@ -39,6 +39,7 @@ public final class TakingsQuery {
 
   private final Committee committee;
   private final HistorySource histories;
+  private final PaymentDates dates;
   private final long fromMicros;
   private final long toMicros;
   private final Set<Integer> silent = new HashSet<>();
@@ -59,9 +60,14 @@ public final class TakingsQuery {
    * @param toMicros the end of the day, exclusive
    */
   public TakingsQuery(
-      Committee committee, HistorySource histories, long fromMicros, long toMicros) {
+      Committee committee,
+      HistorySource histories,
+      PaymentDates dates,
+      long fromMicros,
+      long toMicros) {
     this.committee = committee;
     this.histories = histories;
+    this.dates = dates;
     this.fromMicros = fromMicros;
     this.toMicros = toMicros;
   }
@@ -70,7 +76,7 @@ public final class TakingsQuery {
   public Takings query(Payee payee) throws IOException {
     PublicKey account = account(payee);
     Map<Digest, Order> all = new HashMap<>();
-    Map<Integer, Integer> known = new LinkedHashMap<>();
+    Map<Integer, Set<Digest>> known = new LinkedHashMap<>();
     long power = 0;
     for (int queried = HistoryQuestion.ANY;
         queried < committee.members().size() && power <= committee.faultyMax();
@@ -81,18 +87,30 @@ public final class TakingsQuery {
       AuthorityHistory history = fetchHistory(account, queried);
       all.putAll(history.payments);
       if (history.isComplete) {
-        known.put(history.authority, history.payments.size());
+        known.put(history.authority, history.payments.keySet());
         power += committee.members().get(history.authority).votingPower();
       }
     }
-    Map<Integer, Integer> missingCounts = new HashMap<>();
-    known.forEach(
-        (authority, payments) -> {
-          if (payments < all.size()) {
-            missingCounts.put(authority, all.size() - payments);
+    Map<Digest, Order> otherDays = new HashMap<>();
+    all.forEach(
+        (digest, order) -> {
+          long micros = dates.date(payee.address(), order, fromMicros);
+          if (micros < fromMicros || micros >= toMicros) {
+            otherDays.put(digest, order);
           }
         });
-    return new Takings(payee, all, List.copyOf(known.keySet()), missingCounts);
+    all.keySet().removeAll(otherDays.keySet());
+    if (power > committee.faultyMax()) {
+      dates.markReported(payee.address());
+    }
+    Map<Integer, Integer> missingCounts = new HashMap<>();
+    known.forEach(
+        (authority, payments) ->
+            all.keySet().stream()
+                .filter(digest -> !payments.contains(digest))
+                .forEach(_ -> missingCounts.merge(authority, 1, Integer::sum)));
+    return new Takings(
+        payee, all, List.copyOf(otherDays.values()), List.copyOf(known.keySet()), missingCounts);
   }
 
   private static PublicKey account(Payee payee) {
@@ -107,7 +125,7 @@ public final class TakingsQuery {
     return silent.size() == committee.members().size();
   }
 
-  /** The day's payments according to one authority. */
+  /** The payments according to one authority. */
   private static final class AuthorityHistory {
     final Map<Digest, Order> payments = new HashMap<>();
     int authority;
@@ -120,7 +138,7 @@ public final class TakingsQuery {
 
   private AuthorityHistory fetchHistory(PublicKey account, int queried) throws IOException {
     AuthorityHistory history = new AuthorityHistory(queried);
-    DayFilter day = new DayFilter();
+    DayScan day = new DayScan();
     @Nullable HistoryQuestion request = request(account, queried, 0);
     while (request != null) {
       HistoryOutcome outcome = histories.query(request, day);
@@ -156,16 +174,16 @@ public final class TakingsQuery {
   }
 
   /**
-   * Selects the timestamps of the day, and detects when the scan has passed it. Receives the newest
-   * payments first.
+   * Detects when the scan has passed the day. It selects every payment, because a timestamp alone
+   * does not decide the day. Receives the newest payments first.
    */
-  private final class DayFilter implements LongPredicate {
+  private final class DayScan implements LongPredicate {
     private int earlierInRow;
 
     @Override
     public boolean test(long epochMicros) {
       earlierInRow = epochMicros < fromMicros ? earlierInRow + 1 : 0;
-      return epochMicros >= fromMicros && epochMicros < toMicros;
+      return true;
     }
 
     boolean isOver() {

@@ -25,7 +25,8 @@ final class DailyReportCsvTest {
             new Payee("Bar \"Zoé\", left", "mp1bar"),
             new PaymentTotal(2, units(1_250)),
             new PaymentTotal(1, units(50)),
-            new PaymentTotal(3, units(200)));
+            new PaymentTotal(3, units(200)),
+            PaymentTotal.NONE);
     DailyTokenReport day =
         new DailyTokenReport(
             new Token(1, "EUR", 2),

@@ -1,6 +1,8 @@
 package io.meshpay.gateway.report;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.client.flow.AuthorityAnswer;
@@ -16,13 +18,17 @@ import io.meshpay.protocol.message.ExecutedPayment;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.testing.TestCommittee;
+import java.io.IOException;
 import java.math.BigInteger;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongPredicate;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the takings query against four fake authorities, each with a history set by the test. */
 final class TakingsQueryTest implements TakingsQuery.HistorySource {
@@ -39,8 +45,15 @@ final class TakingsQueryTest implements TakingsQuery.HistorySource {
   private boolean lacksOlder;
   private int orders;
 
-  private final TakingsQuery query =
-      new TakingsQuery(committee.committee(), this, DAY_MICROS, 2 * DAY_MICROS);
+  private final Map<String, Long> firstTopUpMicros = new HashMap<>();
+  private final Path datesFile;
+  private final TakingsQuery query;
+
+  TakingsQueryTest(@TempDir Path folder) throws IOException {
+    datesFile = folder.resolve("gateway.wallet.takings");
+    PaymentDates dates = PaymentDates.read(datesFile, 2 * DAY_MICROS, Map.of());
+    query = new TakingsQuery(committee.committee(), this, dates, DAY_MICROS, 2 * DAY_MICROS);
+  }
 
   @Override
   public HistoryOutcome query(HistoryQuestion request, LongPredicate isWanted) {
@@ -172,5 +185,56 @@ final class TakingsQueryTest implements TakingsQuery.HistorySource {
     assertEquals(new PaymentTotal(3, BigInteger.valueOf(137)), day.total().all());
     assertEquals(new PaymentTotal(0, BigInteger.ZERO), day.payees().getFirst().refunded());
     assertEquals(new PaymentTotal(1, BigInteger.valueOf(2)), day.payees().getLast().refunded());
+  }
+
+  /** Runs the bar's report of a day, and returns the sums of that day and of the others. */
+  private List<Long> report(int day, long nowMicros) throws IOException {
+    PaymentDates dates = PaymentDates.read(datesFile, nowMicros, firstTopUpMicros);
+    Takings takings =
+        new TakingsQuery(
+                committee.committee(), this, dates, day * DAY_MICROS, (day + 1) * DAY_MICROS)
+            .query(new Payee("Bar", Address.format(BAR)));
+    dates.save();
+    DailyTokenReport.PayeeTotals totals =
+        DailyTokenReport.of(committee.committee(), List.of(), List.of(takings)).getFirst().total();
+    return List.of(totals.all().units().longValue(), totals.otherDays().units().longValue());
+  }
+
+  @Test
+  void everyPaymentIsInOneDayWhateverThePayersClockSays() throws Exception {
+    long noon = DAY_MICROS / 2;
+    long evening = DAY_MICROS - 100;
+    List<TransferOrder> all = new ArrayList<>();
+    known.putAll(Map.of(0, all, 1, all));
+    firstTopUpMicros.put(Address.format(TestCommittee.key(GUEST).publicKey()), 5 * DAY_MICROS + 1);
+    all.add(paid(GUEST, BAR, 1, 4 * DAY_MICROS + noon));
+    all.add(paid(GUEST, BAR, 2, 900 * DAY_MICROS));
+    all.add(paid(2, BAR, 4, 0));
+    assertEquals(List.of(7L, 0L), report(5, 5 * DAY_MICROS + evening));
+
+    all.add(paid(GUEST, BAR, 10, 5 * DAY_MICROS + evening + 1));
+    all.add(paid(GUEST, BAR, 100, 5 * DAY_MICROS + noon));
+    all.add(paid(GUEST, BAR, 200, 6 * DAY_MICROS + noon));
+    assertEquals(List.of(300L, 17L), report(6, 7 * DAY_MICROS + 1));
+    assertEquals(List.of(17L, 300L), report(5, 7 * DAY_MICROS + 2));
+    assertEquals(List.of(0L, 317L), report(4, 7 * DAY_MICROS + 3));
+    assertEquals(List.of(0L, 317L), report(900, 901 * DAY_MICROS));
+  }
+
+  @Test
+  void damagedDatesAreRefusedUntilTheFileIsDeleted() throws Exception {
+    List<TransferOrder> all = List.of(paid(GUEST, BAR, 1, DAY_MICROS));
+    known.putAll(Map.of(0, all, 1, all));
+    assertEquals(List.of(1L, 0L), report(1, 2 * DAY_MICROS));
+    byte[] whole = Files.readAllBytes(datesFile);
+    for (int i = 0; i < whole.length; i++) {
+      byte[] damaged = whole.clone();
+      damaged[i] ^= (byte) (1 << (i % Byte.SIZE));
+      Files.write(datesFile, damaged);
+      assertThrows(IOException.class, () -> report(1, 2 * DAY_MICROS));
+      assertArrayEquals(damaged, Files.readAllBytes(datesFile));
+    }
+    Files.delete(datesFile);
+    assertEquals(List.of(1L, 0L), report(1, 2 * DAY_MICROS));
   }
 }
