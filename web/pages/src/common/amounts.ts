@@ -37,6 +37,25 @@ export function formatMoney(amount: bigint, token: Denomination, locale: string)
   return `${formatNumber(amount, token.decimals, locale)}\u00a0${token.symbol}`;
 }
 
+const DIGIT = /\p{Nd}/u;
+
+/**
+ * Replaces the digits of any script and the Arabic separators by ASCII, and drops direction marks.
+ * Unicode encodes decimal digits in contiguous runs from 0 to 9 (stability policy for Numeric_Type).
+ */
+export function toAsciiDigits(text: string): string {
+  return text
+    .replace(/\p{Bidi_Control}/gu, '')
+    .replace(/[\u066b\uff0e]/g, '.')
+    .replace(/[\u060c\uff0c]/g, ',')
+    .replace(/\p{Nd}/gu, (digit) => {
+      const codePoint = digit.codePointAt(0) ?? 0;
+      let start = codePoint;
+      while (DIGIT.test(String.fromCodePoint(start - 1))) start--;
+      return String((codePoint - start) % 10);
+    });
+}
+
 export type AmountProblem = 'empty' | 'malformed' | 'ambiguous' | 'decimals' | 'zero' | 'large';
 
 /**
@@ -44,7 +63,7 @@ export type AmountProblem = 'empty' | 'malformed' | 'ambiguous' | 'decimals' | '
  * not match the page's language. "1.000" and "1,000" could also mean a thousand, so both are refused.
  */
 export function parseTypedAmount(typed: string, decimals: number): bigint | AmountProblem {
-  const text = typed.trim();
+  const text = toAsciiDigits(typed).trim();
   if (text === '') return 'empty';
   if (/^0*[1-9]\d{0,2}[.,]\d{3}$/.test(text)) return 'ambiguous';
   return parseDecimal(text, decimals);
@@ -66,6 +85,12 @@ export function formatTypedAmount(amount: bigint, decimals: number, locale: stri
   const [whole, fraction] = split(amount, decimals);
   const padding = decimals === 3 ? '0' : '';
   return `${whole}${fraction && decimalSeparator(locale) + fraction + padding}`;
+}
+
+/** The keypad entry for an amount. A whole amount has no decimals, so that digits can be added. */
+export function keypadEntry(amount: bigint, decimals: number): string {
+  const [whole, fraction] = split(amount, decimals);
+  return /[1-9]/.test(fraction) ? `${whole}.${fraction}` : `${whole}`;
 }
 
 /** Applies a keypad key (a digit, "." or "delete"). Ignores a key that would make the entry invalid. */

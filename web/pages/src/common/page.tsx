@@ -2,6 +2,7 @@ import { equalBytes } from '@meshpay/client';
 import { render, type ComponentChildren, type VNode } from 'preact';
 import { useEffect, useErrorBoundary, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { chainNews } from './account.js';
+import { startBackGesture } from './back.js';
 import { startConnections, useConnectionState, useResume } from './connection.js';
 import { setLanguage, useLanguage } from './i18n.js';
 import { startLinkIntake } from './links.js';
@@ -14,6 +15,8 @@ import {
   type SiteResult,
   withCommittee,
 } from './site.js';
+import { stallRequests } from './stall-name.js';
+import { startTapGuard } from './tap-guard.js';
 import { useText } from './text.js';
 import { Button } from './ui/Button.js';
 import { Notice, Outcome, Spinner } from './ui/feedback.js';
@@ -24,6 +27,8 @@ const unhandledFailure = new Observable(false);
 /** Starts a page. `app` renders once the site's settings are known. */
 export function startPage(app: VNode, { relay = true }: { relay?: boolean } = {}): void {
   startLinkIntake();
+  startBackGesture();
+  startTapGuard();
   startConnections(relay);
   addEventListener('unhandledrejection', () => unhandledFailure.set(true));
   const root = document.getElementById('app');
@@ -53,6 +58,7 @@ function Page({ relay, children }: { relay: boolean; children: ComponentChildren
       setResult((old) => (old?.kind === 'committeeChanged' || old?.kind === 'forked' ? old : next));
     }));
   useResume(refresh);
+  useLayoutEffect(() => stallRequests.subscribe(() => void refresh()), []);
 
   // An account learns of a committee change from its requests, usually before site.json is read again.
   const news = useObservable(chainNews);

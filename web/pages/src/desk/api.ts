@@ -31,6 +31,8 @@ export interface Completed {
   readonly atMillis: bigint;
   /** Whether an earlier request had already completed the operation. */
   readonly repeat: boolean;
+  /** For a top-up: false while the credit is booked, but not yet in the wallet. */
+  readonly arrived?: boolean;
   /** Only for a closed shift. */
   readonly totals?: Totals;
 }
@@ -41,12 +43,26 @@ export interface Shift {
   readonly unjournaledUnits: bigint;
   readonly totals: Totals;
   readonly unresolved: readonly Transaction[];
-  readonly recent: readonly (Transaction & { readonly atMillis: bigint })[];
+  /** Newest first. */
+  readonly recent: readonly Entry[];
+  /** Top-ups that are booked, but not yet in their wallets. */
+  readonly notArrived?: readonly Entry[];
+}
+
+export type Entry = Transaction & { readonly atMillis: bigint };
+
+export interface Withdrawal {
+  readonly sequenceNumber: bigint;
+  readonly units: bigint;
+  readonly status: string;
+  /** The cashier, if it was paid at a desk. */
+  readonly paidBy?: string;
+  readonly paidAtMillis?: bigint;
 }
 
 export interface Visitor {
   readonly remainingUnits: bigint;
-  readonly withdrawals: readonly { sequenceNumber: bigint; units: bigint; status: string }[];
+  readonly withdrawals: readonly Withdrawal[];
 }
 
 const REFUSALS = [
@@ -72,7 +88,7 @@ export type Reply<T> = Readonly<
 export const newKey = (): string => toHex(randomBytes(KEY_BYTES));
 
 const PATHS = { TOP_UP: 'top-up', CASH_OUT: 'cash-out', CLOSE_SHIFT: 'close-shift' } as const;
-const BIGINT_FIELD = /^(?:units|\w+Units|sequenceNumber|atMillis)$/;
+const BIGINT_FIELD = /^(?:units|\w+Units|sequenceNumber|atMillis|paidAtMillis)$/;
 
 export class DeskApi {
   constructor(private readonly loginCode: string) {}

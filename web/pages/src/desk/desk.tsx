@@ -1,11 +1,13 @@
-import type { Committee } from '@meshpay/client';
+import { type Committee, toHex } from '@meshpay/client';
 import type { VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { parsePickup } from '../common/cash-pickup.js';
 import {
   Button,
   Card,
+  DefaultBack,
   Facts,
+  List,
   Money,
   Notice,
   Screen,
@@ -18,15 +20,21 @@ import { CodeScanner, linkOf } from './code-scanner.js';
 import { OperationScreen } from './operation.js';
 import { QueryScreen, useQuery } from './query.js';
 import type { Session, Start } from './session.js';
-import { ShiftScreen } from './shift.js';
+import { EntryRow, NotArrived, ShiftScreen } from './shift.js';
+import { isTabOperation, setTabOperation } from './tab-operation.js';
 import { useText } from './text.js';
 import { VisitorScreen, type VisitorCode } from './visitor.js';
 
 type View = Readonly<
   | { name: 'loading' | 'storageFailed' | 'home' | 'scan' | 'shift' }
   | { name: 'visitor'; code: VisitorCode }
-  | { name: 'operation'; operation: Operation; isNew: boolean }
+  | { name: 'operation'; operation: Operation; isNew: boolean; isEarlier: boolean }
 >;
+
+/** A new code replaces these screens, so that none of them passes for the new visitor's. */
+const INTERRUPTIBLE: readonly View['name'][] = ['home', 'scan', 'shift', 'visitor'];
+
+const stay = (): void => undefined;
 
 function visitorOf(text: string, committee: Committee): VisitorCode | undefined {
   const link = linkOf(text, committee);
@@ -43,24 +51,27 @@ export function Desk({ session }: { session: Session }): VNode {
   function goHome(): void {
     session.outbox.unfinished().then(
       (operation) =>
-        setView(operation ? { name: 'operation', operation, isNew: false } : { name: 'home' }),
+        setView(operation ? { name: 'operation', operation, isNew: false, isEarlier: !isTabOperation(operation.key) } : { name: 'home' }),
       () => setView({ name: 'storageFailed' }),
     );
   }
   useEffect(goHome, []);
 
-  // A pickup code that the camera app opened waits until the cashier is free.
+  // A pickup code that the camera app opened waits until an operation has been closed.
   const [link, clearLink] = useLink();
+  const waiting = link === undefined ? undefined : parsePickup(link);
   useEffect(() => {
-    const code = link === undefined ? undefined : parsePickup(link);
-    if (!code || view.name !== 'home') return;
+    if (!waiting) return;
+    if (view.name === 'operation') setTabOperation(undefined);
+    if (!INTERRUPTIBLE.includes(view.name)) return;
     clearLink();
-    setView({ name: 'visitor', code });
+    setView({ name: 'visitor', code: waiting });
   }, [link, view]);
 
   const start: Start = async (operation, isNew) => {
     await session.outbox.add(operation);
-    setView({ name: 'operation', operation, isNew });
+    setTabOperation(operation.key);
+    setView({ name: 'operation', operation, isNew, isEarlier: false });
   };
 
   switch (view.name) {
@@ -89,18 +100,21 @@ export function Desk({ session }: { session: Session }): VNode {
         </Screen>
       );
     case 'visitor':
-      return <VisitorScreen session={session} code={view.code} start={start} onBack={goHome} />;
+      return <VisitorScreen key={`${toHex(view.code.address)}.${view.code.secret}`} session={session} code={view.code} start={start} onBack={goHome} />;
     case 'shift':
       return <ShiftScreen session={session} start={start} onBack={goHome} />;
     case 'operation':
       return (
-        <OperationScreen
+        // The back gesture must not dismiss an instruction about cash.
+<DefaultBack.Provider value={stay}><OperationScreen
           key={view.operation.key}
           session={session}
           operation={view.operation}
           isNew={view.isNew}
+          isEarlier={view.isEarlier || waiting !== undefined}
+ waiting={waiting}
           onDone={goHome}
-        />
+        /></DefaultBack.Provider>
       );
   }
 }
@@ -117,6 +131,7 @@ function Home({
   if (query.reply?.kind !== 'ok')
     return <QueryScreen title={t.desk} query={query} onLogOut={session.logOut} />;
   const shift = query.reply.value;
+  const [latest] = shift.recent;
   const actions = (
     <>
       <Button icon="scan" onClick={() => onOpen('scan')}>
@@ -130,6 +145,7 @@ function Home({
   return (
     <Screen title={t.desk} actions={actions}>
       {shift.unresolved.length > 0 && <Notice kind="warning">{t.unresolved}</Notice>}
+      <NotArrived shift={shift} token={session.token} />
       <Card>
         <div class="stack">
           <p class="center muted">{t.remaining}</p>
@@ -139,6 +155,14 @@ function Home({
           <Facts rows={[[t.cashier, <bdi>{session.cashier}</bdi>]]} />
         </div>
       </Card>
+      {latest && (
+        <section class="stack" aria-label={t.latest}>
+          <h2>{t.latest}</h2>
+          <List>
+            <EntryRow entry={latest} token={session.token} />
+          </List>
+        </section>
+      )}
     </Screen>
   );
 }

@@ -1,6 +1,7 @@
 import { parseAddress } from '@meshpay/client';
 import type { VNode } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
+import type { Pickup } from '../common/cash-pickup.js';
 import {
   Address,
   Button,
@@ -12,8 +13,9 @@ import {
   Screen,
   Spinner,
   useFormat,
+  useResume,
 } from '../common/index.js';
-import type { Operation } from './api.js';
+import type { Completed, Operation, Transaction } from './api.js';
 import type { Result } from './outbox.js';
 import type { Session } from './session.js';
 import { ShiftTotals } from './shift.js';
@@ -21,17 +23,22 @@ import { useRefusalReason, useRefusedTitle, useText, useUnknownHint } from './te
 
 const RETRY_MILLIS = 3000;
 
-/** Sends a stored operation until its outcome is known. */
+const isOnItsWay = (result: Result): boolean =>
+  result.kind === 'done' && result.completed.arrived === false;
+
+/** Sends a stored operation until its outcome is known, and a top-up until it is in the wallet. */
 function useResult(session: Session, operation: Operation, isNew: boolean): Result | undefined {
   const [result, setResult] = useState<Result>();
   const isFirstAttempt = useRef(isNew);
   useEffect(() => {
-    if (result && result.kind !== 'unknown') return;
+    if (result && result.kind !== 'unknown' && !isOnItsWay(result)) return;
     const timer = setTimeout(
       () => {
         session.outbox
           .send(operation, isFirstAttempt.current)
-          .then(setResult, () => setResult({ kind: 'unknown', isRevoked: false }));
+          .catch((): Result => ({ kind: 'unknown', isRevoked: false }))
+          // A booked top-up stays booked, whatever becomes of the next request.
+          .then((next) => setResult(result?.kind === 'done' && next.kind === 'unknown' ? { ...result } : next), console.error);
         isFirstAttempt.current = false;
       },
       result ? RETRY_MILLIS : 0,
@@ -46,9 +53,13 @@ export function OperationScreen(props: {
   session: Session;
   operation: Operation;
   isNew: boolean;
+  /** Whether the cashier may take this for the visitor who is now at the desk. */
+  isEarlier: boolean;
+  /** The pickup code that opens once this operation is closed. */
+  waiting: Pickup | undefined;
   onDone: () => void;
 }): VNode {
-  const { session, operation, isNew, onDone } = props;
+  const { session, operation, isNew, isEarlier, onDone } = props;
   const t = useText();
   const unknownHint = useUnknownHint()[operation.kind];
   const refusedTitle = useRefusedTitle()[operation.kind];
@@ -58,6 +69,11 @@ export function OperationScreen(props: {
   useEffect(() => {
     if (result?.kind === 'gone') onDone();
   }, [result]);
+
+  // A tab in the background must not keep an instruction that another tab has closed.
+  useResume(async () => {
+    if (!(await session.outbox.has(operation).catch(() => true))) onDone();
+  });
 
   async function acknowledge(): Promise<void> {
     await session.outbox.remove(operation);
@@ -70,6 +86,8 @@ export function OperationScreen(props: {
       <Address address={parseAddress(operation.address)} short />
     </>
   );
+
+  const earlier = isEarlier && <Notice kind="warning">{t.earlierEntry}</Notice>;
 
   if (!result || result.kind === 'gone')
     return (
@@ -89,6 +107,7 @@ export function OperationScreen(props: {
           )
         }
       >
+        {earlier}
         <Outcome kind="unknown">{subject}</Outcome>
         <Notice kind="warning">
           {result.isRevoked ? t.revokedMeanwhile : `${unknownHint} ${t.retrying}`}
@@ -100,6 +119,7 @@ export function OperationScreen(props: {
   if (result.kind === 'refused') {
     return (
       <Screen title={refusedTitle} actions={<Button onClick={acknowledge}>{t.done}</Button>}>
+        {earlier}
         <Outcome kind="error" title={operation.kind === 'TOP_UP' ? t.returnCash : undefined}>
           {subject}
           <p>{reasons[result.code]}</p>
@@ -130,18 +150,68 @@ export function OperationScreen(props: {
       </Screen>
     );
   }
+  if (operation.kind === 'CASH_OUT' && isEarlier) {
+    return <EarlierCashOut {...props} operation={operation} completed={result.completed} onClose={acknowledge} />;
+  }
+  if (isOnItsWay(result)) {
+    return (
+      <Screen title={t.notArrived} actions={<Button onClick={acknowledge}>{t.nextVisitor}</Button>}>
+        {earlier}
+        <Outcome kind="pending">{subject}</Outcome>
+        <Notice kind="warning">{t.notArrivedHint}</Notice>
+      </Screen>
+    );
+  }
   const isTopUp = operation.kind === 'TOP_UP';
   return (
     <Screen
       title={isTopUp ? t.toppedUp : t.handOut}
       actions={<Button onClick={acknowledge}>{isTopUp ? t.done : t.handedOut}</Button>}
     >
+      {earlier}
+      {!isTopUp && repeat && <Notice kind="warning">{t.handOutOnce}</Notice>}
       <Outcome kind="success">
         {subject}
         <p class="muted">{format.dateTime(atMillis)}</p>
         {isTopUp && <p>{t.toppedUpHint}</p>}
       </Outcome>
-      {!isTopUp && repeat && <Notice kind="warning">{t.handOutOnce}</Notice>}
+    </Screen>
+  );
+}
+
+/** A cash-out that was never closed. It must not look like the instruction to hand out cash. */
+function EarlierCashOut(props: {
+  session: Session;
+  operation: Transaction;
+  completed: Completed;
+  waiting: Pickup | undefined;
+  onClose: () => Promise<void>;
+}): VNode {
+  const { session, operation, completed, waiting } = props;
+  const t = useText();
+  const format = useFormat();
+  const isOtherCode = waiting !== undefined && waiting.secret !== operation.secret;
+  return (
+    <Screen
+      title={t.earlierCashOut}
+      actions={
+        <Button kind="secondary" onClick={props.onClose}>
+          {t.closeEarlier}
+        </Button>
+      }
+    >
+      <Notice kind="warning">
+        {isOtherCode && <strong>{t.otherCode} </strong>}
+        {completed.repeat ? t.earlierCashOutHint : t.lateCashOutHint}
+      </Notice>
+      <Facts
+        rows={[
+          [t.recorded, format.dateTime(completed.atMillis)],
+          [t.cashier, <bdi>{session.cashier}</bdi>],
+          [t.visitor, <Address address={parseAddress(operation.address)} short />],
+          [t.amount, <Money amount={operation.units} token={session.token} />],
+        ]}
+      />
     </Screen>
   );
 }

@@ -44,6 +44,11 @@ export class Outbox {
     return (first?.[1] as Stored | undefined)?.operation;
   }
 
+  /** False once any tab has finished with the operation. */
+  async has(operation: Operation): Promise<boolean> {
+    return (await this.storage.get(this.prefix + operation.key)) !== undefined;
+  }
+
   add(operation: Operation): Promise<void> {
     return this.store({ operation });
   }

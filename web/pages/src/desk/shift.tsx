@@ -13,7 +13,7 @@ import {
   Screen,
   useFormat,
 } from '../common/index.js';
-import { newKey, type Totals, type Transaction } from './api.js';
+import { newKey, type Entry, type Shift, type Totals, type Transaction } from './api.js';
 import { QueryScreen, useQuery } from './query.js';
 import type { Session, Start } from './session.js';
 import { useText } from './text.js';
@@ -33,6 +33,45 @@ export function ShiftTotals({ totals, token }: { totals: Totals; token: Token })
         ]}
       />
     </div>
+  );
+}
+
+function Cash({ transaction, token }: { transaction: Transaction; token: Token }): VNode {
+  const { kind, units } = transaction;
+  return <Money amount={kind === 'TOP_UP' ? units : -units} token={token} signed />;
+}
+
+export function EntryRow({ entry, token }: { entry: Entry; token: Token }): VNode {
+  const t = useText();
+  const format = useFormat();
+  return (
+    <Row
+      title={entry.kind === 'TOP_UP' ? t.topUp : t.cashOut}
+      detail={
+        <>
+          {format.time(entry.atMillis)}
+          <br />
+          <Address address={parseAddress(entry.address)} short />
+        </>
+      }
+      end={<Cash transaction={entry} token={token} />}
+    />
+  );
+}
+
+/** Lists the top-ups whose money has not reached the visitor. */
+export function NotArrived({ shift, token }: { shift: Shift; token: Token }): VNode | null {
+  const t = useText();
+  if (!shift.notArrived?.length) return null;
+  return (
+    <>
+      <Notice kind="warning">{t.notArrivedList}</Notice>
+      <List>
+        {shift.notArrived.map((each) => (
+          <EntryRow key={each.key} entry={each} token={token} />
+        ))}
+      </List>
+    </>
   );
 }
 
@@ -79,10 +118,6 @@ export function ShiftScreen({
     );
   }
 
-  const title = ({ kind }: Transaction): string => (kind === 'TOP_UP' ? t.topUp : t.cashOut);
-  const cash = ({ kind, units }: Transaction): VNode => (
-    <Money amount={kind === 'TOP_UP' ? units : -units} token={token} signed />
-  );
   return (
     <Screen
       title={t.shift}
@@ -99,32 +134,22 @@ export function ShiftScreen({
             <Row
               key={each.key}
               icon="help"
-              title={title(each)}
+              title={each.kind === 'TOP_UP' ? t.topUp : t.cashOut}
               detail={t.tapToCheck}
-              end={cash(each)}
+              end={<Cash transaction={each} token={token} />}
               onClick={() => void start(each, false)}
             />
           ))}
         </List>
       )}
+      <NotArrived shift={query.reply.value} token={token} />
       {summary}
       {recent.length > 0 && (
         <>
           <h2>{t.recent}</h2>
           <List>
             {recent.map((each) => (
-              <Row
-                key={each.key}
-                title={title(each)}
-                detail={
-                  <>
-                    {format.time(each.atMillis)}
-                    <br />
-                    <Address address={parseAddress(each.address)} short />
-                  </>
-                }
-                end={cash(each)}
-              />
+<EntryRow key={each.key} entry={each} token={token} />
             ))}
           </List>
         </>

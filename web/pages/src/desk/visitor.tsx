@@ -14,7 +14,7 @@ import {
   Screen,
   useFormat,
 } from '../common/index.js';
-import { newKey, type Transaction } from './api.js';
+import { newKey, type Transaction, type Withdrawal } from './api.js';
 import { QueryScreen, useQuery } from './query.js';
 import type { Session, Start } from './session.js';
 import { useText } from './text.js';
@@ -54,6 +54,12 @@ export function VisitorScreen(props: {
       sequenceNumber,
       secret,
     });
+
+  function describe({ status, paidBy, paidAtMillis }: Withdrawal): string {
+    const time = paidAtMillis === undefined ? undefined : format.dateTime(paidAtMillis);
+    const text = t[STATUSES.find((each) => each === status) ?? 'blocked'];
+    return [text, time, paidBy && t.paidBy(paidBy)].filter(Boolean).join(' · ');
+  }
 
   if (draft) {
     const isTopUp = draft.kind === 'TOP_UP';
@@ -97,17 +103,18 @@ export function VisitorScreen(props: {
         {visitor}
         {withdrawals.length === 0 && <Notice kind="warning">{t.noWithdrawal}</Notice>}
         <List>
-          {withdrawals.map(({ sequenceNumber, units, status }) => (
-            <Row
+          {withdrawals.map((withdrawal) => {
+const { sequenceNumber, units, status } = withdrawal;
+return (<Row
               key={String(sequenceNumber)}
               icon={status === 'payable' ? 'bank' : status === 'pending' ? 'clock' : 'alert'}
               title={<Money amount={units} token={token} />}
-              detail={t[STATUSES.find((each) => each === status) ?? 'blocked']}
+              detail={describe(withdrawal)}
               onClick={
                 status === 'payable' ? () => prepare('CASH_OUT', units, sequenceNumber) : undefined
               }
             />
-          ))}
+          );})}
         </List>
       </Screen>
     );
@@ -130,7 +137,7 @@ export function VisitorScreen(props: {
   return (
     <Screen title={t.topUp} onBack={onBack} actions={actions}>
       {visitor}
-      <Keypad token={token} onChange={setAmount} />
+      <Keypad token={token} initial={amount} onChange={setAmount} />
     </Screen>
   );
 }

@@ -1,12 +1,12 @@
 import { type SigningKey, formatLink } from '@meshpay/client';
 import type { VNode } from 'preact';
 import { useEffect } from 'preact/hooks';
-import { BackupScreen, WalletGate, openLink, useSite } from '../common/index.js';
-import { LazyUnfreezeScreen } from './frozen.js';
+import { BackupScreen, DefaultBack, WalletGate, openLink, useSite } from '../common/index.js';
+import { FrozenBanner, LazyUnfreezeScreen } from './frozen.js';
 import { HistoryScreen } from './history.js';
 import { HomeScreen } from './home.js';
 import { routeOfLink } from './link-route.js';
-import { HOME, useNavigation } from './navigation.js';
+import { HOME, type Route, type ScreenProps, useNavigation } from './navigation.js';
 import { OrderScreen } from './order.js';
 import { AmountScreen, ConfirmScreen } from './pay.js';
 import { ReceiveScreen } from './receive.js';
@@ -15,6 +15,8 @@ import { VoucherScreen } from './voucher.js';
 import { useWaitingLink } from './waiting-link.js';
 import { useWalletView } from './wallet-view.js';
 import { WithdrawScreen } from './withdraw.js';
+
+const EXPLAINS_FREEZE: readonly Route['screen'][] = ['home', 'unfreeze'];
 
 /** The wallet page. The gate shows no screen, and so no top-up code, until the key has a backup. */
 export function App(): VNode {
@@ -43,6 +45,17 @@ function Screens(props: {
     navigate(routeOfLink(link, committee, signingKey.publicKey));
   }, [link]);
 
+  return (
+    <DefaultBack.Provider value={route.screen === 'home' ? undefined : () => navigate(HOME)}>
+      {!EXPLAINS_FREEZE.includes(route.screen) && <FrozenBanner view={view} navigate={navigate} />}
+      <RoutedScreen view={view} navigate={navigate} route={route} visit={visit} />
+    </DefaultBack.Provider>
+  );
+}
+
+function RoutedScreen(props: ScreenProps & { route: Route; visit: number }): VNode {
+  const { view, navigate, route, visit } = props;
+  const { signingKey } = view;
   const common = { view, navigate };
   switch (route.screen) {
     case 'home':

@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { Button, Notice, Screen, Spinner, defineText, useSite } from '../common/index.js';
+import { Banner, Button, Notice, Screen, Spinner, defineText, useSite } from '../common/index.js';
 import { ConditionNotice } from './failure.js';
 import { HOME, type ScreenProps } from './navigation.js';
 import type * as Unfreeze from './unfreeze.js';
@@ -9,6 +9,8 @@ const useText = defineText(
   {
     frozen:
       'This wallet is frozen, because two devices paid from it at the same time. It can pay again once you unfreeze it.',
+    banner: 'Your wallet is frozen and cannot pay.',
+    details: 'What to do',
     unfreezing: 'Unfreezing has not finished yet. The wallet keeps trying while this page is open.',
     unfreeze: 'Unfreeze wallet',
     loadFailed: 'This screen could not be loaded. Check the Wi-Fi, and reload the page.',
@@ -16,6 +18,8 @@ const useText = defineText(
   {
     frozen:
       'Dieses Wallet ist gesperrt, weil zwei Geräte gleichzeitig damit bezahlt haben. Nach dem Entsperren können Sie wieder zahlen.',
+    banner: 'Ihr Wallet ist gesperrt und kann nicht zahlen.',
+    details: 'Was tun?',
     unfreezing:
       'Das Entsperren ist noch nicht abgeschlossen. Das Wallet versucht es weiter, solange die Seite offen ist.',
     unfreeze: 'Wallet entsperren',
@@ -41,6 +45,17 @@ export function FrozenNotice({ view, navigate }: ScreenProps): VNode | null {
         {t.unfreeze}
       </Button>
     </>
+  );
+}
+
+/** The short form for the other screens. It leads to the home screen, which has the explanation. */
+export function FrozenBanner({ view, navigate }: ScreenProps): VNode | null {
+  const t = useText();
+  if (!view.state?.frozen) return null;
+  return (
+    <Banner action={t.details} onClick={() => navigate(HOME)}>
+      {t.banner}
+    </Banner>
   );
 }
 

@@ -1,5 +1,5 @@
 import type { SigningKey, Token } from '@meshpay/client';
-import { useCallback, useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { useCallback, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { WalletView } from './wallet-view.js';
 
 /** A payment that the user has yet to confirm. */
@@ -37,27 +37,13 @@ export interface ScreenProps {
 
 export const HOME: Route = { screen: 'home' };
 
-/** Marks the one session history entry that all screens but the home screen share. */
-const INNER_SCREEN = 'inner';
-
-/**
- * Holds the current route. `visit` changes with every navigation, so that a screen never inherits
- * another's input. The phone's back gesture leads to the home screen instead of leaving the page.
- */
+/** Holds the current route. `visit` changes with every navigation, so that no input is inherited. */
 export function useNavigation(): { route: Route; visit: number; navigate: Navigate } {
   const [current, setCurrent] = useState({ route: HOME, visit: 0 });
-  const navigate = useCallback((route: Route) => {
-    if (route.screen !== 'home' && history.state !== INNER_SCREEN) {
-      history.pushState(INNER_SCREEN, '');
-    }
-    setCurrent(({ visit }) => ({ route, visit: visit + 1 }));
-  }, []);
-  useEffect(() => {
-    // Following a link also fires popstate, before hashchange (MDN, "Window: popstate event").
-    const goHome = (): void => navigate(HOME);
-    addEventListener('popstate', goHome);
-    return () => removeEventListener('popstate', goHome);
-  }, [navigate]);
+  const navigate = useCallback(
+    (route: Route) => setCurrent(({ visit }) => ({ route, visit: visit + 1 })),
+    [],
+  );
   return { ...current, navigate };
 }
 

@@ -1,5 +1,6 @@
 import type { ComponentChildren, VNode } from 'preact';
-import { useRef, useState } from 'preact/hooks';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { guardButton } from '../tap-guard.js';
 import { useText } from '../text.js';
 import { Icon, type IconName } from './Icon.js';
 
@@ -14,30 +15,18 @@ export interface ButtonProps {
   children: ComponentChildren;
 }
 
-const DOUBLE_TAP_MILLIS = 350;
-
-let lastTap: { target: EventTarget | null; millis: number } | undefined;
-
-/**
- * Whether this is the second half of a double tap whose first half hit another button. Otherwise, a
- * double tap on "Continue" would also press the "Pay" button that appears in the same place.
- */
-function isStrayTap(event: MouseEvent, byTouch: boolean): boolean {
-  const previous = lastTap;
-  lastTap = { target: event.currentTarget, millis: event.timeStamp };
-  if (!previous || previous.target === event.currentTarget) return false;
-  return byTouch ? event.timeStamp - previous.millis < DOUBLE_TAP_MILLIS : event.detail === 2;
-}
-
 export function Button(props: ButtonProps): VNode {
   const { kind = 'primary', icon, disabled, submit, onClick, children } = props;
   const [busy, setBusy] = useState(false);
   // State changes only on the next render, which a second tap can precede.
   const running = useRef(false);
-  const byTouch = useRef(false);
+  const element = useRef<HTMLButtonElement>(null);
+  useLayoutEffect(() => {
+    if (element.current) guardButton(element.current);
+  }, [typeof children === 'string' && children]);
 
   async function click(event: MouseEvent): Promise<void> {
-    if (isStrayTap(event, byTouch.current) || running.current) return event.preventDefault();
+    if (running.current) return event.preventDefault();
     const result = onClick?.();
     if (!(result instanceof Promise)) return;
     running.current = true;
@@ -53,11 +42,11 @@ export function Button(props: ButtonProps): VNode {
   // A busy button is aria-disabled rather than disabled, so that it keeps the focus.
   return (
     <button
+      ref={element}
       class={`button button-${kind}`}
       type={submit ? 'submit' : 'button'}
       disabled={disabled}
       aria-disabled={busy || undefined}
-      onPointerDown={(event) => (byTouch.current = event.pointerType === 'touch')}
       onClick={(event) => void click(event)}
     >
       {busy ? <span class="spinner" /> : icon && <Icon name={icon} />}

@@ -1,6 +1,6 @@
 import { formatAddress } from '@meshpay/client';
 import type { VNode } from 'preact';
-import { useStallName } from '../site.js';
+import { useAwaitedStallName } from '../stall-name.js';
 import { useText } from '../text.js';
 import { Icon } from './Icon.js';
 
@@ -15,7 +15,7 @@ export function Address({ address, short }: { address: Uint8Array; short?: boole
  */
 export function Party({ address, plain }: { address: Uint8Array; plain?: boolean }): VNode {
   const t = useText();
-  const name = useStallName()(address);
+  const name = useAwaitedStallName(address, !plain);
   return (
     <div class="party">
       {name !== undefined && <bdi class="party-name">{name}</bdi>}

@@ -23,6 +23,22 @@ export function Notice(props: {
   );
 }
 
+/** A lasting condition above every screen, with the way to deal with it. */
+export function Banner(props: {
+  action: string;
+  onClick: () => void;
+  children: ComponentChildren;
+}): VNode {
+  return (
+    <div class="banner banner-error no-print">
+      <span role="status">{props.children}</span>
+      <button type="button" onClick={() => props.onClick()}>
+        {props.action}
+      </button>
+    </div>
+  );
+}
+
 /** The result of a payment, told apart by shape as well as by colour. */
 export function Outcome(props: {
   kind: keyof typeof OUTCOME_ICONS;

@@ -15,6 +15,8 @@ export interface TextFieldProps {
   verbatim?: boolean;
   /** A unit shown beside a large value. */
   unit?: string;
+  /** Shows the label inside the empty field, where space is scarce. */
+  compact?: boolean;
 }
 
 const VERBATIM = {
@@ -33,6 +35,7 @@ export function TextField(props: TextFieldProps): VNode {
     value,
     inputMode,
     maxLength,
+    placeholder: props.compact ? label : undefined,
     'aria-invalid': Boolean(error),
     'aria-describedby': `${id}-note`,
     onInput: (event: { currentTarget: { value: string } }) => onInput(event.currentTarget.value),
@@ -40,7 +43,7 @@ export function TextField(props: TextFieldProps): VNode {
   };
   return (
     <div class="field">
-      <label class="field-label" for={id}>
+      <label class={props.compact ? 'visually-hidden' : 'field-label'} for={id}>
         {label}
       </label>
       <div class={unit ? 'field-control field-large' : 'field-control'}>

@@ -5,9 +5,11 @@ import {
   formatMoney,
   formatNumber,
   formatTypedAmount,
+  keypadEntry,
   parseDecimal,
   parseTypedAmount,
   pressKey,
+  toAsciiDigits,
   type AmountProblem,
   type Denomination,
 } from '../amounts.js';
@@ -89,10 +91,11 @@ export function AmountField(props: AmountProps & { label: string; initial?: bigi
 }
 
 /** An amount display with large keys. It also follows a hardware keyboard. */
-export function Keypad({ token, onChange }: AmountProps): VNode {
+export function Keypad(props: AmountProps & { initial?: bigint }): VNode {
+  const { token, initial, onChange } = props;
   const t = useText();
   const locale = useLocale();
-  const [entry, setEntry] = useState('');
+  const [entry, setEntry] = useState(initial ? keypadEntry(initial, token.decimals) : '');
   const decimals = useRef(token.decimals);
   decimals.current = token.decimals;
   const press = (key: string): void => setEntry((old) => pressKey(old, key, decimals.current));
@@ -102,7 +105,7 @@ export function Keypad({ token, onChange }: AmountProps): VNode {
     const type = (event: KeyboardEvent): void => {
       const inField = event.target instanceof Element && event.target.matches('input, textarea');
       if (inField || event.ctrlKey || event.metaKey || event.altKey) return;
-      const key = event.key === 'Backspace' ? 'delete' : event.key.replace(',', '.');
+      const key = event.key === 'Backspace' ? 'delete' : toAsciiDigits(event.key).replace(',', '.');
       if (KEYS.includes(key)) press(key);
     };
     addEventListener('keydown', type);
@@ -117,17 +120,23 @@ export function Keypad({ token, onChange }: AmountProps): VNode {
       <output class={largeClass(shown)} aria-label={t.amount}>
         {shown} <span class="money-symbol">{token.symbol}</span>
       </output>
+      <div class="keypad-keys">
       {KEYS.map((key) => (
         <button
           key={key}
           type="button"
           aria-label={labels[key]}
           disabled={key === '.' && token.decimals === 0}
-          onClick={() => press(key)}
+          onClick={(event) => {
+            press(key);
+            // After a tap, Enter should submit the amount and not repeat the digit.
+            if (event.detail > 0) event.currentTarget.blur();
+          }}
         >
           {key === 'delete' ? <Icon name="delete" /> : key.replace('.', separator)}
         </button>
       ))}
+</div>
     </div>
   );
 }
