@@ -78,7 +78,6 @@ function precompress(): Plugin {
 export default defineConfig({
   root: path('pages'),
   cacheDir: path('target/vite'),
-  publicDir: false,
   resolve: { alias: [{ find: /^@meshpay\/client$/, replacement: path('client/src/index.ts') }] },
   plugins: [serviceWorker(), precompress()],
   build: {

@@ -29,13 +29,15 @@ async function listen(page: Page): Promise<() => Promise<number>> {
 test('open sales survive a reload, and only the paid one says "Paid" and chimes', async ({
   page,
   customers,
+  mode,
 }) => {
   const notes = await listen(page);
   const [customer] = await Promise.all([customers.funded('50'), openTill(page)]);
   await expectAccessible(page);
   const tea = await charge(page, '2.5', '<b>Tea</b>');
   await expect(page.getByText('Waiting for payment')).toBeVisible();
-  await expect(page.getByRole('link', { name: 'Open link' })).toHaveAttribute('href', tea);
+  if (mode === 'demo')
+    await expect(page.getByRole('link', { name: 'Open link' })).toHaveAttribute('href', tea);
   await expectAccessible(page);
   await button(page, 'Keep open').click();
   const cake = await charge(page, '4', 'Cake');

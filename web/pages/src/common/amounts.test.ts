@@ -96,3 +96,12 @@ describe(`random input (MESHPAY_SEED=${seed})`, () => {
 it('ignores leading zeros, a second separator and extra decimals on the keypad', () => {
   expect([...'004..567'].reduce((entry, key) => pressKey(entry, key, 2), '')).toBe('4.56');
 });
+
+it.each(['١٢٫٥', '۱۲٫۵', '\u200f١٢،٥', '१२.५', '１２．５', '𝟙𝟚,𝟝'])('reads %s as 12.5', (typed) => {
+  expect(parseTypedAmount(typed, 2)).toBe(1250n);
+});
+
+it('refuses thousands separators in other scripts too', () => {
+  expect(parseTypedAmount('١٬٠٠٠', 2)).toBe('malformed');
+  expect(parseTypedAmount('۱,۰۰۰', 3)).toBe('ambiguous');
+});

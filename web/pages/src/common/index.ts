@@ -12,6 +12,7 @@ export { useFormat, type Format } from './format.js';
 export { defineText, useLanguage, useLocale, type Language } from './i18n.js';
 export { openLink, pageUrl, useLink } from './links.js';
 export { BackupScreen } from './onboarding/Backup.js';
+export { RemoveKeyScreen } from './onboarding/Remove.js';
 export { WalletGate } from './onboarding/WalletGate.js';
 export { startPage } from './page.js';
 export { useSite, useStallName, type Site } from './site.js';

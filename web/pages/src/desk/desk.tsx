@@ -51,7 +51,16 @@ export function Desk({ session }: { session: Session }): VNode {
   function goHome(): void {
     session.outbox.unfinished().then(
       (operation) =>
-        setView(operation ? { name: 'operation', operation, isNew: false, isEarlier: !isTabOperation(operation.key) } : { name: 'home' }),
+        setView(
+          operation
+            ? {
+                name: 'operation',
+                operation,
+                isNew: false,
+                isEarlier: !isTabOperation(operation.key),
+              }
+            : { name: 'home' },
+        ),
       () => setView({ name: 'storageFailed' }),
     );
   }
@@ -100,21 +109,31 @@ export function Desk({ session }: { session: Session }): VNode {
         </Screen>
       );
     case 'visitor':
-      return <VisitorScreen key={`${toHex(view.code.address)}.${view.code.secret}`} session={session} code={view.code} start={start} onBack={goHome} />;
+      return (
+        <VisitorScreen
+          key={`${toHex(view.code.address)}.${view.code.secret}`}
+          session={session}
+          code={view.code}
+          start={start}
+          onBack={goHome}
+        />
+      );
     case 'shift':
       return <ShiftScreen session={session} start={start} onBack={goHome} />;
     case 'operation':
       return (
         // The back gesture must not dismiss an instruction about cash.
-<DefaultBack.Provider value={stay}><OperationScreen
-          key={view.operation.key}
-          session={session}
-          operation={view.operation}
-          isNew={view.isNew}
-          isEarlier={view.isEarlier || waiting !== undefined}
- waiting={waiting}
-          onDone={goHome}
-        /></DefaultBack.Provider>
+        <DefaultBack.Provider value={stay}>
+          <OperationScreen
+            key={view.operation.key}
+            session={session}
+            operation={view.operation}
+            isNew={view.isNew}
+            isEarlier={view.isEarlier || waiting !== undefined}
+            waiting={waiting}
+            onDone={goHome}
+          />
+        </DefaultBack.Provider>
       );
   }
 }

@@ -38,7 +38,11 @@ function useResult(session: Session, operation: Operation, isNew: boolean): Resu
           .send(operation, isFirstAttempt.current)
           .catch((): Result => ({ kind: 'unknown', isRevoked: false }))
           // A booked top-up stays booked, whatever becomes of the next request.
-          .then((next) => setResult(result?.kind === 'done' && next.kind === 'unknown' ? { ...result } : next), console.error);
+          .then(
+            (next) =>
+              setResult(result?.kind === 'done' && next.kind === 'unknown' ? { ...result } : next),
+            console.error,
+          );
         isFirstAttempt.current = false;
       },
       result ? RETRY_MILLIS : 0,
@@ -151,7 +155,14 @@ export function OperationScreen(props: {
     );
   }
   if (operation.kind === 'CASH_OUT' && isEarlier) {
-    return <EarlierCashOut {...props} operation={operation} completed={result.completed} onClose={acknowledge} />;
+    return (
+      <EarlierCashOut
+        {...props}
+        operation={operation}
+        completed={result.completed}
+        onClose={acknowledge}
+      />
+    );
   }
   if (isOnItsWay(result)) {
     return (

@@ -149,7 +149,7 @@ export function ShiftScreen({
           <h2>{t.recent}</h2>
           <List>
             {recent.map((each) => (
-<EntryRow key={each.key} entry={each} token={token} />
+              <EntryRow key={each.key} entry={each} token={token} />
             ))}
           </List>
         </>

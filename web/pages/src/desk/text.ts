@@ -42,14 +42,19 @@ export const useText = defineText(
     toppedUp: 'Topped up',
     toppedUpHint: 'The money is in the visitor’s wallet.',
     notArrived: 'Not in the wallet yet',
-    notArrivedHint: 'The top-up is booked, but has not reached the wallet. Keep the cash and do not enter it again. If this lasts, tell the operator.',
-    notArrivedList: 'These top-ups are booked, but have not reached their wallets. Do not enter them again. If this lasts, tell the operator.',
+    notArrivedHint:
+      'The top-up is booked, but has not reached the wallet. Keep the cash and do not enter it again. If this lasts, tell the operator.',
+    notArrivedList:
+      'These top-ups are booked, but have not reached their wallets. Do not enter them again. If this lasts, tell the operator.',
     nextVisitor: 'Next visitor',
-    earlierEntry: 'This is an earlier entry that was not closed. Close it before you serve the next visitor.',
+    earlierEntry:
+      'This is an earlier entry that was not closed. Close it before you serve the next visitor.',
     earlierCashOut: 'Earlier cash-out not closed',
     otherCode: 'This is not the code that you have just scanned. That one opens next.',
-    earlierCashOutHint: 'This cash-out was recorded earlier. Do not pay it a second time. If it is still unpaid, the money belongs only to the visitor below.',
-    lateCashOutHint: 'This cash-out was interrupted, and was recorded only now. The money belongs only to the visitor below. If they have left, put it aside and tell the operator.',
+    earlierCashOutHint:
+      'This cash-out was recorded earlier. Do not pay it a second time. If it is still unpaid, the money belongs only to the visitor below.',
+    lateCashOutHint:
+      'This cash-out was interrupted, and was recorded only now. The money belongs only to the visitor below. If they have left, put it aside and tell the operator.',
     closeEarlier: 'Close it and continue',
     recorded: 'Recorded',
     amount: 'Amount',
@@ -124,14 +129,19 @@ export const useText = defineText(
     toppedUp: 'Aufgeladen',
     toppedUpHint: 'Das Geld ist im Wallet des Gasts.',
     notArrived: 'Noch nicht im Wallet',
-    notArrivedHint: 'Die Aufladung ist gebucht, aber noch nicht im Wallet. Behalten Sie das Geld und geben Sie sie nicht erneut ein. Bleibt das so, informieren Sie den Veranstalter.',
-    notArrivedList: 'Diese Aufladungen sind gebucht, aber noch nicht im Wallet. Geben Sie sie nicht erneut ein. Bleibt das so, informieren Sie den Veranstalter.',
+    notArrivedHint:
+      'Die Aufladung ist gebucht, aber noch nicht im Wallet. Behalten Sie das Geld und geben Sie sie nicht erneut ein. Bleibt das so, informieren Sie den Veranstalter.',
+    notArrivedList:
+      'Diese Aufladungen sind gebucht, aber noch nicht im Wallet. Geben Sie sie nicht erneut ein. Bleibt das so, informieren Sie den Veranstalter.',
     nextVisitor: 'Nächster Gast',
-    earlierEntry: 'Das ist eine frühere Buchung, die noch offen ist. Schließen Sie sie, bevor Sie den nächsten Gast bedienen.',
+    earlierEntry:
+      'Das ist eine frühere Buchung, die noch offen ist. Schließen Sie sie, bevor Sie den nächsten Gast bedienen.',
     earlierCashOut: 'Frühere Auszahlung noch offen',
     otherCode: 'Das ist nicht der Code, den Sie gerade gescannt haben. Er öffnet sich danach.',
-    earlierCashOutHint: 'Diese Auszahlung wurde früher gebucht. Zahlen Sie sie kein zweites Mal aus. Steht sie noch aus, gehört das Geld nur dem unten genannten Gast.',
-    lateCashOutHint: 'Diese Auszahlung wurde unterbrochen und erst jetzt gebucht. Das Geld gehört nur dem unten genannten Gast. Ist er gegangen, legen Sie es beiseite und informieren Sie den Veranstalter.',
+    earlierCashOutHint:
+      'Diese Auszahlung wurde früher gebucht. Zahlen Sie sie kein zweites Mal aus. Steht sie noch aus, gehört das Geld nur dem unten genannten Gast.',
+    lateCashOutHint:
+      'Diese Auszahlung wurde unterbrochen und erst jetzt gebucht. Das Geld gehört nur dem unten genannten Gast. Ist er gegangen, legen Sie es beiseite und informieren Sie den Veranstalter.',
     closeEarlier: 'Schließen und weiter',
     recorded: 'Gebucht',
     amount: 'Betrag',

@@ -104,17 +104,21 @@ export function VisitorScreen(props: {
         {withdrawals.length === 0 && <Notice kind="warning">{t.noWithdrawal}</Notice>}
         <List>
           {withdrawals.map((withdrawal) => {
-const { sequenceNumber, units, status } = withdrawal;
-return (<Row
-              key={String(sequenceNumber)}
-              icon={status === 'payable' ? 'bank' : status === 'pending' ? 'clock' : 'alert'}
-              title={<Money amount={units} token={token} />}
-              detail={describe(withdrawal)}
-              onClick={
-                status === 'payable' ? () => prepare('CASH_OUT', units, sequenceNumber) : undefined
-              }
-            />
-          );})}
+            const { sequenceNumber, units, status } = withdrawal;
+            return (
+              <Row
+                key={String(sequenceNumber)}
+                icon={status === 'payable' ? 'bank' : status === 'pending' ? 'clock' : 'alert'}
+                title={<Money amount={units} token={token} />}
+                detail={describe(withdrawal)}
+                onClick={
+                  status === 'payable'
+                    ? () => prepare('CASH_OUT', units, sequenceNumber)
+                    : undefined
+                }
+              />
+            );
+          })}
         </List>
       </Screen>
     );

@@ -9,14 +9,7 @@ import {
 } from '@meshpay/client';
 import type { VNode } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
-import {
-  BackupScreen,
-  WalletGate,
-  keyValues,
-  useAccount,
-  useSite,
-  walletStore,
-} from '../common/index.js';
+import { WalletGate, keyValues, useAccount, useSite, walletStore } from '../common/index.js';
 import { LoadingScreen, Till } from './Till.js';
 import { type WatchCode, WatchOffer, WatchRenewal, WatchSetup } from './WatchSetup.js';
 
@@ -87,14 +80,7 @@ function KeyTill({ signingKey }: { signingKey: SigningKey }): VNode {
     (committee, relay) => new Wallet(committee, relay, walletStore, signingKey),
     signingKey,
   );
-  return (
-    <Till
-      account={wallet}
-      backupScreen={(onBack) => (
-        <BackupScreen role="till" signingKey={signingKey} onBack={onBack} />
-      )}
-    />
-  );
+  return <Till account={wallet} signingKey={signingKey} />;
 }
 
 /** A terminal without a read key would never see a payment on a site with private reads. */

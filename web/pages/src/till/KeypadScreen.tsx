@@ -1,4 +1,4 @@
-import type { Token } from '@meshpay/client';
+import type { PaymentRequest, Token } from '@meshpay/client';
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import {
@@ -12,9 +12,9 @@ import {
   Screen,
   TextField,
   TokenPicker,
+  useAwaitedStallName,
   useFormat,
   useSite,
-  useStallName,
 } from '../common/index.js';
 import type { SaleState } from './ledger.js';
 import { useText } from './text.js';
@@ -27,18 +27,20 @@ const DESCRIPTION_CHARACTERS_MAX = 60;
 export function KeypadScreen(props: {
   model: TillModel;
   open: readonly SaleState[];
+  /** The sale from whose code the user has come back. */
+  draft: PaymentRequest | undefined;
   onSale: (orderId: string) => void;
   onShow: (name: 'sales' | 'takings' | 'stall') => void;
 }): VNode {
-  const { model, open, onSale, onShow } = props;
+  const { model, open, draft, onSale, onShow } = props;
   const t = useText();
   const f = useFormat();
   const { tokens } = useSite().committee;
-  const stallName = useStallName()(model.account.publicKey);
+  const stallName = useAwaitedStallName(model.account.publicKey);
   const lastToken = model.ledger.sales.at(-1)?.sale.request.token;
-  const [token, setToken] = useState((lastToken ?? tokens[0]) as Token);
+  const [token, setToken] = useState((draft?.token ?? lastToken ?? tokens[0]) as Token);
   const [amount, setAmount] = useState<bigint>();
-  const [description, setDescription] = useState('');
+  const [description, setDescription] = useState(draft?.reference ?? '');
   const isFull = open.length >= OPEN_SALES_MAX;
   const withPayment = open.filter(({ status }) => status !== 'waiting').length;
 
@@ -76,13 +78,16 @@ export function KeypadScreen(props: {
         </button>
       </nav>
       {isFull && <Notice kind="warning">{t.tooManySales(OPEN_SALES_MAX)}</Notice>}
-      {model.pendingOrder && <Notice kind="warning">{t.refundPendingHelp}</Notice>}
+      {model.pendingOrder && !model.isFrozen && (
+        <Notice kind="warning">{t.refundPendingHelp}</Notice>
+      )}
       <TokenPicker tokens={tokens} value={token} onChange={setToken} />
-      <Keypad token={token} onChange={setAmount} />
+      <Keypad token={token} initial={draft?.amount} onChange={setAmount} />
       <TextField
         label={t.descriptionOptional}
         value={description}
         onInput={setDescription}
+        compact
         maxLength={DESCRIPTION_CHARACTERS_MAX}
       />
     </Screen>

@@ -12,7 +12,7 @@ import {
   Screen,
   useFormat,
 } from '../common/index.js';
-import { type Payment, entryMillis } from './ledger.js';
+import type { Payment } from './ledger.js';
 import { useText } from './text.js';
 import type { TillModel } from './till-model.js';
 
@@ -39,14 +39,14 @@ export function PaymentScreen({ model, payment, onBack }: PaymentProps): VNode {
   ];
   if (sale?.request.reference) rows.unshift([t.description, sale.request.reference]);
   for (const [index, refund] of refunds.entries()) {
-    const label = `${t.refundNoun} ${index + 1} (${f.time(entryMillis(refund))})`;
-    rows.push([label, <Money amount={-refund.amount} token={refund.token} />]);
+    const label = `${t.refundNoun} ${index + 1} (${f.time(refund.millis)})`;
+    rows.push([label, <Money amount={-refund.entry.amount} token={refund.entry.token} />]);
   }
   const refundButton = model.canRefund && refundable > 0n && (
     <Button
       kind="secondary"
       icon="refund"
-      disabled={model.pendingOrder !== undefined}
+      disabled={model.pendingOrder !== undefined || model.isFrozen}
       onClick={() => setRefunding(true)}
     >
       {t.refundVerb}
@@ -58,7 +58,9 @@ export function PaymentScreen({ model, payment, onBack }: PaymentProps): VNode {
       <Facts rows={rows} />
       {refundable === 0n && <Notice kind="info">{t.fullyRefunded}</Notice>}
       {refundable > 0n && !model.canRefund && <Notice kind="info">{t.watchCannotRefund}</Notice>}
-      {model.pendingOrder && <Notice kind="warning">{t.refundPendingHelp}</Notice>}
+      {model.pendingOrder && !model.isFrozen && (
+        <Notice kind="warning">{t.refundPendingHelp}</Notice>
+      )}
     </Screen>
   );
 }
@@ -71,7 +73,9 @@ function RefundScreen({ model, payment, onBack }: PaymentProps): VNode {
   const [number] = useState(payment.nextRefundNumber);
   const [amount, setAmount] = useState<bigint | undefined>(payment.refundable);
   const [refusal, setRefusal] = useState<Refused>();
-  const made = payment.refunds.find((refund) => refundNumber(refund.order, order) === number);
+  const made = payment.refunds.find(
+    ({ entry }) => refundNumber(entry.order, order) === number,
+  )?.entry;
   const pending = model.pendingOrder;
   const done = <Button onClick={onBack}>{t.done}</Button>;
 
@@ -87,10 +91,10 @@ function RefundScreen({ model, payment, onBack }: PaymentProps): VNode {
   }
   if (pending !== undefined && refundNumber(pending.order, order) === number) {
     return (
-      <Screen title={t.refundPending} actions={done}>
+      <Screen title={model.isFrozen ? t.refundBlocked : t.refundPending} actions={done}>
         <Outcome kind="pending">
           <Money amount={pending.amount} token={token} size="large" />
-          <p>{t.refundPendingHelp}</p>
+          <p>{model.isFrozen ? t.refundBlockedHelp : t.refundPendingHelp}</p>
         </Outcome>
       </Screen>
     );

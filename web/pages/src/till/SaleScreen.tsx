@@ -12,8 +12,9 @@ import {
   Screen,
   Spinner,
   useFormat,
+  useSite,
 } from '../common/index.js';
-import { type SaleState, entryMillis } from './ledger.js';
+import type { SaleState } from './ledger.js';
 import { useText } from './text.js';
 import type { Completeness } from './till-model.js';
 
@@ -22,7 +23,7 @@ interface SaleProps {
   completeness: Completeness;
   onClose: (shown: SaleState) => Promise<void>;
   onPayment: (key: string) => void;
-  /** Leaves the sale open. */
+  onKeepOpen: () => void;
   onBack: () => void;
 }
 
@@ -39,12 +40,12 @@ export function SaleScreen(props: SaleProps): VNode {
   );
   const surplus = (
     <List>
-      {state.surplus.map(({ entry }) => (
+      {state.surplus.map(({ entry, millis }) => (
         <Row
           key={entry.key}
           icon="refund"
           title={t.viewOrRefund}
-          detail={f.time(entryMillis(entry))}
+          detail={f.time(millis)}
           end={<Money amount={entry.amount} token={entry.token} />}
           onClick={() => props.onPayment(entry.key)}
         />
@@ -105,9 +106,23 @@ export function SaleScreen(props: SaleProps): VNode {
     case 'waiting': {
       const link = formatLink(location.origin, { kind: 'request', request });
       return (
-        <Screen title={t.scanToPay} onBack={onBack}>
+        <Screen
+          title={t.scanToPay}
+          onBack={onBack}
+          actions={
+            <div class="cluster till-sale-actions">
+              <Button kind="quiet" onClick={props.onKeepOpen}>
+                {t.keepOpen}
+              </Button>
+              <Button kind="quiet" onClick={close}>
+                {t.cancelSale}
+              </Button>
+            </div>
+          }
+        >
           {amount}
           {description}
+          <QrCode text={link} label={t.paymentCode} />
           {props.completeness === 'unknown' ? (
             <Notice kind="warning">
               <strong>{t.unknown}.</strong> {t.unknownHelp}
@@ -115,25 +130,17 @@ export function SaleScreen(props: SaleProps): VNode {
           ) : (
             <Spinner label={props.completeness === 'checking' ? t.checking : t.waiting} />
           )}
-          <QrCode text={link} label={t.paymentCode} />
           <LinkActions link={link} />
-          <div class="cluster">
-            <Button kind="quiet" onClick={onBack}>
-              {t.keepOpen}
-            </Button>
-            <Button kind="quiet" onClick={close}>
-              {t.cancelSale}
-            </Button>
-          </div>
         </Screen>
       );
     }
   }
 }
 
-/** The content of a QR code as a link, for trying the pages on one computer. */
-export function LinkActions({ link }: { link: string }): VNode {
+/** The content of a QR code as a link, for trying the demo on one computer. */
+export function LinkActions({ link }: { link: string }): VNode | null {
   const t = useText();
+  if (!useSite().demo) return null;
   return (
     <div class="cluster till-link no-print">
       <a class="button button-secondary" href={link} target="_blank" rel="noopener">

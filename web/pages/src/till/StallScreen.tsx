@@ -19,14 +19,16 @@ import { useText } from './text.js';
 export function StallScreen(props: {
   stall: Uint8Array;
   readKey: ReadKey | undefined;
+  initialPage: 'sticker' | undefined;
   onBackup: (() => void) | undefined;
+  onRemoveKey: (() => void) | undefined;
   onStopWatching: (() => Promise<void>) | undefined;
   onBack: () => void;
 }): VNode {
   const { stall, readKey, onBackup, onStopWatching } = props;
   const t = useText();
   const name = useStallName()(stall);
-  const [page, setPage] = useState<'sticker' | 'terminal' | 'stop'>();
+  const [page, setPage] = useState<'sticker' | 'terminal' | 'stop' | undefined>(props.initialPage);
   const back = (): void => setPage(undefined);
 
   switch (page) {
@@ -88,6 +90,9 @@ export function StallScreen(props: {
             <Row icon="print" title={t.sticker} onClick={() => setPage('sticker')} />
             <Row icon="plus" title={t.addTerminal} onClick={() => setPage('terminal')} />
             {onBackup && <Row icon="key" title={t.backup} onClick={onBackup} />}
+            {props.onRemoveKey && (
+              <Row icon="close" title={t.removeKey} onClick={props.onRemoveKey} />
+            )}
             {onStopWatching && (
               <Row
                 icon="close"

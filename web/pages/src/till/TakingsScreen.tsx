@@ -15,8 +15,9 @@ import {
   useLocale,
   useSite,
 } from '../common/index.js';
-import type { Payment } from './ledger.js';
-import { dayOf, linesByDay, toCsv, totals } from './takings.js';
+import { dayOf } from './booking.js';
+import type { Ledger } from './ledger.js';
+import { linesByDay, reconcile, toCsv, totals } from './takings.js';
 import { useText } from './text.js';
 import type { Completeness } from './till-model.js';
 
@@ -24,7 +25,7 @@ const ROWS_PER_PAGE = 50;
 
 /** One day's payments and refunds at all terminals of the stall. */
 export function TakingsScreen(props: {
-  payments: readonly Payment[];
+  ledger: Ledger;
   completeness: Completeness;
   /** Today if absent. */
   day: string | undefined;
@@ -32,7 +33,8 @@ export function TakingsScreen(props: {
   onPayment: (key: string) => void;
   onBack: () => void;
 }): VNode {
-  const { payments, completeness } = props;
+  const { completeness } = props;
+  const { payments, others } = props.ledger;
   const t = useText();
   const f = useFormat();
   const locale = useLocale();
@@ -42,7 +44,15 @@ export function TakingsScreen(props: {
   const today = dayOf(Date.now());
   const day = props.day ?? today;
   const lines = byDay.get(day) ?? [];
-  // Only days with payments, so that one from a phone with a wrong clock is still within reach.
+  const allLines = [...byDay.values()].flat();
+  const backdated = allLines.filter(
+    ({ millis, seenMillis }) => dayOf(seenMillis) === day && dayOf(millis) !== day,
+  );
+  const undated = lines.filter(({ source }) => source === 'undated');
+  const sumOf = (some: typeof lines): string =>
+    totals(some, tokens)
+      .map(({ token, received, refunded }) => f.money(received - refunded, token))
+      .join(', ');
   const days = [...new Set([today, day, ...byDay.keys()])].sort();
   const [earlier, later] = [-1, 1].map((step) => days[days.indexOf(day) + step]);
   const date = new Date(`${day}T12:00`).toLocaleDateString(locale, { dateStyle: 'medium' });
@@ -84,6 +94,28 @@ export function TakingsScreen(props: {
           />
         </Card>
       ))}
+      {backdated.length > 0 && <Notice kind="warning">{t.backdated(sumOf(backdated))}</Notice>}
+      {undated.length > 0 && <Notice kind="warning">{t.undated(sumOf(undated))}</Notice>}
+      {tokens.map((token) => {
+        const { otherDays, topUps, spent, balance } = reconcile(byDay, others, day, token);
+        const rows = (
+          [
+            [t.otherDays, otherDays],
+            [t.topUps, topUps],
+            [t.spent, -spent],
+          ] as const
+        ).filter(([, amount]) => amount !== 0n);
+        if (rows.length === 0) return null;
+        return (
+          <Facts
+            key={token.id}
+            rows={[...rows, [t.balance, balance] as const].map(([label, amount]) => [
+              label,
+              <Money amount={amount} token={token} />,
+            ])}
+          />
+        );
+      })}
       {days.length > 1 && (
         <div class="cluster">
           {dayButton(t.earlierDay, earlier)}

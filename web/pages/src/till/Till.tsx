@@ -1,10 +1,20 @@
-import { type Account, equalBytes } from '@meshpay/client';
+import {
+  type Account,
+  type PaymentRequest,
+  type SigningKey,
+  Wallet,
+  equalBytes,
+} from '@meshpay/client';
 import type { VNode } from 'preact';
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import {
   Announce,
+  BackupScreen,
+  Banner,
   Button,
+  DefaultBack,
   Notice,
+  RemoveKeyScreen,
   Screen,
   Spinner,
   useFormat,
@@ -14,27 +24,34 @@ import {
   useSite,
   useVisible,
 } from '../common/index.js';
+import { FrozenScreen, UnfreezeStall } from './FrozenScreen.js';
 import { KeypadScreen, OpenSalesScreen } from './KeypadScreen.js';
 import { PaymentScreen } from './PaymentScreen.js';
 import { SaleScreen } from './SaleScreen.js';
 import { StallScreen } from './StallScreen.js';
 import { TakingsScreen } from './TakingsScreen.js';
 import { stallOf } from './WatchSetup.js';
+import { Arrivals } from './arrivals.js';
 import { enableChime, playChime } from './chime.js';
 import type { SaleState } from './ledger.js';
 import { useText } from './text.js';
 import { TillModel } from './till-model.js';
 import { useWakeLock } from './wake-lock.js';
 
+/** A shorter backlog loads before anyone could read about it. */
+const BACKLOG_SHOWN_MIN = 20;
+
 type View =
-  | { readonly name: 'keypad' | 'sales' | 'takings' | 'stall' | 'backup'; readonly day?: string }
-  | { readonly name: 'sale'; readonly orderId: string }
+  | { readonly name: 'sales' | 'takings' | 'stall' | 'sticker'; readonly day?: string }
+  | { readonly name: 'backup' | 'remove' | 'frozen' | 'unfreeze' }
+  | { readonly name: 'keypad'; readonly draft?: PaymentRequest }
+  | { readonly name: 'sale'; readonly orderId: string; readonly isNew: boolean }
   | { readonly name: 'payment'; readonly key: string; readonly from: View };
 
 interface TillProps {
   account: Account;
   /** Present if the terminal holds the key. */
-  backupScreen?: (onBack: () => void) => VNode;
+  signingKey?: SigningKey;
   /** Present if the terminal is watch-only. */
   onStopWatching?: () => Promise<void>;
 }
@@ -53,8 +70,10 @@ export function Till(props: TillProps): VNode {
   useEffect(() => (isActive ? model.watch() : undefined), [model, isActive]);
   useWakeLock();
   useEffect(() => {
-    addEventListener('click', enableChime);
-    return () => removeEventListener('click', enableChime);
+    // Safari on iOS sends no click for a tap beside a control (MDN, "Element: click event").
+    const events = ['click', 'touchend', 'keydown'];
+    for (const type of events) addEventListener(type, enableChime);
+    return () => events.forEach((type) => removeEventListener(type, enableChime));
   }, []);
 
   const [link, clearLink] = useLink();
@@ -97,14 +116,15 @@ export function LoadingScreen(props: { hasFailed: boolean; onRetry: () => Promis
   );
 }
 
-function Screens({ model, backupScreen, onStopWatching }: TillProps & { model: TillModel }): VNode {
+function Screens({ model, signingKey, onStopWatching }: TillProps & { model: TillModel }): VNode {
+  const t = useText();
   const { sales, payments } = model.ledger;
   const open = sales.filter(({ isOpen }) => isOpen);
-  const [view, show] = useState<View>({ name: open.length > 0 ? 'sales' : 'keypad' });
+  const [view, show] = useState<View>(open.length > 0 ? { name: 'sales' } : { name: 'keypad' });
   const announcement = usePaidSignal(open, view.name === 'sale' ? view.orderId : undefined);
   const completeness = useOnline() ? model.completeness : 'unknown';
   const home = (): void => show({ name: 'keypad' });
-  const showSale = (orderId: string): void => show({ name: 'sale', orderId });
+  const showStall = (): void => show({ name: 'stall' });
   const showPayment = (key: string): void => show({ name: 'payment', key, from: view });
 
   function screen(): VNode | undefined {
@@ -116,13 +136,21 @@ function Screens({ model, backupScreen, onStopWatching }: TillProps & { model: T
           <OpenSalesScreen
             open={open}
             completeness={completeness}
-            onSale={showSale}
+            onSale={(orderId) => show({ name: 'sale', orderId, isNew: false })}
             onBack={home}
           />
         );
       case 'sale': {
         const state = sales.find(({ sale }) => sale.request.orderId === view.orderId);
         const close = (shown: SaleState): Promise<void> => model.closeSale(shown).then(home);
+        // Going back from a new code means correcting it. If it is paid after all, the sale reopens.
+        const back = (): void => {
+          if (!view.isNew) return show({ name: 'sales' });
+          if (state?.status !== 'waiting') return home();
+          void model
+            .closeSale(state)
+            .then(() => show({ name: 'keypad', draft: state.sale.request }));
+        };
         return (
           state && (
             <SaleScreen
@@ -130,7 +158,8 @@ function Screens({ model, backupScreen, onStopWatching }: TillProps & { model: T
               completeness={completeness}
               onClose={close}
               onPayment={showPayment}
-              onBack={home}
+              onKeepOpen={home}
+              onBack={back}
             />
           )
         );
@@ -138,7 +167,7 @@ function Screens({ model, backupScreen, onStopWatching }: TillProps & { model: T
       case 'takings':
         return (
           <TakingsScreen
-            payments={payments}
+            ledger={model.ledger}
             completeness={completeness}
             day={view.day}
             onDay={(day) => show({ name: 'takings', day })}
@@ -155,32 +184,75 @@ function Screens({ model, backupScreen, onStopWatching }: TillProps & { model: T
         );
       }
       case 'stall':
+      case 'sticker':
         return (
           <StallScreen
+            initialPage={view.name === 'sticker' ? 'sticker' : undefined}
             stall={model.account.publicKey}
             readKey={model.account.readKey}
-            onBackup={backupScreen && (() => show({ name: 'backup' }))}
+            onBackup={signingKey && (() => show({ name: 'backup' }))}
+            onRemoveKey={signingKey && (() => show({ name: 'remove' }))}
             onStopWatching={onStopWatching}
             onBack={home}
           />
         );
       case 'backup':
-        return backupScreen?.(() => show({ name: 'stall' }));
+        return (
+          signingKey && <BackupScreen role="till" signingKey={signingKey} onBack={showStall} />
+        );
+      case 'remove': {
+        const wallet = model.account;
+        return signingKey && wallet instanceof Wallet ? (
+          <RemoveKeyScreen role="till" signingKey={signingKey} wallet={wallet} onBack={showStall} />
+        ) : undefined;
+      }
+      case 'frozen':
+        return (
+          <FrozenScreen
+            onUnfreeze={signingKey && (() => show({ name: 'unfreeze' }))}
+            onBack={home}
+          />
+        );
+      case 'unfreeze': {
+        const leave = (next: View) => (): void => {
+          void model.refresh();
+          show(next);
+        };
+        return (
+          signingKey && (
+            <UnfreezeStall
+              signingKey={signingKey}
+              onTopUp={leave({ name: 'sticker' })}
+              onClose={leave({ name: 'keypad' })}
+            />
+          )
+        );
+      }
     }
   }
 
   return (
-    <>
+    <DefaultBack.Provider value={view.name === 'keypad' ? undefined : home}>
+      {model.isFrozen && view.name !== 'frozen' && view.name !== 'unfreeze' && (
+        <Banner action={t.frozenAction} onClick={() => show({ name: 'frozen' })}>
+          {t.frozenBanner}
+        </Banner>
+      )}
       {screen() ?? (
         <KeypadScreen
           model={model}
           open={open}
-          onSale={showSale}
+          draft={view.name === 'keypad' ? view.draft : undefined}
+          onSale={(orderId) => show({ name: 'sale', orderId, isNew: true })}
           onShow={(name) => show({ name })}
         />
       )}
+      {model.backlogCount > BACKLOG_SHOWN_MIN && (
+        <p class="till-arrival till-backlog no-print">{t.backlog(model.backlogCount)}</p>
+      )}
+      <Arrivals payments={model.arrivals} isPaused={view.name === 'sale'} />
       <Announce>{announcement}</Announce>
-    </>
+    </DefaultBack.Provider>
   );
 }
 

@@ -12,8 +12,9 @@ import {
   toHex,
 } from '@meshpay/client';
 import { describe, expect, it } from 'vitest';
+import type { WatchedDay } from './booking.js';
 import { type Sale, type SaleState, buildLedger } from './ledger.js';
-import { dayOf, linesByDay, textCell, toCsv, totals } from './takings.js';
+import { linesByDay, reconcile, textCell, toCsv, totals } from './takings.js';
 
 const stall = SigningKey.generate();
 const customer = SigningKey.generate();
@@ -35,7 +36,10 @@ let clock = 0n;
 interface Terms {
   id?: string;
   token?: Token;
+  /** By the payer's clock. */
   millis?: number;
+  /** When the terminal first saw it. By default, a day after noon. */
+  seenMillis?: number;
 }
 
 /** The ledger trusts its input, so these certificates need no votes. */
@@ -57,7 +61,7 @@ function transfer(from: SigningKey, to: SigningKey, amount: bigint, terms: Terms
     reference: '',
     order,
     certificate: buildCertificate(committee, order, []),
-    recordedMicros: clock,
+    recordedMicros: BigInt(terms.seenMillis ?? NOON_MILLIS + DAY_MILLIS) * 1000n + clock,
   };
 }
 
@@ -138,8 +142,12 @@ describe('a payment', () => {
 });
 
 describe('takings', () => {
-  const daysOf = (history: HistoryEntry[], sales: Sale[] = []): ReturnType<typeof linesByDay> =>
-    linesByDay(buildLedger(committee, history, sales).payments);
+  const daysOf = (
+    history: HistoryEntry[],
+    sales: Sale[] = [],
+    watched: WatchedDay[] = [],
+  ): ReturnType<typeof linesByDay> =>
+    linesByDay(buildLedger(committee, history, sales, watched).payments);
 
   it('total each token, without top-ups and spending, and book a refund on its own day', () => {
     const yesterday = pay(700n, { millis: NOON_MILLIS - DAY_MILLIS });
@@ -158,13 +166,66 @@ describe('takings', () => {
     ]);
   });
 
-  it('survive a wrong clock on the payer’s phone', () => {
-    const sale = newSale();
-    const days = daysOf(
-      [pay(1250n, { id: sale.id, millis: 0 }), pay(1n, { millis: 9e15 })],
-      [sale],
+  const CLOCKS = [0, NOON_MILLIS - DAY_MILLIS, NOON_MILLIS + DAY_MILLIS, 9e15, -9e15];
+
+  it.each(CLOCKS)(
+    'count a payment and its refund when they are seen, if the payer’s clock says %d',
+    (millis) => {
+      const payment = pay(1200n, { millis, seenMillis: NOON_MILLIS });
+      const id = refundId(payment.order, 1);
+      const back = transfer(stall, customer, 200n, { id, millis, seenMillis: NOON_MILLIS + 1000 });
+      const watched = [{ firstMillis: NOON_MILLIS - 1000, lastMillis: NOON_MILLIS + 5000 }];
+      expect(Object.fromEntries(daysOf([payment, back], [], watched))).toMatchObject({
+        '2026-08-14': [
+          { amount: -200n, millis: NOON_MILLIS + 1000 },
+          { amount: 1200n, millis: NOON_MILLIS },
+        ],
+      });
+    },
+  );
+
+  it('believe a claimed time only between two checks', () => {
+    const lastMillis = NOON_MILLIS - DAY_MILLIS;
+    const bookingOf = (millis: number): unknown =>
+      daysOf(
+        [pay(1n, { millis, seenMillis: NOON_MILLIS })],
+        [],
+        [{ firstMillis: lastMillis - 1000, lastMillis }],
+      )
+        .values()
+        .next().value;
+    expect(bookingOf(lastMillis + 1)).toMatchObject([
+      { millis: lastMillis + 1, source: 'claimed' },
+    ]);
+    for (const millis of [lastMillis - 1, NOON_MILLIS + 1]) {
+      expect(bookingOf(millis)).toMatchObject([{ millis: NOON_MILLIS, source: 'undated' }]);
+    }
+  });
+
+  it('add up to the balance on a new terminal, whatever the clocks say', () => {
+    const payments = CLOCKS.map((millis) => pay(100n, { millis, seenMillis: NOON_MILLIS }));
+    const { payments: booked, others } = buildLedger(
+      committee,
+      [
+        ...payments,
+        refund(payments[1] as HistoryEntry, 30n, 1, 0),
+        pay(3n, { token: beer }),
+        transfer(gateway, stall, 5000n, {}),
+        transfer(stall, customer, 50n, {}),
+        transfer(stall, stall, 7n, {}),
+      ],
+      [],
     );
-    expect([...days.keys()]).toEqual([dayOf(Date.UTC(9999, 0, 1)), '2026-08-14']);
+    const days = linesByDay(booked);
+    expect(totals(days.get('2026-08-14') ?? [], [usd])).toMatchObject([
+      { received: 400n, refunded: 0n },
+    ]);
+    expect(reconcile(days, others, '2026-08-14', usd)).toEqual({
+      otherDays: 70n,
+      topUps: 5000n,
+      spent: 50n,
+      balance: 5420n,
+    });
   });
 
   it('are exported oldest first, with negative refunds', () => {

@@ -6,6 +6,7 @@ import {
   equalBytes,
   refundNumber,
 } from '@meshpay/client';
+import { type Booking, type WatchedDay, book } from './booking.js';
 
 /** A payment request that this terminal has shown to a customer. */
 export interface Sale {
@@ -15,14 +16,16 @@ export interface Sale {
   readonly closedWith?: readonly string[];
 }
 
+export interface Refund extends Booking {
+  readonly entry: HistoryEntry;
+}
+
 /** A customer's payment to the stall, with its refunds. */
-export interface Payment {
+export interface Payment extends Booking {
   readonly entry: HistoryEntry;
   /** Absent if the customer paid the sticker or another terminal's sale. */
   readonly sale: Sale | undefined;
-  /** The time of the sale if it is known, because the payer's clock may be wrong. */
-  readonly millis: number;
-  readonly refunds: readonly HistoryEntry[];
+  readonly refunds: readonly Refund[];
   readonly refundable: bigint;
   /** The idempotency key of the next refund. */
   readonly nextRefundNumber: number;
@@ -44,19 +47,17 @@ export interface Ledger {
   readonly payments: readonly Payment[];
   /** Oldest first. */
   readonly sales: readonly SaleState[];
+  /** Top-ups, withdrawals and spending: all that changes the balance but is not takings. */
+  readonly others: readonly HistoryEntry[];
 }
 
-/** The payer chooses the timestamp, and `Date` cannot represent every 64-bit value. */
-const MILLIS_MAX = Date.UTC(9999, 0, 1);
-
-export function entryMillis({ timestampMicros }: HistoryEntry): number {
-  return Math.min(Math.max(Number(timestampMicros / 1000n), 0), MILLIS_MAX);
-}
+const millisOf = (micros: bigint): number => Number(micros / 1000n);
 
 export function buildLedger(
   committee: Committee,
   history: readonly HistoryEntry[],
   sales: readonly Sale[],
+  watched: readonly WatchedDay[] = [],
 ): Ledger {
   const salesById = new Map(sales.map((sale) => [sale.request.orderId, sale]));
   const sent = history.filter(({ kind }) => kind === 'sent');
@@ -67,33 +68,55 @@ export function buildLedger(
     .filter((entry) => entry.kind === 'received' && !isTopUp(entry))
     .sort((a, b) => Number(a.recordedMicros - b.recordedMicros))
     .map((entry) =>
-      toPayment(entry, salesById.get(entry.id), sentByRecipient.get(entry.counterparty) ?? []),
+      toPayment(
+        entry,
+        salesById.get(entry.id),
+        sentByRecipient.get(entry.counterparty) ?? [],
+        watched,
+      ),
     );
   const paymentsById = groupBy(payments, ({ entry }) => entry.id);
+  const counted = new Set(
+    payments.flatMap(({ entry, refunds }) => [entry, ...refunds.map((each) => each.entry)]),
+  );
   return {
     payments,
+    others: history.filter((entry) => !counted.has(entry)),
     sales: [...sales]
       .sort((a, b) => a.createdMillis - b.createdMillis)
       .map((sale) => toSaleState(sale, paymentsById.get(sale.request.orderId) ?? [])),
   };
 }
 
-function toPayment(entry: HistoryEntry, sale: Sale | undefined, sent: HistoryEntry[]): Payment {
-  const refunds: HistoryEntry[] = [];
+function toPayment(
+  entry: HistoryEntry,
+  sale: Sale | undefined,
+  sent: HistoryEntry[],
+  watched: readonly WatchedDay[],
+): Payment {
+  const booking = book(
+    millisOf(entry.recordedMicros),
+    sale?.createdMillis ?? millisOf(entry.timestampMicros),
+    watched,
+  );
+  const refunds: Refund[] = [];
   let left = entry.amount;
   let lastNumber = 0;
   for (const each of sent) {
     const number = refundNumber(each.order, entry.order);
     if (number === undefined) continue;
-    refunds.push(each);
+    const claimedMillis = Math.max(millisOf(each.timestampMicros), booking.millis);
+    refunds.push({ entry: each, ...book(millisOf(each.recordedMicros), claimedMillis, watched) });
     left -= each.amount;
     lastNumber = Math.max(lastNumber, number);
   }
   return {
     entry,
     sale,
-    millis: sale?.createdMillis ?? entryMillis(entry),
-    refunds: refunds.sort((a, b) => Number(a.order.sequenceNumber - b.order.sequenceNumber)),
+    ...booking,
+    refunds: refunds.sort((a, b) =>
+      Number(a.entry.order.sequenceNumber - b.entry.order.sequenceNumber),
+    ),
     refundable: left > 0n ? left : 0n,
     nextRefundNumber: lastNumber + 1,
   };

@@ -1,5 +1,6 @@
 import { type Account, PaymentRequest, toHex } from '@meshpay/client';
 import { keyValues } from '../common/index.js';
+import { type WatchedDay, dayOf } from './booking.js';
 import type { Sale } from './ledger.js';
 
 type SaleRecord = Omit<Sale, 'request'> & { readonly request: string };
@@ -10,9 +11,12 @@ type SaleRecord = Omit<Sale, 'request'> & { readonly request: string };
  */
 export class SaleStore {
   private readonly prefix: string;
+  private readonly watchedPrefix: string;
 
   constructor(private readonly stall: Account) {
-    this.prefix = `till/sales/${toHex(stall.committee.genesis.id)}/${stall.address}/`;
+    const scope = `${toHex(stall.committee.genesis.id)}/${stall.address}`;
+    this.prefix = `till/sales/${scope}/`;
+    this.watchedPrefix = `till/watched/${scope}/`;
   }
 
   async list(): Promise<Sale[]> {
@@ -20,6 +24,19 @@ export class SaleStore {
       const record = value as SaleRecord;
       return { ...record, request: PaymentRequest.parse(record.request, this.stall.committee) };
     });
+  }
+
+  /** The days on which this device has checked the stall's history, oldest first. */
+  async watchedDays(): Promise<WatchedDay[]> {
+    return (await keyValues.entries(this.watchedPrefix)).map(([, day]) => day as WatchedDay);
+  }
+
+  /** Records a check that found the history complete. Another tab may have made the day's first. */
+  async recordCheck(millis: number): Promise<void> {
+    const key = this.watchedPrefix + dayOf(millis);
+    const known = (await keyValues.get(key)) as WatchedDay | undefined;
+    const day: WatchedDay = { firstMillis: known?.firstMillis ?? millis, lastMillis: millis };
+    await keyValues.put(key, day);
   }
 
   async save(sale: Sale): Promise<void> {

@@ -1,11 +1,11 @@
 // A day's totals and their CSV export. Pure functions without I/O.
-import { type HistoryEntry, type Token, formatAmount } from '@meshpay/client';
-import { type Payment, entryMillis, groupBy } from './ledger.js';
+import { type HistoryEntry, type Token, equalBytes, formatAmount } from '@meshpay/client';
+import { type Booking, dayOf, localTime } from './booking.js';
+import { type Ledger, type Payment, groupBy } from './ledger.js';
 
 /** A payment or one of its refunds. A refund counts on the day on which it was made. */
-export interface Line {
+export interface Line extends Booking {
   readonly kind: 'payment' | 'refund';
-  readonly millis: number;
   /** Negative for a refund. */
   readonly amount: bigint;
   readonly entry: HistoryEntry;
@@ -19,6 +19,15 @@ export interface Total {
   readonly refunded: bigint;
 }
 
+/** How one day's takings lead to the stall's balance. */
+export interface Reconciliation {
+  readonly otherDays: bigint;
+  readonly topUps: bigint;
+  /** Withdrawals, and payments other than refunds. */
+  readonly spent: bigint;
+  readonly balance: bigint;
+}
+
 const CSV_HEADER = 'time,type,amount,token,description,customer,order_id,order_digest,refund_of';
 
 /**
@@ -27,23 +36,17 @@ const CSV_HEADER = 'time,type,amount,token,description,customer,order_id,order_d
  */
 const FORMULA = /(^|;)(?=[\s"]*[=+\-@\uff1d\uff0b\uff0d\uff20])/g;
 
-/** Returns the date in this device's time zone, such as `2026-08-14`. */
-export function dayOf(millis: number): string {
-  return localTime(millis).slice(0, 10);
-}
-
 /** Groups payments and refunds by {@link dayOf}, newest first. */
 export function linesByDay(payments: readonly Payment[]): Map<string, Line[]> {
-  const lines = payments.flatMap((payment): Line[] => {
-    const { entry, millis, refunds } = payment;
-    return [
-      { kind: 'payment', millis, amount: entry.amount, entry, payment },
-      ...refunds.map((refund): Line => {
-        const amount = -refund.amount;
-        return { kind: 'refund', millis: entryMillis(refund), amount, entry: refund, payment };
-      }),
-    ];
-  });
+  const lines = payments.flatMap((payment): Line[] => [
+    { ...payment, kind: 'payment', amount: payment.entry.amount, payment },
+    ...payment.refunds.map((refund): Line => ({
+      ...refund,
+      kind: 'refund',
+      amount: -refund.entry.amount,
+      payment,
+    })),
+  ]);
   lines.sort((a, b) => b.millis - a.millis);
   return groupBy(lines, ({ millis }) => dayOf(millis));
 }
@@ -59,6 +62,30 @@ export function totals(lines: readonly Line[], tokens: readonly Token[]): Total[
     const payments = ofKind('payment').length;
     return { token, payments, received: sum('payment'), refunded: sum('refund') };
   });
+}
+
+/** Every entry of the history is in exactly one of the sums, or in the takings of `day`. */
+export function reconcile(
+  byDay: ReadonlyMap<string, readonly Line[]>,
+  others: Ledger['others'],
+  day: string,
+  token: Token,
+): Reconciliation {
+  const sum = (items: readonly { amount: bigint }[]): bigint =>
+    items.reduce((total, { amount }) => total + amount, 0n);
+  const net = (lines: readonly Line[]): bigint =>
+    sum(lines.filter(({ entry }) => entry.token.id === token.id));
+  const moved = others.filter(
+    ({ token: { id }, withdrawal, order }) =>
+      id === token.id &&
+      withdrawal !== 'voided' &&
+      (order.kind === 'withdrawal' || !equalBytes(order.sender, order.recipient)),
+  );
+  const takings = net([...byDay.values()].flat());
+  const topUps = sum(moved.filter(({ kind }) => kind === 'received'));
+  const spent = sum(moved) - topUps;
+  const otherDays = takings - net(byDay.get(day) ?? []);
+  return { otherDays, topUps, spent, balance: takings + topUps - spent };
 }
 
 /** Returns RFC 4180 text, oldest line first. The byte-order mark makes Excel read it as UTF-8. */
@@ -85,9 +112,4 @@ export function toCsv(lines: readonly Line[]): string {
 export function textCell(text: string): string {
   const safe = text.replace(/[\p{Cc}\u2028\u2029]/gu, ' ').replace(FORMULA, "$1'");
   return /[",;]/.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe;
-}
-
-function localTime(millis: number): string {
-  const shifted = new Date(millis - new Date(millis).getTimezoneOffset() * 60_000);
-  return shifted.toISOString().slice(0, 19).replace('T', ' ');
 }

@@ -39,6 +39,10 @@ export const useText = defineText(
       'The till cannot check payments right now and keeps trying. Do not ask the customer to pay again.',
     paid: 'Paid',
     salePaid: (amounts: string) => `An open sale was paid: ${amounts}`,
+    arrived: (amount: string) => `Received ${amount}`,
+    arrivedHow: 'sticker or other terminal',
+    arrivedMore: (count: number) => `${count} more`,
+    backlog: (count: number) => `Loading earlier payments: ${count}`,
     saleAt: (time: string) => `Sale started at ${time}`,
     paidLate:
       'This sale was paid after you cancelled it. Hand over the goods, or refund it under Takings.',
@@ -58,6 +62,14 @@ export const useText = defineText(
       'The till cannot confirm that it has seen every payment. Check again when the network is back.',
     paymentCount: (count: number) => (count === 1 ? '1 payment' : `${count} payments`),
     refunds: 'Refunds',
+    backdated: (amount: string) =>
+      `This terminal first saw another ${amount} on this day. It is listed under earlier days, by the customers’ clocks, which can be wrong.`,
+    undated: (amount: string) =>
+      `${amount} of this total came while this terminal was not watching, and may be from an earlier day.`,
+    otherDays: 'Takings on other days',
+    topUps: 'Top-ups',
+    spent: 'Withdrawn or spent',
+    balance: 'Balance',
     earlierDay: 'Earlier day',
     laterDay: 'Later day',
     showMore: 'Show more',
@@ -84,7 +96,20 @@ export const useText = defineText(
     refundNoFunds:
       'Nothing was sent, because the stall’s balance is too low. Top it up at the cash desk.',
     refundFrozen:
-      'Nothing was sent. The stall’s account is frozen because two devices paid at once. Ask at the cash desk.',
+      'Nothing was sent. The stall’s account is frozen because two devices paid at once.',
+    refundBlocked: 'Refund blocked',
+    refundBlockedHelp:
+      'The stall’s account is frozen. Unfreezing it pays this refund, so do not also refund it in cash.',
+    frozenBanner: 'The stall’s account is frozen.',
+    frozenAction: 'What to do',
+    frozenTitle: 'Account frozen',
+    frozenHelp:
+      'Two devices paid from the stall’s account at the same time. You can still take payments, and the money is safe. You cannot refund or withdraw until the account is unfrozen.',
+    frozenWatchOnly:
+      'This terminal is watch-only. Unfreeze the account on the till that holds the key.',
+    frozenAskOperator:
+      'This site has not turned on unfreezing. Ask the operator, who can do so with a committee change.',
+    unfreeze: 'Unfreeze wallet',
     refundRefused: (reason: string) => `Nothing was sent: ${reason}`,
 
     stall: 'Stall',
@@ -93,9 +118,10 @@ export const useText = defineText(
       'Give this address to the site’s operator, so that customers see your stall’s name.',
     sticker: 'Sticker',
     stickerHelp:
-      'Customers who scan the sticker enter the amount themselves. Check their payment under Takings.',
+      'Customers who scan the sticker enter the amount themselves. The till announces each payment, unless it is showing a sale.',
     print: 'Print',
     backup: 'Back up the key',
+    removeKey: 'Remove the key from this device',
     addTerminal: 'Add a terminal',
     addTerminalHelp:
       'Scan this code with another phone. It can then take payments and see the takings, but not refund or spend. Show the code only to your staff.',
@@ -150,6 +176,10 @@ export const useText = defineText(
       'Die Kasse kann Zahlungen gerade nicht prüfen und versucht es weiter. Lassen Sie nicht erneut zahlen.',
     paid: 'Bezahlt',
     salePaid: (amounts) => `Ein offener Verkauf wurde bezahlt: ${amounts}`,
+    arrived: (amount) => `${amount} erhalten`,
+    arrivedHow: 'Aufkleber oder anderes Terminal',
+    arrivedMore: (count) => `${count} weitere`,
+    backlog: (count) => `Frühere Zahlungen laden: ${count}`,
     saleAt: (time) => `Verkauf begonnen um ${time}`,
     paidLate:
       'Dieser Verkauf wurde nach dem Abbruch bezahlt. Geben Sie die Ware aus oder erstatten Sie ihn unter Einnahmen.',
@@ -170,6 +200,14 @@ export const useText = defineText(
       'Die Kasse kann nicht bestätigen, dass sie alle Zahlungen kennt. Prüfen Sie erneut, wenn das Netz wieder da ist.',
     paymentCount: (count) => (count === 1 ? '1 Zahlung' : `${count} Zahlungen`),
     refunds: 'Erstattungen',
+    backdated: (amount) =>
+      `Weitere ${amount} hat dieses Terminal an diesem Tag erstmals gesehen. Sie stehen unter früheren Tagen, nach den Uhren der Kundschaft, die falsch gehen können.`,
+    undated: (amount) =>
+      `${amount} dieser Summe kamen, während dieses Terminal nicht in Betrieb war, und stammen womöglich von einem früheren Tag.`,
+    otherDays: 'Einnahmen anderer Tage',
+    topUps: 'Aufladungen',
+    spent: 'Ausgezahlt oder ausgegeben',
+    balance: 'Guthaben',
     earlierDay: 'Früherer Tag',
     laterDay: 'Späterer Tag',
     showMore: 'Mehr anzeigen',
@@ -197,7 +235,20 @@ export const useText = defineText(
     refundNoFunds:
       'Nichts wurde gesendet, weil das Guthaben des Stands nicht reicht. Laden Sie es am Schalter auf.',
     refundFrozen:
-      'Nichts wurde gesendet. Das Konto des Stands ist gesperrt, weil zwei Geräte gleichzeitig gezahlt haben. Fragen Sie beim Veranstalter nach.',
+      'Nichts wurde gesendet. Das Konto des Stands ist gesperrt, weil zwei Geräte gleichzeitig gezahlt haben.',
+    refundBlocked: 'Erstattung blockiert',
+    refundBlockedHelp:
+      'Das Konto des Stands ist gesperrt. Das Entsperren zahlt diese Erstattung, erstatten Sie also nicht zusätzlich in bar.',
+    frozenBanner: 'Das Konto des Stands ist gesperrt.',
+    frozenAction: 'Was tun?',
+    frozenTitle: 'Konto gesperrt',
+    frozenHelp:
+      'Zwei Geräte haben gleichzeitig vom Konto des Stands gezahlt. Sie können weiter kassieren, und das Geld ist sicher. Erstatten und auszahlen können Sie erst nach dem Entsperren.',
+    frozenWatchOnly:
+      'Dieses Terminal hat keinen Schlüssel. Entsperren Sie das Konto an der Kasse mit dem Schlüssel.',
+    frozenAskOperator:
+      'Das Entsperren ist hier nicht eingeschaltet. Fragen Sie den Veranstalter, der es mit einem Wechsel des Komitees einschalten kann.',
+    unfreeze: 'Wallet entsperren',
     refundRefused: (reason) => `Nichts wurde gesendet. Grund (auf Englisch): ${reason}`,
 
     stall: 'Stand',
@@ -206,9 +257,10 @@ export const useText = defineText(
       'Geben Sie diese Adresse dem Veranstalter, damit Ihre Kundschaft den Namen des Stands sieht.',
     sticker: 'Aufkleber',
     stickerHelp:
-      'Wer den Aufkleber scannt, gibt den Betrag selbst ein. Prüfen Sie die Zahlung unter Einnahmen.',
+      'Wer den Aufkleber scannt, gibt den Betrag selbst ein. Die Kasse meldet jede Zahlung, außer während sie einen Verkauf zeigt.',
     print: 'Drucken',
     backup: 'Schlüssel sichern',
+    removeKey: 'Schlüssel von diesem Gerät entfernen',
     addTerminal: 'Terminal hinzufügen',
     addTerminalHelp:
       'Scannen Sie diesen Code mit einem weiteren Handy. Es kann dann kassieren und die Einnahmen sehen, aber nichts erstatten oder ausgeben. Zeigen Sie den Code nur Ihrem Personal.',

@@ -6,6 +6,8 @@ import { TillModel } from './till-model.js';
 vi.mock('./sale-store.js', () => ({
   SaleStore: class {
     list = (): Promise<never[]> => Promise.resolve([]);
+    watchedDays = this.list;
+    recordCheck = (): Promise<void> => Promise.resolve();
     save = (): Promise<void> => Promise.resolve();
   },
 }));

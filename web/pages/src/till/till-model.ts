@@ -8,11 +8,16 @@ import {
   type Token,
   Wallet,
 } from '@meshpay/client';
+import { type WatchedDay, dayOf } from './booking.js';
 import { type Ledger, type Payment, type Sale, type SaleState, buildLedger } from './ledger.js';
 import { SaleStore } from './sale-store.js';
 
 /** More open sales than this cannot be told apart at a counter. */
 export const OPEN_SALES_MAX = 50;
+
+const CHECK_RECORD_INTERVAL_MILLIS = 60_000;
+/** Rebuilding the ledger for each payment of a backlog would take quadratic time. */
+const BACKLOG_REDRAW_MILLIS = 500;
 
 /** `complete`: at the last check, the certificates added up to balances that a quorum signed. */
 export type Completeness = 'checking' | 'complete' | 'unknown';
@@ -24,12 +29,20 @@ export class TillModel {
   completeness: Completeness = 'checking';
   /** A refund that is signed but has no certificate yet. */
   pendingOrder: OrderSummary | undefined;
+  isFrozen = false;
+  /** The number of earlier payments that the running first check has fetched. */
+  backlogCount = 0;
 
   private readonly saleStore: SaleStore;
   private readonly sales = new Map<string, Sale>();
   private readonly entries = new Map<string, HistoryEntry>();
   private cachedLedger: Ledger | undefined;
   private isResuming = false;
+  private watched: WatchedDay[] = [];
+  private recordedCheckMillis = 0;
+  /** When the history was first complete since the page opened. Later payments are news. */
+  private inSyncMillis = Infinity;
+  private redrawTimer: ReturnType<typeof setTimeout> | undefined;
 
   /** `account` is a `Wallet` unless the terminal is watch-only. */
   constructor(
@@ -49,7 +62,15 @@ export class TillModel {
       account.committee,
       [...entries.values()],
       [...sales.values()],
+      this.watched,
     ));
+  }
+
+  /** The new payments that belong to no sale of this terminal, oldest first. */
+  get arrivals(): Payment[] {
+    return this.ledger.payments.filter(
+      ({ sale, seenMillis }) => !sale && seenMillis > this.inSyncMillis,
+    );
   }
 
   /** Reads the storage, which another tab may have changed, and completes a pending refund. */
@@ -58,6 +79,7 @@ export class TillModel {
       // The history comes first: it loads the stored committee, which has the tokens of all sales.
       const history = await this.account.history();
       const sales = await this.saleStore.list();
+      this.watched = await this.saleStore.watchedDays();
       for (const sale of sales) this.sales.set(sale.request.orderId, sale);
       for (const entry of history) this.entries.set(entry.key, entry);
       await this.readPendingOrder();
@@ -68,6 +90,14 @@ export class TillModel {
       this.hasStorageFailed = true;
     }
     this.changed();
+  }
+
+  /** Reads the storage and then a quorum, after another wallet object has used the account. */
+  async refresh(): Promise<void> {
+    await this.load();
+    await this.account
+      .syncHistory()
+      .catch((error: unknown) => this.apply({ type: 'error', error }));
   }
 
   /** Follows the stall's account until the returned function is called. */
@@ -105,6 +135,7 @@ export class TillModel {
     try {
       const result = await this.account.refund(entry, amount, number);
       if (result.status === 'paid') this.entries.set(result.payment.key, result.payment);
+      if (isFrozenBy(result)) this.isFrozen = true;
       return result;
     } finally {
       await this.readPendingOrder();
@@ -122,16 +153,38 @@ export class TillModel {
     switch (event.type) {
       case 'entry':
         this.entries.set(event.entry.key, event.entry);
-        return this.changed();
+        if (this.completeness === 'complete' || this.sales.has(event.entry.id))
+          return this.changed();
+        if (this.inSyncMillis === Infinity) this.backlogCount++;
+        this.redrawTimer ??= setTimeout(() => this.changed(), BACKLOG_REDRAW_MILLIS);
+        return;
       case 'state':
+        this.backlogCount = 0;
+        if (event.complete) void this.recordCheck();
+        if (event.state.status === 'known') this.isFrozen = event.state.frozen;
         this.completeness = event.proven ? 'complete' : 'unknown';
         if (event.state.status === 'known' && this.pendingOrder) void this.resume();
-        return this.onChange();
+        return this.redrawTimer === undefined ? this.onChange() : this.changed();
       case 'error':
         this.completeness = 'unknown';
         this.hasStorageFailed = true;
         return this.onChange();
     }
+  }
+
+  private async recordCheck(): Promise<void> {
+    const [millis, previous] = [Date.now(), this.recordedCheckMillis];
+    this.inSyncMillis = Math.min(this.inSyncMillis, millis);
+    if (millis - previous < CHECK_RECORD_INTERVAL_MILLIS && dayOf(millis) === dayOf(previous))
+      return;
+    this.recordedCheckMillis = millis;
+    try {
+      await this.saleStore.recordCheck(millis);
+      this.watched = await this.saleStore.watchedDays();
+    } catch {
+      this.hasStorageFailed = true;
+    }
+    this.changed();
   }
 
   private async resume(): Promise<void> {
@@ -155,7 +208,14 @@ export class TillModel {
   }
 
   private changed(): void {
+    clearTimeout(this.redrawTimer);
+    this.redrawTimer = undefined;
     this.cachedLedger = undefined;
     this.onChange();
   }
+}
+
+function isFrozenBy(result: PayResult): boolean {
+  if (result.status === 'refused') return result.code === 'frozen';
+  return result.status === 'pending' && result.reason === 'frozen';
 }

@@ -1,7 +1,14 @@
-import { type SigningKey, formatLink } from '@meshpay/client';
+import { type SigningKey, equalBytes, formatLink } from '@meshpay/client';
 import type { VNode } from 'preact';
-import { useEffect } from 'preact/hooks';
-import { BackupScreen, DefaultBack, WalletGate, openLink, useSite } from '../common/index.js';
+import { useEffect, useState } from 'preact/hooks';
+import {
+  BackupScreen,
+  DefaultBack,
+  RemoveKeyScreen,
+  WalletGate,
+  openLink,
+  useSite,
+} from '../common/index.js';
 import { FrozenBanner, LazyUnfreezeScreen } from './frozen.js';
 import { HistoryScreen } from './history.js';
 import { HomeScreen } from './home.js';
@@ -21,20 +28,28 @@ const EXPLAINS_FREEZE: readonly Route['screen'][] = ['home', 'unfreeze'];
 /** The wallet page. The gate shows no screen, and so no top-up code, until the key has a backup. */
 export function App(): VNode {
   const [link, clearLink] = useWaitingLink();
-  const sweep = ({ seed }: SigningKey): void => openLink(formatLink('', { kind: 'voucher', seed }));
+  const [backup, setBackup] = useState<Uint8Array>();
+  const sweep = ({ seed, publicKey }: SigningKey): void => {
+    setBackup(publicKey);
+    openLink(formatLink('', { kind: 'voucher', seed }));
+  };
   return (
     <WalletGate role="wallet" onSweep={sweep}>
-      {(key: SigningKey) => <Screens signingKey={key} link={link} clearLink={clearLink} />}
+      {(key: SigningKey) => (
+        <Screens signingKey={key} backup={backup} link={link} clearLink={clearLink} />
+      )}
     </WalletGate>
   );
 }
 
 function Screens(props: {
   signingKey: SigningKey;
+  /** The account of the recovery card whose money the user has chosen to move here. */
+  backup: Uint8Array | undefined;
   link: string | undefined;
   clearLink: () => void;
 }): VNode {
-  const { signingKey, link, clearLink } = props;
+  const { signingKey, backup, link, clearLink } = props;
   const { committee } = useSite();
   const { route, visit, navigate } = useNavigation();
   const view = useWalletView(signingKey, route.screen === 'receive');
@@ -42,7 +57,10 @@ function Screens(props: {
   useEffect(() => {
     if (link === undefined) return;
     clearLink();
-    navigate(routeOfLink(link, committee, signingKey.publicKey));
+    const next = routeOfLink(link, committee, signingKey.publicKey);
+    const isBackup =
+      next.screen === 'voucher' && backup && equalBytes(backup, next.voucher.publicKey);
+    navigate(isBackup ? { ...next, isBackup } : next);
   }, [link]);
 
   return (
@@ -79,9 +97,20 @@ function RoutedScreen(props: ScreenProps & { route: Route; visit: number }): VNo
     case 'withdraw':
       return <WithdrawScreen {...common} />;
     case 'voucher':
-      return <VoucherScreen key={visit} {...common} voucher={route.voucher} />;
+      return (
+        <VoucherScreen key={visit} {...common} voucher={route.voucher} isBackup={route.isBackup} />
+      );
     case 'unfreeze':
       return <LazyUnfreezeScreen key={visit} {...common} />;
+    case 'remove':
+      return (
+        <RemoveKeyScreen
+          role="wallet"
+          signingKey={signingKey}
+          wallet={view.wallet}
+          onBack={() => navigate(HOME)}
+        />
+      );
     case 'backup':
       return <BackupScreen role="wallet" signingKey={signingKey} onBack={() => navigate(HOME)} />;
   }

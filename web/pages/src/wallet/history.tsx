@@ -29,6 +29,7 @@ const useText = defineText(
     from: (name: string) => `From ${name}`,
     refund: (name: string) => `Refund from ${name}`,
     pending: 'Pending',
+    uncollected: 'To collect',
     voided: 'Cancelled',
   },
   {
@@ -42,6 +43,7 @@ const useText = defineText(
     from: (name) => `Von ${name}`,
     refund: (name) => `Erstattung von ${name}`,
     pending: 'Ausstehend',
+    uncollected: 'Abzuholen',
     voided: 'Storniert',
   },
 );
@@ -57,6 +59,7 @@ export function HistoryScreen({ view, navigate }: ScreenProps): VNode {
       {view.storage === 'ready' && view.entries.length === 0 && <p class="muted">{t.empty}</p>}
       <OrderList
         orders={view.entries.slice(0, count)}
+        uncollected={view.uncollected}
         onOpen={(orderKey) => navigate({ screen: 'order', orderKey, origin: 'history' })}
       />
       {view.entries.length > count && (
@@ -70,6 +73,7 @@ export function HistoryScreen({ view, navigate }: ScreenProps): VNode {
 
 export function OrderList(props: {
   orders: readonly ListedOrder[];
+  uncollected?: readonly ListedOrder[];
   onOpen: (orderKey: string) => void;
 }): VNode | null {
   const t = useText();
@@ -81,17 +85,19 @@ export function OrderList(props: {
       {props.orders.map((order) => {
         const isPending = order.certificate === undefined || order.withdrawal === 'open';
         const isVoided = order.withdrawal === 'voided';
+        const isUncollected = props.uncollected?.some(({ key }) => key === order.key);
         const millis = orderMillis(order);
         const isToday = new Date(millis).toDateString() === new Date().toDateString();
         const detail = (
           <>
             {order.reference !== '' && <bdi class="row-reference">{order.reference}</bdi>}{' '}
             {(isPending || isVoided) && <strong>{isPending ? t.pending : t.voided} · </strong>}
+            {isUncollected && <strong>{t.uncollected} · </strong>}
             {isToday ? format.time(millis) : format.dateTime(millis)}
           </>
         );
-        const amount = order.kind === 'received' ? order.amount : -order.amount;
-        const money = <Money amount={amount} token={order.token} signed />;
+        const amount = order.kind === 'received' || isUncollected ? order.amount : -order.amount;
+        const money = <Money amount={amount} token={order.token} signed={!isUncollected} />;
         return (
           <Row
             key={order.key}

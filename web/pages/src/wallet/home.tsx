@@ -37,6 +37,10 @@ const useText = defineText(
     history: 'History',
     withdraw: 'Withdraw',
     backup: 'Backup',
+    remove: 'Remove from this device',
+    uncollected: 'Cash to collect',
+    uncollectedHint: 'This money is waiting for you at the desk. Tap it to show your pickup code.',
+    leaving: 'Withdraw what is left before you leave. The wallet works only on the site’s Wi-Fi.',
   },
   {
     title: 'Wallet',
@@ -56,6 +60,12 @@ const useText = defineText(
     history: 'Verlauf',
     withdraw: 'Auszahlen',
     backup: 'Sicherung',
+    remove: 'Von diesem Gerät entfernen',
+    uncollected: 'Bargeld zum Abholen',
+    uncollectedHint:
+      'Dieses Geld wartet am Schalter auf Sie. Tippen Sie darauf, um den Abholcode zu zeigen.',
+    leaving:
+      'Lassen Sie sich den Rest auszahlen, bevor Sie gehen. Das Wallet funktioniert nur im WLAN vor Ort.',
   },
 );
 
@@ -65,7 +75,7 @@ export function HomeScreen({ view, navigate }: ScreenProps): VNode {
   const { order, withdrawal, sweeps } = view.pending;
   const unfinished = [order ?? [], withdrawal ?? [], sweeps].flat();
   const recent = view.entries
-    .filter(({ key }) => !unfinished.some((each) => each.key === key))
+    .filter(({ key }) => ![...unfinished, ...view.uncollected].some((each) => each.key === key))
     .slice(0, RECENT_ENTRIES);
   const open = (orderKey: string): void => navigate({ screen: 'order', orderKey, origin: 'home' });
   const isEmpty = view.state !== undefined && holdings(view).length === 0;
@@ -92,6 +102,13 @@ export function HomeScreen({ view, navigate }: ScreenProps): VNode {
           <OrderList orders={unfinished} onOpen={open} />
         </section>
       )}
+      {view.uncollected.length > 0 && (
+        <section class="stack" aria-label={t.uncollected}>
+          <h2 class="section-title">{t.uncollected}</h2>
+          <OrderList orders={view.uncollected} uncollected={view.uncollected} onOpen={open} />
+          <p class="muted small">{t.uncollectedHint}</p>
+        </section>
+      )}
       <Button
         kind={isEmpty ? 'primary' : 'secondary'}
         icon="plus"
@@ -99,6 +116,7 @@ export function HomeScreen({ view, navigate }: ScreenProps): VNode {
       >
         {t.receive}
       </Button>
+      {hasGateway && holdings(view).length > 0 && <p class="center muted small">{t.leaving}</p>}
       {recent.length > 0 && (
         <section class="stack" aria-label={t.recent}>
           <h2 class="section-title">{t.recent}</h2>
@@ -111,6 +129,7 @@ export function HomeScreen({ view, navigate }: ScreenProps): VNode {
           <Row icon="bank" title={t.withdraw} onClick={() => navigate({ screen: 'withdraw' })} />
         )}
         <Row icon="key" title={t.backup} onClick={() => navigate({ screen: 'backup' })} />
+        <Row icon="close" title={t.remove} onClick={() => navigate({ screen: 'remove' })} />
       </List>
       <PrivacyNote />
     </Screen>

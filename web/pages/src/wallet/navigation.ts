@@ -16,10 +16,11 @@ export interface Payment {
 
 export type Route = Readonly<
   | { screen: 'home' | 'scan' | 'receive' | 'history' | 'withdraw' | 'backup' | 'unfreeze' }
+  | { screen: 'remove' }
   | { screen: 'amount'; payee: Uint8Array }
   | { screen: 'confirm'; payment: Payment }
   | { screen: 'order'; orderKey: string; origin: OrderOrigin }
-  | { screen: 'voucher'; voucher: SigningKey }
+  | { screen: 'voucher'; voucher: SigningKey; isBackup?: boolean }
   | { screen: 'badLink'; problem: LinkProblem }
 >;
 

@@ -42,6 +42,7 @@ const useText = defineText(
     cashHint:
       'Show this code only to the cashier. It pays out once, to anyone who has it. It stays here after you have collected the cash.',
     pickupCode: 'Pickup code',
+    collected: 'I have received the cash',
     bank: 'Withdrawal accepted',
     bankHint: 'The organizer will transfer the money to your account. This can take a few days.',
     voided: 'Withdrawal cancelled',
@@ -77,6 +78,7 @@ const useText = defineText(
     cashHint:
       'Zeigen Sie den Code nur am Schalter. Wer ihn hat, kann das Geld einmal abholen. Er bleibt auch danach hier sichtbar.',
     pickupCode: 'Abholcode',
+    collected: 'Ich habe das Geld erhalten',
     bank: 'Auszahlung angenommen',
     bankHint: 'Der Veranstalter überweist das Geld auf Ihr Konto. Das kann einige Tage dauern.',
     voided: 'Auszahlung storniert',
@@ -184,6 +186,11 @@ export function OrderScreen(props: ScreenProps & { orderKey: string; origin: Ord
       {isFrozen && <FrozenNotice view={view} navigate={navigate} />}
       {hint && <Notice kind={icon === 'pending' ? 'warning' : 'info'}>{hint}</Notice>}
       {view.undelivered?.key === orderKey && <Notice kind="warning">{t.undeliveredHint}</Notice>}
+      {view.uncollected.some(({ key }) => key === orderKey) && (
+        <Button kind="secondary" onClick={() => view.markCollected(orderKey).then(close)}>
+          {t.collected}
+        </Button>
+      )}
       {order && <OrderFacts order={order} />}
     </Screen>
   );

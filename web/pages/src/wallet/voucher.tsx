@@ -23,6 +23,7 @@ import {
 import type { Holding } from './account-view.js';
 import { ConditionNotice, FailureNotice } from './failure.js';
 import { HOME, type ScreenProps } from './navigation.js';
+import { useSweepText } from './sweep-text.js';
 
 const useText = defineText(
   {
@@ -57,9 +58,12 @@ const useText = defineText(
 );
 
 /** Shows a voucher's value, and moves it to the wallet when the user confirms. */
-export function VoucherScreen(props: ScreenProps & { voucher: SigningKey }): VNode {
+export function VoucherScreen(
+  props: ScreenProps & { voucher: SigningKey; isBackup?: boolean },
+): VNode {
   const { view, navigate, voucher } = props;
-  const t = useText();
+  const [voucherText, sweepText] = [useText(), useSweepText()];
+  const t = props.isBackup ? { ...voucherText, ...sweepText } : voucherText;
   const { committee } = useSite();
   const relay = useRelay();
   const [state, setState] = useState<AccountState>();

@@ -11,6 +11,7 @@ import {
 import { useCallback, useEffect, useRef, useState } from 'preact/hooks';
 import { useAccount, useResume, useVisible, walletStore } from '../common/index.js';
 import { type AccountView, useAccountView } from './account-view.js';
+import { type CashPickups, useCashPickups } from './collected-cash.js';
 
 /** The pause between attempts to finish a payment or withdrawal. */
 const RESUME_INTERVAL_MILLIS = 3_000;
@@ -26,7 +27,7 @@ interface Stored {
 }
 
 /** A wallet with everything that the screens show about it. */
-export interface WalletView extends AccountView, Stored {
+export interface WalletView extends AccountView, Stored, CashPickups {
   readonly wallet: Wallet;
   readonly signingKey: SigningKey;
   /** Whether `entries` has been complete since the page opened, so that additions are news. */
@@ -46,6 +47,7 @@ export function useWalletView(signingKey: SigningKey, expectsPayment: boolean): 
   const isVisible = useVisible();
   const [stored, reload] = useStored(wallet);
   const [account, onState] = useAccountView(wallet);
+  const pickups = useCashPickups(stored.entries);
   const [isInSync, setInSync] = useState(false);
   const [unconfirmedKey, setUnconfirmedKey] = useState<string>();
   const [resumptions, setResumptions] = useState(0);
@@ -102,7 +104,7 @@ export function useWalletView(signingKey: SigningKey, expectsPayment: boolean): 
     });
   }, [wallet, isVisible, expectsPayment]);
 
-  return { wallet, signingKey, ...account, ...stored, isInSync, undelivered, run };
+  return { wallet, signingKey, ...account, ...stored, ...pickups, isInSync, undelivered, run };
 }
 
 /** Reads the store. Calls that arrive during a read share the next one. */

@@ -21,7 +21,7 @@ interface BackupProps {
   onConfirmed?: () => Promise<void>;
 }
 
-/** Shows a key's recovery card: its words and its QR code. */
+/** Offers a key's recovery card, whose words and QR code appear only on request. */
 export function BackupScreen(props: BackupProps): VNode {
   const { signingKey, onBack, onConfirmed } = props;
   const t = useOnboardingText();
@@ -31,8 +31,9 @@ export function BackupScreen(props: BackupProps): VNode {
       {({ seedToWords }) => {
         const words = seedToWords(signingKey.seed);
         return checking && onConfirmed ? (
-          <Check
-            {...props}
+          <WordCheck
+            signingKey={signingKey}
+            action={t.finish}
             words={words}
             onBack={() => setChecking(false)}
             onConfirmed={onConfirmed}
@@ -49,6 +50,8 @@ function CardScreen(props: BackupProps & { words: string[]; onSaved?: () => void
   const { role, signingKey, words, onBack, onSaved } = props;
   const t = useOnboardingText();
   const [saveFailed, setSaveFailed] = useState(false);
+  const [isShown, setShown] = useState(false);
+  const [isDownloaded, setDownloaded] = useState(false);
   const path = role === 'till' ? '/till' : '/';
   const card: RecoveryCard = {
     title: t[`${role}Card`],
@@ -61,37 +64,56 @@ function CardScreen(props: BackupProps & { words: string[]; onSaved?: () => void
   async function save(): Promise<void> {
     const image = await drawCard(card);
     setSaveFailed(!image);
+    setDownloaded(Boolean(image));
     if (image) download(`meshpay-${role}-recovery.png`, image, image.type);
   }
 
   return (
-    <Screen title={t.backupTitle} onBack={onBack}>
+    <Screen
+      title={t.backupTitle}
+      onBack={onBack}
+      actions={
+        !isShown && (
+          <Button icon="key" onClick={() => setShown(true)}>
+            {t.show}
+          </Button>
+        )
+      }
+    >
       <p class="no-print">{t.backupWhy}</p>
       <div class="cluster no-print">
         <Button kind="secondary" icon="download" onClick={save}>
           {t.save}
         </Button>
-        <Button kind="secondary" icon="print" onClick={() => print()}>
-          {t.print}
-        </Button>
+        {isShown && (
+          <Button kind="secondary" icon="print" onClick={() => print()}>
+            {t.print}
+          </Button>
+        )}
       </div>
       {saveFailed && <Notice kind="error">{t.saveFailed}</Notice>}
       <section class="card recovery-card">
         <h2>{card.title}</h2>
         <p class="print-only">{card.site}</p>
         <Notice kind="warning">{card.warning}</Notice>
-        <QrCode text={card.link} label={t.cardCode} />
-        {/* A browser's page translation would replace the words. */}
-        <ol class="words" aria-label={t.words} translate={false}>
-          {words.map((word, index) => (
-            <li key={index} lang="en">
-              {word}
-            </li>
-          ))}
-        </ol>
+        {isShown ? (
+          <>
+            <QrCode text={card.link} label={t.cardCode} />
+            {/* A browser's page translation would replace the words. */}
+            <ol class="words" aria-label={t.words} translate={false}>
+              {words.map((word, index) => (
+                <li key={index} lang="en">
+                  {word}
+                </li>
+              ))}
+            </ol>
+          </>
+        ) : (
+          <p>{t.showHelp}</p>
+        )}
       </section>
       {/* Not pinned, so that the user scrolls past all the words before confirming. */}
-      {onSaved && (
+      {onSaved && (isShown || isDownloaded) && (
         <div class="no-print">
           <Button onClick={onSaved}>{t.saved}</Button>
         </div>
@@ -100,7 +122,14 @@ function CardScreen(props: BackupProps & { words: string[]; onSaved?: () => void
   );
 }
 
-function Check(props: Required<BackupProps> & { words: string[] }): VNode {
+/** Asks for two of the words, to prove that the user has the backup. */
+export function WordCheck(props: {
+  signingKey: SigningKey;
+  words: string[];
+  action: string;
+  onBack: () => void;
+  onConfirmed: () => Promise<void>;
+}): VNode {
   const { signingKey, words, onBack, onConfirmed } = props;
   const t = useOnboardingText();
   // One word from each half. They depend on the key, so going back does not change the question.
@@ -119,7 +148,7 @@ function Check(props: Required<BackupProps> & { words: string[] }): VNode {
     <Screen
       title={t.checkTitle}
       onBack={onBack}
-      actions={<Button onClick={finish}>{t.finish}</Button>}
+      actions={<Button onClick={finish}>{props.action}</Button>}
     >
       <p>{t.checkHelp}</p>
       {indexes.map((index) => (

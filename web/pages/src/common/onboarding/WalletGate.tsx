@@ -9,6 +9,7 @@ import { KeyStore, type Role } from '../storage/key-store.js';
 import { Spinner } from '../ui/feedback.js';
 import { Screen } from '../ui/Screen.js';
 import { BackupScreen } from './Backup.js';
+import { useReloadOnRemoval } from './removal.js';
 import { keyFromLink, RestoreScreen } from './Restore.js';
 import { ConfirmRestore, DamagedLink, KeyConflict, StorageFailure, Welcome } from './screens.js';
 
@@ -65,6 +66,8 @@ export function WalletGate({ role, extra, onSweep, children }: WalletGateProps):
 
   // Another tab may have finished the set-up in the meantime.
   useResume(() => stage.kind === 'ready' || load());
+
+  useReloadOnRemoval(role);
 
   const ready = stage.kind === 'ready';
   useEffect(() => {

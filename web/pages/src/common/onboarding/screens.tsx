@@ -1,13 +1,14 @@
 import type { ComponentChildren, VNode } from 'preact';
 import type { Role } from '../storage/key-store.js';
 import { useText } from '../text.js';
-import { Button } from '../ui/Button.js';
+import { Button, CopyButton } from '../ui/Button.js';
 import { Notice } from '../ui/feedback.js';
 import { Icon } from '../ui/Icon.js';
 import { Card } from '../ui/layout.js';
 import { Address } from '../ui/Party.js';
 import { Screen } from '../ui/Screen.js';
 import { useOnboardingText } from './text.js';
+import { isWebView } from './web-view.js';
 
 type Action = () => unknown;
 
@@ -19,9 +20,15 @@ export function Welcome(props: {
   onRestore: Action;
 }): VNode {
   const t = useOnboardingText();
+  const isInApp = isWebView(
+    navigator.userAgent,
+    'standalone' in navigator && navigator.standalone === true,
+  );
   const actions = (
     <>
-      <Button onClick={props.onCreate}>{t.create}</Button>
+      <Button kind={isInApp ? 'secondary' : 'primary'} onClick={props.onCreate}>
+        {t.create}
+      </Button>
       <Button kind="secondary" onClick={props.onRestore}>
         {t.haveBackup}
       </Button>
@@ -30,6 +37,12 @@ export function Welcome(props: {
   );
   return (
     <Screen title={t[`${props.role}Title`]} actions={actions}>
+      {isInApp && (
+        <>
+          <Notice kind="warning">{t.webView}</Notice>
+          <CopyButton text={location.origin + location.pathname} label={t.copyPage} />
+        </>
+      )}
       {props.linkWaiting && <Notice>{t.linkWaiting}</Notice>}
       <span class="hero-mark">
         <Icon name={props.role === 'till' ? 'receive' : 'scan'} />

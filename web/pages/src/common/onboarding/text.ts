@@ -10,6 +10,9 @@ export const useOnboardingText = defineText(
     usedBefore:
       'Already have a wallet? Open this page in the browser you used then, or restore your backup.',
     linkWaiting: 'Set up your wallet first. The code you scanned opens afterwards.',
+    webView:
+      'This page is open inside another app, which may forget your wallet. Open it in your browser, such as Safari or Chrome, before you create one.',
+    copyPage: 'Copy the page’s address',
     create: 'Create wallet',
     haveBackup: 'Restore from backup',
     backupTitle: 'Back up your wallet',
@@ -20,6 +23,8 @@ export const useOnboardingText = defineText(
     cardSecret: 'Keep it secret. Anyone who sees it can spend your money.',
     cardCode: 'Recovery QR code',
     words: 'Recovery words',
+    showHelp: 'Make sure that nobody can see or film your screen.',
+    show: 'Show recovery card',
     save: 'Save',
     print: 'Print',
     saveFailed: 'The image could not be created. Take a screenshot or write down the words.',
@@ -50,6 +55,15 @@ export const useOnboardingText = defineText(
     conflictHelp: 'To use the other wallet, restore it in another browser or on another phone.',
     keep: 'Open my wallet',
     sweep: 'Move its money to my wallet',
+    removeTitle: 'Remove from this device?',
+    removeWarning:
+      'Afterwards, only your recovery card or its words can reach this wallet’s money.',
+    removeHelp:
+      'The money stays in the wallet, and other devices keep working. Next, you enter two words from your backup.',
+    removeContinue: 'I have my backup',
+    removeBusy:
+      'A payment or withdrawal is not finished, so nothing was removed. Stay on the Wi-Fi until it has finished.',
+    removeNow: 'Remove from this device',
     storageTitle: 'Storage is not available',
     storage:
       'This browser’s storage could not be read or written. If you have a wallet here, it has not been replaced.',
@@ -64,6 +78,9 @@ export const useOnboardingText = defineText(
     usedBefore:
       'Sie haben schon ein Wallet? Öffnen Sie diese Seite im selben Browser wie zuvor oder nutzen Sie Ihre Sicherung.',
     linkWaiting: 'Richten Sie zuerst Ihr Wallet ein. Der gescannte Code öffnet sich danach.',
+    webView:
+      'Diese Seite ist in einer anderen App geöffnet, die Ihr Wallet vergessen kann. Öffnen Sie sie in Ihrem Browser, etwa Safari oder Chrome, bevor Sie eines erstellen.',
+    copyPage: 'Adresse der Seite kopieren',
     create: 'Wallet erstellen',
     haveBackup: 'Sicherung verwenden',
     backupTitle: 'Wallet sichern',
@@ -74,6 +91,8 @@ export const useOnboardingText = defineText(
     cardSecret: 'Geheim halten. Wer sie sieht, kann Ihr Geld ausgeben.',
     cardCode: 'QR-Code der Sicherung',
     words: 'Sicherungswörter',
+    showHelp: 'Achten Sie darauf, dass niemand Ihren Bildschirm sehen oder filmen kann.',
+    show: 'Sicherungskarte zeigen',
     save: 'Speichern',
     print: 'Drucken',
     saveFailed:
@@ -108,6 +127,15 @@ export const useOnboardingText = defineText(
       'Stellen Sie das andere Wallet in einem anderen Browser oder auf einem anderen Handy wieder her, um es zu nutzen.',
     keep: 'Mein Wallet öffnen',
     sweep: 'Guthaben in mein Wallet holen',
+    removeTitle: 'Von diesem Gerät entfernen?',
+    removeWarning:
+      'Danach kommen Sie nur noch mit der Sicherungskarte oder ihren Wörtern an das Geld dieses Wallets.',
+    removeHelp:
+      'Das Geld bleibt im Wallet, und andere Geräte funktionieren weiter. Als Nächstes geben Sie zwei Wörter aus Ihrer Sicherung ein.',
+    removeContinue: 'Ich habe meine Sicherung',
+    removeBusy:
+      'Eine Zahlung oder Auszahlung ist noch offen, daher wurde nichts entfernt. Bleiben Sie im WLAN, bis sie abgeschlossen ist.',
+    removeNow: 'Von diesem Gerät entfernen',
     storageTitle: 'Speicher nicht verfügbar',
     storage:
       'Der Speicher dieses Browsers ließ sich nicht lesen oder beschreiben. Ein vorhandenes Wallet wurde nicht ersetzt.',

@@ -5,7 +5,7 @@ import { storedBytes, type Database } from './database.js';
 export type Role = 'wallet' | 'till';
 
 /**
- * The key of one role. Keys are only ever inserted, so neither a second tab nor a restore can
+ * The key of one role. Keys are never overwritten, so neither a second tab nor a restore can
  * replace one. A new key is a draft until its backup is confirmed; a draft's address is never shown,
  * so it holds no money and the user can still restore another key instead.
  */
@@ -36,6 +36,18 @@ export class KeyStore {
   /** Makes `key` the role's key. Returns false, and changes nothing, if the role has another. */
   async adopt(key: SigningKey): Promise<boolean> {
     return equalBytes((await this.insert(this.role, key)).publicKey, key.publicKey);
+  }
+
+  /** Removes `key` and the draft, which is usually the same key. Leaves another key alone. */
+  async remove(key: SigningKey): Promise<void> {
+    await this.database.write('keys', (store) => {
+      const stored = store.get(this.role);
+      stored.onsuccess = () => {
+        if (!(stored.result instanceof Uint8Array) || !equalBytes(stored.result, key.seed)) return;
+        store.delete(this.role);
+        store.delete(this.draftSlot);
+      };
+    });
   }
 
   /** Returns the key that the slot holds afterwards, read back from the storage. */

@@ -48,7 +48,13 @@ export function Screen({ title, onBack, actions, tone, children }: ScreenProps):
     <main class={tone ? `screen screen-${tone}` : 'screen'}>
       <div class="screen-head">
         {onBack && (
-          <button key={title} class="icon-button" type="button" aria-label={t.back} onClick={() => onBack()}>
+          <button
+            key={title}
+            class="icon-button"
+            type="button"
+            aria-label={t.back}
+            onClick={() => onBack()}
+          >
             <Icon name="back" />
           </button>
         )}

@@ -121,22 +121,22 @@ export function Keypad(props: AmountProps & { initial?: bigint }): VNode {
         {shown} <span class="money-symbol">{token.symbol}</span>
       </output>
       <div class="keypad-keys">
-      {KEYS.map((key) => (
-        <button
-          key={key}
-          type="button"
-          aria-label={labels[key]}
-          disabled={key === '.' && token.decimals === 0}
-          onClick={(event) => {
-            press(key);
-            // After a tap, Enter should submit the amount and not repeat the digit.
-            if (event.detail > 0) event.currentTarget.blur();
-          }}
-        >
-          {key === 'delete' ? <Icon name="delete" /> : key.replace('.', separator)}
-        </button>
-      ))}
-</div>
+        {KEYS.map((key) => (
+          <button
+            key={key}
+            type="button"
+            aria-label={labels[key]}
+            disabled={key === '.' && token.decimals === 0}
+            onClick={(event) => {
+              press(key);
+              // After a tap, Enter should submit the amount and not repeat the digit.
+              if (event.detail > 0) event.currentTarget.blur();
+            }}
+          >
+            {key === 'delete' ? <Icon name="delete" /> : key.replace('.', separator)}
+          </button>
+        ))}
+      </div>
     </div>
   );
 }
