@@ -8,7 +8,7 @@ import type { SiteOptions } from './site.js';
 export default defineConfig<object, SiteOptions>({
   ...tests,
   testDir: '.',
-  testMatch: ['benchmark.ts', 'screenshots.ts'],
+  testMatch: ['benchmark.ts', 'record-storage.ts', 'screenshots.ts'],
   outputDir: '../target/browser-scripts',
   timeout: 900_000,
   projects: [{ name: 'https', use: { mode: 'https' } }],

@@ -72,10 +72,17 @@ export class Site {
     this.web = new ServerProcess('web', this.webConfig, local(PORTS.webStatus));
   }
 
-  static async start(mode: Mode, tokens: string[] = ['USD:2']): Promise<Site> {
+  /** @param unpack writes the files of an existing committee, instead of creating one */
+  static async start(
+    mode: Mode,
+    tokens: string[] = ['USD:2'],
+    unpack?: (directory: string, basePort: number) => void,
+  ): Promise<Site> {
     const site = new Site(mode, await freeBasePort());
     try {
-      await site.create(tokens);
+      if (unpack) unpack(site.directory, site.basePort);
+      else await site.create(tokens);
+      site.configureWebNode();
       await site.startAll();
       return site;
     } catch (error) {
@@ -89,6 +96,9 @@ export class Site {
     options.push(...tokens.flatMap((token) => ['--token', token]));
     await meshpay('committee', 'create', '--dir', this.directory, ...options);
     for (const { config } of this.authorities) this.tuneAuthority(config);
+  }
+
+  private configureWebNode(): void {
     const request = `req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 60 -subj /CN=${HOST} -addext subjectAltName=DNS:${HOST},IP:127.0.0.1 -keyout key.pem -out certificate.pem`;
     execFileSync('openssl', request.split(' '), {
       cwd: join(this.directory, 'web-1'),

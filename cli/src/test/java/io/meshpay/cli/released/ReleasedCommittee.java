@@ -7,11 +7,13 @@ import io.meshpay.cli.cluster.LauncherEnvironment;
 import io.meshpay.cli.cluster.LocalAuthority;
 import io.meshpay.cli.cluster.LocalCluster;
 import io.meshpay.client.committee.CommitteeFile;
+import io.meshpay.gateway.config.GatewayConfig;
 import io.meshpay.mesh.FreePorts;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Endpoint;
 import io.meshpay.protocol.console.Progress;
+import io.meshpay.web.config.WebConfig;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -25,6 +27,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +39,7 @@ import org.jspecify.annotations.Nullable;
 final class ReleasedCommittee {
   private static final int AUTHORITIES = 4;
   private static final String GATEWAY_CONFIG = "gateway-1/gateway.toml";
+  static final String WEB_CONFIG = "web-1/web.toml";
 
   /** Later than any recorded order, regardless of the build machine's clock. */
   private static final long CLOCK_MICROS =
@@ -54,7 +58,7 @@ final class ReleasedCommittee {
    *
    * @param version the commit that wrote it
    */
-  static ReleasedCommittee unpack(String version, Path into) throws IOException {
+  static ReleasedCommittee unpack(String version, Path into) throws IOException, OperatorException {
     String name = "/released/" + version + "/committee.zip";
     InputStream packed = Objects.requireNonNull(ReleasedCommittee.class.getResourceAsStream(name));
     try (ZipInputStream zip = new ZipInputStream(packed)) {
@@ -71,7 +75,7 @@ final class ReleasedCommittee {
     return committee;
   }
 
-  private void moveToFreePorts() throws IOException {
+  private void moveToFreePorts() throws IOException, OperatorException {
     Committee committee = CommitteeFile.read(file("committee.json"));
     List<Integer> free = FreePorts.onLoopback(2 * AUTHORITIES + 2);
     int firstPort = committee.members().getFirst().endpoint().port();
@@ -86,9 +90,24 @@ final class ReleasedCommittee {
       gatewayEndpoint = Endpoint.parse("127.0.0.1:" + free.get(2 * AUTHORITIES));
       gatewayHttpPort = free.getLast();
       endpoints.put(firstPort + 40, gatewayEndpoint.port());
-      movePorts(file(GATEWAY_CONFIG), "port = ", Map.of(firstPort + 50, gatewayHttpPort));
+      int oldHttpPort = GatewayConfig.read(file(GATEWAY_CONFIG)).http().port();
+      movePorts(file(GATEWAY_CONFIG), "port = ", Map.of(oldHttpPort, gatewayHttpPort));
+      if (Files.exists(file(WEB_CONFIG))) {
+        int webPort = WebConfig.read(file(WEB_CONFIG)).http().port();
+        movePorts(file(WEB_CONFIG), "port = ", Map.of(webPort, 0, webPort + 1, 0));
+        movePorts(file(WEB_CONFIG), ":", Map.of(oldHttpPort, gatewayHttpPort));
+      }
     }
-    movePorts(file("committee.json"), ":", endpoints);
+    // Since epochs exist, authorities and wallets keep copies of the committee file.
+    try (Stream<Path> files = Files.walk(folder)) {
+      for (Path copy : files.filter(ReleasedCommittee::isCommitteeFile).toList()) {
+        movePorts(copy, ":", endpoints);
+      }
+    }
+  }
+
+  private static boolean isCommitteeFile(Path file) {
+    return file.endsWith("committee.json") || file.toString().endsWith(".committee");
   }
 
   /** Starts the gateway as a process, and waits until it accepts withdrawals. */

@@ -21,7 +21,10 @@ public enum ReleasedList {
   JSON,
   METRICS,
   ROUTES,
-  SETTINGS;
+  SETTINGS,
+
+  /** The JSON, routes and metrics of the web node, the cash desk and committee changes. */
+  SITE;
 
   private static final Path VERSIONS =
       Path.of(System.getProperty("meshpay.root", "..")).resolve("cli/src/test/resources/released");

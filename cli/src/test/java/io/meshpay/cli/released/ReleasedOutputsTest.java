@@ -15,8 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,12 +30,6 @@ import tools.jackson.databind.node.ObjectNode;
 @Tag("slow")
 final class ReleasedOutputsTest {
   private static final JsonMapper JSON = JsonMapper.builder().build();
-  private static final Pattern TYPE = Pattern.compile("(?m)^# TYPE (meshpay_\\S+) (\\S+)$");
-  private static final Pattern SERIES = Pattern.compile("(?m)^(meshpay_\\w+)\\{([^}]*)}");
-  private static final Pattern LABEL = Pattern.compile("(\\w+)=\"");
-
-  /** The suffixes of the series of a histogram or summary. */
-  private static final String PART = "_(bucket|count|sum|max)$";
 
   @TempDir private Path folder;
   private final Facts json = new Facts();
@@ -162,7 +154,7 @@ final class ReleasedOutputsTest {
         HttpResponse<String> answer = http.send(request, BodyHandlers.ofString());
         routes.add("gateway " + route, "" + answer.statusCode());
         if (route.endsWith("/metrics")) {
-          noteMetrics(answer.body());
+          MetricNames.add(answer.body(), metrics);
         } else {
           JsonFields.add("gateway " + route, withoutProgress(JSON.readTree(answer.body())), json);
         }
@@ -246,7 +238,7 @@ final class ReleasedOutputsTest {
       send(http, port, "GET", "/nothing");
       send(http, port, "HEAD", "/ready");
       send(http, port, "POST", "/status");
-      noteMetrics(send(http, port, "GET", "/metrics"));
+      MetricNames.add(send(http, port, "GET", "/metrics"), metrics);
     }
   }
 
@@ -258,19 +250,5 @@ final class ReleasedOutputsTest {
     HttpResponse<String> answer = http.send(request, BodyHandlers.ofString());
     routes.add(method + " " + path, "" + answer.statusCode());
     return answer.body();
-  }
-
-  private void noteMetrics(String text) {
-    Matcher type = TYPE.matcher(text);
-    while (type.find()) {
-      metrics.add(type.group(1), type.group(2));
-    }
-    Matcher series = SERIES.matcher(text);
-    while (series.find()) {
-      Matcher label = LABEL.matcher(series.group(2));
-      while (label.find()) {
-        metrics.add(series.group(1).replaceFirst(PART, ""), "label " + label.group(1));
-      }
-    }
   }
 }
