@@ -20,11 +20,17 @@ import java.nio.file.Path;
  *   <li>{@code shards.toml}: the epoch's shard count;
  *   <li>{@code shards/K/}: this machine's replica of shard K, an ordinary {@link DataDirectory}
  *       with the addition of {@code files/} and {@code checkpoint};
- *   <li>{@code raft/}: the storage of the epoch's Raft groups.
+ *   <li>{@code raft/}: the storage of the epoch's Raft groups;
+ *   <li>{@code raft-marks/}: what this machine has acknowledged in each of them.
  * </ul>
  */
 public final class ClusterLayout {
   public static final String SHARDS = "shards";
+
+  /** What to do about a machine whose data is lost or damaged. */
+  public static final String REPLACE_ADVICE =
+      "If this machine's data is lost or damaged, do not restore it: stop the machine, move its data"
+          + " directory away, and run `meshpay cluster replace`";
 
   private ClusterLayout() {}
 
@@ -69,8 +75,11 @@ public final class ClusterLayout {
                   + " `meshpay cluster replace` if the data is lost")
               .formatted(shardsFile(epochFolder)));
     }
-    return (int)
-        TomlTable.read(shardsFile(epochFolder)).number("shards", 1, ShardMap.SHARDS_MAX, null);
+    try {
+      return (int) TomlTable.read(shardsFile(epochFolder)).number("shards", 1, ShardMap.SHARDS_MAX, null);
+    } catch (OperatorException damaged) {
+      throw OperatorException.configuration(damaged.getMessage() + ". " + REPLACE_ADVICE);
+    }
   }
 
   /** Durably stores an epoch's shard count, and fences its folder. It can be repeated. */

@@ -15,4 +15,24 @@ public record Checkpoint(long index, long fencingToken, long position) {
   public static Checkpoint initial(long position) {
     return new Checkpoint(-1, -1, position);
   }
+
+  /**
+   * Returns the checkpoint after a later entry, without applying it.
+   *
+   * @throws IllegalArgumentException if the entry is malformed
+   */
+  public Checkpoint after(long entryIndex, byte[] entry) {
+    return switch (LogEntry.decode(entry)) {
+      case LogEntry.Takeover _ -> new Checkpoint(entryIndex, entryIndex, position);
+      case LogEntry.Changes changes when accepts(changes) ->
+          new Checkpoint(entryIndex, fencingToken, changes.batch().position());
+      case LogEntry.Changes _, LogEntry.FileChange _ ->
+          new Checkpoint(entryIndex, fencingToken, position);
+    };
+  }
+
+  /** Returns whether changes have the latest token, and continue at the next position. */
+  boolean accepts(LogEntry.Changes changes) {
+    return changes.fencingToken() == fencingToken && changes.batch().previousPosition() == position;
+  }
 }

@@ -44,6 +44,21 @@ public final class ReplicaStateMachine implements ReplicatedLog.Listener {
 
     /** The replica cannot apply an entry, and must stop. */
     void onFailure(Throwable failure);
+
+    /**
+     * Performs the change of a replicated file. It is called by the file writer, and may block.
+     *
+     * @param keptBytes the length of the file's start that stays; negative if the file is replaced
+     *     or deleted
+     */
+    default void changeFile(String name, long keptBytes, FileWrite write) throws IOException {
+      write.run();
+    }
+  }
+
+  /** A durable change of a replicated file. */
+  public interface FileWrite {
+    void run() throws IOException;
   }
 
   private enum Phase {
@@ -258,9 +273,7 @@ public final class ReplicaStateMachine implements ReplicatedLog.Listener {
         wonToken = takeover.equals(proposedTakeover) ? index : NONE;
         proposedTakeover = wonToken == NONE ? proposedTakeover : null;
       }
-      case Changes changes
-          when changes.fencingToken() == token
-              && changes.batch().previousPosition() == position -> {
+      case Changes changes when delivered.accepts(changes) -> {
         delivered = new Checkpoint(index, token, changes.batch().position());
         if (own != null) {
           own.changes().onAccepted(changes.number());
@@ -297,7 +310,7 @@ public final class ReplicaStateMachine implements ReplicatedLog.Listener {
 
   private void writeFile(FileChange change, Backlog.Item item, @Nullable Lead proposer) {
     try {
-      LeaderFiles.apply(change, files);
+      observer.changeFile(change.name(), change.offset(), () -> LeaderFiles.apply(change, files));
     } catch (IOException | RuntimeException failure) {
       update(() -> fail(failure));
       return;

@@ -206,7 +206,7 @@ final class ClusterAssembly implements Assembly {
             telemetry,
             services.leaderServices(),
             shard -> new ClusterEpochs(membership, process.config(), shard, map.shards()),
-            shards::copySource,
+            shards::copySources,
             voting::mayVote,
             services.change()::hasEnded),
         raft,
@@ -223,6 +223,8 @@ final class ClusterAssembly implements Assembly {
     calls.serve(Service.ADMIN, admin);
     calls.serve(Service.TRANSFER, transfer);
     calls.serve(Service.STATISTICS, ledger);
+    ConsistencyCheck consistency = new ConsistencyCheck(machine.cluster(), shards, peers, calls);
+    calls.serve(Service.SUMMARY, consistency);
     ports.listen(calls);
     listen(context, services, telemetry);
 
@@ -235,8 +237,6 @@ final class ClusterAssembly implements Assembly {
     MaintenanceComponent.watchCommitteeFile(
         mesh.vertx(), process, committee, services.member()::moveTo, services.change()::adopt);
 
-    // Done last, so that a start that fails earlier does not count as a run.
-    storage.beginRun();
     long electionNanos = TimeUnit.MILLISECONDS.toNanos(machine.cluster().electionTimeoutMillis());
     MachineSupervisor supervisor =
         new MachineSupervisor(
@@ -247,6 +247,7 @@ final class ClusterAssembly implements Assembly {
                 peers,
                 shards,
                 new Admission(names, self, storage.placement(), peers::report),
+                consistency,
                 new LeaderPlacement(shards, calls, storage.peerId(), isFirstStart),
                 new MachineHealth(
                     shards,

@@ -7,7 +7,9 @@ import io.meshpay.cluster.replica.Replica;
 import io.meshpay.cluster.shard.ShardLeader;
 import io.meshpay.cluster.shard.Shards;
 import io.meshpay.protocol.committee.ShardMap;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicIntegerArray;
@@ -110,24 +112,25 @@ final class MachineShards implements Shards {
   }
 
   /**
-   * Returns the machine from which to copy a shard: its leader, or else the replica that is
-   * furthest ahead. If one replica is lost, the other cannot serve as the leader until the copy is
-   * done.
+   * Returns the machines from which a shard can be copied, best first: replicas without a problem,
+   * then the leader, then the one that is furthest ahead. If one replica is lost, the other cannot
+   * serve as the leader until the copy is done.
    */
-  int copySource(int shard) {
-    int source = peers.leaderOf(shard);
-    if (source != NO_LEADER) {
-      return source;
-    }
-    long position = -1;
+  List<Integer> copySources(int shard) {
+    record Source(int machine, ReplicaStatus replica) {}
+    int leader = peers.leaderOf(shard);
+    List<Source> sources = new ArrayList<>();
     for (int machine : placement.machinesOf(shard)) {
       ReplicaStatus other = peers.replica(machine, shard);
-      if (other != null && other.role().isInService() && other.position() > position) {
-        source = machine;
-        position = other.position();
+      if (other != null && other.role().isInService()) {
+        sources.add(new Source(machine, other));
       }
     }
-    return source;
+    sources.sort(
+        Comparator.comparing((Source each) -> !each.replica().problem().isEmpty())
+            .thenComparing(each -> each.machine() != leader)
+            .thenComparingLong(each -> -each.replica().position()));
+    return sources.stream().map(Source::machine).toList();
   }
 
   long replicasInService(int shard) {

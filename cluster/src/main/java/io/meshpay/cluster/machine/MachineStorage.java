@@ -1,5 +1,6 @@
 package io.meshpay.cluster.machine;
 
+import io.meshpay.authority.data.EpochOpening;
 import io.meshpay.authority.StorageComponent;
 import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.authority.config.AuthorityFiles;
@@ -9,11 +10,15 @@ import io.meshpay.authority.data.StateLoader;
 import io.meshpay.authority.data.StoragePreflight;
 import io.meshpay.authority.epoch.Membership;
 import io.meshpay.authority.status.ClockSkewMonitor;
+import io.meshpay.cluster.config.ClusterFile;
 import io.meshpay.cluster.config.ClusterLayout;
 import io.meshpay.cluster.config.MachineConfig;
 import io.meshpay.cluster.config.MachineIdentity;
 import io.meshpay.cluster.config.Placement;
 import io.meshpay.cluster.log.Checkpoint;
+import io.meshpay.cluster.ratis.DamagedLogException;
+import io.meshpay.cluster.ratis.GroupFiles;
+import io.meshpay.cluster.transfer.FileChecksums;
 import io.meshpay.cluster.transfer.ReplicaDirectory;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.ShardMap;
@@ -44,6 +49,7 @@ final class MachineStorage {
   private static final String OUTDATED = "outdated";
   private static final String REVOKED = "revoked";
 
+  private final ClusterFile cluster;
   private final Path data;
   private final AuthorityConfig config;
   private final AuthorityFiles files;
@@ -52,10 +58,12 @@ final class MachineStorage {
   private final Placement placement;
   private final List<ReplicaDirectory> replicas;
   private final DataLossGuard dataLossGuard;
+  private boolean hasBegun;
 
   MachineStorage(MachineConfig machine, Membership membership, AuthorityFiles files)
       throws OperatorException, IOException {
     this.files = files;
+    cluster = machine.cluster();
     data = machine.authority().data();
     config = membership.inEpoch(machine.authority());
     stored = machine.readIdentity(data);
@@ -123,6 +131,8 @@ final class MachineStorage {
         throw unusable(folder + " is a backup, which lacks this replica's later votes");
       }
     }
+    // A founder has all its replicas before it is admitted, and a replacement once it has joined.
+    boolean hasRun = isFounder() ? hasIds(config.data()) : Files.exists(data.resolve(JOINED));
     long started = 0;
     for (ReplicaDirectory replica : replicas) {
       if (replica.hasStarted() && !replica.hasData()) {
@@ -131,6 +141,12 @@ final class MachineStorage {
       started += replica.hasStarted() ? 1 : 0;
     }
     requireSameShards();
+    for (ReplicaDirectory replica : replicas) {
+      if (hasRun && !replica.hasData()) {
+        throw unusable("this machine has run, but its data is missing from " + replica.folder());
+      }
+      requireSameAddresses(replica.shard());
+    }
     Path raft = ClusterLayout.raft(config.data());
     if (started > 0 && (!Files.isDirectory(raft) || countEntries(raft) < started)) {
       throw unusable("a Raft log is missing from " + raft + ", so this machine has lost votes");
@@ -162,10 +178,34 @@ final class MachineStorage {
     if (!wanted.containsAll(found) || (mustBeComplete && !found.equals(wanted))) {
       throw OperatorException.configuration(
           ("%s has replicas of the shards %s, but the shard map puts %s on this machine. The shard"
-                  + " count and the order of the machines are fixed for an epoch: restore %s and the"
-                  + " cluster file from another machine")
-              .formatted(config.data(), found, wanted, ClusterLayout.shardsFile(config.data())));
+                      + " count and the order of the machines are fixed for an epoch: restore %s and the"
+                      + " cluster file from another machine")
+                  .formatted(config.data(), found, wanted, ClusterLayout.shardsFile(config.data()))
+              + ". "
+              + ClusterLayout.REPLACE_ADVICE);
     }
+  }
+
+  /** A group keeps the addresses with which it was founded, whatever the cluster file says. */
+  private void requireSameAddresses(int shard) throws OperatorException, IOException {
+    List<String> found = raftFiles(shard).addresses();
+    List<String> wanted =
+        placement.machinesOf(shard).stream()
+            .map(machine -> cluster.machines().get(machine).raft().toString())
+            .sorted()
+            .toList();
+    if (!found.isEmpty() && !found.equals(wanted)) {
+      throw unusable(
+          ("the cluster file gives shard %d the raft addresses %s, but its Raft group has %s. These"
+                  + " addresses cannot change after the first start: if you have edited them, put"
+                  + " them back")
+              .formatted(shard, wanted, found));
+    }
+  }
+
+  private GroupFiles raftFiles(int shard) {
+    return GroupFiles.of(
+        ClusterLayout.raft(config.data()), cluster.id(), files.committee().epoch(), shard);
   }
 
   private static long countEntries(Path folder) throws IOException {
@@ -175,7 +215,7 @@ final class MachineStorage {
   }
 
   private static OperatorException unusable(String reason) {
-    return OperatorException.configuration(reason + ". " + ReplicaDirectory.REPLACE_ADVICE);
+    return OperatorException.configuration(reason + ". " + ClusterLayout.REPLACE_ADVICE);
   }
 
   /** Until its first start, a converted authority has its ids in the replica that it became. */
@@ -188,21 +228,32 @@ final class MachineStorage {
     return Files.exists(folder.resolve(DataLossGuard.IDS));
   }
 
-  /** Durably records that this data is about to be used. Call it after {@link #check}. */
-  void beginRun() throws OperatorException, IOException {
-    if (!identity.equals(stored)) {
-      identity.write(ClusterLayout.identity(data));
+  /**
+   * Durably records that this data is about to be used. Call it only once the other machines have
+   * accepted the data: from then on, the key refuses every other copy, even a newer one.
+   */
+  synchronized void beginRun() throws OperatorException {
+    try {
+      if (!identity.equals(stored)) {
+        identity.write(ClusterLayout.identity(data));
+      }
+      if (!idsFolder().equals(config.data())) {
+        DurableFiles.replace(
+            config.data().resolve(DataLossGuard.IDS),
+            Files.readAllBytes(idsFolder().resolve(DataLossGuard.IDS)));
+      }
+    } catch (IOException e) {
+      throw StorageComponent.unusable(e);
     }
-    if (!idsFolder().equals(config.data())) {
-      DurableFiles.replace(
-          config.data().resolve(DataLossGuard.IDS),
-          Files.readAllBytes(idsFolder().resolve(DataLossGuard.IDS)));
-    }
+    hasBegun = true;
     renewDataId();
   }
 
+  /** Invalidates earlier copies of the data, unless this run has not been admitted. */
   synchronized void renewDataId() throws OperatorException {
-    dataLossGuard.recordNextId(config.data());
+    if (hasBegun) {
+      dataLossGuard.recordNextId(config.data());
+    }
   }
 
   /** Records that a replacement is a full member, and may found the groups of later epochs. */
@@ -247,14 +298,32 @@ final class MachineStorage {
     if (!readRevocation().isEmpty()) {
       warnings.accept(readRevocation());
     }
+    if (!files.isGenesis()) {
+      checkOpeningState(warnings);
+    }
     ShardMap map = ShardMap.of(files.committee(), placement.shards());
     List<String> parts = new ArrayList<>();
     for (ReplicaDirectory replica : replicas) {
-      parts.add("shard " + replica.shard() + " " + preflight(replica, map, warnings));
+      try {
+        parts.add("shard " + replica.shard() + " " + preflight(replica, map, warnings));
+      } catch (OperatorException refusal) {
+        throw ReplicaDirectory.withReplaceAdvice(refusal);
+      } catch (DamagedLogException e) {
+        throw unusable(String.valueOf(e.getMessage()));
+      }
     }
     return "%s is the data of %s: %s"
         .formatted(
             data, peerId(), parts.isEmpty() ? "it has no replica" : String.join(", ", parts));
+  }
+
+  /** A start needs the state only if it rebuilds a ledger that has no snapshot yet. */
+  private void checkOpeningState(Consumer<String> warnings) {
+    try {
+      var _ = EpochOpening.read(config.data(), files.committee()).read();
+    } catch (OperatorException | IOException e) {
+      warnings.accept(ReplicaDirectory.withReplaceAdvice(String.valueOf(e.getMessage())));
+    }
   }
 
   private String preflight(ReplicaDirectory replica, ShardMap map, Consumer<String> warnings)
@@ -280,6 +349,8 @@ final class MachineStorage {
       Checkpoint checkpoint = replica.readCheckpoint();
       if (checkpoint != null) {
         replica.requireReached(checkpoint, position);
+        raftFiles(replica.shard()).check(replica.expectation(checkpoint, position));
+        var _ = new FileChecksums(replica);
       }
       return "is valid up to position " + position;
     }

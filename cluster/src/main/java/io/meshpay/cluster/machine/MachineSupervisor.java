@@ -33,6 +33,7 @@ final class MachineSupervisor {
       PeerMonitor peers,
       MachineShards shards,
       Admission admission,
+      ConsistencyCheck consistency,
       LeaderPlacement placement,
       MachineHealth health) {}
 
@@ -80,13 +81,16 @@ final class MachineSupervisor {
     if (!isPollDue && context.serviceState().now().isReady()) {
       return;
     }
-    String waitReason = isAdmitted ? null : obstacle();
+    String waitReason = isAdmitted ? null : obstacle(nowNanos);
     // Read after the obstacle, so that it covers every report on which the obstacle was based.
     String rejection = parts.admission().rejection();
     if (rejection != null) {
       throw parts.storage().markOutdated(rejection);
     }
-    if (waitReason == null && !isAdmitted) {
+    if (isAdmitted) {
+      var _ = parts.consistency().step(nowNanos);
+    } else if (waitReason == null) {
+      parts.storage().beginRun();
       isAdmitted = true;
       parts.shards().replicas().forEach(Replica::admit);
     }
@@ -98,8 +102,14 @@ final class MachineSupervisor {
     publish(state, nowNanos);
   }
 
-  private @Nullable String obstacle() throws OperatorException {
+  private @Nullable String obstacle(long nowNanos) throws OperatorException {
     String obstacle = parts.admission().obstacle();
+    if (obstacle == null && !parts.consistency().step(nowNanos)) {
+      obstacle = "it is comparing its journals with those of the other machines";
+    }
+    if (obstacle == null && parts.storage().isFirstStart()) {
+      obstacle = parts.consistency().addressConflict();
+    }
     for (Replica replica : parts.shards().replicas()) {
       if (obstacle == null && parts.storage().isFounder() && !replica.directory().hasStarted()) {
         obstacle = parts.admission().founderConflict(replica.status());

@@ -1,5 +1,6 @@
 package io.meshpay.cluster.machine;
 
+import io.meshpay.cluster.config.ClusterLayout;
 import io.meshpay.cluster.admin.RunClaim;
 import io.meshpay.cluster.admin.RunClaim.Verdict;
 import io.meshpay.cluster.transfer.ReplicaDirectory;
@@ -14,6 +15,7 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.zip.CRC32C;
 
 /**
  * Lets the machines recognise each other's restored or copied data. Raft is safe only if no peer
@@ -65,12 +67,22 @@ final class RunLog {
       throws OperatorException, IOException {
     RunLog log = new RunLog(data.resolve(FILE), self, incarnation);
     if (Files.exists(log.file)) {
-      for (String line : Files.readAllLines(log.file, StandardCharsets.ISO_8859_1)) {
+      String text = Files.readString(log.file, StandardCharsets.ISO_8859_1);
+      // Earlier versions wrote no checksum. Damage to this line leaves one that parse refuses.
+      String body = text.substring(text.indexOf('\n') + 1);
+      for (String line : (text.equals(withChecksum(body)) ? body : text).lines().toList()) {
         log.parse(line);
       }
     }
     log.firstCount = log.count;
     return log;
+  }
+
+  /** A count that damage has raised would have an intact machine refused as an older copy. */
+  private static String withChecksum(String body) {
+    CRC32C checksum = new CRC32C();
+    checksum.update(body.getBytes(StandardCharsets.ISO_8859_1));
+    return "checksum " + checksum.getValue() + "\n" + body;
   }
 
   private void parse(String line) throws OperatorException {
@@ -91,7 +103,7 @@ final class RunLog {
       replaced.add(words[1] + " " + words[2]);
     } else {
       throw OperatorException.configuration(
-          file + " is corrupt. " + ReplicaDirectory.REPLACE_ADVICE);
+          file + " is corrupt. " + ClusterLayout.REPLACE_ADVICE);
     }
   }
 
@@ -132,12 +144,16 @@ final class RunLog {
       return Verdict.OLDER_COPY;
     }
     long highest = Math.max(claim.generation(), generationOf(claim.machine()));
-    hasNews |= known == null || known.run() != claim.run() || known.generation() != highest;
+    hasNews |=
+        known == null
+            || known.run() != claim.run()
+            || known.generation() != highest
+            || (known.count() == claim.firstCount() && claim.count() > known.count());
     heard.put(claim.machine(), new Heard(claim.incarnation(), highest, claim.run(), claim.count()));
     return Verdict.ACCEPTED;
   }
 
-  /** Returns whether another machine has started since the file was written. */
+  /** Returns whether another machine has started or been admitted since the file was written. */
   synchronized boolean hasNews() {
     return hasNews;
   }
@@ -162,7 +178,7 @@ final class RunLog {
                   .append(" " + last.generation() + " " + last.run() + " " + last.count() + "\n"));
       replaced.forEach(each -> text.append("replaced ").append(each).append('\n'));
     }
-    DurableFiles.replace(file, text.toString());
+    DurableFiles.replace(file, withChecksum(text.toString()));
     synchronized (this) {
       count += step;
       generation = nextGeneration;

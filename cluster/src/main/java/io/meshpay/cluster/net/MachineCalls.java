@@ -26,7 +26,9 @@ public interface MachineCalls {
      */
     EPOCHS,
     /** The statistics of a shard's ledger, for status and metrics. */
-    STATISTICS
+    STATISTICS,
+    /** The Merkle roots and addresses that the machines compare. */
+    SUMMARY
   }
 
   /** Handles requests. It must not block. A failure reaches the caller with its message. */

@@ -5,9 +5,12 @@ import io.meshpay.protocol.file.DurableFiles;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.protocol.Message;
@@ -17,7 +20,9 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.server.storage.RaftStorageMetadata;
 import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
@@ -35,12 +40,15 @@ final class ListenerAdapter extends BaseStateMachine {
   /** Counted for each entry, so that the number of small entries is bounded too. */
   private static final int ENTRY_OVERHEAD_BYTES = 512;
 
+  private static final long FLUSH_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
   private static final long NOT_LEADING = -1;
   private static final CompletableFuture<Message> APPLIED =
       CompletableFuture.completedFuture(Message.EMPTY);
 
   private final ReplicatedLog.Listener listener;
   private final ReplicaOwner owner;
+  private final long committedIndex;
+  private final HighWaterMark mark;
   private final Semaphore backlogRoom = new Semaphore(BACKLOG_BYTES_MAX);
   private final AtomicBoolean reportedBehind = new AtomicBoolean();
   private final AtomicBoolean stopped = new AtomicBoolean();
@@ -53,7 +61,17 @@ final class ListenerAdapter extends BaseStateMachine {
   private volatile boolean started;
   private long leadingTerm = NOT_LEADING;
 
-  ListenerAdapter(TermIndex checkpoint, ReplicatedLog.Listener listener, ReplicaOwner owner) {
+  /**
+   * @param committedIndex the last entry whose effects the shard's data is known to have
+   */
+  ListenerAdapter(
+      TermIndex checkpoint,
+      long committedIndex,
+      HighWaterMark mark,
+      ReplicatedLog.Listener listener,
+      ReplicaOwner owner) {
+    this.committedIndex = committedIndex;
+    this.mark = mark;
     this.checkpoint = checkpoint;
     this.listener = listener;
     this.owner = owner;
@@ -67,7 +85,6 @@ final class ListenerAdapter extends BaseStateMachine {
       throws IOException {
     super.initialize(server, group, storage);
     division = server.getDivision(group);
-    LogRecovery.recover(storage, checkpoint);
   }
 
   /** Allows the report of an election, now that the replica accepts proposals. */
@@ -130,12 +147,19 @@ final class ListenerAdapter extends BaseStateMachine {
       return;
     }
     try {
+      // The journal must never be ahead of the log, as it could be while a truncation is pending.
+      while (raiseMark() < entry.getIndex()) {
+        if (stopped.get()) {
+          return;
+        }
+        LockSupport.parkNanos(FLUSH_POLL_NANOS);
+      }
       deliveredIndex = entry.getIndex();
       // A failed future ends the wait for this entry, but the checkpoint shows what is durable.
       listener
           .onCommitted(EntryId.of(entry.getTerm(), entry.getIndex()), data.toByteArray())
           .whenComplete((_, _) -> backlogRoom.release(bytes));
-    } catch (RuntimeException | Error e) {
+    } catch (IOException | RuntimeException | Error e) {
       fail(e);
     }
   }
@@ -143,7 +167,17 @@ final class ListenerAdapter extends BaseStateMachine {
   /** SegmentedRaftLog.truncateImpl calls this before it appends the replacing entries. */
   @Override
   public CompletableFuture<@Nullable Void> truncate(long firstIndex) {
-    return truncations.onQueued(firstIndex);
+    if (firstIndex <= Math.max(committedIndex, deliveredIndex) && stop()) {
+      owner.onConflict("its leader lacks entry " + firstIndex + ", which was committed");
+    }
+    // Registered first, so that the mark cannot be raised again by the old flush index.
+    CompletableFuture<@Nullable Void> queued = truncations.onQueued(firstIndex);
+    try {
+      mark.lower(firstIndex - 1);
+    } catch (IOException e) {
+      fail(e);
+    }
+    return queued;
   }
 
   /** SegmentedRaftLogWorker.flushIfNecessary calls this before each fsync. */
@@ -153,14 +187,38 @@ final class ListenerAdapter extends BaseStateMachine {
     return CompletableFuture.completedFuture(null);
   }
 
-  /** Returns the index up to which the log's current entries are fsynced. */
+  /**
+   * Returns the index up to which the log's current entries are fsynced and may be acknowledged.
+   */
   long durableIndex() throws IOException {
     RaftServer.Division current = division;
     if (current == null || !current.getInfo().isAlive()) {
       throw new IOException("this replica is not running");
     }
-    long trustedIndexMax = truncations.trustedIndexMax();
-    return Math.min(trustedIndexMax, current.getRaftLog().getFlushIndex());
+    try {
+      return raiseMark();
+    } catch (IOException e) {
+      fail(e);
+      throw e;
+    }
+  }
+
+  private long raiseMark() throws IOException {
+    RaftLog log = Objects.requireNonNull(division).getRaftLog();
+    synchronized (mark) {
+      long trustedIndexMax = truncations.trustedIndexMax();
+      long index = Math.min(trustedIndexMax, log.getFlushIndex());
+      mark.raise(index);
+      return index;
+    }
+  }
+
+  /** Makes the term and the vote durable; see {@link PeerRequestGuard}. */
+  void syncVote() throws IOException {
+    RaftStorage storage = Objects.requireNonNull(division).getRaftStorage();
+    RaftStorageMetadata written = storage.getMetadataFile().getMetadata();
+    DurableFiles.forceFolder(storage.getStorageDir().getCurrentDir().toPath());
+    mark.recordVote(written.getTerm(), written.getVotedFor().toString());
   }
 
   /** LeaderStateImpl.checkReady calls this once all entries of earlier terms are delivered. */
@@ -203,13 +261,10 @@ final class ListenerAdapter extends BaseStateMachine {
    */
   @Override
   public void notifyLeaderChanged(RaftGroupMemberId member, RaftPeerId leader) {
-    RaftServer.Division current = division;
-    if (current != null) {
-      try {
-        DurableFiles.forceFolder(current.getRaftStorage().getStorageDir().getCurrentDir().toPath());
-      } catch (IOException e) {
-        fail(e);
-      }
+    try {
+      syncVote();
+    } catch (IOException e) {
+      fail(e);
     }
   }
 

@@ -48,6 +48,10 @@ import org.jspecify.annotations.Nullable;
  *       answers heartbeats without a match index. The leader would learn of a stored entry only by
  *       appending another, but it waits for the commit first. A successful heartbeat shows that the
  *       logs match up to its previous entry (Raft paper, section 5.3), so its reply says so.
+ *   <li><b>The vote of an empty log counts.</b> {@code LeaderElection.waitForResults} ignores it,
+ *       in case the voter has lost its disk (RATIS-1995), so a replica that has never run could not
+ *       complete a majority. Here a replica that has lost data does not start. The reply therefore
+ *       omits the last entry, which {@code LeaderElection.nonEmptyLog} accepts.
  * </ul>
  */
 final class PeerRequestGuard implements ServerInterceptor {
@@ -55,7 +59,7 @@ final class PeerRequestGuard implements ServerInterceptor {
 
   /** The Raft storage of the groups. */
   interface Storage {
-    /** Fsyncs the directory of a group. */
+    /** Makes a group's term and vote durable. */
     void sync(RaftGroupId group) throws IOException;
 
     /** Returns the index of a group's last fsynced entry, and fails if the group has stopped. */
@@ -134,6 +138,7 @@ final class PeerRequestGuard implements ServerInterceptor {
       R sent = reply;
       if (reply instanceof RequestVoteReplyProto vote && vote.getServerReply().getSuccess()) {
         sync(ProtoUtils.toRaftGroupId(vote.getServerReply().getRaftGroupId()));
+        sent = (R) vote.toBuilder().clearLastEntry().build();
       } else if (reply instanceof AppendEntriesReplyProto append
           && append.getResult() == AppendEntriesReplyProto.AppendResult.SUCCESS) {
         if (append.getIsHearbeat()) {

@@ -1,7 +1,5 @@
 package io.meshpay.cluster.ratis;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.meshpay.cluster.ratis.ReplicaStatus.PeerStatus;
 import io.meshpay.cluster.tls.ClusterTls;
 import io.meshpay.protocol.file.DurableFiles;
@@ -104,16 +102,20 @@ public final class RaftNode implements AutoCloseable {
   private final class GroupStorage implements PeerRequestGuard.Storage {
     @Override
     public void sync(RaftGroupId group) throws IOException {
-      DurableFiles.forceFolder(storageOf(group));
+      adapterOf(group).syncVote();
     }
 
     @Override
     public long durableIndex(RaftGroupId group) throws IOException {
+      return adapterOf(group).durableIndex();
+    }
+
+    private ListenerAdapter adapterOf(RaftGroupId group) throws IOException {
       ListenerAdapter adapter = adapters.get(group);
       if (adapter == null) {
         throw new IOException("this replica is not running");
       }
-      return adapter.durableIndex();
+      return adapter;
     }
   }
 
@@ -140,7 +142,7 @@ public final class RaftNode implements AutoCloseable {
         peerId,
         properties,
         tls,
-        clusterId + "/" + epoch,
+        GroupFiles.prefix(clusterId, epoch),
         LogRetention.DEFAULT,
         MAINTENANCE_MILLIS);
   }
@@ -195,9 +197,8 @@ public final class RaftNode implements AutoCloseable {
    *     since. If this machine is not one of them, it waits for {@link RaftReplica#replacePeer}.
    */
   public RaftReplica replica(int shard, List<Peer> founders) {
-    UUID group = UUID.nameUUIDFromBytes((groupPrefix + "/" + shard).getBytes(UTF_8));
-    return replicas.computeIfAbsent(
-        shard, _ -> new RaftReplica(this, shard, RaftGroupId.valueOf(group), founders));
+    GroupFiles files = GroupFiles.of(directory, groupPrefix, shard);
+    return replicas.computeIfAbsent(shard, _ -> new RaftReplica(this, shard, files, founders));
   }
 
   /** Returns this machine's id in the groups. */
@@ -205,17 +206,12 @@ public final class RaftNode implements AutoCloseable {
     return self.toString();
   }
 
-  /** Returns the directory with a group's log segments, term and vote (RaftStorageDirectory). */
-  Path storageOf(RaftGroupId group) {
-    return directory.resolve(group.getUuid().toString()).resolve("current");
-  }
-
   RaftServer.Division addGroup(RaftGroup group, ListenerAdapter adapter) throws IOException {
     adapters.put(group.getGroupId(), adapter);
     // Without the format flag, StorageImplUtils recovers the storage, or creates it if there is
     // none.
     manage(GroupManagementRequest.newAdd(ClientId.randomId(), self, 0, group, false));
-    Path storage = storageOf(group.getGroupId());
+    Path storage = new GroupFiles(directory, group.getGroupId().getUuid()).current();
     DurableFiles.forceFolder(storage);
     DurableFiles.forceFolderOf(storage);
     DurableFiles.forceFolder(directory);

@@ -1,10 +1,9 @@
 package io.meshpay.cluster.ratis;
 
-import io.meshpay.cluster.log.Checkpoint;
+import io.meshpay.cluster.log.LogExpectation;
 import io.meshpay.cluster.log.ReplicatedLog;
 import io.meshpay.cluster.ratis.ReplicaStatus.PeerStatus;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -41,10 +40,14 @@ public final class RaftReplica implements ReplicatedLog {
   private static final long TRANSFER_MILLIS_MAX = 5_000;
 
   private record Run(
-      RaftServer.Division division, ListenerAdapter adapter, ProposalQueue proposals) {}
+      RaftServer.Division division,
+      ListenerAdapter adapter,
+      ProposalQueue proposals,
+      HighWaterMark mark) {}
 
   private final RaftNode node;
   private final int shard;
+  private final GroupFiles files;
   private final RaftGroupId groupId;
   private final List<Peer> founders;
   private final AtomicLong retainedUntilNanos = new AtomicLong(System.nanoTime());
@@ -52,10 +55,11 @@ public final class RaftReplica implements ReplicatedLog {
   private volatile @Nullable Run run;
   private volatile long logBytes;
 
-  RaftReplica(RaftNode node, int shard, RaftGroupId groupId, List<Peer> founders) {
+  RaftReplica(RaftNode node, int shard, GroupFiles files, List<Peer> founders) {
     this.node = node;
     this.shard = shard;
-    this.groupId = groupId;
+    this.files = files;
+    groupId = RaftGroupId.valueOf(files.group());
     this.founders = List.copyOf(founders);
   }
 
@@ -63,33 +67,39 @@ public final class RaftReplica implements ReplicatedLog {
    * Opens the Raft log and takes part in the group. The listener gets the entries after the
    * checkpoint, possibly before this method returns.
    *
-   * @param stored the checkpoint of the shard's data on this machine
-   * @throws IOException if the log is missing or damaged, or does not continue the checkpoint
+   * @param expected what the shard's data on this machine proves
+   * @throws DamagedLogException if the log is missing or damaged, or has lost entries
    */
-  public synchronized void start(Checkpoint stored, Listener listener, ReplicaOwner owner)
+  public synchronized void start(LogExpectation expected, Listener listener, ReplicaOwner owner)
       throws IOException {
     if (run != null) {
       throw new IllegalStateException("the replica of shard " + shard + " is already running");
     }
     boolean founder = founders.stream().anyMatch(peer -> peer.id().equals(node.peerId()));
-    if (founder && stored.index() >= 0 && !Files.exists(node.storageOf(groupId))) {
-      throw new IOException(
-          "the Raft log of shard %d is missing from %s, and without it this machine could contradict its earlier votes; run 'meshpay cluster replace' for this machine"
-              .formatted(shard, node.storageOf(groupId).getParent()));
-    }
+    LogRecovery recovery = new LogRecovery(files, expected);
+    HighWaterMark mark = new HighWaterMark(files.mark());
     // A configuration in the log takes precedence (ServerState.initialize). A peer that is in none
     // neither votes nor stands until a leader adds it (RaftServerImpl.start).
     RaftGroup group =
         RaftGroup.valueOf(
             groupId, founder ? founders.stream().map(RaftReplica::toRatis).toList() : List.of());
     ListenerAdapter adapter =
-        new ListenerAdapter(EntryId.termIndex(stored.index()), listener, owner);
+        new ListenerAdapter(
+            EntryId.termIndex(expected.checkpoint().index()),
+            recovery.committedIndex(),
+            mark,
+            listener,
+            owner);
     try {
+      recovery.repair(mark);
       RaftServer.Division division = node.addGroup(group, adapter);
-      run = new Run(division, adapter, new ProposalQueue(division, shard, adapter::isStopped));
+      run =
+          new Run(division, adapter, new ProposalQueue(division, shard, adapter::isStopped), mark);
     } catch (IOException e) {
-      adapter.abandon();
-      node.removeGroup(groupId);
+      try (mark) {
+        adapter.abandon();
+        node.removeGroup(groupId);
+      }
       throw new IOException(
           "cannot start the replica of shard " + shard + ": " + e.getMessage(), e);
     }
@@ -106,7 +116,9 @@ public final class RaftReplica implements ReplicatedLog {
       run = null;
       stopping.adapter().stop();
       stopping.proposals().close();
-      node.removeGroup(groupId);
+      try (var _ = stopping.mark()) {
+        node.removeGroup(groupId);
+      }
     }
   }
 
@@ -245,7 +257,7 @@ public final class RaftReplica implements ReplicatedLog {
   private void purge(RaftServer.Division division, long checkpointIndex, LogRetention retention)
       throws IOException {
     division.getRaftLog().updateSnapshotIndex(checkpointIndex);
-    List<LogRetention.Segment> closed = LogRetention.closedSegments(node.storageOf(groupId));
+    List<LogRetention.Segment> closed = LogRetention.closedSegments(files.current());
     logBytes = closed.stream().mapToLong(LogRetention.Segment::bytes).sum();
     ReplicaStatus status = status();
     long lagEntries = status.peers().stream().mapToLong(PeerStatus::lagEntries).max().orElse(0);

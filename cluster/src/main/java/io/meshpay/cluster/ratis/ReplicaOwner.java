@@ -21,6 +21,12 @@ public interface ReplicaOwner {
   void onTooFarBehind();
 
   /**
+   * Reports that the leader contradicts an entry that this replica has applied, so the group has
+   * lost a committed entry. It is called instead of {@link #onFailure}, and must not block.
+   */
+  void onConflict(String evidence);
+
+  /**
    * Reports that the replica cannot continue, for example because its disk failed or it was removed
    * from the group. It is called at most once per start, and must not block.
    */

@@ -1,13 +1,18 @@
 package io.meshpay.cluster.replica;
 
 import io.meshpay.authority.config.AuthorityConfig;
+import io.meshpay.cluster.ratis.DamagedLogException;
+import io.meshpay.cluster.transfer.ReplicaDirectory;
 import io.meshpay.protocol.file.FailureText;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Watches a replica's disk space and directory lock. Used by the replica's thread. */
+/**
+ * Watches a replica's disk space, journal scrubber and directory lock. Used by the replica's
+ * thread.
+ */
 final class DiskWatch {
   private static final long PERIOD_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
@@ -41,7 +46,8 @@ final class DiskWatch {
     }
     IOException shortage = replica.storage().journal().allocationFailure();
     isFull = shortage != null;
-    problem = "";
+    String corruption = replica.scrubber().corruption();
+    problem = corruption == null ? "" : damaged("journal", corruption);
     if (shortage != null) {
       problem = "no disk space for the journal's next segment: " + shortage.getMessage();
       var _ =
@@ -53,12 +59,24 @@ final class DiskWatch {
   /** Records why the replica has left its group, and returns the reason with advice. */
   String onFailure(@Nullable ReplicaPipeline replica, Throwable failure) {
     problem = "";
+    if (failure instanceof DamagedLogException) {
+      isFull = false;
+      return damaged("Raft log", FailureText.describe(failure));
+    }
     isFull =
         (replica != null && replica.storage().journal().allocationFailure() != null)
             || freeBytes() < config.journal().segmentBytes();
     return isFull
         ? "the disk is full; the replica returns automatically when space is available"
-        : FailureText.describe(failure) + ". Correct the cause, then restart this machine";
+        : ReplicaDirectory.withReplaceAdvice(
+            ReplicaDirectory.withoutAdvice(FailureText.describe(failure))
+                + ". Correct the cause, then restart this machine");
+  }
+
+  /** The advice comes first, because other machines and commands get only the start of the text. */
+  private static String damaged(String what, String detail) {
+    return "its %s is damaged; stop this machine, move its data directory away, and run `meshpay cluster replace` (%s)"
+        .formatted(what, ReplicaDirectory.withoutAdvice(detail));
   }
 
   /** Keeps the replica out of service until a restart. */

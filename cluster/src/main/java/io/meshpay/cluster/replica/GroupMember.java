@@ -1,10 +1,12 @@
 package io.meshpay.cluster.replica;
 
 import io.meshpay.cluster.log.Checkpoint;
+import io.meshpay.cluster.log.LogExpectation;
 import io.meshpay.cluster.log.ReplicaStateMachine;
 import io.meshpay.cluster.log.ReplicatedFiles;
 import io.meshpay.cluster.ratis.RaftReplica;
 import io.meshpay.cluster.ratis.ReplicaOwner;
+import io.meshpay.cluster.transfer.FileChecksums;
 import io.meshpay.cluster.transfer.ReplicaDirectory;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.state.disk.FileDisk;
@@ -28,12 +30,15 @@ import org.jspecify.annotations.Nullable;
 final class GroupMember implements ReplicaStateMachine.Observer, ReplicaOwner {
   private final ReplicaDirectory directory;
   private final RaftReplica raft;
+  private final LogExpectation expected;
+  private final FileChecksums checksums;
   private final Runnable onChange;
   private final ExecutorService fileWriter;
   private final ReplicaStateMachine stateMachine;
   private final AtomicBoolean hasDiverged = new AtomicBoolean();
   private volatile @Nullable ReplicatedFiles leadership;
   private volatile @Nullable Throwable failure;
+  private volatile @Nullable String conflict;
   private volatile boolean isTooFarBehind;
   private volatile boolean isStarted;
 
@@ -55,7 +60,10 @@ final class GroupMember implements ReplicaStateMachine.Observer, ReplicaOwner {
       directory.writeCheckpoint(stored);
     }
     directory.requireReached(stored, position);
+    expected = directory.expectation(stored, position);
+    checksums = new FileChecksums(directory);
     FileDisk files = FileDisk.open(directory.files());
+    checksums.update();
     fileWriter =
         Executors.newSingleThreadExecutor(
             Thread.ofPlatform().daemon().name("shard-" + directory.shard() + "-files").factory());
@@ -66,7 +74,7 @@ final class GroupMember implements ReplicaStateMachine.Observer, ReplicaOwner {
 
   /** Takes part in the group. */
   void start() throws IOException {
-    raft.start(stateMachine.checkpoint(), stateMachine, this);
+    raft.start(expected, stateMachine, this);
     isStarted = true;
     directory.markStarted();
   }
@@ -91,6 +99,11 @@ final class GroupMember implements ReplicaStateMachine.Observer, ReplicaOwner {
 
   @Nullable Throwable failure() {
     return failure;
+  }
+
+  /** Returns the evidence that the group has lost a committed entry, or null. */
+  @Nullable String conflict() {
+    return conflict;
   }
 
   boolean isTooFarBehind() {
@@ -171,6 +184,7 @@ final class GroupMember implements ReplicaStateMachine.Observer, ReplicaOwner {
   public synchronized Checkpoint saveCheckpoint() throws IOException {
     Checkpoint latest = stateMachine.checkpoint();
     if (!latest.equals(stored)) {
+      checksums.update();
       directory.writeCheckpoint(latest);
       stored = latest;
     }
@@ -192,6 +206,18 @@ final class GroupMember implements ReplicaStateMachine.Observer, ReplicaOwner {
   @Override
   public void onDiverged() {
     hasDiverged.set(true);
+    onChange.run();
+  }
+
+  @Override
+  public void changeFile(String name, long keptBytes, ReplicaStateMachine.FileWrite write)
+      throws IOException {
+    checksums.change(name, keptBytes, write);
+  }
+
+  @Override
+  public void onConflict(String evidence) {
+    conflict = evidence;
     onChange.run();
   }
 

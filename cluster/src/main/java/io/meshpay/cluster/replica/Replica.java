@@ -1,6 +1,7 @@
 package io.meshpay.cluster.replica;
 
 import io.meshpay.authority.StorageComponent;
+import io.meshpay.cluster.admin.JournalRoots;
 import io.meshpay.cluster.admin.ReplicaRole;
 import io.meshpay.cluster.admin.ReplicaStatus;
 import io.meshpay.cluster.log.Checkpoint;
@@ -20,6 +21,7 @@ import io.meshpay.protocol.file.FailureText;
 import io.meshpay.state.journal.format.JournalIdentity;
 import io.meshpay.state.shard.Shard;
 import java.io.IOException;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
@@ -48,6 +50,8 @@ public final class Replica implements TransferService.Source {
   /** Covers the rest of a copy, and the rebuild of the ledger from it. */
   private static final long RETAIN_LOG_MILLIS = 120_000;
 
+  private static final long ROOTS_NANOS = TimeUnit.SECONDS.toNanos(1);
+
   private final ReplicaHost host;
   private final MachineContext context;
   private final ReplicaDirectory directory;
@@ -64,6 +68,10 @@ public final class Replica implements TransferService.Source {
   private final Thread thread;
 
   private ShutdownSteps pipelineSteps = new ShutdownSteps();
+  private long rootsNanos = System.nanoTime();
+  private int failedCopies;
+  private volatile JournalRoots roots = JournalRoots.EMPTY;
+  private volatile @Nullable String conflict;
   private volatile @Nullable ReplicaPipeline opened;
   private volatile @Nullable GroupMember group;
   private volatile @Nullable ServedLeadership serving;
@@ -111,6 +119,24 @@ public final class Replica implements TransferService.Source {
     wake();
   }
 
+  /** Stops the replica until the next start, because another replica contradicts it. */
+  public synchronized void onConflict(String evidence) {
+    if (conflict == null) {
+      conflict = evidence;
+      stopVoting();
+      wake();
+    }
+  }
+
+  public boolean hasConflict() {
+    return conflict != null;
+  }
+
+  /** Returns the roots of the journal, which are up to a second old and outlast a failure. */
+  public JournalRoots roots() {
+    return roots;
+  }
+
   /** Makes the replica notice a change at once, such as of {@link ReplicaHost#mayVote}. */
   public void wake() {
     wakeUps.release();
@@ -136,6 +162,9 @@ public final class Replica implements TransferService.Source {
       }
     } catch (OperatorException | IOException | InterruptedException | RuntimeException | Error e) {
       Throwable failure = e instanceof IOException io ? StorageComponent.unusable(io) : e;
+      if (failure instanceof OperatorException refusal) {
+        failure = ReplicaDirectory.withReplaceAdvice(refusal);
+      }
       if (!loaded.completeExceptionally(failure)) {
         context.process().onFailure().accept(failure);
       }
@@ -171,7 +200,7 @@ public final class Replica implements TransferService.Source {
 
   private void open() throws OperatorException, IOException {
     pipelineSteps = new ShutdownSteps();
-    opened =
+    ReplicaPipeline started =
         new ReplicaPipeline(
             host,
             directory,
@@ -185,6 +214,8 @@ public final class Replica implements TransferService.Source {
               return member.stateMachine();
             },
             pipelineSteps);
+    opened = started;
+    roots = started.roots();
     problem = "";
     phase = ReplicaRole.FOLLOWER;
   }
@@ -192,7 +223,17 @@ public final class Replica implements TransferService.Source {
   private void serve(GroupMember member, ReplicaPipeline current)
       throws OperatorException, IOException, InterruptedException {
     Throwable failure = member.failure();
-    if (failure != null) {
+    String lost = member.conflict();
+    if (lost != null) {
+      onConflict(lost);
+    }
+    if (conflict != null) {
+      withdraw(
+          "the replicas differ, so this one has stopped; see docs/cluster.md#replicas-that-differ (%s)"
+              .formatted(conflict),
+          null);
+      disk.forbidRecovery();
+    } else if (failure != null) {
       withdraw(failure);
     } else if (current.storage().journal().isBroken()) {
       withdraw(new IOException("its journal cannot be written"));
@@ -213,6 +254,15 @@ public final class Replica implements TransferService.Source {
       member.stateMachine().pump();
       followLeadership(member, current);
       problem = disk.check(current);
+      refreshRoots(current);
+    }
+  }
+
+  private void refreshRoots(ReplicaPipeline current) {
+    roots = current.roots();
+    if (System.nanoTime() - rootsNanos >= ROOTS_NANOS) {
+      rootsNanos = System.nanoTime();
+      current.refreshRoots();
     }
   }
 
@@ -240,7 +290,9 @@ public final class Replica implements TransferService.Source {
       LOG.info("{} now leads shard {}", host.peerId(), shard());
     }
     synchronized (this) {
-      current.pipeline().setVoting(served != null && host.mayVote().getAsBoolean());
+      current
+          .pipeline()
+          .setVoting(served != null && conflict == null && host.mayVote().getAsBoolean());
     }
     serving = served;
   }
@@ -263,19 +315,23 @@ public final class Replica implements TransferService.Source {
   }
 
   private void copy() throws OperatorException, IOException, InterruptedException {
-    int source = host.copySource().applyAsInt(shard());
-    if (!isAdmitted || source == Shards.NO_LEADER || !copyRetry.isDue()) {
+    List<Integer> sources = host.copySources().apply(shard());
+    if (!isAdmitted || sources.isEmpty() || !copyRetry.isDue()) {
       return;
     }
+    // A source may be damaged without knowing it yet, so each attempt takes the next.
+    int source = sources.get(failedCopies % sources.size());
     String name = context.machines().get(source);
     Checkpoint copied;
     try {
       copied = fetcher.copyFrom(source);
     } catch (IOException e) {
+      failedCopies++;
       problem = "cannot copy the shard from %s: %s".formatted(name, FailureText.describe(e));
       LOG.warn("shard {}: {}. Retrying in {} s", shard(), problem, copyRetry.failed());
       return;
     }
+    failedCopies = 0;
     copyRetry.succeeded();
     copies.incrementAndGet();
     LOG.info("copied shard {} from {}, up to position {}", shard(), name, copied.position());
@@ -284,7 +340,11 @@ public final class Replica implements TransferService.Source {
 
   /** Takes the replica out of its group, so that the others elect a leader without it. */
   private void withdraw(Throwable failure) {
-    problem = disk.onFailure(opened, failure);
+    withdraw(disk.onFailure(opened, failure), failure);
+  }
+
+  private void withdraw(String reason, @Nullable Throwable failure) {
+    problem = reason;
     phase = ReplicaRole.FAILED;
     LOG.error("the replica of shard {} is out of service: {}", shard(), problem, failure);
     if (!closeAll()) {

@@ -9,7 +9,6 @@ import io.meshpay.cluster.shard.MachineContext;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
-import java.util.function.IntUnaryOperator;
 
 /**
  * The services and settings that the replicas of a machine share during one epoch.
@@ -17,7 +16,7 @@ import java.util.function.IntUnaryOperator;
  * @param peerId the machine's Raft peer id
  * @param services started in this order for each leadership, and stopped in reverse
  * @param earlierEpochs creates a shard's view of the history before this epoch
- * @param copySource returns the machine from which to copy a shard, or -1
+ * @param copySources returns the machines from which a shard can be copied, best first
  * @param mayVote whether leaders may vote now
  * @param hasEnded whether the next epoch is stored, so that this one is being closed for good
  */
@@ -28,7 +27,7 @@ public record ReplicaHost(
     Telemetry telemetry,
     List<LeaderService> services,
     IntFunction<EarlierEpochs> earlierEpochs,
-    IntUnaryOperator copySource,
+    IntFunction<List<Integer>> copySources,
     BooleanSupplier mayVote,
     BooleanSupplier hasEnded) {
   Placement placement() {

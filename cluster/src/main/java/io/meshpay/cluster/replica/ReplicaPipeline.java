@@ -17,6 +17,7 @@ import io.meshpay.authority.maintenance.SnapshotBuilder;
 import io.meshpay.authority.maintenance.SnapshotScheduler;
 import io.meshpay.authority.state.AuthorityState;
 import io.meshpay.authority.status.ReplicaMetrics;
+import io.meshpay.cluster.admin.JournalRoots;
 import io.meshpay.cluster.log.ReplicaStateMachine;
 import io.meshpay.cluster.log.ReplicatedFiles;
 import io.meshpay.cluster.shard.MachineContext;
@@ -28,6 +29,7 @@ import io.meshpay.pipeline.Pipeline;
 import io.meshpay.pipeline.PipelineState;
 import io.meshpay.pipeline.commit.Role;
 import io.meshpay.pipeline.request.AuxiliaryService;
+import io.meshpay.pipeline.request.PipelineTask;
 import io.meshpay.protocol.transport.FrameReceiver;
 import io.meshpay.state.rules.AccountView;
 import io.meshpay.state.shard.Shard;
@@ -58,6 +60,8 @@ public final class ReplicaPipeline {
 
   /** Whether the account map may differ from the journal, whatever their positions say. */
   private volatile boolean isSuspect = true;
+
+  private volatile JournalRoots roots;
 
   /**
    * Opens the data and starts the pipeline.
@@ -97,6 +101,7 @@ public final class ReplicaPipeline {
           stages.requireStopped();
           closeState();
         });
+    roots = JournalRoots.of(storage.journal().tree());
     directory.beginVoting();
     ReplicaStateMachine stateMachine = stateMachines.get(storage.journal().position());
     pipeline =
@@ -206,6 +211,20 @@ public final class ReplicaPipeline {
     }
     if (stop != null) {
       directory.markCleanStop(stop);
+    }
+  }
+
+  /** Returns the journal's roots as of the last {@link #refreshRoots}. */
+  JournalRoots roots() {
+    return roots;
+  }
+
+  /** Has the roots read again if the journal has grown, unless the pipeline is full. */
+  void refreshRoots() {
+    if (roots.size() != pipeline.durablePosition()) {
+      var _ =
+          pipeline.offer(
+              PipelineTask.ofJournal(journal -> roots = JournalRoots.of(journal.tree()), () -> {}));
     }
   }
 

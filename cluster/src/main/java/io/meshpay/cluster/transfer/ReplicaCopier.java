@@ -72,10 +72,7 @@ public final class ReplicaCopier {
                 .formatted(position, manifest.checkpoint().position()));
       }
       DurableFiles.replace(staging.resolve(DataDirectory.IDENTITY), owner.toToml());
-      DurableFiles.replace(
-          staging.resolve(directory.folder().relativize(directory.checkpointFile())),
-          CheckpointCodec.encode(manifest.checkpoint()));
-      directory.commitCopy();
+      directory.commitCopy(manifest.checkpoint(), position);
       return manifest.checkpoint();
     } catch (InvalidChangeException e) {
       throw new IOException(e.getMessage(), e);

@@ -1,15 +1,19 @@
 package io.meshpay.cluster.transfer;
 
+import static io.meshpay.cluster.config.ClusterLayout.REPLACE_ADVICE;
 import io.meshpay.authority.change.InvalidChangeException;
 import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.cluster.config.ClusterLayout;
 import io.meshpay.cluster.log.Checkpoint;
+import io.meshpay.cluster.log.LogExpectation;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.file.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -19,16 +23,40 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>{@code started/K}: present once the replica has been in its Raft group, after which its
  *       data must never be empty again;
+ *   <li>{@code shards/K/copied}: the checkpoint with which the data was copied from another
+ *       machine, but with the position at which the copied journal ended;
  *   <li>{@code copies/K.part/}: a copy from another machine that is being written;
  *   <li>{@code copies/K.ready/}: a complete copy. The rename to this name is the commit point;
  *   <li>{@code copies/K.old/}: the data that the copy replaces.
  * </ul>
  */
 public record ReplicaDirectory(Path epochFolder, int shard) {
-  /** What to do about a replica whose data is lost or damaged. */
-  public static final String REPLACE_ADVICE =
-      "Mount this machine's data disk. If the data is lost or damaged, do not restore it: run"
-          + " `meshpay cluster replace` with an empty data directory";
+  /** The start of the advice for a single machine, which would harm a replica. */
+  private static final Pattern SINGLE_MACHINE_ADVICE =
+      Pattern.compile(
+          "(?is)[.:;] (check the disk|restore|copy (them|it|the)|stop the authority|see \")\\b.*");
+
+  private static final String COPIED = "copied";
+
+  /** Returns a description of damaged data with the advice for a cluster, in place of any other. */
+  public static String withReplaceAdvice(String damage) {
+    return damage.contains("cluster replace")
+        ? damage
+        : withoutAdvice(damage) + ". " + REPLACE_ADVICE;
+  }
+
+  /** Returns a refusal of a replica's data with the advice for a cluster. */
+  public static OperatorException withReplaceAdvice(OperatorException refusal) {
+    String message = withReplaceAdvice(String.valueOf(refusal.getMessage()));
+    return refusal.isConfiguration()
+        ? OperatorException.configuration(message)
+        : OperatorException.refused(message);
+  }
+
+  /** Returns a description of damaged data without the advice for a single machine. */
+  public static String withoutAdvice(String damage) {
+    return SINGLE_MACHINE_ADVICE.matcher(damage).replaceFirst("");
+  }
 
   public Path folder() {
     return ClusterLayout.shard(epochFolder, shard);
@@ -109,6 +137,29 @@ public record ReplicaDirectory(Path epochFolder, int shard) {
     }
   }
 
+  /**
+   * Returns what the data proves about the Raft log. What came with a copy has never been in it.
+   *
+   * @param position the end of the journal
+   */
+  public LogExpectation expectation(Checkpoint stored, long position) throws IOException {
+    Checkpoint copied = readCopied();
+    return new LogExpectation(
+        stored,
+        copied != null && copied.index() == stored.index(),
+        copied != null && position <= copied.position() ? stored.position() : position,
+        hasStarted());
+  }
+
+  /** Returns null for a damaged file too, which only makes the checks of the log stricter. */
+  private @Nullable Checkpoint readCopied() throws IOException {
+    try {
+      return CheckpointCodec.decode(Files.readAllBytes(folder().resolve(COPIED)));
+    } catch (NoSuchFileException | InvalidChangeException e) {
+      return null;
+    }
+  }
+
   public void writeCheckpoint(Checkpoint checkpoint) throws IOException {
     DurableFiles.replace(checkpointFile(), CheckpointCodec.encode(checkpoint));
   }
@@ -120,8 +171,19 @@ public record ReplicaDirectory(Path epochFolder, int shard) {
     return copy("part");
   }
 
-  /** Declares the copy complete. Its files must be durable. */
-  void commitCopy() throws IOException {
+  /**
+   * Declares the copy complete. Its files must be durable.
+   *
+   * @param position the end of the copied journal
+   */
+  void commitCopy(Checkpoint checkpoint, long position) throws IOException {
+    Path staging = copy("part");
+    DurableFiles.replace(
+        staging.resolve(folder().relativize(checkpointFile())), CheckpointCodec.encode(checkpoint));
+    DurableFiles.replace(
+        staging.resolve(COPIED),
+        CheckpointCodec.encode(
+            new Checkpoint(checkpoint.index(), checkpoint.fencingToken(), position)));
     rename(copy("part"), copy("ready"));
   }
 

@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.meshpay.authority.change.InvalidChangeException;
 import io.meshpay.authority.data.LedgerStats;
 import io.meshpay.cluster.admin.AdminRequest;
+import io.meshpay.cluster.admin.JournalRoots;
 import io.meshpay.cluster.admin.MachineStatus;
+import io.meshpay.cluster.admin.MachineSummary;
 import io.meshpay.cluster.admin.ReplicaRole;
 import io.meshpay.cluster.admin.ReplicaStatus;
 import io.meshpay.cluster.admin.RunClaim;
@@ -35,6 +37,15 @@ final class MachineMessagesTest {
     fuzz(status, status.toBytes(), MachineStatus::parse);
     RunClaim claim = new RunClaim(1, "ab", 5, 2, 3, 4);
     fuzz(claim, claim.toBytes(), RunClaim::parse);
+  }
+
+  @Test
+  void summary() throws Exception {
+    JournalRoots roots = new JournalRoots(5, List.of(digest, digest));
+    MachineSummary summary =
+        new MachineSummary(
+            List.of("a:1", "b:2"), List.of(new MachineSummary.Shard(3, roots, true)));
+    fuzz(summary, summary.toBytes(), MachineSummary::parse);
   }
 
   @Test

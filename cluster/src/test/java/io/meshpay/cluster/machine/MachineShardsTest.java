@@ -8,7 +8,6 @@ import io.meshpay.cluster.admin.ReplicaStatus;
 import io.meshpay.cluster.admin.RunClaim;
 import io.meshpay.cluster.config.Placement;
 import io.meshpay.cluster.net.MachineCalls;
-import io.meshpay.cluster.shard.Shards;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.ShardMap;
 import io.meshpay.testing.TestCommittee;
@@ -26,16 +25,20 @@ final class MachineShardsTest {
   @TempDir Path data;
 
   private static MachineStatus machine(ReplicaRole role, long position) {
-    ReplicaStatus replica = new ReplicaStatus(0, role, -1, 1, position, List.of(), "");
+    return machine(role, position, "");
+  }
+
+  private static MachineStatus machine(ReplicaRole role, long position, String problem) {
+    ReplicaStatus replica = new ReplicaStatus(0, role, -1, 1, position, List.of(), problem);
     return new MachineStatus(
         "", "", "", COMMITTEE.epoch(), COMMITTEE.id(), 1, "", "", List.of(replica));
   }
 
-  /** Returns the machine from which the first of three copies, given the others that respond. */
-  private int copySource(Map<Integer, MachineStatus> running) throws Exception {
+  /** Returns the machines from which the first of three copies, given the others that respond. */
+  private List<Integer> copySources(Map<Integer, MachineStatus> running) throws Exception {
     PeerMonitor peers = poll(RunLog.read(data, 0, ""), RunLog.read(data, 1, ""), running);
     return new MachineShards(ShardMap.of(COMMITTEE, 1), new Placement(3, 1, 3), 0, peers)
-        .copySource(0);
+        .copySources(0);
   }
 
   private static PeerMonitor poll(RunLog own, RunLog witness, Map<Integer, MachineStatus> running) {
@@ -74,9 +77,16 @@ final class MachineShardsTest {
   @Test
   void aShardWithoutALeaderIsCopiedFromTheFollowerThatIsFurthestAhead() throws Exception {
     MachineStatus ahead = machine(ReplicaRole.FOLLOWER, 9);
-    assertEquals(2, copySource(Map.of(2, ahead)));
-    assertEquals(2, copySource(Map.of(1, machine(ReplicaRole.FOLLOWER, 8), 2, ahead)));
-    assertEquals(1, copySource(Map.of(1, machine(ReplicaRole.LEADER, 8), 2, ahead)));
-    assertEquals(Shards.NO_LEADER, copySource(Map.of(1, machine(ReplicaRole.FAILED, 9))));
+    assertEquals(List.of(2), copySources(Map.of(2, ahead)));
+    assertEquals(List.of(2, 1), copySources(Map.of(1, machine(ReplicaRole.FOLLOWER, 8), 2, ahead)));
+    assertEquals(List.of(1, 2), copySources(Map.of(1, machine(ReplicaRole.LEADER, 8), 2, ahead)));
+    assertEquals(List.of(), copySources(Map.of(1, machine(ReplicaRole.FAILED, 9))));
+  }
+
+  @Test
+  void aDamagedLeaderIsTheLastSource() throws Exception {
+    MachineStatus damaged = machine(ReplicaRole.LEADER, 9, "its journal is damaged");
+    assertEquals(
+        List.of(2, 1), copySources(Map.of(1, damaged, 2, machine(ReplicaRole.FOLLOWER, 8))));
   }
 }

@@ -1,6 +1,7 @@
 package io.meshpay.cluster.machine;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.cluster.admin.RunClaim;
@@ -98,6 +99,30 @@ final class RunLogTest {
     next.store(true, 1);
     assertEquals(NOW_MILLIS + 1, next.claim().generation());
     assertEquals(Verdict.ACCEPTED, witness.judge(next.claim()));
+  }
+
+  @Test
+  void aFlippedBitCannotAccuseAnotherMachine() throws Exception {
+    judge(new RunClaim(0, "", 0, 1, 5, 12));
+    Path file = other.resolve(RunLog.FILE);
+    byte[] valid = Files.readAllBytes(file);
+    for (int bit = 0; bit < valid.length * Byte.SIZE; bit++) {
+      byte[] bytes = valid.clone();
+      bytes[bit / Byte.SIZE] ^= (byte) (1 << (bit % Byte.SIZE));
+      Files.write(file, bytes);
+      assertThrows(OperatorException.class, () -> RunLog.read(other, 1, ""));
+    }
+  }
+
+  @Test
+  void anAdmissionIsStoredAtOnce() throws Exception {
+    RunLog witness = RunLog.read(other, 1, "");
+    RunLog run = start();
+    var _ = witness.judge(run.claim());
+    witness.store(true, NOW_MILLIS);
+    run.store(true, NOW_MILLIS);
+    var _ = witness.judge(run.claim());
+    assertTrue(witness.hasNews());
   }
 
   @Test

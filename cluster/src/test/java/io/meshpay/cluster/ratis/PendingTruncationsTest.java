@@ -2,6 +2,7 @@ package io.meshpay.cluster.ratis;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.meshpay.testing.Await;
 import java.io.IOException;
@@ -58,11 +59,13 @@ final class PendingTruncationsTest {
                         RaftPeer.newBuilder().setId(peer.id()).setAddress(peer.address()).build())
                 .toList());
     Semaphore worker = new Semaphore(0);
-    try (TestMachine machine = new TestMachine(root, peers.getFirst(), peers, TestMachine.TLS)) {
-      append(machine.node.addGroup(group, adapter(machine)), 1, 3).get(60, SECONDS);
+    Path markFile = root.resolve("mark");
+    try (HighWaterMark mark = new HighWaterMark(markFile);
+        TestMachine machine = new TestMachine(root, peers.getFirst(), peers, TestMachine.TLS)) {
+      append(machine.node.addGroup(group, adapter(machine, -1, mark)), 1, 3).get(60, SECONDS);
       machine.node.removeGroup(group.getGroupId());
 
-      ListenerAdapter adapter = adapter(machine);
+      ListenerAdapter adapter = adapter(machine, -1, mark);
       CodeInjectionForTesting.put(
           BEFORE_WORKER,
           (_, _, _) -> {
@@ -72,12 +75,14 @@ final class PendingTruncationsTest {
       try {
         RaftServer.Division follower = machine.node.addGroup(group, adapter);
         assertEquals(2, adapter.durableIndex());
+        assertEquals(2, HighWaterMark.read(markFile).index());
         var original = append(follower, 2, 2);
 
         // Ratis acknowledges a repetition at once, and its flush index covers the unwritten entry.
         assertEquals(1, append(follower, 2, 2).get(60, SECONDS).getMatchIndex());
         assertEquals(2, follower.getRaftLog().getFlushIndex());
         assertEquals(0, adapter.durableIndex());
+        assertEquals(0, HighWaterMark.read(markFile).index());
 
         worker.release();
         original.get(60, SECONDS);
@@ -86,11 +91,19 @@ final class PendingTruncationsTest {
         CodeInjectionForTesting.remove(BEFORE_WORKER);
         worker.release();
       }
+      assertFalse(machine.conflict.isDone());
+
+      machine.node.removeGroup(group.getGroupId());
+      var _ = append(machine.node.addGroup(group, adapter(machine, 1, mark)), 3, 2);
+      assertEquals(
+          "its leader lacks entry 1, which was committed", machine.conflict.get(60, SECONDS));
     }
   }
 
-  private static ListenerAdapter adapter(TestMachine machine) {
-    return new ListenerAdapter(EntryId.termIndex(-1), machine.listener, machine);
+  private static ListenerAdapter adapter(
+      TestMachine machine, long committedIndex, HighWaterMark mark) {
+    return new ListenerAdapter(
+        EntryId.termIndex(-1), committedIndex, mark, machine.listener, machine);
   }
 
   /** Sends a leader's whole log, in which all entries but the first are of the leader's term. */

@@ -165,6 +165,7 @@ final class RaftGroupTest {
     third.tooFarBehind.get(60, SECONDS);
     third.replica.stop();
     third.checkpointIndex = leader.lastIndex();
+    third.isCopied = true;
     leader.commit(13, 13, 8);
     third.start();
 
@@ -179,6 +180,7 @@ final class RaftGroupTest {
     third.close();
     TestMachine replacement = add(new Peer("new", third.peer.address()), TestMachine.TLS);
     replacement.checkpointIndex = leader.lastIndex();
+    replacement.isCopied = true;
     replacement.start();
     leader.commit(2, 2, 8);
     awaitIgnored(replacement, Role.JOINING);

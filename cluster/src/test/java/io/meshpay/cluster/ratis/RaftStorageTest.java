@@ -10,11 +10,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.cluster.log.ReplicatedLog;
 import io.meshpay.testing.Await;
+import io.meshpay.testing.Seed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.util.FileUtils;
 import org.junit.jupiter.api.AfterEach;
@@ -80,7 +82,9 @@ final class RaftStorageTest {
 
   @Test
   void aPartlyWrittenLastEntryIsDroppedButOtherDamageIsRefused() throws Exception {
-    machine.commit(1, 2, 3 * PAGE_BYTES);
+    machine.commit(1, 1, 3 * PAGE_BYTES);
+    byte[] markBefore = Files.readAllBytes(machine.groupFiles().mark());
+    machine.commit(2, 2, 3 * PAGE_BYTES);
     machine.replica.stop();
     Path segment = machine.files("log_inprogress").getFirst();
     byte[] intact = Files.readAllBytes(segment);
@@ -94,6 +98,8 @@ final class RaftStorageTest {
     }
 
     Files.write(segment, Arrays.copyOf(Arrays.copyOf(intact, 5 * PAGE_BYTES), SEGMENT_BYTES));
+    assertRefused("has acknowledged entry");
+    Files.write(machine.groupFiles().mark(), markBefore); // The write had not been completed.
     restart();
     machine.commit(3, 3, 8);
     assertEquals(List.of(1, 3), machine.listener.numbers());
@@ -107,10 +113,79 @@ final class RaftStorageTest {
     machine.replica.stop();
     var second = EntryId.termIndex(machine.listener.entries().get(1).index());
     machine.checkpointIndex = EntryId.of(second.getTerm() - 1, second.getIndex());
-
+    assertRefused("its checkpoint");
+    machine.isCopied = true;
     restart();
     machine.commit(5, 5, 8);
     assertEquals(List.of(5), machine.listener.numbers());
+  }
+
+  @Test
+  void everyFlippedBitAndEveryTruncationOfTheLogIsRefused() throws Exception {
+    machine.commit(1, 1, 200);
+    restart(); // It closes the first segment.
+    machine.commit(2, 3, 200);
+    machine.replica.stop();
+    GroupFiles files = machine.groupFiles();
+    List<Path> segments = machine.files("log_");
+    assertEquals(2, segments.size());
+    Random random = Seed.random();
+    for (Path segment : segments) {
+      byte[] intact = Files.readAllBytes(segment);
+      for (int offset = 0; offset < intact.length; offset++) {
+        byte[] flipped = intact.clone();
+        flipped[offset] ^= (byte) (1 << random.nextInt(Byte.SIZE));
+        for (byte[] damaged : List.of(flipped, Arrays.copyOf(intact, offset))) {
+          Files.write(segment, damaged);
+          assertThrows(
+              DamagedLogException.class,
+              () -> files.check(machine.expectation()),
+              segment + " at " + offset);
+          assertArrayEquals(damaged, Files.readAllBytes(segment));
+        }
+      }
+      Files.delete(segment);
+      assertRefused("the Raft log in");
+      Files.write(segment, intact);
+    }
+    restart();
+    assertEquals(List.of(1, 2, 3), machine.listener.numbers());
+  }
+
+  @Test
+  void aForgottenTermOrVoteIsRefused() throws Exception {
+    machine.replica.stop();
+    Path file = machine.groupFiles().metadata();
+    String intact = Files.readString(file);
+    for (String damaged :
+        List.of(
+            intact.replace("term=1", "term=0"),
+            intact.replace("=m0", "=m1"),
+            intact.replace("=m0", "="),
+            intact.replace("term", "tern"),
+            "")) {
+      Files.writeString(file, damaged);
+      assertRefused("raft-meta");
+      assertEquals(damaged, Files.readString(file));
+    }
+    Files.delete(file);
+    assertRefused("raft-meta");
+  }
+
+  @Test
+  void withoutTheMarkTheCheckpointShowsALoss() throws Exception {
+    machine.commit(1, 2, 8);
+    machine.replica.stop();
+    machine.checkpointIndex = machine.lastIndex();
+    Files.delete(machine.groupFiles().mark());
+    Path segment = machine.files("log_inprogress").getFirst();
+    byte[] intact = Files.readAllBytes(segment);
+    Files.write(segment, Arrays.copyOf(intact, intact.length - 1));
+    assertRefused("its checkpoint");
+
+    Files.write(segment, intact);
+    machine.journalPosition = 1;
+    assertRefused("the journal has reached 1");
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.meshpay.cluster.ratis;
 import static io.meshpay.cluster.testing.RecordingListener.entry;
 
 import io.meshpay.cluster.log.Checkpoint;
+import io.meshpay.cluster.log.LogExpectation;
 import io.meshpay.cluster.log.ReplicatedLog;
 import io.meshpay.cluster.testing.RecordingListener;
 import io.meshpay.cluster.tls.ClusterTls;
@@ -38,6 +39,7 @@ final class TestMachine implements ReplicaOwner, AutoCloseable {
   final RaftReplica replica;
   final CompletableFuture<Void> tooFarBehind = new CompletableFuture<>();
   final CompletableFuture<Throwable> failure = new CompletableFuture<>();
+  final CompletableFuture<String> conflict = new CompletableFuture<>();
   final AtomicInteger failedProposals = new AtomicInteger();
   final AtomicInteger checkpointsSaved = new AtomicInteger();
   volatile RecordingListener listener = new RecordingListener();
@@ -46,6 +48,8 @@ final class TestMachine implements ReplicaOwner, AutoCloseable {
   volatile boolean checkpointing;
 
   volatile long checkpointIndex = -1;
+  volatile boolean isCopied;
+  volatile long journalPosition;
   volatile boolean diskFull;
 
   private final Path directory;
@@ -108,7 +112,16 @@ final class TestMachine implements ReplicaOwner, AutoCloseable {
   }
 
   void start(ReplicatedLog.Listener target) throws IOException {
-    replica.start(new Checkpoint(checkpointIndex, -1, 0), target, this);
+    replica.start(expectation(), target, this);
+  }
+
+  LogExpectation expectation() {
+    return new LogExpectation(
+        new Checkpoint(checkpointIndex, -1, 0), isCopied, journalPosition, false);
+  }
+
+  GroupFiles groupFiles() {
+    return GroupFiles.of(directory, "test", 0);
   }
 
   void propose(int number, int length) {
@@ -163,6 +176,11 @@ final class TestMachine implements ReplicaOwner, AutoCloseable {
   @Override
   public void onTooFarBehind() {
     tooFarBehind.complete(null);
+  }
+
+  @Override
+  public void onConflict(String evidence) {
+    conflict.complete(evidence);
   }
 
   @Override
