@@ -14,6 +14,7 @@ import io.meshpay.testing.Seed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
@@ -83,7 +84,9 @@ final class ClusterDamageIT {
     return folder.resolve("saved-" + machine);
   }
 
-  /** Every damage that {@code authority check} accepts stays, and the cluster runs with them all. */
+  /**
+   * Every damage that {@code authority check} accepts stays, and the cluster runs with them all.
+   */
   @Test
   void damageIsRefusedByTheCheckOrHarmless() throws Exception {
     List<String> accepted = new ArrayList<>();
@@ -117,7 +120,8 @@ final class ClusterDamageIT {
     }
   }
 
-  private void refusesALogWithoutItsEndUntilTheMachineIsReplaced(List<Path> files) throws Exception {
+  private void refusesALogWithoutItsEndUntilTheMachineIsReplaced(List<Path> files)
+      throws Exception {
     for (Path file : files) {
       if (file.startsWith(cluster.epoch(3))
           && file.toFile().getName().startsWith("log_inprogress")) {
@@ -200,6 +204,8 @@ final class ClusterDamageIT {
   }
 
   private static void assertClear(String what, String refusal) {
-    assertTrue(refusal.contains("cluster replace") || refusal.contains("committee"), what + ": " + refusal);
+    assertTrue(
+        refusal.contains("cluster replace") || refusal.contains("committee"),
+        what + ": " + refusal);
   }
 }

@@ -76,7 +76,8 @@ public final class ClusterLayout {
               .formatted(shardsFile(epochFolder)));
     }
     try {
-      return (int) TomlTable.read(shardsFile(epochFolder)).number("shards", 1, ShardMap.SHARDS_MAX, null);
+      return (int)
+          TomlTable.read(shardsFile(epochFolder)).number("shards", 1, ShardMap.SHARDS_MAX, null);
     } catch (OperatorException damaged) {
       throw OperatorException.configuration(damaged.getMessage() + ". " + REPLACE_ADVICE);
     }

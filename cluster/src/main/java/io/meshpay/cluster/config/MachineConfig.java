@@ -97,7 +97,8 @@ public record MachineConfig(
     } catch (IOException e) {
       throw OperatorException.configuration(file + " cannot be read: " + FailureText.describe(e));
     } catch (OperatorException damaged) {
-      throw OperatorException.configuration(damaged.getMessage() + ". " + ClusterLayout.REPLACE_ADVICE);
+      throw OperatorException.configuration(
+          damaged.getMessage() + ". " + ClusterLayout.REPLACE_ADVICE);
     }
     if (!identity.clusterId().equals(cluster.id())) {
       throw OperatorException.configuration(

@@ -1,11 +1,11 @@
 package io.meshpay.cluster.machine;
 
-import io.meshpay.authority.data.EpochOpening;
 import io.meshpay.authority.StorageComponent;
 import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.authority.config.AuthorityFiles;
 import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.authority.data.DataLossGuard;
+import io.meshpay.authority.data.EpochOpening;
 import io.meshpay.authority.data.StateLoader;
 import io.meshpay.authority.data.StoragePreflight;
 import io.meshpay.authority.epoch.Membership;

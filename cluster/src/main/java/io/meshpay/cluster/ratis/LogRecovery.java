@@ -131,7 +131,10 @@ final class LogRecovery {
           this::onEntry);
     } catch (IOException | IllegalStateException | IllegalArgumentException e) {
       if (!(e instanceof ChecksumException && isOpen(segment) && endsInZeros(segment))) {
-        throw damaged("cannot be read in %s: %s".formatted(nameOf(segment), String.valueOf(e.getMessage()).replaceFirst("\\.$", "")));
+        throw damaged(
+            "cannot be read in %s: %s"
+                .formatted(
+                    nameOf(segment), String.valueOf(e.getMessage()).replaceFirst("\\.$", "")));
       }
     }
   }

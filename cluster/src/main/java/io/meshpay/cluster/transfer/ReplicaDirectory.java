@@ -1,6 +1,7 @@
 package io.meshpay.cluster.transfer;
 
 import static io.meshpay.cluster.config.ClusterLayout.REPLACE_ADVICE;
+
 import io.meshpay.authority.change.InvalidChangeException;
 import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.cluster.config.ClusterLayout;
