@@ -207,7 +207,8 @@ test('a withdrawal that no gateway has accepted can be cancelled', async ({ page
   await frames.intercept(page.context());
   const payer = await openFundedWallet(page, site, '20.00');
   const gateway = site.authorities.length;
-  frames.loses = ({ node, message }) => node === gateway && message.type === 'confirmationRequest';
+  frames.loses = ({ node, message }) =>
+    node === gateway && ['confirmationRequest', 'payoutRequest'].includes(message.type);
   await prepareCashWithdrawal(page, '5.00');
   await button(page, /^Withdraw \S/).click();
   await expect.poll(() => frames.lost.length).toBeGreaterThan(0);

@@ -32,6 +32,7 @@
     <type name="Signature" primitiveType="uint8" length="64" description="Ed25519, RFC 8032 section 5.1.6"/>
     <type name="Uuid" primitiveType="uint8" length="16" description="RFC 9562, most significant byte first"/>
     <type name="ExternalAddress" primitiveType="uint8" length="128" description="UTF-8, zero-padded"/>
+    <type name="SealedDetails" primitiveType="uint8" length="177" description="An X25519 key and 145 encrypted bytes"/>
     <type name="ListedTransfers" primitiveType="uint8" length="688" description="1 to 4 TransferOrders, zero-padded"/>
 
     <composite name="TransferOrder" description="172 bytes; the sender signs the first 108.">
@@ -353,6 +354,12 @@
   <sbe:message name="VoidRequest" id="28" description="VOID_REQUEST: asks a gateway to cancel a certified withdrawal.">
     <field name="requestId" id="1" type="int64"/>
     <field name="signature" id="2" type="Signature"/>
+    <data name="certificate" id="3" type="varDataEncoding"/>
+  </sbe:message>
+
+  <sbe:message name="PayoutRequest" id="68" description="PAYOUT_REQUEST: asks a gateway to settle a withdrawal, with its encrypted payout details.">
+    <field name="requestId" id="1" type="int64"/>
+    <field name="sealedDetails" id="2" type="SealedDetails"/>
     <data name="certificate" id="3" type="varDataEncoding"/>
   </sbe:message>
 

@@ -49,6 +49,7 @@ export {
   type PaymentRequestFields,
   REFERENCE_CHARACTERS_MAX,
 } from './payment-request.js';
+export * from './payout-details.js';
 export { ReadKey, WITHHELD } from './read-key.js';
 export * from './receipt.js';
 export * from './refund.js';

@@ -14,6 +14,7 @@ import {
 } from './layout.js';
 import type { Message, MessageBody, MessageType } from './message.js';
 import { decodePendingOrder, pendingKindNumber, readOrder } from './order.js';
+import { SEALED_DETAILS_BYTES } from './payout-details.js';
 import { encodeSettlement, readSettlement } from './settlement.js';
 import { readSignedLeaf, writeSignedLeaf } from './signed-leaf.js';
 import { decodeUtf8 } from './text.js';
@@ -37,6 +38,7 @@ export const MESSAGE_TEMPLATES: Readonly<Record<MessageType, Template>> = {
   settlementRequest: { id: 26, blockLength: 48 },
   settlementResponse: { id: 27, blockLength: 163 },
   voidRequest: { id: 28, blockLength: 72 },
+  payoutRequest: { id: 68, blockLength: 185 },
   arrivalRequest: { id: 29, blockLength: 50 },
   arrivalResponse: { id: 30, blockLength: 24 },
   challengeRequest: { id: 60, blockLength: 8 },
@@ -120,6 +122,9 @@ function writeBody(out: Writer, body: MessageBody): Writer {
       return out.bytes(body.account, KEY_BYTES).i64(body.sequenceNumber);
     case 'voidRequest':
       return out.bytes(body.signature, SIGNATURE_BYTES).data(encodeCertificate(body.certificate));
+    case 'payoutRequest':
+      out.bytes(body.sealedDetails, SEALED_DETAILS_BYTES);
+      return out.data(encodeCertificate(body.certificate));
     case 'arrivalRequest':
       return out.bytes(body.account, KEY_BYTES).i64(body.firstPosition).u16(body.waitMillis);
     case 'arrivalResponse':
@@ -216,6 +221,12 @@ function readBody(reader: Reader, type: MessageType): MessageBody {
       return {
         type,
         signature: reader.bytes(SIGNATURE_BYTES),
+        certificate: decodeCertificate(reader.data()),
+      };
+    case 'payoutRequest':
+      return {
+        type,
+        sealedDetails: reader.bytes(SEALED_DETAILS_BYTES),
         certificate: decodeCertificate(reader.data()),
       };
     case 'arrivalRequest':

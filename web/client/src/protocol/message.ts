@@ -39,6 +39,7 @@ export type RequestBody = Readonly<
     }
   | { type: 'settlementRequest'; account: Uint8Array; sequenceNumber: bigint }
   | { type: 'voidRequest'; signature: Uint8Array; certificate: AnyCertificate }
+  | { type: 'payoutRequest'; sealedDetails: Uint8Array; certificate: AnyCertificate }
   | { type: 'arrivalRequest'; account: Uint8Array; firstPosition: bigint; waitMillis: number }
   | { type: 'challengeRequest' }
   | {

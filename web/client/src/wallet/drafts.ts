@@ -9,6 +9,8 @@ import {
   type Order,
   parseAddress,
   parseOrderId,
+  payoutCode,
+  payoutCommitment,
   randomOrderId,
   type SigningKey,
   signTransfer,
@@ -50,21 +52,22 @@ export function draftWithdrawal(
   committee: Committee,
   key: SigningKey,
   withdrawal: Withdrawal,
-): Draft | Refused {
+): (Draft & { readonly externalRecipient: string }) | Refused {
   const terms = termsOf(committee, withdrawal);
   if ('status' in terms) return terms;
   if (committee.gateways.every(({ retired }) => retired)) return refuse('noGateway');
-  const externalRecipient = unlessInvalid(() => checkExternalRecipient(withdrawal.to));
-  if (!externalRecipient?.trim() || /\p{Cc}/u.test(externalRecipient)) {
-    return refuse('invalidRecipient');
-  }
+  const text = unlessInvalid(() => checkExternalRecipient(withdrawal.to));
+  if (!text?.trim() || /\p{Cc}/u.test(text)) return refuse('invalidRecipient');
+  const externalRecipient = payoutCommitment({ code: payoutCode(key, terms.id), text });
   const lifetimeMicros = BigInt(withdrawal.expiresInMillis ?? EXPIRY_DEFAULT_MILLIS) * 1_000n;
   return {
     ...terms,
+    externalRecipient,
     names: (order: Order) =>
       order.kind === 'withdrawal' &&
       order.id === terms.id &&
-      order.externalRecipient === externalRecipient,
+      // An earlier release may have used the id, with the text itself in the order.
+      [externalRecipient, text].includes(order.externalRecipient),
     sign: (sequenceNumber) => {
       const timestampMicros = nowMicros();
       const times = { timestampMicros, expiryMicros: timestampMicros + lifetimeMicros };

@@ -10,6 +10,7 @@ import {
   encodeSettlement,
   equalBytes,
   formatAddress,
+  isPayoutCommitment,
   type Order,
   ordersOf,
   refundId,
@@ -274,6 +275,21 @@ export class Ledger {
     this.references.set(orderId, text);
   }
 
+  /** Stores the payout details behind `bank:HASH`. Call it before the order is released. */
+  async savePayoutText(recipient: string, text: string): Promise<void> {
+    if (isPayoutCommitment(recipient)) await this.saveReference(payoutKey(recipient), text);
+  }
+
+  /** Reads the store, because another tab may have started the withdrawal. */
+  async loadPayoutText(recipient: string): Promise<string | undefined> {
+    const bytes = await this.get('notes', payoutKey(recipient));
+    return bytes && new TextDecoder('utf-8', { ignoreBOM: true }).decode(bytes);
+  }
+
+  private payoutText(recipient: string): string {
+    return this.references.get(payoutKey(recipient)) ?? recipient;
+  }
+
   history(): HistoryEntry[] {
     return this.newestFirst().map(({ order }) => this.entry(order));
   }
@@ -284,7 +300,7 @@ export class Ledger {
     if (token === undefined) throw new Error(`corrupt store: unknown token ${order.token}`);
     const party: Pick<OrderSummary, 'kind' | 'counterparty'> =
       order.kind === 'withdrawal'
-        ? { kind: 'withdrawal', counterparty: order.externalRecipient }
+        ? { kind: 'withdrawal', counterparty: this.payoutText(order.externalRecipient) }
         : this.isSent(order)
           ? { kind: 'sent', counterparty: formatAddress(order.recipient) }
           : { kind: 'received', counterparty: formatAddress(order.sender) };
@@ -378,6 +394,10 @@ export class Ledger {
 
 function sentKey(sequenceNumber: bigint): string {
   return `sent-${sequenceNumber}`;
+}
+
+function payoutKey(recipient: string): string {
+  return `payout-${recipient.slice('bank:'.length)}`;
 }
 
 function withoutRefundNumber(orderId: string): string {

@@ -4,8 +4,11 @@ import {
   AMOUNT_MAX,
   type Certificate,
   compareSettlements,
+  isPayoutCommitment,
+  payoutCode,
   randomOrderId,
   type RequestBody,
+  sealPayoutDetails,
   type Settlement,
   settlementDigest,
   SigningKey,
@@ -93,14 +96,21 @@ async function obtainReceipt(
   let isExpired = false;
   let receipt: Settlement | undefined;
 
-  const gatewayRequest = async (): Promise<RequestBody> => {
+  const gatewayRequest = async (node: number): Promise<RequestBody> => {
     if (await ledger.get('cancellations', toHex(order.digest))) {
       return { type: 'voidRequest', signature: signVoid(committee, key, order), certificate };
     }
     // Unsigned, so that a forged WITHDRAWAL_EXPIRED cannot cancel a valid withdrawal.
-    return isExpired
-      ? { type: 'voidRequest', signature: NO_SIGNATURE, certificate }
-      : { type: 'confirmationRequest', certificate };
+    if (isExpired) return { type: 'voidRequest', signature: NO_SIGNATURE, certificate };
+    if (order.kind !== 'withdrawal' || !isPayoutCommitment(order.externalRecipient)) {
+      return { type: 'confirmationRequest', certificate };
+    }
+    // Sent even without details: an older gateway would settle a bare certificate with nobody to pay.
+    const text = await ledger.loadPayoutText(order.externalRecipient);
+    const details = text === undefined ? undefined : { code: payoutCode(key, order.id), text };
+    const gateway = committee.gateways[node - firstGateway]!.key;
+    const sealedDetails = sealPayoutDetails(details, order.digest, gateway);
+    return { type: 'payoutRequest', sealedDetails, certificate };
   };
   const askGateway = async (node: number): Promise<Settlement | undefined> => {
     const rank = gateways.indexOf(node);
@@ -109,7 +119,7 @@ async function obtainReceipt(
     // Registered before the request is chosen, so that no cancellation falls in between.
     context.gatewayAttempts.add(attempt);
     attempt.onEnd(() => context.gatewayAttempts.delete(attempt));
-    const response = await context.request(node, await gatewayRequest(), attempt);
+    const response = await context.request(node, await gatewayRequest(node), attempt);
     attempt.end();
     if (response?.type === 'error' && response.code === 'WITHDRAWAL_EXPIRED') isExpired = true;
     if (response?.type === 'error' && response.code === 'BAD_SIGNATURE') isExpired = false;

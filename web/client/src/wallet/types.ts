@@ -50,7 +50,7 @@ export interface OrderSummary {
   readonly id: string;
   /** A payment to oneself counts as sent. */
   readonly kind: 'sent' | 'received' | 'withdrawal';
-  /** The other account's address, or the external recipient of a withdrawal. */
+  /** The other account's address, or a withdrawal's recipient: `bank:HASH` if another device made it. */
   readonly counterparty: string;
   readonly token: Token;
   readonly amount: bigint;
@@ -122,7 +122,10 @@ export interface Transfer {
 }
 
 export interface Withdrawal {
-  /** The external recipient, for example an IBAN: 1 to 128 bytes without control characters. */
+  /**
+   * The external recipient, for example an IBAN: 1 to 128 bytes without control characters. Only the
+   * gateway learns it; the order has a salted hash.
+   */
   readonly to: string;
   readonly token: Token | string;
   readonly amount: bigint;

@@ -116,6 +116,7 @@ export class Wallet extends Account {
     await this.context.follower.load();
     const draft = draftWithdrawal(this.context.committee, this.key, withdrawal);
     if ('status' in draft) return draft;
+    await this.context.ledger.savePayoutText(draft.externalRecipient, withdrawal.to);
     let isProbed = false;
     const check: Draft['check'] = async ({ balances }) => {
       if (balances.some(({ locked }) => locked > 0n)) return refuse('withdrawalOpen');

@@ -8,8 +8,10 @@ import {
   encodeCertificate,
   formatReceipt,
   parseReceipt,
+  payoutCommitment,
   refundId,
   refundNumber,
+  sealPayoutDetails,
   signTransfer,
   signVoid,
   signWithdrawal,
@@ -163,6 +165,14 @@ test('voided takes precedence, then the gateway with the lowest index', () => {
 test('signing reproduces the example void request', () => {
   expect(signVoid(committee, alice, withdrawal)).toEqual(
     golden('void-request', 'voidRequest').signature,
+  );
+});
+
+test('sealing reproduces the example payout request', () => {
+  const details = { code: '000102030405060708090a0b0c0d0e0f', text: 'Zoë' };
+  expect(payoutCommitment(details)).toBe('bank:523e5aeaf1154ef4ad82895f2f137033');
+  expect(sealPayoutDetails(details, withdrawal.digest, committee.gateways[0]!.key)).toEqual(
+    golden('payout-request', 'payoutRequest').sealedDetails,
   );
 });
 

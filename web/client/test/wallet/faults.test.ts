@@ -18,9 +18,11 @@ function expectNoEquivocation(world: World, account: Uint8Array): void {
 describe.each(['same', 'empty'])('killed at every step and reopened with the %s store', (kind) => {
   const id = '00112233-4455-4677-8899-aabbccddeeff';
   type Operation = (wallet: p.Wallet, voucher: p.SigningKey) => Promise<{ status: string }>;
+  // An empty store has lost the details of a bank withdrawal, which is then voided.
+  const to = kind === 'same' ? 'Erika' : `cash:${'0'.repeat(32)}`;
   it.each<[string, bigint, Operation]>([
     ['paid', 90n, (wallet) => wallet.pay({ to: payee.publicKey, token: USD, amount: 10n, id })],
-    ['settled', 90n, (wallet) => wallet.withdraw({ to: 'cash', token: USD, amount: 10n, id })],
+    ['settled', 90n, (wallet) => wallet.withdraw({ to, token: USD, amount: 10n, id })],
     ['swept', 125n, (wallet, voucher) => wallet.sweep(voucher)],
   ])('money is %s exactly once', async (status, balance, operation) => {
     const world = new World();

@@ -340,7 +340,11 @@ export class SimulatedGateway {
   ) {}
 
   answer(request: p.Message): p.ResponseBody {
-    if (request.type !== 'confirmationRequest' && request.type !== 'voidRequest') {
+    if (
+      request.type !== 'confirmationRequest' &&
+      request.type !== 'voidRequest' &&
+      request.type !== 'payoutRequest'
+    ) {
       return error('UNSUPPORTED');
     }
     const { epoch, order } = request.certificate;
@@ -359,7 +363,9 @@ export class SimulatedGateway {
       if (isVoid && !isExpired && !p.verify(order.sender, message, request.signature)) {
         return error('BAD_SIGNATURE');
       }
-      settlement = this.sign(order, isVoid ? 'voided' : 'settled');
+      const hasDetails = request.type === 'payoutRequest' && request.sealedDetails.some(Boolean);
+      const lacksDetails = p.isPayoutCommitment(order.externalRecipient) && !hasDetails;
+      settlement = this.sign(order, isVoid || lacksDetails ? 'voided' : 'settled');
       this.receipts.set(p.toHex(order.digest), settlement);
     }
     return { type: 'settlementResponse', settlement };

@@ -240,10 +240,45 @@ describe('withdrawals', () => {
     expect(await world.run(wallet.resume())).toMatchObject([{ status: 'voided' }]);
   });
 
+  it('keeps bank details out of the order, and shows them only on this device', async () => {
+    const { world, key, wallet } = setUp();
+    const bank = { ...cash, to: 'DE02 1203 0000 0000 2020 51, Erika', id: p.randomOrderId() };
+    const sent: string[] = [];
+    world.intercept = ({ request, forward }) => {
+      sent.push(p.toHex(p.encode(request)));
+      forward();
+    };
+    const { withdrawal } = having('settled', await world.run(wallet.withdraw(bank)));
+    expect(withdrawal.counterparty).toBe(bank.to);
+    expect(sent.join()).not.toContain(p.toHex(p.utf8ToBytes('Erika')));
+    having('settled', await world.run(world.device(key).wallet.withdraw(bank)));
+    expect(world.executed(key.publicKey)).toMatchObject([
+      {
+        externalRecipient: p.payoutCommitment({ code: p.payoutCode(key, bank.id), text: bank.to }),
+      },
+    ]);
+  });
+
+  it('is voided, and never presented bare, by a restored wallet without the details', async () => {
+    const { world, key, wallet } = setUp();
+    world.down.add(GATEWAY);
+    having('open', await world.run(wallet.withdraw({ ...cash, to: 'Erika' })));
+    world.down.clear();
+    const types = new Set<string>();
+    world.intercept = ({ node, request, forward }) => {
+      if (node === GATEWAY) types.add(request.type);
+      forward();
+    };
+    const restored = world.device(key).wallet;
+    expect(await world.run(restored.resume())).toMatchObject([{ status: 'voided' }]);
+    expect([...types]).toEqual(['payoutRequest']);
+    expect(await world.run(balanceOf(restored))).toBe(100n);
+  });
+
   it('is not cancelled by a forged expiry', async () => {
     const { world, wallet } = setUp();
     world.intercept = ({ node, request, forward, reply }) =>
-      node === GATEWAY && request.type === 'confirmationRequest'
+      node === GATEWAY && request.type !== 'voidRequest'
         ? reply(error('WITHDRAWAL_EXPIRED'))
         : forward();
     having('open', await world.run(wallet.withdraw(cash)));

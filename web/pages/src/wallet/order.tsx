@@ -1,4 +1,4 @@
-import { parseAddress } from '@meshpay/client';
+import { isPayoutCommitment, parseAddress, payoutCode, type SigningKey } from '@meshpay/client';
 import type { ComponentProps, VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { isCashRecipient, pickupLink } from '../common/cash-pickup.js';
@@ -54,6 +54,7 @@ const useText = defineText(
     time: 'Time',
     reference: 'For',
     number: 'Payment number',
+    payoutCode: 'Payout code',
     cancel: 'Cancel withdrawal',
     done: 'Done',
   },
@@ -90,6 +91,7 @@ const useText = defineText(
     time: 'Zeit',
     reference: 'Für',
     number: 'Zahlungsnummer',
+    payoutCode: 'Auszahlungscode',
     cancel: 'Auszahlung stornieren',
     done: 'Fertig',
   },
@@ -191,12 +193,12 @@ export function OrderScreen(props: ScreenProps & { orderKey: string; origin: Ord
           {t.collected}
         </Button>
       )}
-      {order && <OrderFacts order={order} />}
+      {order && <OrderFacts order={order} signingKey={view.signingKey} />}
     </Screen>
   );
 }
 
-function OrderFacts({ order }: { order: ListedOrder }): VNode {
+function OrderFacts({ order, signingKey }: { order: ListedOrder; signingKey: SigningKey }): VNode {
   const t = useText();
   const format = useFormat();
   const title = useOrderTitle()(order);
@@ -205,6 +207,11 @@ function OrderFacts({ order }: { order: ListedOrder }): VNode {
     [t.number, <span class="mono">{order.id.slice(0, 8)}</span>],
   ];
   if (order.reference !== '') rows.unshift([t.reference, <bdi>{order.reference}</bdi>]);
+  const signed = order.order;
+  if (signed.kind === 'withdrawal' && isPayoutCommitment(signed.externalRecipient)) {
+    const groups = payoutCode(signingKey, order.id).replace(/.{4}(?!$)/g, '$& ');
+    rows.push([t.payoutCode, <span class="mono">{groups}</span>]);
+  }
   return (
     <Card>
       {order.kind === 'sent' ? (
@@ -212,9 +219,9 @@ function OrderFacts({ order }: { order: ListedOrder }): VNode {
       ) : (
         <strong>{title}</strong>
       )}
-      {order.kind === 'withdrawal' && !isCashRecipient(order.counterparty) && (
-        <p class="user-text">{order.counterparty}</p>
-      )}
+      {order.kind === 'withdrawal' &&
+        !isCashRecipient(order.counterparty) &&
+        !isPayoutCommitment(order.counterparty) && <p class="user-text">{order.counterparty}</p>}
       <Facts rows={rows} />
     </Card>
   );

@@ -24,6 +24,7 @@ import io.meshpay.client.wallet.DiskWalletStorage;
 import io.meshpay.client.wallet.HistoryEntry;
 import io.meshpay.client.wallet.HistoryPage;
 import io.meshpay.client.wallet.OpenWithdrawal;
+import io.meshpay.client.wallet.PaymentReferences;
 import io.meshpay.client.wallet.PendingPayment;
 import io.meshpay.client.wallet.ThawedPayments;
 import io.meshpay.client.wallet.Wallet;
@@ -317,7 +318,8 @@ public final class MeshPay implements AutoCloseable {
    * Withdraws money from the mesh through a gateway, for example to a bank account. If the same
    * withdrawal was interrupted, this call completes it instead of withdrawing twice.
    *
-   * @param recipient the payout destination, in the format that the gateway's operator requires
+   * @param recipient the payout destination, in the format that the gateway's operator requires.
+   *     Only the gateway learns it; the ledger gets a salted hash
    * @param amount such as {@code 12.50 USD}; the symbol is optional if the committee has only one
    *     token
    * @return the settled withdrawal
@@ -330,7 +332,7 @@ public final class MeshPay implements AutoCloseable {
     PaymentArguments wanted = arguments(address(), amount);
     var _ =
         results.payment(
-            session.withdraw(
+            session.withdrawPrivately(
                 key, recipient, wanted.token().id(), wanted.units(), WITHDRAWAL_VALID_MICROS));
     return Objects.requireNonNull(paidOut(), "a certified withdrawal must be open");
   }
@@ -372,7 +374,9 @@ public final class MeshPay implements AutoCloseable {
     if (open == null || outcome == null) {
       return null;
     }
-    return results.withdrawal(open, outcome);
+    return results
+        .withdrawal(open, outcome)
+        .withPayee(Wording.recipient(open.certificate().order(), wallet.view().references()));
   }
 
   /**
@@ -678,13 +682,18 @@ public final class MeshPay implements AutoCloseable {
   public synchronized List<Payment> history(int paymentsMax) throws IOException, WalletException {
     List<Payment> payments = new ArrayList<>();
     HistoryPage page = HistoryPage.read(wallet.view().history(), HistoryRoles.BOTH, 0, paymentsMax);
+    PaymentReferences known = wallet.view().references();
     ThawedPayments thawed = ThawedPayments.of(wallet.view().history());
     for (HistoryPage.Payment each : page.payments()) {
       switch (each.entry()) {
         case HistoryEntry.Sent(Certificate sent) ->
             thawed
                 .paidBy(sent)
-                .forEach(order -> payments.add(Payment.of(committee(), order, sent)));
+                .forEach(
+                    order ->
+                        payments.add(
+                            Payment.of(committee(), order, sent)
+                                .withPayee(Wording.recipient(order, known))));
         case HistoryEntry.Received received ->
             payments.add(Payment.of(committee(), received.certificate()));
         case HistoryEntry.Superseded _, HistoryEntry.Acknowledged _ -> {

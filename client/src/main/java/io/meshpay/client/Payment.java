@@ -28,6 +28,10 @@ public record Payment(
     return of(committee, certificate.order(), certificate);
   }
 
+  Payment withPayee(String other) {
+    return new Payment(payer, other, amount, token, signedAt, receipt);
+  }
+
   /** Creates a payment with its own certificate, or that of the thaw which paid it. */
   static Payment of(Committee committee, Order order, Certificate certificate) {
     Token token =

@@ -75,7 +75,8 @@ record SessionResultMapper(Supplier<Committee> committees) {
           throw new NotPaidException(
               "NO_RECEIPT",
               "no gateway has responded; the amount stays locked until a gateway"
-                  + " settles or voids the withdrawal");
+                  + " settles or voids the withdrawal. A gateway of an earlier release never responds"
+                  + " to encrypted payout details: cancel the withdrawal, or resume it after an upgrade");
     };
   }
 

@@ -35,9 +35,9 @@ final class CancelledWithdrawalIT {
 
   @Test
   void resumeVoidsCancelledWithdrawalAndBackupWalletCanCancel() throws Exception {
-    CommitteeFixture files = CommitteeFixture.create(folder.resolve("committee"), 2, 1);
-    Path wallet = files.files().wallet(1, 2);
-    Path lost = files.files().wallet(2, 2);
+    CommitteeFixture files = CommitteeFixture.create(folder.resolve("committee"), 3, 1);
+    Path wallet = files.files().wallet(1, 3);
+    Path lost = files.files().wallet(2, 3);
     Path backup = Files.copy(lost, folder.resolve("backup.wallet"));
     try (LocalCluster cluster = files.start(folder.resolve("logs"))) {
       for (Path each : List.of(wallet, lost)) {
@@ -45,6 +45,16 @@ final class CancelledWithdrawalIT {
             () -> run(3, each, "withdraw", "--to=desk", "--amount=5", "--timeout=4"));
       }
       run(3, wallet, "withdraw", "--cancel", "--timeout=0.5");
+      Path restoredEarly = Files.copy(files.files().wallet(3, 3), folder.resolve("early.wallet"));
+      UnansweredWithdrawal.lock(
+          () ->
+              run(
+                  3,
+                  files.files().wallet(3, 3),
+                  "withdraw",
+                  "--to=Erika",
+                  "--amount=5",
+                  "--timeout=2"));
       files.startGateway(cluster, 1, folder.resolve("logs"));
       assertEquals("voided", run(0, wallet, "resume").path("status").asString());
       try (MeshPay restored = MeshPay.open(backup, committee())) {
@@ -52,6 +62,19 @@ final class CancelledWithdrawalIT {
       }
       JsonNode last = run(0, backup, "withdrawals").path("withdrawals").path(0);
       assertEquals("voided", last.path("status").asString());
+
+      // A wallet without the payout details gets the amount back, and can withdraw again.
+      JsonNode voided = run(1, restoredEarly, "resume");
+      assertEquals("VOIDED", voided.path("code").asString());
+      assertTrue(voided.path("to").asString().matches("bank:[0-9a-f]{32}"), voided.toString());
+      JsonNode paid = run(0, restoredEarly, "withdraw", "--to=Erika", "--amount=5");
+      assertEquals("Erika", paid.path("to").asString());
+      List<String> own = run(0, restoredEarly, "history").findValuesAsString("to");
+      assertTrue(own.contains("Erika"), own.toString());
+      List<String> onLedger =
+          run(0, files.files().wallet(3, 3), "history", "--from-committee")
+              .findValuesAsString("to");
+      assertTrue(onLedger.stream().anyMatch(each -> each.startsWith("bank:")), onLedger.toString());
     }
   }
 }

@@ -2,6 +2,7 @@ package io.meshpay.client.command;
 
 import io.meshpay.client.flow.HistoryQuestion;
 import io.meshpay.client.request.RefundId;
+import io.meshpay.client.session.Wording;
 import io.meshpay.client.wallet.PaymentReferences;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.certificate.Certificate;
@@ -90,7 +91,7 @@ final class HistoryListing {
                 payment.status(),
                 (isSent ? "-" : "+") + ResultFormatter.amount(committee, order),
                 isSent ? "to" : "from",
-                isSent ? ResultFormatter.recipient(order) : Address.format(order.payer()),
+                isSent ? Wording.recipient(order, references) : Address.format(order.payer()),
                 reference == null ? "" : "for \"" + SavedText.printable(reference) + "\"  ",
                 name(order)));
   }
@@ -111,6 +112,7 @@ final class HistoryListing {
     listed.put("direction", isSent ? "sent" : "received");
     listed.put("status", payment.status());
     ResultFormatter.putOrder(listed, committee, payment.order());
+    listed.put("to", Wording.recipient(payment.order(), references));
     Certificate certificate = payment.certificate();
     if (certificate != null) {
       listed.put("receipt", new Receipt(certificate).text());

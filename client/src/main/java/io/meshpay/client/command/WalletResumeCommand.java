@@ -73,7 +73,11 @@ final class WalletResumeCommand extends WalletSubcommand {
           }
         } else if (open != null && result.isOnly(open.certificate())) {
           SettlementOutcome outcome = Objects.requireNonNull(session.settle());
-          new WithdrawalReport(connection.committee(), open.certificate().order(), next)
+          new WithdrawalReport(
+                  connection.committee(),
+                  open.certificate().order(),
+                  opened.view().references(),
+                  next)
               .show(output, outcome, wanted, failureDetails);
         } else {
           PaymentReport.show(output, connection.committee(), result, next, receipt, failureDetails);

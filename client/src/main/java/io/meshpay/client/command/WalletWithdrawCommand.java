@@ -5,6 +5,7 @@ import io.meshpay.client.net.NoTransportException;
 import io.meshpay.client.session.PaymentResult;
 import io.meshpay.client.session.WalletSession;
 import io.meshpay.client.wallet.OpenWithdrawal;
+import io.meshpay.client.wallet.PaymentReferences;
 import io.meshpay.client.wallet.PendingOrder;
 import io.meshpay.client.wallet.Wallet;
 import io.meshpay.client.wallet.WalletException;
@@ -50,7 +51,7 @@ final class WalletWithdrawCommand extends WalletSubcommand {
       paramLabel = "TEXT",
       description =
           "Payout destination, in the format that the gateway's operator requires; often an"
-              + " IBAN.")
+              + " IBAN. Only the gateway learns it.")
   @Nullable String recipient;
 
   @Option(
@@ -117,7 +118,7 @@ final class WalletWithdrawCommand extends WalletSubcommand {
         } else {
           WithdrawalOrder order = Objects.requireNonNull(open).certificate().order();
           SettlementOutcome outcome = isCancelling ? session.cancel(key) : session.settle();
-          new WithdrawalReport(connection.committee(), order, next)
+          new WithdrawalReport(connection.committee(), order, opened.view().references(), next)
               .show(
                   output,
                   Objects.requireNonNull(outcome),
@@ -155,7 +156,7 @@ final class WalletWithdrawCommand extends WalletSubcommand {
       throws CommandFailure, IOException, WalletException {
     return isCancelling
         ? session.resume()
-        : session.withdraw(
+        : session.withdrawPrivately(
             key,
             recipient(),
             tokenOption.of(committee).id(),
@@ -181,7 +182,7 @@ final class WalletWithdrawCommand extends WalletSubcommand {
    *     payer must decide whether to complete or cancel it
    */
   private boolean isAlreadyCertified(Wallet opened, Committee committee, FollowUpCommands next)
-      throws CommandFailure {
+      throws CommandFailure, IOException, WalletException {
     long amount = amount(committee);
     OpenWithdrawal open = opened.openWithdrawal();
     if (open == null) {
@@ -189,12 +190,13 @@ final class WalletWithdrawCommand extends WalletSubcommand {
     }
     WithdrawalOrder order = open.certificate().order();
     Settlement receipt = open.receipt();
+    PaymentReferences known = opened.view().references();
     boolean isSame =
-        order.externalRecipient().equals(recipient())
+        known.recipient(order).equals(recipient())
             && order.token() == tokenOption.of(committee).id()
             && (isEverything || order.amount() == amount);
     if (receipt == null && !isSame) {
-      throw new WithdrawalReport(committee, order, next).stillOpenFailure();
+      throw new WithdrawalReport(committee, order, known, next).stillOpenFailure();
     }
     return isSame && (receipt == null || receipt.outcome() == Outcome.SETTLED);
   }
@@ -227,7 +229,8 @@ final class WalletWithdrawCommand extends WalletSubcommand {
           "NOTHING_OPEN", "there is nothing to cancel: this wallet has made no withdrawals");
     }
     Withdrawal last = all.getLast();
-    return new WithdrawalReport(committee, last.order(), next).nothingToCancelFailure(last);
+    return new WithdrawalReport(committee, last.order(), opened.view().references(), next)
+        .nothingToCancelFailure(last);
   }
 
   private static boolean isCertifiedResult(PaymentResult result) {

@@ -2,6 +2,7 @@ package io.meshpay.client.command;
 
 import io.meshpay.client.session.Wording;
 import io.meshpay.client.wallet.DiskWalletStorage;
+import io.meshpay.client.wallet.PaymentReferences;
 import io.meshpay.client.wallet.Wallet;
 import io.meshpay.client.wallet.WalletException;
 import io.meshpay.client.wallet.WalletView;
@@ -9,6 +10,7 @@ import io.meshpay.client.wallet.Withdrawal;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.protocol.message.Settlement;
+import io.meshpay.protocol.order.PayoutDetails;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,10 +32,12 @@ final class WalletWithdrawalsCommand extends WalletSubcommand {
   int run(Output output) throws CommandFailure, IOException, WalletException {
     Committee committee = committeeOption.read();
     List<Withdrawal> withdrawals;
+    PaymentReferences known;
     boolean isCancelled;
     try (DiskWalletStorage storage = wallet.storage()) {
       WalletView view = Wallet.view(storage);
       withdrawals = view.withdrawals();
+      known = view.references();
       isCancelled = view.cancellation() != null;
     }
     FollowUpCommands next = new FollowUpCommands(wallet.file, committeeOption.file);
@@ -43,7 +47,8 @@ final class WalletWithdrawalsCommand extends WalletSubcommand {
     for (Withdrawal withdrawal : withdrawals) {
       ObjectNode each = all.addObject();
       each.put("status", WithdrawalReport.status(withdrawal));
-      ResultFormatter.putOrder(each, committee, withdrawal.order());
+      WithdrawalReport report = new WithdrawalReport(committee, withdrawal.order(), known, next);
+      report.putOrder(each);
       each.put("expiryMicros", Long.toString(withdrawal.order().expiryMicros()));
       if (withdrawal.state() == Withdrawal.State.PENDING
           || withdrawal.state() == Withdrawal.State.CERTIFIED) {
@@ -58,9 +63,13 @@ final class WalletWithdrawalsCommand extends WalletSubcommand {
           "%s  %s  %s"
               .formatted(
                   Wording.time(withdrawal.order().timestampMicros()),
-                  Wording.payment(committee, withdrawal.order()),
-                  new WithdrawalReport(committee, withdrawal.order(), next)
-                      .describe(withdrawal, isCancelled)));
+                  report.payment(),
+                  report.describe(withdrawal, isCancelled)));
+      PayoutDetails details = known.payoutDetails(withdrawal.order());
+      if (details != null && withdrawal.state() == Withdrawal.State.SETTLED) {
+        each.put("payoutCode", details.code());
+        lines.add("  payout code, if the gateway's operator asks for it: " + details.code());
+      }
     }
     output.result(
         json, lines.isEmpty() ? new String[] {"No withdrawals."} : lines.toArray(String[]::new));

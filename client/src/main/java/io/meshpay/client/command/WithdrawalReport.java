@@ -2,12 +2,13 @@ package io.meshpay.client.command;
 
 import io.meshpay.client.flow.SettlementOutcome;
 import io.meshpay.client.session.Wording;
+import io.meshpay.client.wallet.PaymentReferences;
 import io.meshpay.client.wallet.Withdrawal;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.protocol.message.Settlement;
-import io.meshpay.protocol.order.Order;
+import io.meshpay.protocol.order.PayoutDetails;
 import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.protocol.sbe.Outcome;
 import java.util.Base64;
@@ -18,18 +19,37 @@ import tools.jackson.databind.node.ObjectNode;
 final class WithdrawalReport {
   private final Committee committee;
   private final WithdrawalOrder order;
+  private final String recipient;
   private final FollowUpCommands next;
 
   /**
    * Creates a report.
    *
    * @param order the withdrawal order
+   * @param known has the details of a withdrawal to {@code bank:HASH}
    * @param next the follow-up commands to suggest
    */
-  WithdrawalReport(Committee committee, WithdrawalOrder order, FollowUpCommands next) {
+  WithdrawalReport(
+      Committee committee, WithdrawalOrder order, PaymentReferences known, FollowUpCommands next) {
     this.committee = committee;
     this.order = order;
+    recipient = Wording.recipient(order, known);
     this.next = next;
+  }
+
+  /** Formats the amount and the recipient. */
+  String payment() {
+    return ResultFormatter.amount(committee, order) + " to " + recipient;
+  }
+
+  /** Adds the fields of the order. */
+  void putOrder(ObjectNode json) {
+    ResultFormatter.putOrder(json, committee, order);
+    json.put("to", recipient);
+  }
+
+  private boolean hasPayoutDetails() {
+    return PayoutDetails.isCommitment(order.externalRecipient());
   }
 
   /**
@@ -53,14 +73,14 @@ final class WithdrawalReport {
                   + retryCommand,
               failureDetails);
       case SettlementOutcome.NoReceipt none -> {
-        ResultFormatter.putOrder(failureDetails, committee, order);
+        putOrder(failureDetails);
         ResultFormatter.putAuthorities(failureDetails, committee, none.answers());
         throw new CommandFailure(
             ExitCode.NO_QUORUM,
             "locked",
             "NO_RECEIPT",
             ("no gateway responded in time (%s); %s stays locked until one does. To"
-                    + " retry, run: %s")
+                    + " retry, run: %s%s")
                 .formatted(
                     ResultFormatter.describe(
                         committee,
@@ -68,7 +88,12 @@ final class WithdrawalReport {
                             .filter(each -> each.authority() >= committee.members().size())
                             .toList()),
                     ResultFormatter.amount(committee, order),
-                    retryCommand));
+                    retryCommand,
+                    wanted == Outcome.SETTLED && hasPayoutDetails()
+                        ? "\nA gateway of an earlier release never responds to encrypted payout"
+                            + " details. Ask its operator to upgrade, or get the amount back with: "
+                            + cancel(next)
+                        : ""));
       }
     }
   }
@@ -78,34 +103,33 @@ final class WithdrawalReport {
       throws CommandFailure {
     if (receipt.outcome() == wanted) {
       ObjectNode json = Output.object();
-      put(json, committee, order, receipt);
+      put(json, receipt);
       output.result(
           json,
           (wanted == Outcome.SETTLED
                   ? "Withdrew %s: %s will pay it out to %s."
                       .formatted(
-                          ResultFormatter.amount(committee, order),
-                          gateway(receipt),
-                          ResultFormatter.recipient(order))
+                          ResultFormatter.amount(committee, order), gateway(receipt), recipient)
                   : "%s %s; the amount is back in the wallet."
-                      .formatted(Wording.payment(committee, order), voided(receipt)))
+                      .formatted(payment(), voided(receipt, true)))
               + more);
       return;
     }
-    put(failureDetails, committee, order, receipt);
+    put(failureDetails, receipt);
     throw ended(receipt);
   }
 
   /** Returns the failure for a withdrawal that has already ended with the other outcome. */
   private CommandFailure ended(Settlement receipt) {
-    String what = Wording.payment(committee, order);
+    String what = payment();
     return receipt.outcome() == Outcome.SETTLED
         ? CommandFailure.refused(
             "PAID_OUT",
             "%s can no longer be cancelled: %s has accepted it for payout"
                 .formatted(what, gateway(receipt)))
         : CommandFailure.refused(
-            "VOIDED", "%s %s; the amount is back in the wallet".formatted(what, voided(receipt)));
+            "VOIDED",
+            "%s %s; the amount is back in the wallet".formatted(what, voided(receipt, false)));
   }
 
   private String gateway(Settlement receipt) {
@@ -119,12 +143,13 @@ final class WithdrawalReport {
         : "gateway " + receipt.gateway();
   }
 
-  /**
-   * Returns why the withdrawal was voided. Before it expires, only its payer can have it voided.
-   */
-  private String voided(Settlement receipt) {
-    return receipt.timestampMicros() > order.expiryMicros()
-        ? "expired before a gateway accepted it"
+  /** Returns why the withdrawal was voided. The receipt gives only the time. */
+  private String voided(Settlement receipt, boolean isCancelled) {
+    if (receipt.timestampMicros() > order.expiryMicros()) {
+      return "expired before a gateway accepted it";
+    }
+    return hasPayoutDetails() && !isCancelled
+        ? "was cancelled, or reached the gateway without its payout details"
         : "was cancelled";
   }
 
@@ -134,7 +159,7 @@ final class WithdrawalReport {
         ErrorCode.WITHDRAWAL_UNDER_WAY.name(),
         ("no gateway has accepted the withdrawal of %s yet, and only one withdrawal can"
                 + " be open at a time. To complete it, run: %s; to cancel it, run: %s")
-            .formatted(Wording.payment(committee, order), next.resume(), cancel(next)));
+            .formatted(payment(), next.resume(), cancel(next)));
   }
 
   /** Returns the failure for a cancellation when the last withdrawal has already ended. */
@@ -145,9 +170,7 @@ final class WithdrawalReport {
         : CommandFailure.refused(
             "NOTHING_OPEN",
             "there is nothing to cancel: the last withdrawal, %s, %s"
-                .formatted(
-                    Wording.payment(committee, order),
-                    receipt == null ? "has ended" : voided(receipt)));
+                .formatted(payment(), receipt == null ? "has ended" : voided(receipt, false)));
   }
 
   /** Describes the withdrawal's status. */
@@ -164,7 +187,7 @@ final class WithdrawalReport {
               ? "has ended"
               : receipt.outcome() == Outcome.SETTLED
                   ? "was accepted by " + gateway(receipt) + " for payout"
-                  : voided(receipt) + ", and the amount was returned";
+                  : voided(receipt, false) + ", and the amount was returned";
       case ENDED -> "has ended; the gateway's receipt is in the authorities' history";
     };
   }
@@ -201,9 +224,9 @@ final class WithdrawalReport {
   }
 
   /** Adds the fields of a withdrawal that has ended. */
-  private static void put(ObjectNode json, Committee committee, Order order, Settlement receipt) {
+  private void put(ObjectNode json, Settlement receipt) {
     json.put("status", status(receipt));
-    ResultFormatter.putOrder(json, committee, order);
+    putOrder(json);
     putReceipt(json, committee, receipt);
   }
 

@@ -6,10 +6,12 @@ import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.message.ConfirmationRequest;
 import io.meshpay.protocol.message.ErrorMessage;
 import io.meshpay.protocol.message.Message;
+import io.meshpay.protocol.message.PayoutRequest;
 import io.meshpay.protocol.message.Settlement;
 import io.meshpay.protocol.message.SettlementRequest;
 import io.meshpay.protocol.message.SettlementResponse;
 import io.meshpay.protocol.message.VoidRequest;
+import io.meshpay.protocol.order.PayoutDetails;
 import io.meshpay.protocol.value.Signature;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +26,7 @@ final class GatewayReceiptRound {
   private final Committee committee;
   private final AnswerCheck check;
   private final WithdrawalCertificate withdrawal;
+  private final @Nullable PayoutDetails details;
   private final FlowSettings settings;
   private final long requestId;
   private final RetryingBroadcast nodes;
@@ -43,6 +46,7 @@ final class GatewayReceiptRound {
       FlowSettings settings,
       long requestId,
       WithdrawalCertificate withdrawal,
+      @Nullable PayoutDetails details,
       @Nullable Signature voiding,
       List<Effect> effects) {
     this.committee = committee;
@@ -50,6 +54,7 @@ final class GatewayReceiptRound {
     this.settings = settings;
     this.requestId = requestId;
     this.withdrawal = withdrawal;
+    this.details = details;
     this.voiding = voiding;
     retired = new RetiredGatewayReceipts(committee);
     nodes =
@@ -66,9 +71,14 @@ final class GatewayReceiptRound {
           requestId, withdrawal.order().payer(), withdrawal.order().sequenceNumber());
     }
     Signature voidSignature = voiding;
-    return voidSignature == null
-        ? new ConfirmationRequest(requestId, withdrawal)
-        : new VoidRequest(requestId, voidSignature, withdrawal);
+    if (voidSignature != null) {
+      return new VoidRequest(requestId, voidSignature, withdrawal);
+    }
+    // A gateway of an earlier release would settle a bare certificate with nobody to pay.
+    int gateway = node.authority - committee.members().size();
+    return PayoutDetails.isCommitment(withdrawal.order().externalRecipient())
+        ? PayoutRequest.of(requestId, withdrawal, details, committee.gateways().get(gateway).key())
+        : new ConfirmationRequest(requestId, withdrawal);
   }
 
   private boolean isGateway(AuthorityRetryState node) {

@@ -5,6 +5,7 @@ import io.meshpay.protocol.certificate.WithdrawalCertificate;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.message.Settlement;
+import io.meshpay.protocol.order.PayoutDetails;
 import io.meshpay.protocol.value.Signature;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,6 +38,7 @@ public final class SettlementFlow implements Flow {
   /** Null if the flow began with a receipt. */
   private @Nullable WithdrawalCertificate withdrawal;
 
+  private @Nullable PayoutDetails details;
   private @Nullable Signature voiding;
 
   /** Null once there is a receipt. */
@@ -69,8 +71,24 @@ public final class SettlementFlow implements Flow {
       long firstRequestId,
       WithdrawalCertificate withdrawal,
       @Nullable Signature voiding) {
+    return of(committee, check, settings, firstRequestId, withdrawal, null, voiding);
+  }
+
+  /**
+   * Returns a flow that also gives the gateway the details of a withdrawal to {@code bank:HASH}.
+   * Without them, such a withdrawal is voided.
+   */
+  public static SettlementFlow of(
+      Committee committee,
+      AnswerCheck check,
+      FlowSettings settings,
+      long firstRequestId,
+      WithdrawalCertificate withdrawal,
+      @Nullable PayoutDetails details,
+      @Nullable Signature voiding) {
     SettlementFlow flow = new SettlementFlow(committee, check, settings, firstRequestId);
     flow.withdrawal = withdrawal;
+    flow.details = details;
     flow.voiding = voiding;
     flow.receiptRound =
         new GatewayReceiptRound(
@@ -79,6 +97,7 @@ public final class SettlementFlow implements Flow {
             settings,
             firstRequestId + RECEIPT_ID,
             withdrawal,
+            details,
             voiding,
             flow.effects);
     return flow;
@@ -111,7 +130,13 @@ public final class SettlementFlow implements Flow {
     Settlement held = delivery == null ? null : delivery.receipt();
     if (withdrawal != null && (held == null || next.committee().isRetired(held.gateway()))) {
       return of(
-          next.committee(), next.check(), remaining, next.firstRequestId(), withdrawal, voiding);
+          next.committee(),
+          next.check(),
+          remaining,
+          next.firstRequestId(),
+          withdrawal,
+          details,
+          voiding);
     }
     SettlementFlow flow =
         ofReceipt(
@@ -121,6 +146,7 @@ public final class SettlementFlow implements Flow {
             next.firstRequestId(),
             Objects.requireNonNull(held));
     flow.withdrawal = withdrawal;
+    flow.details = details;
     flow.voiding = voiding;
     return flow;
   }

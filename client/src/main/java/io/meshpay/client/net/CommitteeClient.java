@@ -14,6 +14,7 @@ import io.meshpay.protocol.certificate.WithdrawalCertificate;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.SignatureVerifiers;
 import io.meshpay.protocol.message.Settlement;
+import io.meshpay.protocol.order.PayoutDetails;
 import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.order.WithdrawalOrder;
@@ -229,6 +230,15 @@ public final class CommitteeClient implements CommitteeFlows, AutoCloseable {
       FlowSettings settings,
       SettlementListener listener) {
     begin(listener, () -> runner.settle(withdrawal, voiding, settings, listener));
+  }
+
+  @Override
+  public void payOut(
+      WithdrawalCertificate withdrawal,
+      PayoutDetails details,
+      FlowSettings settings,
+      SettlementListener listener) {
+    begin(listener, () -> runner.payOut(withdrawal, details, settings, listener));
   }
 
   @Override

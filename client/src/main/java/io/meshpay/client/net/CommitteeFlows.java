@@ -10,6 +10,7 @@ import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.certificate.WithdrawalCertificate;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.message.Settlement;
+import io.meshpay.protocol.order.PayoutDetails;
 import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.order.WithdrawalOrder;
@@ -100,6 +101,16 @@ public interface CommitteeFlows {
       @Nullable Signature voiding,
       FlowSettings settings,
       SettlementListener listener);
+
+  /** Like {@link #settle}, for a withdrawal to {@code bank:HASH} that is to be paid out. */
+  default void payOut(
+      WithdrawalCertificate withdrawal,
+      PayoutDetails details,
+      FlowSettings settings,
+      SettlementListener listener) {
+    listener.onFailed(new UnsupportedOperationException("payOut is not implemented"));
+    listener.onEnded();
+  }
 
   /** Delivers a valid gateway receipt to all authorities. */
   void deliver(Settlement receipt, FlowSettings settings, SettlementListener listener);

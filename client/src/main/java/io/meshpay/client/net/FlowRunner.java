@@ -31,6 +31,7 @@ import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.message.MessageCodec;
 import io.meshpay.protocol.message.Settlement;
 import io.meshpay.protocol.order.Order;
+import io.meshpay.protocol.order.PayoutDetails;
 import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.order.WithdrawalOrder;
@@ -269,6 +270,18 @@ public final class FlowRunner implements CommitteeFlows {
       SettlementListener listener) {
     SettlementFlow flow =
         SettlementFlow.of(committee, check, settings, nextFirstRequestId(), withdrawal, voiding);
+    begin(ActiveFlow.of(flow, listener));
+  }
+
+  @Override
+  public void payOut(
+      WithdrawalCertificate withdrawal,
+      PayoutDetails details,
+      FlowSettings settings,
+      SettlementListener listener) {
+    SettlementFlow flow =
+        SettlementFlow.of(
+            committee, check, settings, nextFirstRequestId(), withdrawal, details, null);
     begin(ActiveFlow.of(flow, listener));
   }
 

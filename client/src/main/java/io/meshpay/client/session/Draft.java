@@ -1,9 +1,12 @@
 package io.meshpay.client.session;
 
+import io.meshpay.client.wallet.PaymentReferences;
 import io.meshpay.protocol.order.Order;
+import io.meshpay.protocol.order.PayoutDetails;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.protocol.value.PublicKey;
+import org.jspecify.annotations.Nullable;
 
 /** An unsigned order, to be signed once the account's next sequence number is known. */
 sealed interface Draft {
@@ -34,12 +37,21 @@ sealed interface Draft {
    *
    * @param recipient the payout destination, in the gateway's format
    * @param validMicros the time until the withdrawal expires
+   * @param details what the order commits to; null to put the recipient into the order
+   * @param known the details of earlier withdrawals
    */
-  record Withdrawal(String recipient, int token, long amount, long validMicros) implements Draft {
+  record Withdrawal(
+      String recipient,
+      int token,
+      long amount,
+      long validMicros,
+      @Nullable PayoutDetails details,
+      PaymentReferences known)
+      implements Draft {
     @Override
     public boolean isSame(Order signed) {
       return signed instanceof WithdrawalOrder order
-          && order.externalRecipient().equals(recipient)
+          && known.recipient(order).equals(recipient)
           && order.token() == token
           && (amount == EVERYTHING || order.amount() == amount);
     }

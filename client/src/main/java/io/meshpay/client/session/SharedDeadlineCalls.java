@@ -23,6 +23,7 @@ import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.message.Settlement;
 import io.meshpay.protocol.order.DepositOrder;
 import io.meshpay.protocol.order.Order;
+import io.meshpay.protocol.order.PayoutDetails;
 import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.order.WithdrawalOrder;
@@ -147,10 +148,17 @@ final class SharedDeadlineCalls {
 
   /** Settles a certified withdrawal, or voids it if there is a signed void request. */
   SettlementOutcome settle(
-      WithdrawalCertificate withdrawal, @Nullable Signature voiding, SettlementRecorder recorder)
+      WithdrawalCertificate withdrawal,
+      @Nullable PayoutDetails details,
+      @Nullable Signature voiding,
+      SettlementRecorder recorder)
       throws IOException {
     SettlementCall call = new SettlementCall(recorder);
-    flows.settle(withdrawal, voiding, remaining(1), call);
+    if (details == null || voiding != null) {
+      flows.settle(withdrawal, voiding, remaining(1), call);
+    } else {
+      flows.payOut(withdrawal, details, remaining(1), call);
+    }
     return await(call);
   }
 

@@ -18,6 +18,7 @@ import io.meshpay.protocol.crypto.SignatureVerifier;
 import io.meshpay.protocol.crypto.Signer;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.order.Order;
+import io.meshpay.protocol.order.PayoutDetails;
 import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.order.WithdrawalOrder;
 import java.io.IOException;
@@ -221,12 +222,22 @@ final class WalletOperation {
               calls.committee(),
               next,
               orderIds.get(),
-              withdrawal.recipient(),
+              externalRecipient(withdrawal),
               withdrawal.token(),
               amount,
               nowMicros,
               nowMicros + withdrawal.validMicros());
     };
+  }
+
+  /** Returns what the order names as its recipient, after storing the details behind a hash. */
+  private String externalRecipient(Draft.Withdrawal withdrawal) throws IOException {
+    PayoutDetails details = withdrawal.details();
+    if (details == null) {
+      return withdrawal.recipient();
+    }
+    wallet.notePayoutDetails(details);
+    return details.commitment();
   }
 
   /**

@@ -2,6 +2,7 @@ package io.meshpay.client.session;
 
 import io.meshpay.client.flow.QueryOutcome;
 import io.meshpay.client.flow.SettlementOutcome;
+import io.meshpay.client.wallet.PaymentReferences;
 import io.meshpay.client.wallet.Reception;
 import io.meshpay.client.wallet.Wallet;
 import io.meshpay.client.wallet.WalletException;
@@ -10,6 +11,7 @@ import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.SignatureVerifier;
 import io.meshpay.protocol.crypto.SignatureVerifiers;
 import io.meshpay.protocol.crypto.Signer;
+import io.meshpay.protocol.order.PayoutDetails;
 import io.meshpay.protocol.value.PublicKey;
 import java.io.IOException;
 import java.util.UUID;
@@ -99,14 +101,30 @@ public final class WalletSession {
    * Resumes the pending withdrawal if it is the same.
    *
    * @param signer the wallet's key
-   * @param recipient the payout destination, in the gateway's format
+   * @param recipient the payout destination, in the gateway's format. It enters the ledger; see
+   *     {@link #withdrawPrivately}
    * @param amount the amount in the token's smallest unit, or {@link #EVERYTHING}
    * @param validMicros how long a gateway may accept the withdrawal
    */
   public PaymentResult withdraw(
       Signer signer, String recipient, int token, long amount, long validMicros)
       throws IOException, WalletException {
-    return begin().pay(signer, new Draft.Withdrawal(recipient, token, amount, validMicros));
+    PaymentReferences known = wallet.view().references();
+    return begin()
+        .pay(signer, new Draft.Withdrawal(recipient, token, amount, validMicros, null, known));
+  }
+
+  /**
+   * Like {@link #withdraw}, but keeps the recipient off the ledger: the order has a salted hash of
+   * it, and only the gateway gets the text. Use this for anything that identifies a person.
+   */
+  public PaymentResult withdrawPrivately(
+      Signer signer, String recipient, int token, long amount, long validMicros)
+      throws IOException, WalletException {
+    PayoutDetails details = PayoutDetails.conceal(recipient);
+    PaymentReferences known = wallet.view().references();
+    return begin()
+        .pay(signer, new Draft.Withdrawal(recipient, token, amount, validMicros, details, known));
   }
 
   /**

@@ -3,6 +3,7 @@ package io.meshpay.client.session;
 import io.meshpay.client.flow.SettlementOutcome;
 import io.meshpay.client.wallet.OpenWithdrawal;
 import io.meshpay.client.wallet.Wallet;
+import io.meshpay.client.wallet.WalletException;
 import io.meshpay.protocol.message.Settlement;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +23,7 @@ final class WithdrawalSettler {
    *
    * @return null if no withdrawal is open
    */
-  @Nullable SettlementOutcome settle() throws IOException {
+  @Nullable SettlementOutcome settle() throws IOException, WalletException {
     OpenWithdrawal open = wallet.openWithdrawal();
     if (open == null) {
       return null;
@@ -36,7 +37,11 @@ final class WithdrawalSettler {
     WalletSettlementRecorder recorder = new WalletSettlementRecorder(wallet);
     SettlementOutcome outcome =
         receipt == null
-            ? calls.settle(open.certificate(), wallet.view().cancellation(), recorder)
+            ? calls.settle(
+                open.certificate(),
+                wallet.view().references().payoutDetails(open.certificate().order()),
+                wallet.view().cancellation(),
+                recorder)
             : calls.deliver(receipt, recorder);
     if (outcome instanceof SettlementOutcome.Receipted unconfirmed
         && isRevoked(unconfirmed.receipt())) {

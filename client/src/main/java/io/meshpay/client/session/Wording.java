@@ -1,6 +1,7 @@
 package io.meshpay.client.session;
 
 import io.meshpay.client.flow.QueryOutcome;
+import io.meshpay.client.wallet.PaymentReferences;
 import io.meshpay.client.wallet.Reception;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.certificate.Certificate;
@@ -66,6 +67,13 @@ public final class Wording {
       case ThawOrder _ -> "the payees of the conflicting payments";
       case WithdrawalOrder withdrawal -> SavedText.printable(withdrawal.externalRecipient());
     };
+  }
+
+  /** Formats an order's recipient, with the payout details of a withdrawal if they are known. */
+  public static String recipient(Order order, PaymentReferences known) {
+    return order instanceof WithdrawalOrder withdrawal
+        ? SavedText.printable(known.recipient(withdrawal))
+        : recipient(order);
   }
 
   /** Formats several payments. */

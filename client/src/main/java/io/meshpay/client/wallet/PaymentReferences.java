@@ -1,7 +1,9 @@
 package io.meshpay.client.wallet;
 
 import io.meshpay.protocol.order.Order;
+import io.meshpay.protocol.order.PayoutDetails;
 import io.meshpay.protocol.order.TransferOrder;
+import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.protocol.value.PublicKey;
 import java.io.IOException;
@@ -15,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The descriptions of the payments in a wallet's history, such as a table number. Each comes from
- * the payment request that was paid.
+ * the payment request that was paid. The payout details of withdrawals are kept in the same way.
  *
  * <p>A description is stored as a {@link ReceiptRedemption} entry whose digest is derived from the
  * request's id and payee. No order has that digest, so earlier releases skip the entry.
@@ -47,16 +49,47 @@ public final class PaymentReferences {
         : null;
   }
 
+  /** Returns the details of a withdrawal to {@code bank:HASH}, or null if none are known. */
+  public @Nullable PayoutDetails payoutDetails(Order order) {
+    if (!(order instanceof WithdrawalOrder withdrawal)) {
+      return null;
+    }
+    String note = references.get(key(withdrawal.externalRecipient()));
+    int space = note == null ? -1 : note.indexOf(' ');
+    return note == null || space < 0
+        ? null
+        : new PayoutDetails(note.substring(0, space), note.substring(space + 1));
+  }
+
+  /** Returns a withdrawal's recipient as the payer entered it, or else as the order has it. */
+  public String recipient(WithdrawalOrder order) {
+    PayoutDetails details = payoutDetails(order);
+    return details == null ? order.externalRecipient() : details.text();
+  }
+
+  static ReceiptRedemption note(PayoutDetails details) {
+    return new ReceiptRedemption(
+        key(details.commitment()), 0, details.code() + " " + details.text());
+  }
+
   boolean has(Digest key) {
     return references.containsKey(key);
   }
 
+  private static Digest key(String commitment) {
+    return key(commitment, new byte[0]);
+  }
+
   static Digest key(UUID orderId, PublicKey payee) {
+    return key(orderId.toString(), payee.toBytes());
+  }
+
+  private static Digest key(String name, byte[] payee) {
     try {
       MessageDigest sha256 = MessageDigest.getInstance("SHA-256");
       sha256.update(DOMAIN);
-      sha256.update(orderId.toString().getBytes(StandardCharsets.US_ASCII));
-      sha256.update(payee.toBytes());
+      sha256.update(name.getBytes(StandardCharsets.US_ASCII));
+      sha256.update(payee);
       return Digest.finish(sha256);
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("every Java platform has SHA-256", e);

@@ -11,6 +11,7 @@ import io.meshpay.protocol.crypto.Signer;
 import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.protocol.message.Settlement;
 import io.meshpay.protocol.order.Order;
+import io.meshpay.protocol.order.PayoutDetails;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.protocol.value.Digest;
@@ -471,6 +472,11 @@ public final class Wallet implements AutoCloseable {
           List.of(HistoryFormat.encode(new ReceiptRedemption(key, 0, request.reference()))),
           files.document());
     }
+  }
+
+  /** Durably stores payout details. Call it before signing the withdrawal that commits to them. */
+  public void notePayoutDetails(PayoutDetails details) throws IOException {
+    files.append(List.of(HistoryFormat.encode(PaymentReferences.note(details))), files.document());
   }
 
   /** Returns the history's certificates, to help lagging authorities catch up. */

@@ -97,6 +97,11 @@ public final class WalletView {
     return document.loss().restoredBytes();
   }
 
+  /** Returns the descriptions and payout details that only this wallet has. */
+  public PaymentReferences references() throws IOException, WalletException {
+    return PaymentReferences.read(history());
+  }
+
   /** Returns the history, which can be read while the storage is open. */
   public History history() {
     return new History(storage, document.historyBytes());

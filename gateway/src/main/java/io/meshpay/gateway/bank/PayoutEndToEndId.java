@@ -38,7 +38,7 @@ public final class PayoutEndToEndId {
             Long.toString(of.number()),
             of.token(),
             Long.toString(of.amount()),
-            of.recipient());
+            of.signedRecipient());
     return List.of(hash(signed), hash(of.certificate()));
   }
 

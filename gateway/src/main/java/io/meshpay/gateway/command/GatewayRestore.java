@@ -17,6 +17,7 @@ import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.RecoveryRepository;
 import io.meshpay.gateway.ledger.RollbackMarker;
+import io.meshpay.gateway.withdrawal.PayoutDetailsLog;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.address.InvalidAddressException;
 import io.meshpay.protocol.committee.Committee;
@@ -130,6 +131,7 @@ final class GatewayRestore extends GatewaySubcommand {
         report.payments(LedgerRebuild.run(ledger, accounts, history, isGapAccepted));
         new DepositProcessor(ledger, IssuerAccount.of(wallet), wallet::committee).recordRefunds();
         report.withdrawals(WithdrawalRebuild.run(ledger, accounts, self, payerAccounts));
+        PayoutDetailsLog.beside(ledgerOptions.wallet).restoreTo(ledger.withdrawals());
         report.unmatched(recovery.unmatched());
         marker.reset(ledger);
       }

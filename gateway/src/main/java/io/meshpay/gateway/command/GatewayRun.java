@@ -19,6 +19,7 @@ import io.meshpay.gateway.ledger.RollbackMarker;
 import io.meshpay.gateway.service.RunningGateway;
 import io.meshpay.gateway.service.RunningGateway.Dependencies;
 import io.meshpay.gateway.service.RunningGateway.Listeners;
+import io.meshpay.gateway.withdrawal.PayoutDetailsLog;
 import io.meshpay.node.config.CommitteeFiles;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Committee;
@@ -217,6 +218,7 @@ final class GatewayRun extends GatewaySubcommand {
                       opened.key(),
                       ledger,
                       RollbackMarker.beside(config.wallet()),
+                      PayoutDetailsLog.beside(config.wallet()),
                       options,
                       registry),
                   new Listeners(

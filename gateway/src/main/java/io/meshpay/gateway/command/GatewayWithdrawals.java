@@ -31,6 +31,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -209,6 +210,13 @@ final class GatewayWithdrawals extends GatewaySubcommand {
       lines.add("No withdrawals are payable.");
     }
     addBlocked(json.putArray("notPayable"), lines, blocked, members);
+    if (Stream.concat(payable.stream(), blocked.stream())
+        .anyMatch(each -> each.withdrawal().lacksDetails())) {
+      lines.add(
+          "This ledger lacks the payout details of the withdrawals to bank:HASH. Ask each payer for"
+              + " the payout code and the recipient that their wallet shows, and enter them with"
+              + " --details CODE TEXT.");
+    }
     output.result(json, lines.stream().map(SavedText::printable).toArray(String[]::new));
     if (first != null) {
       List<Object> words = new ArrayList<>(List.of("gateway", "withdrawals"));

@@ -15,9 +15,13 @@ import io.meshpay.gateway.withdrawal.WithdrawalReconciler;
 import io.meshpay.gateway.withdrawal.WithdrawalSubsystem;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.file.FailureText;
+import io.meshpay.protocol.order.PayoutDetails;
+import io.meshpay.protocol.text.SavedText;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -55,11 +59,24 @@ final class WithdrawalHoldOptions {
               + " it runs.")
   boolean isClaiming;
 
+  @Option(
+      names = "--details",
+      arity = "2",
+      paramLabel = "CODE TEXT",
+      hideParamSyntax = true,
+      description =
+          "Enter the payout details that a restored ledger lacks: the payout code and the"
+              + " recipient, exactly as the payer's wallet shows them.")
+  List<String> details = new ArrayList<>();
+
   void apply(Committee committee, WithdrawalRepository withdrawals, Path wallet)
       throws CommandFailure, IOException, LedgerException, WalletException {
     if (isClaiming) {
       requireFirst(committee, wallet);
       withdrawals.claim();
+    }
+    for (int i = 0; i < details.size(); i += 2) {
+      addDetails(withdrawals, details.get(i), details.get(i + 1));
     }
     confirmPending(committee, withdrawals);
     if (resolve != null && !resolve(committee, withdrawals, resolve)) {
@@ -75,6 +92,22 @@ final class WithdrawalHoldOptions {
           "withdrawal "
               + release
               + " is not on hold; run without --release to list those that are");
+    }
+  }
+
+  private static void addDetails(WithdrawalRepository withdrawals, String code, String text)
+      throws CommandFailure, LedgerException {
+    PayoutDetails given;
+    try {
+      given = new PayoutDetails(code.replace(" ", "").toLowerCase(Locale.ROOT), text.strip());
+    } catch (IllegalArgumentException e) {
+      throw CommandFailure.usage("invalid --details: " + e.getMessage());
+    }
+    if (!withdrawals.addDetails(given.commitment(), SavedText.printable(given.text()))) {
+      throw CommandFailure.refused(
+          "DETAILS_MISMATCH",
+          "no withdrawal that lacks its payout details matches this code and recipient; copy both"
+              + " exactly from the payer's wallet, including spaces and commas");
     }
   }
 

@@ -293,6 +293,12 @@ final class JdbcWithdrawalRepository implements WithdrawalRepository {
   }
 
   @Override
+  public boolean addDetails(String commitment, String recipient) throws LedgerException {
+    return change("recipient = ?", "recipient = ? AND outcome = 'settled'", recipient, commitment)
+        > 0;
+  }
+
+  @Override
   public int holdUnpaid() throws LedgerException {
     long nowMillis = clockMillis.getAsLong();
     return transactions.commit(

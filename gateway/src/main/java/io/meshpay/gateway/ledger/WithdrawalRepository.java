@@ -99,6 +99,13 @@ public interface WithdrawalRepository {
   BookedWithdrawal adopt(Withdrawal withdrawal) throws LedgerException;
 
   /**
+   * Replaces the hash of a settled withdrawal's payout details with the verified details.
+   *
+   * @return false if no settled withdrawal has this hash as its recipient
+   */
+  boolean addDetails(String commitment, String recipient) throws LedgerException;
+
+  /**
    * Puts all unpaid withdrawals on hold, as is necessary after a restore.
    *
    * @return how many were not on hold before

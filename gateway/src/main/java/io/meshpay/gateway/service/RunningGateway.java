@@ -23,6 +23,7 @@ import io.meshpay.gateway.status.GatewayMetrics;
 import io.meshpay.gateway.status.GatewayState;
 import io.meshpay.gateway.status.GatewayTelemetry;
 import io.meshpay.gateway.withdrawal.MeshReceipts;
+import io.meshpay.gateway.withdrawal.PayoutDetailsLog;
 import io.meshpay.gateway.withdrawal.WithdrawalSubsystem;
 import io.meshpay.mesh.transport.MeshVertx;
 import io.meshpay.mesh.transport.TransportUnavailableException;
@@ -70,6 +71,7 @@ public final class RunningGateway implements AutoCloseable {
       SigningKey key,
       PrimaryLedger ledger,
       RollbackMarker marker,
+      PayoutDetailsLog detailsLog,
       ClientOptions options,
       PrometheusMeterRegistry registry) {
     GatewayMember self() {
@@ -141,7 +143,13 @@ public final class RunningGateway implements AutoCloseable {
     MeshReceipts receipts = MeshReceipts.of(calls(client));
     WithdrawalSubsystem withdrawalModule =
         new WithdrawalSubsystem(
-            mesh, client::committee, dependencies.key(), ledger.withdrawals(), receipts, metrics);
+            mesh,
+            client::committee,
+            dependencies.key(),
+            ledger.withdrawals(),
+            dependencies.detailsLog(),
+            receipts,
+            metrics);
     shutdown.add("withdrawals", _ -> withdrawalModule.close());
 
     LedgerGuard guard =

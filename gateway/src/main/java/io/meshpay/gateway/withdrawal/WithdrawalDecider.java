@@ -13,17 +13,23 @@ import io.meshpay.protocol.certificate.WithdrawalCertificate;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.SignatureVerifier;
 import io.meshpay.protocol.crypto.Signer;
+import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.protocol.error.ErrorCode;
+import io.meshpay.protocol.file.FailureText;
 import io.meshpay.protocol.message.ConfirmationRequest;
 import io.meshpay.protocol.message.ErrorMessage;
 import io.meshpay.protocol.message.Message;
+import io.meshpay.protocol.message.PayoutRequest;
 import io.meshpay.protocol.message.Settlement;
 import io.meshpay.protocol.message.SettlementCheck;
 import io.meshpay.protocol.message.SettlementRequest;
 import io.meshpay.protocol.message.SettlementResponse;
 import io.meshpay.protocol.message.VoidRequest;
+import io.meshpay.protocol.order.PayoutDetails;
 import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.protocol.sbe.Outcome;
+import io.meshpay.protocol.text.SavedText;
+import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -50,6 +56,8 @@ public final class WithdrawalDecider {
   private final WithdrawalRepository withdrawals;
   private final LongSupplier epochMicros;
   private final Consumer<Withdrawal> onOutcome;
+  private final @Nullable PayoutDetailsLog detailsLog;
+  private final DetailsGracePeriod grace = new DetailsGracePeriod();
 
   /** The committee of the current request, and its checks. */
   private Committee committee;
@@ -67,15 +75,10 @@ public final class WithdrawalDecider {
       SignatureVerifier verifier,
       WithdrawalRepository withdrawals,
       LongSupplier epochMicros) {
-    this(() -> committee, signer, verifier, withdrawals, epochMicros, _ -> {});
+    this(() -> committee, signer, verifier, withdrawals, epochMicros, _ -> {}, null);
   }
 
-  /**
-   * Creates a decider that follows committee changes, and reports each withdrawal that it settles
-   * or voids.
-   *
-   * @param onOutcome called once per withdrawal, unless the process dies right after booking it
-   */
+  /** Creates a decider that follows committee changes, without a log of payout details. */
   public WithdrawalDecider(
       Supplier<Committee> committees,
       Signer signer,
@@ -83,7 +86,26 @@ public final class WithdrawalDecider {
       WithdrawalRepository withdrawals,
       LongSupplier epochMicros,
       Consumer<Withdrawal> onOutcome) {
+    this(committees, signer, verifier, withdrawals, epochMicros, onOutcome, null);
+  }
+
+  /**
+   * Creates a decider that follows committee changes, and reports each withdrawal that it settles
+   * or voids.
+   *
+   * @param onOutcome called once per withdrawal, unless the process dies right after booking it
+   * @param detailsLog null to keep payout details only in the ledger
+   */
+  public WithdrawalDecider(
+      Supplier<Committee> committees,
+      Signer signer,
+      SignatureVerifier verifier,
+      WithdrawalRepository withdrawals,
+      LongSupplier epochMicros,
+      Consumer<Withdrawal> onOutcome,
+      @Nullable PayoutDetailsLog detailsLog) {
     this.onOutcome = onOutcome;
+    this.detailsLog = detailsLog;
     this.committees = committees;
     this.verifier = verifier;
     committee = committees.get();
@@ -156,6 +178,7 @@ public final class WithdrawalDecider {
     try {
       return switch (request) {
         case ConfirmationRequest received -> stored(received, received.certificate());
+        case PayoutRequest received -> stored(received, received.certificate());
         case VoidRequest received -> stored(received, received.certificate());
         case SettlementRequest received -> find(received);
         default -> refused(request, ErrorCode.UNSUPPORTED, 0);
@@ -181,7 +204,7 @@ public final class WithdrawalDecider {
           ? decide(request, certificate)
           : respondWithReceipt(
               request, withdrawals.adopt(WithdrawalEntryMapper.of(committee, certificate, onMesh)));
-    } catch (LedgerException e) {
+    } catch (LedgerException | IOException e) {
       return unavailable(request, e);
     }
   }
@@ -189,9 +212,18 @@ public final class WithdrawalDecider {
   /** The certificate of a request that {@link #answerFromLedger} has left unanswered. */
   public static WithdrawalCertificate certificate(Message.Request request) {
     return (WithdrawalCertificate)
-        (request instanceof VoidRequest voiding
-            ? voiding.certificate()
-            : ((ConfirmationRequest) request).certificate());
+        switch (request) {
+          case VoidRequest voiding -> voiding.certificate();
+          case PayoutRequest payout -> payout.certificate();
+          default -> ((ConfirmationRequest) request).certificate();
+        };
+  }
+
+  /** Returns the details in a request if they are those that its order commits to. */
+  private @Nullable PayoutDetails details(Message.Request request) {
+    return request instanceof PayoutRequest payout && signer instanceof SigningKey key
+        ? PayoutDetails.open(payout.sealedDetails(), certificate(request).order(), key)
+        : null;
   }
 
   private Message.Response find(SettlementRequest received) throws LedgerException {
@@ -217,15 +249,24 @@ public final class WithdrawalDecider {
     WithdrawalOrder order = withdrawal.order();
     BookedWithdrawal stored =
         withdrawals.find(Address.format(order.sender()), order.sequenceNumber());
-    return stored == null ? null : respondWithReceipt(request, stored);
+    if (stored == null) {
+      return null;
+    }
+    // A withdrawal that was recovered from the mesh has only the hash.
+    PayoutDetails details = stored.withdrawal().lacksDetails() ? details(request) : null;
+    if (details != null) {
+      var _ = withdrawals.addDetails(details.commitment(), SavedText.printable(details.text()));
+    }
+    return respondWithReceipt(request, stored);
   }
 
   private Message.Response decide(Message.Request request, WithdrawalCertificate certificate)
-      throws LedgerException {
+      throws LedgerException, IOException {
     long nowMicros = epochMicros.getAsLong();
     long expiryMicros = certificate.order().expiryMicros();
     boolean hasExpired = nowMicros > expiryMicros;
     Outcome outcome = Outcome.SETTLED;
+    PayoutDetails details = details(request);
     if (request instanceof VoidRequest voiding) {
       if (!hasExpired && !settlementCheck.isPayersWish(voiding)) {
         return refused(request, ErrorCode.BAD_SIGNATURE, 0);
@@ -233,11 +274,23 @@ public final class WithdrawalDecider {
       outcome = Outcome.VOIDED;
     } else if (hasExpired) {
       return refused(request, ErrorCode.WITHDRAWAL_EXPIRED, expiryMicros);
+    } else if (details == null
+        && PayoutDetails.isCommitment(certificate.order().externalRecipient())) {
+      if (!grace.isOver(certificate.order().digest(), nowMicros)) {
+        return refused(request, ErrorCode.OVERLOADED, 0);
+      }
+      outcome = Outcome.VOIDED;
     }
     Settlement receipt =
         Settlement.sign(
             signer, committee.signingContext(), gateway, outcome, certificate, nowMicros);
     Withdrawal proposed = WithdrawalEntryMapper.of(committee, certificate, receipt);
+    if (details != null) {
+      if (detailsLog != null) {
+        detailsLog.append(details);
+      }
+      proposed = proposed.withRecipient(SavedText.printable(details.text()));
+    }
     BookedWithdrawal booked = withdrawals.recordOutcome(proposed);
     if (booked
         .withdrawal()
@@ -264,8 +317,8 @@ public final class WithdrawalDecider {
         : new SettlementResponse(receipt.withRequestId(request.requestId()));
   }
 
-  private static Message.Response unavailable(Message.Request request, LedgerException cause) {
-    LOG.warn("cannot process a withdrawal now: {}", cause.getMessage());
+  private static Message.Response unavailable(Message.Request request, Exception cause) {
+    LOG.warn("cannot process a withdrawal now: {}", FailureText.describe(cause));
     return refused(request, ErrorCode.NOT_VOTING, 0);
   }
 

@@ -18,7 +18,9 @@ import io.meshpay.protocol.message.LinkResponse;
 import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.message.MessageCodec;
 import io.meshpay.protocol.message.MessageLimits;
+import io.meshpay.protocol.message.PayoutRequest;
 import io.meshpay.protocol.message.SettlementResponse;
+import io.meshpay.protocol.order.PayoutDetails;
 import io.meshpay.protocol.transport.FrameReceiver;
 import io.meshpay.protocol.transport.Link;
 import io.vertx.core.Future;
@@ -84,7 +86,7 @@ public final class WithdrawalServer implements FrameReceiver, AutoCloseable {
       Committee committee,
       UnaryOperator<FrameReceiver> security) {
     chain = committee.chain();
-    int bytesMax = MessageLimits.of(committee).messageBytesMax();
+    int bytesMax = MessageLimits.of(committee).messageBytesMax() + PayoutDetails.SEALED_BYTES;
     MeshLimits limits =
         MeshSecurity.withEncryptionOverhead(
             MeshLimits.DEFAULT.withFrameBytesMax(
@@ -145,7 +147,8 @@ public final class WithdrawalServer implements FrameReceiver, AutoCloseable {
         answer(link, response);
       }
     }
-    if (response instanceof SettlementResponse && request instanceof ConfirmationRequest) {
+    if (response instanceof SettlementResponse
+        && (request instanceof ConfirmationRequest || request instanceof PayoutRequest)) {
       metrics.receiptSent(System.nanoTime() - arrivedNanos);
     }
   }

@@ -50,6 +50,7 @@ public final class WithdrawalSubsystem implements AutoCloseable {
       Supplier<Committee> committee,
       Signer signer,
       WithdrawalRepository withdrawals,
+      PayoutDetailsLog detailsLog,
       MeshReceipts receipts,
       GatewayMetrics metrics) {
     this.mesh = mesh;
@@ -61,7 +62,8 @@ public final class WithdrawalSubsystem implements AutoCloseable {
             SignatureVerifiers.ready(),
             withdrawals,
             WithdrawalDecider::nowMicros,
-            metrics::withdrawalEnded);
+            metrics::withdrawalEnded,
+            detailsLog);
     WithdrawalReconciler reconciler = new WithdrawalReconciler(committee, withdrawals, receipts);
     service =
         new WithdrawalService(

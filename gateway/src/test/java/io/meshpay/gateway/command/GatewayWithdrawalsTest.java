@@ -8,7 +8,10 @@ import io.meshpay.gateway.ledger.LedgerDatabase;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.Withdrawal;
 import io.meshpay.gateway.ledger.WithdrawalRepository;
+import io.meshpay.gateway.withdrawal.PayoutDetailsLog;
 import io.meshpay.protocol.committee.CommitteeJson;
+import io.meshpay.protocol.order.PayoutDetails;
+import io.meshpay.testing.Seed;
 import io.meshpay.testing.TestCommittee;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -111,5 +114,46 @@ final class GatewayWithdrawalsTest {
     Files.copy(backup, folder.resolve("gateway.books"), StandardCopyOption.REPLACE_EXISTING);
     assertEquals("LEDGER_BEHIND", order(1, "second.xml").path("code").asString());
     assertFalse(Files.exists(folder.resolve("second.xml")));
+  }
+
+  private String adoptWithoutDetails(PayoutDetails details) throws Exception {
+    try (PrimaryLedger ledger = openLedger()) {
+      var _ = ledger.withdrawals().adopt(withdrawal(3).withRecipient(details.commitment()));
+    }
+    return lastRecipient(run(0));
+  }
+
+  private PrimaryLedger openLedger() throws Exception {
+    return LedgerDatabase.openFile(folder.resolve("gateway.books"), () -> FUTURE_MILLIS);
+  }
+
+  private static String lastRecipient(JsonNode listed) {
+    return listed.path("notPayable").path(3).path("to").asString();
+  }
+
+  @Test
+  void payerSuppliesLostDetailsWithTheirCode() throws Exception {
+    PayoutDetails details = new PayoutDetails("ab".repeat(16), IBAN + ", Erika");
+    assertEquals(details.commitment(), adoptWithoutDetails(details));
+    JsonNode refused = run(1, "--details", details.code(), IBAN + ", Mallory");
+    assertEquals("DETAILS_MISMATCH", refused.path("code").asString());
+    assertEquals(details.commitment(), lastRecipient(run(0)));
+    assertEquals(
+        details.text(), lastRecipient(run(0, "--details", "ABAB ".repeat(8), details.text())));
+  }
+
+  @Test
+  void restoreReadsDetailsFromTheLogDespiteDamagedLines() throws Exception {
+    PayoutDetails details = new PayoutDetails("ab".repeat(16), IBAN + ", Zoë 100%");
+    var _ = adoptWithoutDetails(details);
+    byte[] garbage = new byte[20_000];
+    Seed.random().nextBytes(garbage);
+    Files.write(folder.resolve("gateway.payout-details"), garbage);
+    PayoutDetailsLog log = PayoutDetailsLog.beside(folder.resolve("gateway.wallet"));
+    log.append(details);
+    try (PrimaryLedger ledger = openLedger()) {
+      log.restoreTo(ledger.withdrawals());
+    }
+    assertEquals(details.text(), lastRecipient(run(0)));
   }
 }

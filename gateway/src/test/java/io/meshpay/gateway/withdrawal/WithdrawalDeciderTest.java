@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.meshpay.gateway.bank.PayoutEndToEndId;
+import io.meshpay.gateway.ledger.BookedWithdrawal;
 import io.meshpay.gateway.ledger.SimulatedWithdrawalRepository;
 import io.meshpay.gateway.ledger.SimulatedWithdrawalRepository.KilledError;
 import io.meshpay.protocol.certificate.Certificate;
@@ -16,11 +18,14 @@ import io.meshpay.protocol.message.AccountInfoRequest;
 import io.meshpay.protocol.message.ConfirmationRequest;
 import io.meshpay.protocol.message.ErrorMessage;
 import io.meshpay.protocol.message.Message;
+import io.meshpay.protocol.message.PayoutRequest;
 import io.meshpay.protocol.message.Settlement;
 import io.meshpay.protocol.message.SettlementCheck;
 import io.meshpay.protocol.message.SettlementRequest;
 import io.meshpay.protocol.message.SettlementResponse;
 import io.meshpay.protocol.message.VoidRequest;
+import io.meshpay.protocol.order.PayoutDetails;
+import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.protocol.sbe.Outcome;
 import io.meshpay.testing.Seed;
 import io.meshpay.testing.TestCommittee;
@@ -29,7 +34,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 final class WithdrawalDeciderTest {
@@ -164,5 +171,71 @@ final class WithdrawalDeciderTest {
       assertTrue(receipts.size() <= 1, receipts.toString());
     }
     assertTrue(kills > 10, kills + " kills");
+  }
+
+  private static final PayoutDetails DETAILS =
+      new PayoutDetails("00".repeat(16), "DE02 1203 0000 0000 2020 51, Erika Beispiel");
+
+  private WithdrawalCertificate toBank() {
+    long now = TestCommittee.NOW_MICROS;
+    return committee.certificate(
+        WithdrawalOrder.sign(
+            ALICE,
+            committee.context(),
+            new UUID(1, 2),
+            TestCommittee.USD,
+            2_000,
+            0,
+            now,
+            2 * now,
+            DETAILS.commitment()),
+        0,
+        1,
+        2);
+  }
+
+  private PayoutRequest withDetails(@Nullable PayoutDetails details) {
+    return PayoutRequest.of(REQUEST, toBank(), details, GATEWAY.publicKey());
+  }
+
+  private Outcome outcome(Message.Request request) {
+    return assertInstanceOf(SettlementResponse.class, decider.answer(request)).receipt().outcome();
+  }
+
+  private BookedWithdrawal booked() {
+    return withdrawals.after(0, 1).getFirst();
+  }
+
+  @Test
+  void strangerWithTheCertificateDoesNotWinARaceAgainstThePayer() {
+    assertRefused(ErrorCode.OVERLOADED, 0, payOut(toBank()));
+    nowMicros += DetailsGracePeriod.MICROS - 1;
+    assertRefused(
+        ErrorCode.OVERLOADED, 0, withDetails(new PayoutDetails(DETAILS.code(), "the stranger")));
+    assertEquals(Outcome.SETTLED, outcome(withDetails(DETAILS)));
+    nowMicros++;
+    assertEquals(Outcome.SETTLED, outcome(payOut(toBank())));
+    assertEquals(DETAILS.text(), booked().withdrawal().recipient());
+  }
+
+  @Test
+  void withdrawalWithoutItsDetailsIsVoided() {
+    assertRefused(ErrorCode.OVERLOADED, 0, withDetails(null));
+    nowMicros += DetailsGracePeriod.MICROS;
+    assertEquals(Outcome.VOIDED, outcome(withDetails(null)));
+    assertEquals(Outcome.VOIDED, outcome(withDetails(DETAILS)));
+    assertEquals(DETAILS.commitment(), booked().withdrawal().recipient());
+  }
+
+  @Test
+  void withdrawalRecoveredFromTheMeshKeepsItsBankReferenceAndRegainsItsDetails() {
+    Settlement receipt =
+        Settlement.sign(GATEWAY, committee.context(), 0, Outcome.SETTLED, toBank(), nowMicros);
+    assertInstanceOf(SettlementResponse.class, decider.answer(payOut(toBank()), receipt));
+    assertTrue(booked().withdrawal().lacksDetails());
+    String endToEndId = PayoutEndToEndId.of(booked());
+    assertEquals(Outcome.SETTLED, outcome(withDetails(DETAILS)));
+    assertEquals(DETAILS.text(), booked().withdrawal().recipient());
+    assertEquals(endToEndId, PayoutEndToEndId.of(booked()));
   }
 }

@@ -296,9 +296,21 @@ public final class SimulatedWithdrawalRepository implements WithdrawalRepository
       return false;
     }
     step();
-    row.withdrawal = replacement;
+    row.withdrawal = replacement.withRecipient(row.withdrawal.recipient());
     step();
     return true;
+  }
+
+  @Override
+  public synchronized boolean addDetails(String commitment, String recipient) {
+    boolean isFound = false;
+    for (Row row : rows.values()) {
+      if (row.withdrawal.recipient().equals(commitment) && !row.withdrawal.isVoided()) {
+        row.withdrawal = row.withdrawal.withRecipient(recipient);
+        isFound = true;
+      }
+    }
+    return isFound;
   }
 
   @Override

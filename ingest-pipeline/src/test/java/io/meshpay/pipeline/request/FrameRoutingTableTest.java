@@ -25,6 +25,7 @@ import io.meshpay.protocol.message.LinkRequest;
 import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.message.MessageCodec;
 import io.meshpay.protocol.message.MessageShape;
+import io.meshpay.protocol.message.PayoutRequest;
 import io.meshpay.protocol.message.PeerDiscovery;
 import io.meshpay.protocol.message.RecertifyRequest;
 import io.meshpay.protocol.message.Settlement;
@@ -96,7 +97,8 @@ final class FrameRoutingTableTest {
       case ConflictRequest _ -> RequestKind.CONFLICT;
       case LinkRequest _ -> AuxiliaryService.LINKS;
       case ChangeRequest _ -> AuxiliaryService.CHANGE;
-      case Deposit _, VoidRequest _, ShardMapRequest _ -> Undeliverable.UNSUPPORTED;
+      case Deposit _, VoidRequest _, PayoutRequest _, ShardMapRequest _ ->
+          Undeliverable.UNSUPPORTED;
       case Heartbeat _, Gossip _ -> AuxiliaryService.PEERS;
       case ChainRequest _ -> AuxiliaryService.CHAINS;
       case PeerDiscovery _, DiscoveryRequest _, SurveyRequest _, CarriedList _ ->

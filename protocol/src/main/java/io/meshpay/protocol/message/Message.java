@@ -19,6 +19,7 @@ public sealed interface Message
           Settlement,
           SettlementRequest,
           VoidRequest,
+          PayoutRequest,
           ArrivalRequest,
           ChainRequest,
           SurveyRequest,

@@ -43,6 +43,7 @@ import io.meshpay.protocol.sbe.LinkRequestDecoder;
 import io.meshpay.protocol.sbe.LinkResponseDecoder;
 import io.meshpay.protocol.sbe.MessageHeaderDecoder;
 import io.meshpay.protocol.sbe.OrderKind;
+import io.meshpay.protocol.sbe.PayoutRequestDecoder;
 import io.meshpay.protocol.sbe.PeerDiscoveryDecoder;
 import io.meshpay.protocol.sbe.RecertifyRequestDecoder;
 import io.meshpay.protocol.sbe.SettlementDecoder;
@@ -116,6 +117,7 @@ final class MessageDecoding {
       case SettlementResponseDecoder.TEMPLATE_ID ->
           new SettlementResponse(SettlementBlock.read(buffer, offset + HEADER_BYTES));
       case VoidRequestDecoder.TEMPLATE_ID -> decoding.voidRequest();
+      case PayoutRequestDecoder.TEMPLATE_ID -> decoding.payoutRequest();
       case ArrivalRequestDecoder.TEMPLATE_ID -> decoding.arrivalRequest();
       case ArrivalResponseDecoder.TEMPLATE_ID -> decoding.arrivalResponse();
       case LinkRequestDecoder.TEMPLATE_ID -> EpochMessageCodec.linkRequest(buffer, offset);
@@ -371,6 +373,14 @@ final class MessageDecoding {
         decoder.requestId(),
         signature(decoder.offset() + VoidRequestDecoder.signatureEncodingOffset()),
         certificate(decoder.limit()));
+  }
+
+  private PayoutRequest payoutRequest() throws MalformedMessageException {
+    PayoutRequestDecoder decoder =
+        new PayoutRequestDecoder().wrapAndApplyHeader(buffer, offset, header);
+    byte[] details = new byte[PayoutRequestDecoder.sealedDetailsEncodingLength()];
+    buffer.getBytes(decoder.offset() + PayoutRequestDecoder.sealedDetailsEncodingOffset(), details);
+    return new PayoutRequest(decoder.requestId(), details, certificate(decoder.limit()));
   }
 
   private ArrivalRequest arrivalRequest() {

@@ -25,6 +25,7 @@ import io.meshpay.protocol.sbe.HeartbeatEncoder;
 import io.meshpay.protocol.sbe.HistoryRequestEncoder;
 import io.meshpay.protocol.sbe.HistoryResponseEncoder;
 import io.meshpay.protocol.sbe.MessageHeaderEncoder;
+import io.meshpay.protocol.sbe.PayoutRequestEncoder;
 import io.meshpay.protocol.sbe.PeerDiscoveryEncoder;
 import io.meshpay.protocol.sbe.RecertifyRequestEncoder;
 import io.meshpay.protocol.sbe.SettlementEncoder;
@@ -92,6 +93,7 @@ final class MessageEncoding {
       case SettlementRequest request -> put(request);
       case SettlementResponse response -> put(response);
       case VoidRequest request -> put(request);
+      case PayoutRequest request -> put(request);
       case ArrivalRequest request -> put(request);
       case ArrivalResponse response -> put(response);
       case LinkRequest request -> EpochMessageCodec.put(request, buffer, offset);
@@ -365,6 +367,15 @@ final class MessageEncoding {
     encoder.requestId(request.requestId());
     int signature = encoder.offset() + VoidRequestEncoder.signatureEncodingOffset();
     request.signature().copyTo(buffer, signature);
+    return putCertificate(request.certificate(), encoder.limit());
+  }
+
+  private int put(PayoutRequest request) {
+    PayoutRequestEncoder encoder =
+        new PayoutRequestEncoder().wrapAndApplyHeader(buffer, offset, header);
+    encoder.requestId(request.requestId());
+    int details = encoder.offset() + PayoutRequestEncoder.sealedDetailsEncodingOffset();
+    buffer.putBytes(details, request.sealedDetails());
     return putCertificate(request.certificate(), encoder.limit());
   }
 

@@ -45,6 +45,7 @@ import io.meshpay.protocol.sbe.LinkRequestDecoder;
 import io.meshpay.protocol.sbe.LinkResponseDecoder;
 import io.meshpay.protocol.sbe.OrderKind;
 import io.meshpay.protocol.sbe.Outcome;
+import io.meshpay.protocol.sbe.PayoutRequestDecoder;
 import io.meshpay.protocol.sbe.PeerDiscoveryDecoder;
 import io.meshpay.protocol.sbe.RecertifyRequestDecoder;
 import io.meshpay.protocol.sbe.SettlementDecoder;
@@ -161,6 +162,7 @@ public final class MessageShape {
       case SettlementRequestDecoder.TEMPLATE_ID -> SettlementRequestDecoder.BLOCK_LENGTH;
       case SettlementResponseDecoder.TEMPLATE_ID -> SettlementResponseDecoder.BLOCK_LENGTH;
       case VoidRequestDecoder.TEMPLATE_ID -> VoidRequestDecoder.BLOCK_LENGTH;
+      case PayoutRequestDecoder.TEMPLATE_ID -> PayoutRequestDecoder.BLOCK_LENGTH;
       case ArrivalRequestDecoder.TEMPLATE_ID -> ArrivalRequestDecoder.BLOCK_LENGTH;
       case ArrivalResponseDecoder.TEMPLATE_ID -> ArrivalResponseDecoder.BLOCK_LENGTH;
       case ChainRequestDecoder.TEMPLATE_ID -> ChainRequestDecoder.BLOCK_LENGTH;
@@ -197,6 +199,7 @@ public final class MessageShape {
           WithdrawalOrder.isWellFormed(buffer, offset + REQUEST_ORDER_OFFSET) ? next : BAD_TEXT;
       case ConfirmationRequestDecoder.TEMPLATE_ID,
           VoidRequestDecoder.TEMPLATE_ID,
+          PayoutRequestDecoder.TEMPLATE_ID,
           RecertifyRequestDecoder.TEMPLATE_ID ->
           certificate(buffer, next, end);
       case SyncResponseDecoder.TEMPLATE_ID -> certificates(buffer, next, end, 0);

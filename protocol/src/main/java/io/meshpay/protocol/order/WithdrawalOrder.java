@@ -61,6 +61,10 @@ public record WithdrawalOrder(
 
   /** Rejects an external recipient that cannot be encoded. */
   public WithdrawalOrder {
+    checkExternalRecipient(externalRecipient);
+  }
+
+  static void checkExternalRecipient(String externalRecipient) {
     int bytes = externalRecipient.getBytes(StandardCharsets.UTF_8).length;
     if (bytes == 0 || bytes > EXTERNAL_RECIPIENT_BYTES_MAX) {
       throw new IllegalArgumentException(

@@ -48,6 +48,7 @@ import io.meshpay.protocol.message.HistoryResponse;
 import io.meshpay.protocol.message.LinkRequest;
 import io.meshpay.protocol.message.LinkResponse;
 import io.meshpay.protocol.message.Message;
+import io.meshpay.protocol.message.PayoutRequest;
 import io.meshpay.protocol.message.PeerDiscovery;
 import io.meshpay.protocol.message.RecertifyRequest;
 import io.meshpay.protocol.message.Settlement;
@@ -66,6 +67,7 @@ import io.meshpay.protocol.message.TransferResponse;
 import io.meshpay.protocol.message.VoidRequest;
 import io.meshpay.protocol.message.WithdrawalRequest;
 import io.meshpay.protocol.message.WithdrawalResponse;
+import io.meshpay.protocol.order.PayoutDetails;
 import io.meshpay.protocol.sbe.HistoryRoles;
 import io.meshpay.protocol.sbe.Outcome;
 import io.meshpay.protocol.sbe.TransferRequestDecoder;
@@ -143,6 +145,13 @@ public final class ExampleMessages {
     messages.put(
         "void-request",
         VoidRequest.sign(REQUEST_ID, Example.withdrawalCertificate(), ALICE, CONTEXT));
+    messages.put(
+        "payout-request",
+        PayoutRequest.of(
+            REQUEST_ID,
+            Example.withdrawalCertificate(),
+            new PayoutDetails("000102030405060708090a0b0c0d0e0f", "Zoë"),
+            Example.COMMITTEE.gateways().getFirst().key()));
     messages.put("arrival-request", new ArrivalRequest(REQUEST_ID, BOB.publicKey(), 0, 30_000));
     messages.put("arrival-response", new ArrivalResponse(REQUEST_ID, 2, 3));
     messages.put(

@@ -28,7 +28,9 @@ import org.junit.jupiter.api.TestFactory;
 final class GoldenMessageTest {
   /** Template ids 20 to 23 and 43 are documents, and 19 is unused. */
   private final IntStream templatesOfMessages =
-      IntStream.concat(IntStream.rangeClosed(1, 18), IntStream.rangeClosed(24, 48))
+      IntStream.concat(
+              IntStream.rangeClosed(1, 18),
+              IntStream.concat(IntStream.rangeClosed(24, 48), IntStream.of(68)))
           .filter(id -> id != 43);
 
   @Test

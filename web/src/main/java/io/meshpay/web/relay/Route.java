@@ -6,6 +6,7 @@ import io.meshpay.protocol.message.ConfirmationRequest;
 import io.meshpay.protocol.message.ConflictRequest;
 import io.meshpay.protocol.message.HistoryRequest;
 import io.meshpay.protocol.message.Message;
+import io.meshpay.protocol.message.PayoutRequest;
 import io.meshpay.protocol.message.RecertifyRequest;
 import io.meshpay.protocol.message.Settlement;
 import io.meshpay.protocol.message.SettlementRequest;
@@ -52,6 +53,7 @@ record Route(Lane lane, PublicKey account, boolean isRead) {
     return switch (message) {
       case ConfirmationRequest request -> signed(request.certificate().order().payer());
       case VoidRequest request -> signed(request.certificate().order().payer());
+      case PayoutRequest request -> signed(request.certificate().order().payer());
       case SettlementRequest request -> read(Lane.PAYMENT, request.account());
       default -> null;
     };
