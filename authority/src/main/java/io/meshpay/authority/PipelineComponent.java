@@ -1,5 +1,8 @@
 package io.meshpay.authority;
 
+import java.security.SecureRandom;
+import io.meshpay.state.rules.QuotaSettings;
+import io.meshpay.state.rules.Ledger;
 import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.authority.config.AuthorityFiles;
 import io.meshpay.authority.data.OpenedStorage;
@@ -69,6 +72,9 @@ public final class PipelineComponent {
       PipelineState state,
       Consumer<JournalFailedException> onDiskFailure) {
     AuthorityConfig.Limits limits = config.limits();
+    if (limits.accountQuotas()) {
+      enforceQuotas(state.ledger(), limits);
+    }
     return new Pipeline(
         new AuthorityIdentity(files.committee(), files.index(), files.key()),
         verifier,
@@ -83,6 +89,13 @@ public final class PipelineComponent {
         new PipelineRuntime(
             clockMicros, new PipelineTimings(System::nanoTime, config.http().timings()), threads),
         new FailureListeners(onDiskFailure, onFailure));
+  }
+
+  private void enforceQuotas(Ledger ledger, AuthorityConfig.Limits limits) {
+    QuotaSettings rates =
+        QuotaSettings.of(
+            limits.accountsMax(), limits.sharedOrdersPerSecond(), ledger.shard().count());
+    ledger.limiter().enforce(rates, limits.accountsMax(), clockMicros, new SecureRandom()::nextLong);
   }
 
   /** Handles a disk failure; see {@link AuthorityState#READ_ONLY}. */

@@ -53,6 +53,8 @@ public final class BuggyReplacements {
     return false;
   }
 
+  public static void keepQuota(Object record, int units) {}
+
   public static long asWanted(Object callee, long wanted) {
     return wanted;
   }

@@ -1,5 +1,7 @@
 package io.meshpay.simulator;
 
+import io.meshpay.state.store.AccountRecord;
+import io.meshpay.state.store.AccountCursor;
 import io.meshpay.authority.change.ballot.SealingState;
 import io.meshpay.authority.change.member.ChangeLedger;
 import io.meshpay.authority.change.opening.CarryRule;
@@ -131,6 +133,8 @@ enum InjectedBug {
   THE_ACCOUNT_MAP_HAS_NO_RESERVE(
       "full-account-map",
       new Patch("", EntryReservations.class, "hasRoomForTransfer", "hasAnyRoom")),
+  A_NEW_ACCOUNT_GETS_A_FULL_QUOTA(
+      "recycled-cent", new Patch(AccountCursor.class.getName(), AccountRecord.class, "quota", "keepQuota")),
   CATCH_UP_TAKES_AN_ERROR_FOR_AN_ANSWER(
       "transient-errors,partition,kill",
       new Patch("", "io.meshpay.authority.peer.sync.CertificateFetcher", "isFinal", "yes"),

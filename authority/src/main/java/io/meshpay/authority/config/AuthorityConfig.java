@@ -176,6 +176,9 @@ public record AuthorityConfig(
    *     #SHUTDOWN_HIGH}
    * @param accountsOnDisk whether the account map is a file, which is reused after a clean stop;
    *     otherwise it is in memory only and is rebuilt at every start
+   * @param accountQuotas whether the entries and the orders of each account are rate-limited
+   * @param sharedOrdersPerSecond the rate of each queue for accounts that are beyond their own, 1 to
+   *     {@value #SHARED_ORDERS_HIGH}
    */
   public record Limits(
       long accountsMax,
@@ -184,7 +187,9 @@ public record AuthorityConfig(
       int ringSlots,
       int leavesMax,
       long shutdownMillis,
-      boolean accountsOnDisk) {
+      boolean accountsOnDisk,
+      boolean accountQuotas,
+      int sharedOrdersPerSecond) {
     public static final long ACCOUNTS_HIGH = ChronicleAccountStore.ENTRIES_MAX_LIMIT;
     public static final int ACCOUNTS_CACHED_HIGH = WriteBackAccountStore.CACHE_CELLS_MAX;
     public static final long CLOCK_SKEW_HIGH = 86_400_000;
@@ -194,7 +199,22 @@ public record AuthorityConfig(
     public static final long SHUTDOWN_LOW = 100;
     public static final long SHUTDOWN_HIGH = 600_000;
 
-    /** Creates limits with the account map on disk. */
+    public static final int SHARED_ORDERS_HIGH = 1_000_000;
+    private static final int SHARED_ORDERS_DEFAULT = 10;
+
+    /** Creates limits without account quotas. */
+    public Limits(
+        long accountsMax,
+        int accountsCached,
+        long clockSkewMillis,
+        int ringSlots,
+        int leavesMax,
+        long shutdownMillis,
+        boolean accountsOnDisk) {
+      this(accountsMax, accountsCached, clockSkewMillis, ringSlots, leavesMax, shutdownMillis, accountsOnDisk, false, SHARED_ORDERS_DEFAULT);
+    }
+
+    /** Creates limits with the account map on disk, and without account quotas. */
     public Limits(
         long accountsMax,
         int accountsCached,
@@ -248,7 +268,9 @@ public record AuthorityConfig(
             limits.ringSlots(),
             limits.leavesMax(),
             limits.shutdownMillis(),
-            limits.accountsOnDisk());
+            limits.accountsOnDisk(),
+ limits.accountQuotas(),
+ limits.sharedOrdersPerSecond());
     return new AuthorityConfig(
         name, committee, genesis, key, folder, mesh, http, journal, shared, verifier, cluster);
   }

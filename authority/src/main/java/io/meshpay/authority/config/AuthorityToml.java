@@ -99,7 +99,9 @@ final class AuthorityToml {
             Limits.SHUTDOWN_LOW,
             Limits.SHUTDOWN_HIGH,
             byDefault.shutdownMillis()),
-        table.flag("accountsOnDisk", byDefault.accountsOnDisk()));
+        table.flag("accountsOnDisk", byDefault.accountsOnDisk()),
+        table.flag("accountQuotas", byDefault.accountQuotas()),
+        Math.toIntExact(table.number("sharedOrdersPerSecond", 1, Limits.SHARED_ORDERS_HIGH, (long) byDefault.sharedOrdersPerSecond())));
   }
 
   private static int powerOfTwo(TomlTable table, String key, int low, int high, int byDefault)
@@ -160,6 +162,8 @@ final class AuthorityToml {
     accountsMax = %d        # one entry per account and per additional token it holds
     accountsCached = %d       # entries cached in memory, 256 bytes each; a power of two
     accountsOnDisk = %b       # false: in memory only, rebuilt at every start
+    accountQuotas = %b        # keeps one wallet from filling the map or the journal; false for load tests
+    sharedOrdersPerSecond = %d  # for accounts that are beyond their own rate
     clockSkewMillis = %d     # warn if payers' clocks differ by more than this
     ringSlots = %d             # messages in flight; a power of two
     leavesMax = %d                # votes per batch signature
@@ -193,6 +197,8 @@ final class AuthorityToml {
                 config.limits().accountsMax(),
                 config.limits().accountsCached(),
                 config.limits().accountsOnDisk(),
+ config.limits().accountQuotas(),
+ config.limits().sharedOrdersPerSecond(),
                 config.limits().clockSkewMillis(),
                 config.limits().ringSlots(),
                 config.limits().leavesMax(),

@@ -274,6 +274,11 @@ final class AuthorityMetrics {
         PipelineCounters::responsesDropped);
     count("votes", "Orders voted for, each counted once.", counters, PipelineCounters::votes);
     count(
+        "votes.deferred",
+        "Requests for votes refused with OVERLOADED because the payer was beyond its quota.",
+        counters,
+        PipelineCounters::votesDeferred);
+    count(
         "votes.repeated",
         "Votes resent for repeated orders.",
         counters,

@@ -31,6 +31,9 @@ public record AuthorityTuning(
    */
   private static final int HEARTBEAT_MILLIS_ON_MESH = 1_000;
 
+  /** A committee that starts with more funded balances than this is taken for a load test. */
+  private static final int OPENING_BALANCES_WITH_QUOTAS_MAX = 16;
+
   /** The default configuration. */
   public static final AuthorityTuning DEFAULT =
       new AuthorityTuning(
@@ -131,6 +134,12 @@ public record AuthorityTuning(
         defaults.ringSlots(),
         leavesMax,
         defaults.shutdownMillis(),
-        accountsOnDisk);
+        accountsOnDisk,
+        !isForLoad() && entries <= OPENING_BALANCES_WITH_QUOTAS_MAX,
+        defaults.sharedOrdersPerSecond());
+  }
+
+  private boolean isForLoad() {
+    return idleSeconds == AuthorityConfig.Mesh.IDLE_SECONDS_HIGH;
   }
 }

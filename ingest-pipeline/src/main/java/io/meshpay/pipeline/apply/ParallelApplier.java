@@ -98,6 +98,10 @@ public final class ParallelApplier {
     this.size = size;
     pool.work(decidePhase, workers.length, workers.length);
     for (int index = 0; index < size; index++) {
+      if (isParallel[index] && batch[index].kind() == RequestKind.TRANSFER) {
+        order.wrap(batch[index].message, batch[index].orderOffset);
+        isParallel[index] = ledger.allowsVote(order, verdicts[index]);
+      }
       if (isParallel[index]) {
         journalPositions[index] = applier.admit(batch[index]);
       } else if (!batch[index].isRefused()) {

@@ -150,6 +150,8 @@ public final class RequestApplier {
     if (accepted(slot)) {
       counters.countVote(verdict.hasChanged());
       leaves.write(slot);
+    } else if (verdict.error() == ErrorCode.OVERLOADED && verdict.detail() > 0) {
+      counters.countVoteDeferred();
     }
   }
 

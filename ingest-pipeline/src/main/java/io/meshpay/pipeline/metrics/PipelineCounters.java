@@ -25,6 +25,7 @@ public final class PipelineCounters {
   // Written by the apply thread.
   private final SingleWriterCounter votes = new SingleWriterCounter();
   private final SingleWriterCounter votesRepeated = new SingleWriterCounter();
+  private final SingleWriterCounter votesDeferred = new SingleWriterCounter();
   private final SingleWriterCounter executions = new SingleWriterCounter();
   private final SingleWriterCounter executionsRepeated = new SingleWriterCounter();
   private final SingleWriterCounter reads = new SingleWriterCounter();
@@ -104,6 +105,11 @@ public final class PipelineCounters {
     return votes.get();
   }
 
+  /** Returns the number of requests for votes that were refused because of the payer's quota. */
+  public long votesDeferred() {
+    return votesDeferred.get();
+  }
+
   /** Returns the number of votes repeated for duplicate orders. */
   public long votesRepeated() {
     return votesRepeated.get();
@@ -167,6 +173,10 @@ public final class PipelineCounters {
 
   public void countVote(boolean isNew) {
     (isNew ? votes : votesRepeated).add(1);
+  }
+
+  public void countVoteDeferred() {
+    votesDeferred.add(1);
   }
 
   public void countExecution(boolean isNew) {

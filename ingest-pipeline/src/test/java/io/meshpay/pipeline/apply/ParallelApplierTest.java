@@ -1,5 +1,6 @@
 package io.meshpay.pipeline.apply;
 
+import io.meshpay.state.rules.QuotaSettings;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -238,6 +239,24 @@ final class ParallelApplierTest {
       }
       assertEquals(10 + 45, helped.counters.votes());
       assertEquals(2 * 50, helped.counters.executions());
+    }
+  }
+
+  @Test
+  void votesDecidedByWorkersAreRateLimitedToo() {
+    try (Stage alone = new Stage(0);
+        Stage helped = new Stage(2)) {
+      QuotaSettings twentyOrders = new QuotaSettings(0, 1000, 20, 1000, 0, 1000);
+      List<Sent> votes = new ArrayList<>();
+      for (int sender = 0; sender < 200; sender += 4) {
+        votes.add(transfer(RequestKind.TRANSFER, sender, 5));
+      }
+      alone.ledger.limiter().enforce(twentyOrders, ACCOUNTS, () -> 0, () -> 7);
+      helped.ledger.limiter().enforce(twentyOrders, ACCOUNTS, () -> 0, () -> 7);
+
+      assertEquals(alone.apply(votes), helped.apply(votes));
+      assertEquals(20, helped.counters.votes());
+      assertEquals(30, helped.counters.votesDeferred());
     }
   }
 

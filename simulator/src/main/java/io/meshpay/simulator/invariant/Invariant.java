@@ -15,6 +15,7 @@ public enum Invariant {
   ONE_PAYOUT("a withdrawal is paid out once, and only after a quorum has acknowledged its receipt"),
   ONE_ACKNOWLEDGEMENT("an authority never acknowledges two contradicting receipts"),
   RESERVED_CAPACITY("a full account map still admits withdrawals and gateway credits"),
+  BOUNDED_QUOTA("the money of one wallet creates no more accounts than its quota allows"),
   WITHIN_CAPACITY("an authority votes for no more new accounts than its capacity allows"),
   WALLET_USABLE("a wallet never gets stuck by signing a withdrawal that no quorum accepts"),
   NO_STARVATION("a flood does not starve heartbeats, catch-up or other clients"),

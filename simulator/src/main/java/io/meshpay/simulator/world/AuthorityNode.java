@@ -186,6 +186,12 @@ final class AuthorityNode {
                 slots, messageBytesMax, BATCH_SLOTS_MAX, LEAVES_MAX, random.nextBoolean(), 0),
             host.clock()::epochMicros,
             new FailureListeners(broken -> onDiskFailure(), failure -> {}));
+    if (world.has(Fault.RECYCLED_CENT) && !world.has(Fault.FULL_ACCOUNT_MAP)) {
+      opened
+          .ledger()
+          .limiter()
+          .enforce(CentRecycler.QUOTAS, 0, world.scheduler()::nowMicros, random::nextLong);
+    }
     Pipeline pipeline = opened.pipeline();
     SimulatedPeerServices peers =
         new SimulatedPeerServices(world, this, signer, pipeline, messageBytesMax);

@@ -300,6 +300,16 @@ public enum Fault {
       world.repeatDuringFaultPhase(random, new AccountSpammer(world, random.split())::requestVotes);
     }
   },
+  /** The authorities enforce tight quotas, and a client passes one unit along fresh keys. */
+  RECYCLED_CENT(Fault.COSTLY) {
+    @Override
+    void inject(SimulatedWorld world, SplittableRandom random) {
+      // Both attackers would sign for the same account.
+      if (!world.has(FULL_ACCOUNT_MAP)) {
+        world.repeatDuringFaultPhase(random, new CentRecycler(world, random.split())::requestVotes);
+      }
+    }
+  },
   /** An operator changes the committee one to three times. */
   COMMITTEE_CHANGE(Fault.COSTLY) {
     @Override

@@ -130,7 +130,6 @@ final class JournalReplay {
       if (kind == ChangeKind.CREDIT) {
         source = record.source();
         sourcePosition = record.sourcePosition();
-        return;
       }
       DirectBuffer payload = kind == ChangeKind.SETTLEMENT ? record.settlement() : record.order();
       bytes.putBytes(0, payload, 0, payload.capacity());
@@ -147,6 +146,9 @@ final class JournalReplay {
     void apply(Ledger ledger, ChangeRestorer restorer) {
       if (kind == ChangeKind.CREDIT) {
         ledger.credits().restore(source, sourcePosition, postings);
+        if (orderKind == OrderKind.TRANSFER) {
+          ledger.credits().grantQuota(bytes, 0, postings);
+        }
       } else {
         restorer.restore(kind, orderKind, bytes, 0, postings);
       }

@@ -28,7 +28,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * The state machine of all accounts: applies votes and executions according to the {@link
  * PaymentRules}.
  *
- * <p>It is not thread-safe and has no clock, I/O or per-call allocation. Callers verify signatures,
+ * <p>It is not thread-safe and has no I/O or per-call allocation, and only its {@link VoteLimiter} knows the time. Callers verify signatures,
  * epochs and certificates first. Each call reaches its verdict before it changes any state, so a
  * refusal changes nothing. A repeated call returns the same verdict and changes nothing. An
  * exception indicates a bug or a failed store; after an exception in the middle of a change, the
@@ -84,6 +84,7 @@ public final class Ledger {
             new PreferredOrders(),
             CarriedOrders.NONE,
             OrderFingerprint.DISABLED,
+            new VoteLimiter(issuers),
             Shard.WHOLE));
   }
 
@@ -133,6 +134,7 @@ public final class Ledger {
             committee.requiresEpochs()
                 ? OrderFingerprint.open(store, salt)
                 : OrderFingerprint.DISABLED,
+            new VoteLimiter(Issuers.of(committee)),
             shard));
   }
 
@@ -181,7 +183,7 @@ public final class Ledger {
    * SEQUENCE_ALREADY_USED, SEQUENCE_TOO_HIGH, CONFLICTING_ORDER (with the pending or the
    * {@linkplain #prefer preferred} order), THAW_PENDING, SEVERAL_CARRIED, UNKNOWN_GATEWAY (the
    * sender is a retired gateway), INSUFFICIENT_BALANCE, INVALID_ACCOUNT_KEY, ACCOUNTS_FULL,
-   * OVERLOADED (see {@link ForeignCapacity}).
+   * OVERLOADED (see {@link ForeignCapacity} and {@link VoteLimiter}).
    *
    * @param order all 172 verified bytes
    */
@@ -286,7 +288,23 @@ public final class Ledger {
     if (isLimited && change.isToOtherShard() && refusesForeignPayee(order, verdict)) {
       return;
     }
+    if (isLimited && refusesOverQuota(order, verdict)) {
+      return;
+    }
     applyChange(order, change, change.isVote() ? changes.countVote() : changes.countExecution());
+  }
+
+  private boolean refusesOverQuota(TransferOrderDecoder order, LedgerVerdict verdict) {
+    PaymentChange change = verdict.change();
+    boolean isToNew =
+        change.isToOtherShard() ? !rules.isKnownForeignPayee(order) : change.concernsReservation();
+    return limiter()
+        .refusesTransfer(
+            order.buffer(),
+            PaymentChange.senderOffset(order),
+            change.sender().balance(),
+            isToNew,
+            verdict);
   }
 
   private boolean hasCapacityFor(TransferOrderDecoder order) {
@@ -377,6 +395,11 @@ public final class Ledger {
     return credits;
   }
 
+  /** Returns the rate limiter for votes. */
+  public VoteLimiter limiter() {
+    return rules.limiter();
+  }
+
   /** Returns the shard whose accounts this ledger holds. Thread-safe. */
   public Shard shard() {
     return rules.shard();
@@ -396,6 +419,15 @@ public final class Ledger {
   public ParallelLedgerWorker newHelper() {
     // Workers leave new accounts to the ledger, so their key check is irrelevant.
     return new ParallelLedgerWorker(rules.withKeys((key, offset) -> true), store.share());
+  }
+
+  /**
+   * Applies the {@link VoteLimiter} to a vote that a {@link ParallelLedgerWorker} has decided.
+   *
+   * @return false if the ledger must handle the order
+   */
+  public boolean allowsVote(TransferOrderDecoder order, LedgerVerdict verdict) {
+    return verdict.change().sender().head().carriesOrders() || !refusesOverQuota(order, verdict);
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.meshpay.state.rules;
 
+import io.meshpay.protocol.sbe.TransferOrderDecoder;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.order.TransferOrder;
@@ -40,6 +41,7 @@ public final class LedgerCredits {
   private final AccountStore store;
   private final Shard shard;
   private final TokenSet tokens;
+  private final Issuers issuers;
   private final StateDigest digest;
   private final EntryReservations reservations;
   private final LedgerChangeTracker changes;
@@ -65,6 +67,7 @@ public final class LedgerCredits {
     this.store = store;
     this.shard = rules.shard();
     this.tokens = rules.tokens();
+    this.issuers = rules.issuers();
     this.digest = digest;
     this.reservations = reservations;
     this.changes = changes;
@@ -97,7 +100,26 @@ public final class LedgerCredits {
    * @throws IllegalArgumentException if the credit is not for this shard; nothing has changed
    */
   public CreditResult apply(Credit credit) {
-    return apply(credit.source(), credit.position(), credit.postings());
+    CreditResult result = apply(credit.source(), credit.position(), credit.postings());
+    if (result == CreditResult.APPLIED && credit.hasCertificate()) {
+      grantQuota(credit.buffer(), credit.orderOffset(), credit.postings());
+    }
+    return result;
+  }
+
+  /**
+   * Completes the credit that was just applied for the transfer order at {@code offset}: if the
+   * payer is a gateway, the payee gets its {@link EntryQuota}.
+   */
+  public void grantQuota(DirectBuffer order, int offset, Postings postings) {
+    if (postings.amount(0) != 0
+        && issuers.has(order, offset + TransferOrderDecoder.senderEncodingOffset())) {
+      changes.begin();
+      payee.load(store, postings.buffer(), postings.accountOffset(0), postings.token(0));
+      EntryQuota.add(payee.balance(), EntryQuota.PER_CREDIT);
+      payee.storeBalance(store, postings.buffer(), postings.accountOffset(0), changes.position());
+      changes.end();
+    }
   }
 
   private CreditResult apply(int source, long sourcePosition, Postings postings) {
@@ -148,9 +170,12 @@ public final class LedgerCredits {
    */
   public void restore(Credit credit) {
     restore(credit.source(), credit.position(), credit.postings());
+    if (credit.hasCertificate()) {
+      grantQuota(credit.buffer(), credit.orderOffset(), credit.postings());
+    }
   }
 
-  /** Like {@link #restore(Credit)}, for the fields of a CREDIT record. */
+  /** Like {@link #restore(Credit)}, for the fields of a CREDIT record; see {@link #grantQuota}. */
   public void restore(int source, long sourcePosition, Postings postings) {
     String problem = "no credit is possible at position ";
     try {

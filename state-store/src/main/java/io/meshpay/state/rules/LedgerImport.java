@@ -68,6 +68,7 @@ public final class LedgerImport {
       record.reset(known(balance.token()));
       record.nextSequenceNumber(i == 0 ? account.nextSequenceNumber() : 0);
       record.writeBalance(units.set(balance.high(), balance.low()));
+      record.quota(EntryQuota.atOpening(units));
       store.store(key, 0, i == 0 ? AccountStore.HEAD_SLOT : balance.token(), record);
     }
     if (open != null) {
@@ -78,6 +79,7 @@ public final class LedgerImport {
   private void lock(AccountState.OpenWithdrawal open) {
     cursor.load(store, key, 0, known(open.token()));
     cursor.balance().writeLocked(units.set(open.amount()));
+    cursor.balance().quota(Math.max(cursor.balance().quota(), EntryQuota.atOpening(units)));
     cursor.storeBalance(store, key, 0, 0);
     UnsafeBuffer digest = new UnsafeBuffer(open.orderDigest().toBytes());
     withdrawal.certify(open.sequenceNumber(), open.token(), open.amount(), digest);

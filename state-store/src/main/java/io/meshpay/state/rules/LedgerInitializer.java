@@ -112,6 +112,7 @@ final class LedgerInitializer {
     recipient.balance().readBalance(balance);
     balance.add(amount);
     changes.begin();
+    recipient.balance().quota(EntryQuota.PER_CREDIT);
     PaymentChange.replaceBalance(account, offset, recipient.balance(), balance, digest);
     recipient.storeBalance(store, account, offset, 0);
     changes.addAccounts(recipient.isKnown() ? 0 : 1);

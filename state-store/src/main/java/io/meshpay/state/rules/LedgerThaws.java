@@ -75,9 +75,18 @@ public final class LedgerThaws {
         && rules.allowsSupply(thaw, payer.head(), supply, verdict)
         && rules.allowsRecipients(thaw, verdict)
         && allowsCapacity(thaw, verdict)
-        && allowsForeignCapacity(thaw, verdict)) {
+        && allowsForeignCapacity(thaw, verdict)
+        && !paymentRules
+            .limiter()
+            .refusesSpending(key(thaw.payer()), 0, payer.balance(), quotaNeeded(thaw), verdict)) {
       applyVote(thaw, payer, changes.countVote());
     }
+  }
+
+  /** Counts the entries for the thaw's vote, and the payees that may be new in any shard. */
+  private int quotaNeeded(ThawOrder thaw) {
+    return ThawVoteStorage.newEntries(store, thaw)
+ + (paymentRules.shard().isWhole() ? rules.reservations(thaw) : thaw.orders().size());
   }
 
   private boolean allowsCapacity(ThawOrder thaw, LedgerVerdict verdict) {
@@ -110,12 +119,13 @@ public final class LedgerThaws {
     DirectBuffer account = key(thaw.payer());
     int reserved = rules.reservations(thaw);
     changes.begin();
+    EntryQuota.spend(payer.balance(), quotaNeeded(thaw));
     reservations.reserve(reserved);
     credits.startThawVote(thaw);
     ThawVoteStorage.store(store, thaw, journalPosition);
     new ExecutedThawEntry(store, account, 0).store(store, account, 0, journalPosition);
     payer.head().markThawVote(thaw.sequenceNumber(), reserved);
-    payer.storeHead(store, account, 0, journalPosition);
+    payer.storeExisting(store, account, 0, journalPosition);
     changes.end();
   }
 

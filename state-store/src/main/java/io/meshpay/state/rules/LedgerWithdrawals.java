@@ -80,7 +80,7 @@ public final class LedgerWithdrawals {
 
   /**
    * Decides on a vote, like {@link Ledger#vote}. The checks after CONFLICTING_ORDER are
-   * WITHDRAWAL_UNDER_WAY, INSUFFICIENT_BALANCE and ACCOUNTS_FULL.
+   * WITHDRAWAL_UNDER_WAY, INSUFFICIENT_BALANCE, ACCOUNTS_FULL and OVERLOADED.
    *
    * @param order all 277 verified bytes
    */
@@ -99,7 +99,8 @@ public final class LedgerWithdrawals {
     // A carried order may have a certificate, so no limit can refuse it.
     if (verdict.hasChanged()
         && !payer.head().carriesOrders()
-        && credits.refusesEntries(hasRoom(order.buffer(), senderOffset(order)), verdict)) {
+        && (credits.refusesEntries(hasRoom(order.buffer(), senderOffset(order)), verdict)
+            || refusesOverQuota(order, verdict))) {
       return;
     }
     recordEquivocation(order, verdict);
@@ -164,6 +165,18 @@ public final class LedgerWithdrawals {
     }
   }
 
+  private boolean refusesOverQuota(WithdrawalOrderDecoder order, LedgerVerdict verdict) {
+    return rules
+        .limiter()
+        .refusesSpending(
+            order.buffer(), senderOffset(order), payer.balance(), quotaNeeded(), verdict);
+  }
+
+  /** The loaded payer's first withdrawal is free, so that every account can cash out. */
+  private int quotaNeeded() {
+    return entry.exists() ? 1 : 0;
+  }
+
   private boolean hasRoom(DirectBuffer buffer, int sender) {
     return reservations.hasCapacityForWithdrawal(entry.exists() ? 1 : 2)
         && (!reservations.isInReserve() || quota.hasQuota(PublicKey.read(buffer, sender)));
@@ -193,12 +206,14 @@ public final class LedgerWithdrawals {
     DirectBuffer buffer = order.buffer();
     int sender = senderOffset(order);
     changes.begin();
+    entry.load(store, buffer, sender);
+    EntryQuota.spend(payer.balance(), quotaNeeded());
     entry.setPending(order);
     entry.store(store, buffer, sender, journalPosition);
     ended.load(store, buffer, sender, order.sequenceNumber());
     ended.store(store, journalPosition);
     PendingOrderStorage.put(order, payer.head());
-    payer.storeHead(store, buffer, sender, journalPosition);
+    payer.storeExisting(store, buffer, sender, journalPosition);
     changes.end();
   }
 

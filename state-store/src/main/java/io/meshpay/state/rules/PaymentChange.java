@@ -27,6 +27,8 @@ final class PaymentChange {
   private boolean isToSelf;
   private boolean concernsReservation;
   private int reservationsEnded;
+  private int quotaDebited;
+  private int quotaCredited;
   private long fingerprint;
   private long journalPosition;
 
@@ -96,7 +98,7 @@ final class PaymentChange {
    * Marks this change as an execution and computes the new balances. The order's accounts must be
    * loaded.
    */
-  void prepareExecution(TransferOrderDecoder order, long orderFingerprint) {
+  void prepareExecution(TransferOrderDecoder order, long orderFingerprint, boolean isFromGateway) {
     fingerprint = orderFingerprint;
     DirectBuffer buffer = order.buffer();
     isVote = false;
@@ -112,6 +114,16 @@ final class PaymentChange {
     if (!isToSelf && !isToOtherShard()) {
       recipient.balance().readBalance(credited);
       credited.add(order.amount());
+    }
+    if (isFromGateway) {
+      quotaDebited = 0;
+      quotaCredited = EntryQuota.PER_CREDIT;
+    } else if (!isToSelf) {
+      quotaDebited =
+          isToOtherShard()
+              ? 1
+              : EntryQuota.share(sender.balance(), order.amount(), debited, !recipient.hasPair());
+      quotaCredited = quotaDebited;
     }
   }
 
@@ -153,9 +165,11 @@ final class PaymentChange {
     advanceSequence(buffer, senderOffset(order), sender.head(), fingerprint, digest);
     if (!isToSelf) {
       replaceBalance(buffer, senderOffset(order), sender.balance(), debited, digest);
+      EntryQuota.spend(sender.balance(), quotaDebited);
     }
     if (!isToSelf && !isToOtherShard()) {
       replaceBalance(buffer, recipientOffset(order), recipient.balance(), credited, digest);
+      EntryQuota.add(recipient.balance(), quotaCredited);
     }
   }
 

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The rules only read accounts; the {@link Ledger} applies the changes. Callers verify
  * signatures, epochs and certificates first. Thread-safe.
  *
- * <p>No decision depends on a clock. An order's timestamp is only the payer's claim, and an offline
+ * <p>No rule depends on a clock. An order's timestamp is only the payer's claim, and an offline
  * site has no synchronised time. A computer without a battery-backed clock may boot with its clock
  * days behind. If the rules checked the time, two such authorities out of four would block every
  * payment.
@@ -33,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param preferredOrders the order to vote for when an account has signed conflicting orders
  * @param carried the orders that the epoch's opening carries
  * @param fingerprints identifies executed transfers, if the committee allows thaws
+ * @param limiter rate-limits votes; only the ledger's thread uses it
  * @param shard the accounts that the ledger holds
  */
 record PaymentRules(
@@ -42,10 +43,11 @@ record PaymentRules(
     PreferredOrders preferredOrders,
     CarriedOrders carried,
     OrderFingerprint fingerprints,
+    VoteLimiter limiter,
     Shard shard) {
   /** Returns these rules with another key check. */
   PaymentRules withKeys(AccountKeyCheck other) {
-    return new PaymentRules(tokens, issuers, other, preferredOrders, carried, fingerprints, shard);
+    return new PaymentRules(tokens, issuers, other, preferredOrders, carried, fingerprints, limiter, shard);
   }
 
   /**
@@ -262,7 +264,10 @@ record PaymentRules(
       return;
     }
     change.loadRecipient(accounts, order, shard);
-    change.prepareExecution(order, fingerprints.of(order.buffer(), order.offset()));
+    change.prepareExecution(
+        order,
+        fingerprints.of(order.buffer(), order.offset()),
+        issuers.has(order.buffer(), PaymentChange.senderOffset(order)));
     verdict.accept(true);
     if (head.hasPending()
         && verdict.isOtherPending(

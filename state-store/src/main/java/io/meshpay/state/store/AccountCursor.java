@@ -20,6 +20,7 @@ public final class AccountCursor {
     isKnown = accounts.load(account, offset, HEAD_SLOT, head);
     if (!isKnown) {
       head.reset(token);
+      head.quota(0);
     }
     if (head.token() == token) {
       balance = head;
@@ -30,6 +31,7 @@ public final class AccountCursor {
     hasPair = accounts.load(account, offset, token, further);
     if (!hasPair) {
       further.reset(token);
+      further.quota(0);
     }
   }
 
@@ -65,6 +67,15 @@ public final class AccountCursor {
       storeHead(accounts, account, offset, journalPosition);
     }
     storeBalance(accounts, account, offset, journalPosition);
+  }
+
+  /** Stores the head record, and the balance record if it existed, so that no entry is added. */
+  public void storeExisting(
+      AccountEntries accounts, DirectBuffer account, int offset, long journalPosition) {
+    storeHead(accounts, account, offset, journalPosition);
+    if (balance != head && hasPair) {
+      storeBalance(accounts, account, offset, journalPosition);
+    }
   }
 
   public void storeBalance(

@@ -10,7 +10,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * all little-endian.
  *
  * <table>
- *  <caption>Layout</caption> <tr><th>offset</th><th>bytes</th><th>field</th><th>in a token's record</th></tr> <tr><td>0</td><td>8</td><td>next sequence number</td><td>0</td></tr> <tr><td>8</td><td>8</td><td>journal position of the last change</td><td>the same</td></tr> <tr><td>16</td><td>4</td><td>token of this record's balance</td><td>equal to the slot</td></tr> <tr><td>20</td><td>1</td><td>kind of the pending order, 0 for none</td><td>0</td></tr> <tr><td>21</td><td>1</td><td>flags: bit 0, the pending order's vote reserves an entry; 1, orders are carried under the next number; 2 and 3, a thaw has the vote of the next number or of the one after it; 4, an executed thaw awaits certificates</td><td>0</td></tr> <tr><td>22</td><td>1</td><td>entries reserved by the vote for a thaw</td><td>0</td></tr> <tr><td>23</td><td>1</td><td>zero</td><td>0</td></tr> <tr><td>24</td><td>16</td><td>balance, 128-bit two's complement</td><td>the same</td></tr> <tr><td>40</td><td>8</td><td>locked by the open withdrawal</td><td>the same</td></tr> <tr><td>48</td><td>8</td><td>fingerprint of the last executed transfer, 0 if unknown</td><td>0</td></tr> <tr><td>56</td><td>8</td><td>pending order: amount</td><td>0</td></tr> <tr><td>64</td><td>8</td><td>pending order: timestamp</td><td>0</td></tr> <tr><td>72</td><td>16</td><td>pending order: order id</td><td>0</td></tr> <tr><td>88</td><td>32</td><td>pending order: recipient</td><td>0</td></tr> <tr><td>120</td><td>64</td><td>pending order: signature</td><td>0</td></tr> <tr><td>184</td><td>4</td><td>pending order: token</td><td>0</td></tr> <tr><td>188</td><td>4</td><td>zero</td><td>0</td></tr>
+ *  <caption>Layout</caption> <tr><th>offset</th><th>bytes</th><th>field</th><th>in a token's record</th></tr> <tr><td>0</td><td>8</td><td>next sequence number</td><td>0</td></tr> <tr><td>8</td><td>8</td><td>journal position of the last change</td><td>the same</td></tr> <tr><td>16</td><td>4</td><td>token of this record's balance</td><td>equal to the slot</td></tr> <tr><td>20</td><td>1</td><td>kind of the pending order, 0 for none</td><td>0</td></tr> <tr><td>21</td><td>1</td><td>flags: bit 0, the pending order's vote reserves an entry; 1, orders are carried under the next number; 2 and 3, a thaw has the vote of the next number or of the one after it; 4, an executed thaw awaits certificates</td><td>0</td></tr> <tr><td>22</td><td>1</td><td>entries reserved by the vote for a thaw</td><td>0</td></tr> <tr><td>23</td><td>1</td><td>quota plus 1; 0 stands for the initial quota</td><td>the same</td></tr> <tr><td>24</td><td>16</td><td>balance, 128-bit two's complement</td><td>the same</td></tr> <tr><td>40</td><td>8</td><td>locked by the open withdrawal</td><td>the same</td></tr> <tr><td>48</td><td>8</td><td>fingerprint of the last executed transfer, 0 if unknown</td><td>0</td></tr> <tr><td>56</td><td>8</td><td>pending order: amount</td><td>0</td></tr> <tr><td>64</td><td>8</td><td>pending order: timestamp</td><td>0</td></tr> <tr><td>72</td><td>16</td><td>pending order: order id</td><td>0</td></tr> <tr><td>88</td><td>32</td><td>pending order: recipient</td><td>0</td></tr> <tr><td>120</td><td>64</td><td>pending order: signature</td><td>0</td></tr> <tr><td>184</td><td>4</td><td>pending order: token</td><td>0</td></tr> <tr><td>188</td><td>4</td><td>zero</td><td>0</td></tr>
  * </table>
  *
  * <p>The pending order's sender and sequence number are not stored: they are the entry's account
@@ -21,6 +21,11 @@ import org.agrona.concurrent.UnsafeBuffer;
 public final class AccountRecord {
   /** Length of a record. */
   public static final int BYTES = 192;
+
+  /** The quota of an opening balance, and of a balance from a version without quotas. */
+  public static final int QUOTA_INITIAL = 64;
+
+  public static final int QUOTA_MAX = 254;
 
   public static final int PENDING_AMOUNT_OFFSET = 56;
   public static final int PENDING_TIMESTAMP_OFFSET = 64;
@@ -35,6 +40,7 @@ public final class AccountRecord {
   private static final int PENDING_KIND_OFFSET = 20;
   private static final int FLAGS_OFFSET = 21;
   private static final int THAW_RESERVATIONS_OFFSET = 22;
+  private static final int QUOTA_OFFSET = 23;
   private static final int BALANCE_OFFSET = 24;
   private static final int LOCKED_OFFSET = 40;
   public static final int FINGERPRINT_OFFSET = 48;
@@ -144,6 +150,16 @@ public final class AccountRecord {
       throw new ArithmeticException("the locked amount " + locked + " exceeds 64 bits");
     }
     buffer.putLong(LOCKED_OFFSET, locked.low(), ByteOrder.LITTLE_ENDIAN);
+  }
+
+  /** Returns the units with which this balance pays for new entries, 0 to {@value #QUOTA_MAX}. */
+  public int quota() {
+    int stored = Byte.toUnsignedInt(buffer.getByte(QUOTA_OFFSET));
+    return stored == 0 ? QUOTA_INITIAL : stored - 1;
+  }
+
+  public void quota(int units) {
+    buffer.putByte(QUOTA_OFFSET, (byte) (units + 1));
   }
 
   /** Returns the fingerprint of the transfer executed under the previous number, or 0. */
