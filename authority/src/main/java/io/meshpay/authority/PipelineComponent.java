@@ -1,8 +1,5 @@
 package io.meshpay.authority;
 
-import java.security.SecureRandom;
-import io.meshpay.state.rules.QuotaSettings;
-import io.meshpay.state.rules.Ledger;
 import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.authority.config.AuthorityFiles;
 import io.meshpay.authority.data.OpenedStorage;
@@ -22,7 +19,10 @@ import io.meshpay.state.journal.write.Journal;
 import io.meshpay.state.journal.write.JournalFailedException;
 import io.meshpay.state.journal.write.JournalSync;
 import io.meshpay.state.rules.AccountView;
+import io.meshpay.state.rules.Ledger;
+import io.meshpay.state.rules.QuotaSettings;
 import io.vertx.core.Vertx;
+import java.security.SecureRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
@@ -95,7 +95,9 @@ public final class PipelineComponent {
     QuotaSettings rates =
         QuotaSettings.of(
             limits.accountsMax(), limits.sharedOrdersPerSecond(), ledger.shard().count());
-    ledger.limiter().enforce(rates, limits.accountsMax(), clockMicros, new SecureRandom()::nextLong);
+    ledger
+        .limiter()
+        .enforce(rates, limits.accountsMax(), clockMicros, new SecureRandom()::nextLong);
   }
 
   /** Handles a disk failure; see {@link AuthorityState#READ_ONLY}. */

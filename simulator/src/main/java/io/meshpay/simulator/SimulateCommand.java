@@ -97,7 +97,7 @@ public final class SimulateCommand implements Callable<Integer> {
               + " slow-disk, full-disk, clock, wallet-kill, gateway-kill, faulty-authorities,"
               + " thief, wallet-disk, transient-errors, separate-ledgers, ledger-restore,"
               + " equivocating-gateway, pruned-segments, isolated-authorities, member-flood,"
-              + " client-flood, full-account-map, committee-change, two-operators,"
+              + " client-flood, full-account-map, recycled-cent, committee-change, two-operators,"
               + " coordinator-kill, two-openings, change-crash, disk-loss, new-member-loss,"
               + " hidden-certificates, sleeping-wallet, leaked-keys, forged-links and two-devices. A cluster also"
               + " has failover, deposed-leader, failed-proposal, late-commit, handover,"

@@ -1,7 +1,5 @@
 package io.meshpay.simulator;
 
-import io.meshpay.state.store.AccountRecord;
-import io.meshpay.state.store.AccountCursor;
 import io.meshpay.authority.change.ballot.SealingState;
 import io.meshpay.authority.change.member.ChangeLedger;
 import io.meshpay.authority.change.opening.CarryRule;
@@ -29,6 +27,8 @@ import io.meshpay.state.rules.LedgerCredits;
 import io.meshpay.state.rules.LedgerImport;
 import io.meshpay.state.rules.LedgerVerdict;
 import io.meshpay.state.rules.LedgerWithdrawals;
+import io.meshpay.state.store.AccountCursor;
+import io.meshpay.state.store.AccountRecord;
 import io.meshpay.state.store.EntryReservations;
 import io.meshpay.state.store.Int128;
 import java.util.List;
@@ -134,7 +134,8 @@ enum InjectedBug {
       "full-account-map",
       new Patch("", EntryReservations.class, "hasRoomForTransfer", "hasAnyRoom")),
   A_NEW_ACCOUNT_GETS_A_FULL_QUOTA(
-      "recycled-cent", new Patch(AccountCursor.class.getName(), AccountRecord.class, "quota", "keepQuota")),
+      "recycled-cent",
+      new Patch(AccountCursor.class.getName(), AccountRecord.class, "quota", "keepQuota")),
   CATCH_UP_TAKES_AN_ERROR_FOR_AN_ANSWER(
       "transient-errors,partition,kill",
       new Patch("", "io.meshpay.authority.peer.sync.CertificateFetcher", "isFinal", "yes"),

@@ -177,8 +177,8 @@ public record AuthorityConfig(
    * @param accountsOnDisk whether the account map is a file, which is reused after a clean stop;
    *     otherwise it is in memory only and is rebuilt at every start
    * @param accountQuotas whether the entries and the orders of each account are rate-limited
-   * @param sharedOrdersPerSecond the rate of each queue for accounts that are beyond their own, 1 to
-   *     {@value #SHARED_ORDERS_HIGH}
+   * @param sharedOrdersPerSecond the rate of each queue for accounts that are beyond their own, 1
+   *     to {@value #SHARED_ORDERS_HIGH}
    */
   public record Limits(
       long accountsMax,
@@ -211,7 +211,16 @@ public record AuthorityConfig(
         int leavesMax,
         long shutdownMillis,
         boolean accountsOnDisk) {
-      this(accountsMax, accountsCached, clockSkewMillis, ringSlots, leavesMax, shutdownMillis, accountsOnDisk, false, SHARED_ORDERS_DEFAULT);
+      this(
+          accountsMax,
+          accountsCached,
+          clockSkewMillis,
+          ringSlots,
+          leavesMax,
+          shutdownMillis,
+          accountsOnDisk,
+          false,
+          SHARED_ORDERS_DEFAULT);
     }
 
     /** Creates limits with the account map on disk, and without account quotas. */
@@ -269,8 +278,8 @@ public record AuthorityConfig(
             limits.leavesMax(),
             limits.shutdownMillis(),
             limits.accountsOnDisk(),
- limits.accountQuotas(),
- limits.sharedOrdersPerSecond());
+            limits.accountQuotas(),
+            limits.sharedOrdersPerSecond());
     return new AuthorityConfig(
         name, committee, genesis, key, folder, mesh, http, journal, shared, verifier, cluster);
   }

@@ -101,7 +101,12 @@ final class AuthorityToml {
             byDefault.shutdownMillis()),
         table.flag("accountsOnDisk", byDefault.accountsOnDisk()),
         table.flag("accountQuotas", byDefault.accountQuotas()),
-        Math.toIntExact(table.number("sharedOrdersPerSecond", 1, Limits.SHARED_ORDERS_HIGH, (long) byDefault.sharedOrdersPerSecond())));
+        Math.toIntExact(
+            table.number(
+                "sharedOrdersPerSecond",
+                1,
+                Limits.SHARED_ORDERS_HIGH,
+                (long) byDefault.sharedOrdersPerSecond())));
   }
 
   private static int powerOfTwo(TomlTable table, String key, int low, int high, int byDefault)
@@ -197,8 +202,8 @@ final class AuthorityToml {
                 config.limits().accountsMax(),
                 config.limits().accountsCached(),
                 config.limits().accountsOnDisk(),
- config.limits().accountQuotas(),
- config.limits().sharedOrdersPerSecond(),
+                config.limits().accountQuotas(),
+                config.limits().sharedOrdersPerSecond(),
                 config.limits().clockSkewMillis(),
                 config.limits().ringSlots(),
                 config.limits().leavesMax(),

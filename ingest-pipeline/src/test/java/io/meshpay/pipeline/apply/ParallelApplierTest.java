@@ -1,6 +1,5 @@
 package io.meshpay.pipeline.apply;
 
-import io.meshpay.state.rules.QuotaSettings;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -24,6 +23,7 @@ import io.meshpay.protocol.value.Signature;
 import io.meshpay.state.journal.write.Journal;
 import io.meshpay.state.rules.AccountView;
 import io.meshpay.state.rules.Ledger;
+import io.meshpay.state.rules.QuotaSettings;
 import io.meshpay.state.rules.TokenSet;
 import io.meshpay.state.store.HeapAccountStore;
 import io.meshpay.state.store.WriteBackAccountStore;

@@ -28,11 +28,11 @@ import org.agrona.concurrent.UnsafeBuffer;
  * The state machine of all accounts: applies votes and executions according to the {@link
  * PaymentRules}.
  *
- * <p>It is not thread-safe and has no I/O or per-call allocation, and only its {@link VoteLimiter} knows the time. Callers verify signatures,
- * epochs and certificates first. Each call reaches its verdict before it changes any state, so a
- * refusal changes nothing. A repeated call returns the same verdict and changes nothing. An
- * exception indicates a bug or a failed store; after an exception in the middle of a change, the
- * ledger rejects all further calls.
+ * <p>It is not thread-safe and has no I/O or per-call allocation, and only its {@link VoteLimiter}
+ * knows the time. Callers verify signatures, epochs and certificates first. Each call reaches its
+ * verdict before it changes any state, so a refusal changes nothing. A repeated call returns the
+ * same verdict and changes nothing. An exception indicates a bug or a failed store; after an
+ * exception in the middle of a change, the ledger rejects all further calls.
  *
  * <p>On machines with enough cores, other threads share the work; see {@link ParallelLedgerWorker}.
  * A ledger may also hold only one {@link Shard} of the accounts. It then refuses the requests of

@@ -1,10 +1,10 @@
 package io.meshpay.state.rules;
 
-import io.meshpay.protocol.sbe.TransferOrderDecoder;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.sbe.OrderKind;
+import io.meshpay.protocol.sbe.TransferOrderDecoder;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.state.shard.Credit;
 import io.meshpay.state.shard.CreditResult;

@@ -86,7 +86,7 @@ public final class LedgerThaws {
   /** Counts the entries for the thaw's vote, and the payees that may be new in any shard. */
   private int quotaNeeded(ThawOrder thaw) {
     return ThawVoteStorage.newEntries(store, thaw)
- + (paymentRules.shard().isWhole() ? rules.reservations(thaw) : thaw.orders().size());
+        + (paymentRules.shard().isWhole() ? rules.reservations(thaw) : thaw.orders().size());
   }
 
   private boolean allowsCapacity(ThawOrder thaw, LedgerVerdict verdict) {

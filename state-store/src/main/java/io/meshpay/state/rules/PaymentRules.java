@@ -47,7 +47,8 @@ record PaymentRules(
     Shard shard) {
   /** Returns these rules with another key check. */
   PaymentRules withKeys(AccountKeyCheck other) {
-    return new PaymentRules(tokens, issuers, other, preferredOrders, carried, fingerprints, limiter, shard);
+    return new PaymentRules(
+        tokens, issuers, other, preferredOrders, carried, fingerprints, limiter, shard);
   }
 
   /**

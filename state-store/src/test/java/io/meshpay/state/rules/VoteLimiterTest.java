@@ -236,12 +236,14 @@ final class VoteLimiterTest {
     }
     assertTrue(withdraws(visitor, 4200, Outcome.SETTLED));
 
-    // The stall pays out every second for an hour, and then withdraws again and again.
+    // The stall sells a drink and refunds its cup every second for an hour, and then withdraws
+    // again and again.
     for (int i = 0; i < 3600; i++) {
       elapse(Duration.ofSeconds(1));
-      assertTrue(pays(GATEWAY, visitor, 1000));
-      assertTrue(pays(stall, visitor, 1));
-      assertTrue(i % 10 > 0 || pays(visitor, stall, 900), "sale " + i);
+      PublicKey customer = TestOrder.account(1000 + i % 100);
+      assertTrue(i % 1000 >= 100 || pays(GATEWAY, customer, 2000));
+      assertTrue(pays(customer, stall, 200), "sale " + i);
+      assertTrue(pays(stall, customer, 50), "refund " + i);
     }
     for (int i = 0; i < 50; i++) {
       elapse(Duration.ofSeconds(1));
