@@ -95,9 +95,11 @@ final class CentRecycler implements Node {
     if (world.isInFaultPhase()
         && SimulatorMessages.isResponse(message)
         && SimulatorMessages.response(message) instanceof TransferResponse vote
-        && vote.orderDigest().equals(order.digest())
-        && votes.add(order, vote.vote()) instanceof Certificate certificate) {
-      passOn(certificate);
+        && vote.orderDigest().equals(order.digest())) {
+      Certificate certificate = votes.add(order, vote.vote());
+      if (certificate != null) {
+        passOn(certificate);
+      }
     }
   }
 
