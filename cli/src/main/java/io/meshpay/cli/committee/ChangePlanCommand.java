@@ -1,5 +1,6 @@
 package io.meshpay.cli.committee;
 
+import io.meshpay.protocol.committee.Endpoint;
 import io.meshpay.authority.change.InvalidChangeException;
 import io.meshpay.authority.change.coordinator.ChangeCoordinator;
 import io.meshpay.authority.change.coordinator.CommitteeStatus;
@@ -107,7 +108,7 @@ final class ChangePlanCommand extends ChangeSubcommand {
     // earlier epoch.
     Committee base = status.newest().epoch() > known.epoch() ? status.newest() : known;
     ChangePlan plan =
-        write(base, template, mesh, Math.max(status.nextSerial(), System.currentTimeMillis()));
+        write(base, withoutLocalEdits(base, mesh, output), template, mesh, Math.max(status.nextSerial(), System.currentTimeMillis()));
     if (status.isChanging()) {
       output.note(
           "meshpay: another change is in progress; once approved and applied, this plan takes over from it");
@@ -116,6 +117,46 @@ final class ChangePlanCommand extends ChangeSubcommand {
     lines.addAll(nextSteps(plan, base, mesh));
     print(output, json("planned", plan, base).put("dir", folder.toString()), lines);
     return ExitCode.DONE;
+  }
+
+  /**
+   * Returns the committee whose endpoints the plan repeats. An edit in the planner's file is local
+   * if the member still answers at its original endpoint; otherwise the member has moved.
+   */
+  private Committee withoutLocalEdits(Committee base, @Nullable String mesh, Output output)
+      throws CommandFailure, InterruptedException {
+    List<AuthorityMember> members = new ArrayList<>();
+    for (AuthorityMember each : base.members()) {
+      Endpoint original =
+          base.machines(members.size()).isEmpty() ? base.originalEndpoint(each.key()) : null;
+      members.add(
+          original == null
+              ? each
+              : new AuthorityMember(each.name(), each.key(), original, each.votingPower()));
+    }
+    if (members.equals(base.members())) {
+      return base;
+    }
+    Committee unedited = base.withEndpointsOf(members, base.gateways());
+    CommitteeStatus status;
+    try (CoordinatorNetwork network =
+        CoordinatorNetwork.open(unedited, committeeOption.file(), mesh)) {
+      status = ChangeCoordinator.status(unedited, null, network, SignatureVerifiers.ready());
+    }
+    for (int index = 0; index < members.size(); index++) {
+      AuthorityMember original = members.get(index);
+      AuthorityMember edited = base.members().get(index);
+      if (!original.equals(edited)
+          && status.members().stream()
+              .noneMatch(entry -> entry.member().equals(original) && entry.ownStatus() != null)) {
+        members.set(index, edited);
+        output.note(
+            ("meshpay: %s does not answer at its original address %s, so the plan uses %s for"
+                    + " everybody. If that address works only here, write the plan on another machine")
+                .formatted(edited.name(), original.endpoint(), edited.endpoint()));
+      }
+    }
+    return base.withEndpointsOf(members, base.gateways());
   }
 
   private @Nullable AuthorityConfig template(Committee committee) throws OperatorException {
@@ -129,8 +170,7 @@ final class ChangePlanCommand extends ChangeSubcommand {
         .orElse(null);
   }
 
-  private ChangePlan write(
-      Committee base, @Nullable AuthorityConfig template, @Nullable String mesh, long serial)
+  private ChangePlan write( Committee base, Committee published, @Nullable AuthorityConfig template, @Nullable String mesh, long serial)
       throws IOException, CommandFailure, InvalidChangeException {
     char[] keyPassphrase = CommitteeCreateCommand.passphrase(passphraseFile);
     char[] walletPassphrase =
@@ -147,7 +187,7 @@ final class ChangePlanCommand extends ChangeSubcommand {
               mesh,
               keyPassphrase,
               walletPassphrase);
-      ChangeDraft draft = new ChangeDraft(base, files);
+      ChangeDraft draft = new ChangeDraft(published, files);
       edits.applyTo(draft);
       SigningKey coordinator = SigningKey.generate();
       ChangePlan plan = draft.plan(serial, coordinator.publicKey());

@@ -1,5 +1,10 @@
 package io.meshpay.cli.committee;
 
+import java.util.ArrayList;
+import io.meshpay.protocol.committee.CommitteeJson;
+import io.meshpay.protocol.committee.Endpoint;
+import io.meshpay.protocol.committee.AuthorityMember;
+import io.meshpay.protocol.committee.Committee;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -97,6 +102,36 @@ final class ChangeCommandTest {
     try (Stream<Path> files = Files.list(folder)) {
       assertEquals(List.of(folder.resolve("c")), files.toList());
     }
+  }
+
+  @Test
+  void planKeepsALocalAddressOutAndWarnsOfLostTolerance() throws Exception {
+    Authority first =
+        Authority.start(AuthorityConfig.read(folder.resolve("c/authority-1/authority.toml")), null, false, () -> 0);
+    Committee created = CommitteeReader.readCommittee(committee);
+    List<AuthorityMember> members = new ArrayList<>(created.members());
+    List<Integer> ports = FreePorts.onLoopback(2);
+    for (int index = 0; index < 2; index++) {
+      AuthorityMember each = members.get(index);
+      members.set(index, new AuthorityMember(each.name(), each.key(), new Endpoint("127.0.0.1", ports.get(index)), 1));
+    }
+    committee = folder.resolve("edited.json");
+    Files.writeString(committee, CommitteeJson.write(created.withEndpointsOf(members, created.gateways())));
+
+    CommandRun run;
+    try {
+      run = plan("--remove authority-4");
+    } finally {
+      first.stop();
+    }
+
+    assertEquals(0, run.exitCode(), run.err());
+    List<ChangePlan.Member> planned = ChangeDirectory.readPlan(change.plan()).members();
+    assertEquals(created.members().get(0).endpoint(), planned.get(0).endpoint());
+    assertEquals(members.get(1).endpoint(), planned.get(1).endpoint());
+    assertTrue(run.out().contains("move authority-2 from"), run.out());
+    assertTrue(run.out().contains("1 of 4 now, 0 of 3 after"), run.out());
+    assertTrue(run.out().contains("warning: the next committee tolerates no fault"), run.out());
   }
 
   @Test

@@ -102,7 +102,7 @@ public final class Committee {
    * versions without epochs refuse its file.
    */
   public Committee withEpochs() {
-    return requiresEpochs() ? this : with(new Lineage(null, null, Set.of(), true));
+    return requiresEpochs() ? this : with(new Lineage(null, null, Set.of(), true, lineage.originalEndpoints()));
   }
 
   /**
@@ -117,6 +117,48 @@ public final class Committee {
             epoch, genesisDigest, members, gateways, tokens, machinesKeptBy(members), lineage);
     check(moved.id.equals(id), "only the endpoints of a committee can change within an epoch");
     return moved;
+  }
+
+  /**
+   * Returns the endpoint that a member or gateway had when this committee was created or sealed,
+   * before any local edit. It is null if there was none, or if a genesis file does not record it.
+   */
+  public @Nullable Endpoint originalEndpoint(PublicKey key) {
+    return lineage.originalEndpoints().get(key);
+  }
+
+  /** Returns this new committee with its endpoints recorded as the {@link #originalEndpoint}s. */
+  public Committee withEndpointsRecorded() {
+    return withOriginalEndpoints(endpointsByKey());
+  }
+
+  Committee withOriginalEndpoints(Map<PublicKey, Endpoint> originals) {
+    return with(
+        new Lineage(lineage.previous(), lineage.link(), lineage.retired(), requiresEpochs(), Map.copyOf(originals)));
+  }
+
+  private Map<PublicKey, Endpoint> endpointsByKey() {
+    Map<PublicKey, Endpoint> endpoints = new HashMap<>();
+    members.forEach(member -> endpoints.put(member.key(), member.endpoint()));
+    for (GatewayMember gateway : gateways) {
+      Endpoint endpoint = gateway.endpoint();
+      if (endpoint != null) {
+        endpoints.put(gateway.key(), endpoint);
+      }
+    }
+    return Map.copyOf(endpoints);
+  }
+
+  /**
+   * Returns this committee with the edited endpoints and the {@link #machines} of a copy of an
+   * earlier one, except those that a change has replaced since.
+   */
+  public Committee withLocalEndpointsOf(Committee earlier) {
+    Committee merged = earlier;
+    for (Committee each : chain().committees()) {
+      merged = each.epoch > earlier.epoch ? EndpointMerge.carryOver(merged, each) : merged;
+    }
+    return epoch > earlier.epoch ? merged : this;
   }
 
   /**
@@ -187,7 +229,7 @@ public final class Committee {
       List<GatewayMember> gateways,
       Set<Integer> retired,
       List<Token> tokens) {
-    Lineage next = new Lineage(this, null, Set.copyOf(retired), true);
+    Lineage next = new Lineage(this, null, Set.copyOf(retired), true, Map.of());
     Committee draft =
         new Committee(
             epoch + 1, openingDigest, members, gateways, tokens, machinesKeptBy(members), next);
@@ -197,7 +239,7 @@ public final class Committee {
 
   /** Returns this draft with the link that seals it, which the caller has verified. */
   Committee sealedBy(CommitteeLink link) {
-    return with(new Lineage(lineage.previous(), link, lineage.retired(), true));
+    return with(new Lineage(lineage.previous(), link, lineage.retired(), true, endpointsByKey()));
   }
 
   private Committee with(Lineage other) {

@@ -1,5 +1,6 @@
 package io.meshpay.protocol.committee;
 
+import java.util.HashMap;
 import io.meshpay.protocol.crypto.SignatureVerifier;
 import io.meshpay.protocol.crypto.SignatureVerifiers;
 import io.meshpay.protocol.json.StrictJson;
@@ -32,6 +33,9 @@ import org.jspecify.annotations.Nullable;
  * <p>64-bit numbers are decimal strings. All fields are required except a gateway's endpoint and an
  * authority's {@code "machines"}, an array of endpoints. Unknown fields are skipped for forward
  * compatibility (see {@link StrictJson}) and do not affect the committee id.
+ *
+ * <p>In a genesis file, an authority or gateway may have {@code "original":{"endpoint":"..."}}; see
+ * {@link Committee#originalEndpoint}.
  *
  * <p>The file of a later epoch also has {@code "requires":["epochs"]}, the genesis committee as
  * {@code "genesis"}, the chain's links in base64url as {@code "links"}, and {@code "retired":true}
@@ -117,8 +121,7 @@ public final class CommitteeJson {
             member.name(),
             member.key().toHex(),
             member.endpoint(),
-            member.votingPower(),
-            machinesField);
+            member.votingPower(), machinesField + originalField(committee, member.key()));
   }
 
   private static String writeGateway(Committee committee, int index) {
@@ -129,7 +132,15 @@ public final class CommitteeJson {
             gateway.name(),
             gateway.key().toHex(),
             endpoint == null ? "" : ", \"endpoint\": \"" + endpoint + "\"",
-            committee.isRetired(index) ? ", \"retired\": true" : "");
+            committee.isRetired(index) ? ", \"retired\": true" : originalField(committee, gateway.key()));
+  }
+
+  /** A later epoch's original endpoints are in its link. */
+  private static String originalField(Committee committee, PublicKey key) {
+    Endpoint original = committee.originalEndpoint(key);
+    return original == null || committee.lineage().previous() != null
+        ? ""
+        : ", \"original\": {\"endpoint\": \"" + original + "\"}";
   }
 
   private static String write(Token token) {
@@ -157,7 +168,9 @@ public final class CommitteeJson {
     private final List<Token> tokens = new ArrayList<>();
     private final Set<Integer> retired = new HashSet<>();
     private final List<byte[]> links = new ArrayList<>();
-    private boolean requiresEpochs;
+    private final Map<PublicKey, Endpoint> originals = new HashMap<>();
+private boolean requiresEpochs;
+private @Nullable Endpoint original;
     private @Nullable Draft genesis;
     private long epoch;
     private Digest genesisDigest = NO_DIGEST;
@@ -198,7 +211,7 @@ public final class CommitteeJson {
       Committee.check(links.isEmpty(), "the file has links, but field \"genesis\" is missing");
       Committee.check(retired.isEmpty(), "only \"meshpay committee change\" can revoke a gateway");
       Committee committee =
-          withMachines(new Committee(epoch, genesisDigest, members, gateways, tokens));
+          withMachines(new Committee(epoch, genesisDigest, members, gateways, tokens)).withOriginalEndpoints(originals);
       return requiresEpochs ? committee.withEpochs() : committee;
     }
 
@@ -241,7 +254,8 @@ public final class CommitteeJson {
               "key", () -> key = json.text(PublicKey::fromHex),
               "endpoint", () -> endpoint = json.text(Endpoint::parse),
               "votingPower", () -> votingPower = json.decimal()),
-          Map.of("machines", () -> json.array(() -> readMachine(json, listed))));
+          Map.of("machines", () -> json.array(() -> readMachine(json, listed)), "original", () -> readOriginal(json)));
+recordOriginal();
       members.add(new AuthorityMember(name, key, endpoint, votingPower));
       machines.add(listed);
     }
@@ -261,8 +275,21 @@ public final class CommitteeJson {
               "endpoint",
               () -> gatewayEndpoint = json.text(Endpoint::parse),
               "retired",
-              () -> readRetired(json)));
+              () -> readRetired(json), "original", () -> readOriginal(json)));
+recordOriginal();
       gateways.add(new GatewayMember(name, key, gatewayEndpoint));
+    }
+
+    private void readOriginal(StrictJson json) {
+      json.object(Map.of(), Map.of("endpoint", () -> original = json.text(Endpoint::parse)));
+    }
+
+    /** Call after an entry, whose key may follow its original endpoint. */
+    private void recordOriginal() {
+      if (original != null) {
+        originals.put(key, original);
+        original = null;
+      }
     }
 
     private void readRetired(StrictJson json) {

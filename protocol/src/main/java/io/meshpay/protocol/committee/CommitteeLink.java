@@ -160,7 +160,7 @@ public final class CommitteeLink {
       }
     }
     try {
-      return CommitteeDefinition.decode(previous, definition).sealedBy(this);
+      return EndpointMerge.carryOver(previous, CommitteeDefinition.decode(previous, definition).sealedBy(this));
     } catch (InvalidCommitteeException e) {
       throw refusal(Reason.MALFORMED, String.valueOf(e.getMessage()));
     }

@@ -22,8 +22,8 @@ public final class CommitteeUpdater {
 
   /**
    * Atomically replaces a committee file if it is from an earlier epoch than {@code newer}, and
-   * creates it if it does not exist. Several processes may update the same file at once. Lists of
-   * machines that only the file has are kept.
+   * creates it if it does not exist. Several processes may update the same file at once. Edited
+   * endpoints and lists of machines that only the file has are kept.
    *
    * @return whether the file was written
    * @throws InvalidLinkException if the file belongs to another ledger or to a fork; it is
@@ -46,7 +46,7 @@ public final class CommitteeUpdater {
       if (!Files.isWritable(target)) {
         throw new AccessDeniedException(file.toString());
       }
-      written = newer.withMachinesOf(stored);
+      written = newer.withLocalEndpointsOf(stored);
     }
     // Each process has its own draft, because wallets share a committee file without a lock.
     Path draft =

@@ -1,5 +1,6 @@
 package io.meshpay.authority.change.plan;
 
+import io.meshpay.protocol.committee.Endpoint;
 import io.meshpay.protocol.committee.AuthorityMember;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.GatewayMember;
@@ -51,9 +52,11 @@ final class PlanDifferences {
             "change the voting power of %s from %d to %d"
                 .formatted(next.name(), current.votingPower(), next.votingPower()));
       }
-      if (!current.endpoint().equals(next.endpoint())) {
-        lines.add(
-            "move %s from %s to %s".formatted(next.name(), current.endpoint(), next.endpoint()));
+      // A local edit of an endpoint that the plan repeats is kept.
+      Endpoint original =
+          Objects.requireNonNullElse(base.originalEndpoint(current.key()), current.endpoint());
+      if (!original.equals(next.endpoint())) {
+        lines.add("move %s from %s to %s".formatted(next.name(), original, next.endpoint()));
       }
     }
     leaving.keySet().forEach(name -> lines.add("remove authority " + name));
@@ -71,8 +74,12 @@ final class PlanDifferences {
         lines.add(
             "add gateway %s, which may issue money: %s, key %s"
                 .formatted(gateway.name(), address, gateway.key()));
-      } else if (!Objects.equals(gateway.endpoint(), base.gateways().get(index).endpoint())) {
-        lines.add("move gateway %s to %s".formatted(gateway.name(), address));
+      } else if (gateway.endpoint() != null
+          && !gateway.endpoint().equals(base.gateways().get(index).endpoint())
+          && !gateway.endpoint().equals(base.originalEndpoint(gateway.key()))) {
+        lines.add(
+            "move gateway %s to %s, except in committee files in which its address was edited"
+                .formatted(gateway.name(), address));
       }
       if (plan.retired().contains(index) && (isNew || !base.isRetired(index))) {
         lines.add("revoke gateway " + gateway.name());
