@@ -125,6 +125,10 @@ public final class Authority {
       opening.open();
       meshPort = opening.meshPort();
       httpPort = opening.httpPort();
+      MeshNetwork network = opening.network();
+      if (network != null && !isReadOnly) {
+        BackfillComponent.start(context, membership, network);
+      }
     }
   }
 

@@ -36,12 +36,14 @@ final class VotingGuard {
     disabledReason = disabledReason(storage);
   }
 
-  private static String disabledReason(StorageComponent storage) {
+  
+
+  private String disabledReason(StorageComponent storage) {
     if (!storage.isReadOnly()) {
       return "";
     }
     return DataDirectory.isBackup(storage.directory().folder())
-        ? "its data is a backup, which may be missing later votes"
+        ? ServiceState.lostDataReason("its data is a backup or an older copy, which may be missing later votes", name)
         : "it was started with --read-only";
   }
 
@@ -64,13 +66,13 @@ final class VotingGuard {
   /**
    * Disables voting permanently, because the data is an older copy.
    *
-   * @param reason the evidence
-   */
-  synchronized void revoke(String reason) {
+   * @param evidence shows that votes are missing
+ */ synchronized void revoke(String evidence) {
     if (!disabledReason.isEmpty()) {
       return;
     }
-    disabledReason = reason;
+    String reason = ServiceState.lostDataReason(evidence, name);
+disabledReason = reason;
     pipeline.setVoting(false);
     for (AuthorityState from :
         List.of(AuthorityState.VOTING, AuthorityState.DISK_FULL, AuthorityState.CHANGING)) {

@@ -1,5 +1,8 @@
 package io.meshpay.authority;
 
+import io.meshpay.authority.config.JournalConfig;
+import io.meshpay.protocol.message.SyncResponse;
+import io.meshpay.protocol.message.SyncRequest;
 import static io.meshpay.authority.ChangingCommittee.PAYEE;
 import static io.meshpay.authority.ChangingCommittee.PAYER;
 import static io.meshpay.authority.state.AuthorityState.RETIRED;
@@ -89,6 +92,10 @@ final class CommitteeChangeTest {
       committee.pay(5, first, second, added);
       assertEquals(965, added.balance(PAYER.publicKey()));
       Await.until(() -> history(first) == 3);
+      Await.until(() -> history(added) == 3);
+      SyncResponse sent =
+          assertInstanceOf(SyncResponse.class, added.ask(new SyncRequest(1, PAYER.publicKey(), 0, 10)));
+      assertEquals(List.of(10L, 20L), sent.certificates().stream().map(each -> each.order().amount()).toList());
 
       // The old machine has the same name, but its key is no longer a member.
       dead.start();
@@ -127,6 +134,13 @@ final class CommitteeChangeTest {
           assertNotEquals(VOTING, state);
           return state == AuthorityState.RECOVERING;
         });
+    try (HttpProbe http = new HttpProbe(added.authority().httpPort())) {
+      Await.until(() -> !"PARTITIONED".equals(http.json("/status").getString("contact")));
+      JsonObject status = http.json("/status");
+      assertNotEquals("RECOVERING", status.getString("contact"));
+      assertFalse(status.encode().contains("catching up"), status.encode());
+      assertTrue(status.getString("reason").contains("plan --replace " + added.config.name()));
+    }
     assertEquals(epoch, added.authority().epoch());
   }
 
@@ -171,6 +185,45 @@ final class CommitteeChangeTest {
   }
 
   @Test
+  void aChangeWithoutOptionsTransfersTheStateToAMemberWithAHistoryGap() throws Exception {
+    try (ChangingCommittee committee = new ChangingCommittee(temporary, 4)) {
+      Machine[] others = committee.machines.subList(0, 3).toArray(Machine[]::new);
+      Machine absent = committee.machine(3);
+      SegmentPolicy policy = new SegmentPolicy("delete", null, 0, List.of(absent.config.name()));
+      for (Machine other : others) {
+        other.configure(new JournalConfig("commit", false, 1 << 20, 1, 1L << 40, policy), 1000);
+        other.start();
+      }
+      int paid = 0;
+      for (Machine other : others) {
+        while (paid < 2 || status(other).getString("journalFirstPosition").equals("1")) {
+          committee.pay(1, others);
+          paid++;
+          try (HttpProbe http = new HttpProbe(other.authority().httpPort())) {
+            http.awaitMetric("meshpay_snapshot_position " + 2.0 * paid);
+          }
+        }
+      }
+      absent.start();
+      Await.until(() -> status(absent).containsKey("historyGap"));
+      assertTrue(status(absent).getString("contactReason").contains("a plan without options"));
+
+      var _ = committee.rotate(committee.machines.toArray(Machine[]::new));
+
+      assertEquals(paid, absent.balance(PAYEE));
+      Await.until(() -> isConnected(absent));
+      committee.pay(5, others[0], others[1], absent);
+      assertEquals(paid + 5, absent.balance(PAYEE));
+    }
+  }
+
+  private static JsonObject status(Machine machine) throws Exception {
+    try (HttpProbe http = new HttpProbe(machine.authority().httpPort())) {
+      return http.json("/status");
+    }
+  }
+
+  @Test
   void removesARunningMemberThatTheOtherExcludesFromDeletion() throws Exception {
     try (ChangingCommittee committee = new ChangingCommittee(temporary, 2)) {
       Machine staying = committee.machine(0);
@@ -205,15 +258,14 @@ final class CommitteeChangeTest {
     return assertInstanceOf(ErrorMessage.class, answer).code();
   }
 
-  /** Counts the payee's payments on all pages. */
+  /** Counts the payee's payments on all pages, or returns -1 if a page is unavailable. */
   private static int history(Machine machine) throws Exception {
     int payments = 0;
     long before = 0;
     do {
-      HistoryResponse page =
-          assertInstanceOf(
-              HistoryResponse.class,
-              machine.ask(new HistoryRequest(1, PAYEE, HistoryRoles.BOTH, before, 10)));
+      if (!(machine.ask(new HistoryRequest(1, PAYEE, HistoryRoles.BOTH, before, 10)) instanceof HistoryResponse page)) {
+        return -1;
+      }
       payments += page.payments().size();
       before = page.nextBeforePosition();
     } while (before != 0);

@@ -53,6 +53,9 @@ public final class StoredEpochs implements EarlierEpochs {
   @Override
   public long openingSequenceNumber(long index, PublicKey account) throws IOException {
     long epoch = committee.genesisEpoch() + index;
+    if (imported(index) != null) {
+      return ABSENT; // The imported journal has this epoch and all earlier ones.
+    }
     StateFileIndex opening = openings.get(epoch);
     if (opening == null) {
       opening = StateFileIndex.open(directories.state(epoch));
@@ -66,18 +69,13 @@ public final class StoredEpochs implements EarlierEpochs {
   public @Nullable HistoryReader open(long index) throws IOException {
     long epoch = committee.genesisEpoch() + index;
     if (!directories.isComplete(epoch)) {
-      return null;
+      return openImported(index, DataDirectory.HISTORY);
     }
     Path folder = directories.folder(epoch);
     Committee ended = Objects.requireNonNull(committee.chain().of(epoch));
     JournalIdentity identity = new JournalIdentity(epoch, ended.id(), key(folder));
     Path indexDirectory =
-        isReadOnly
-            ? directories
-                .folder(committee.epoch())
-                .resolve(DataDirectory.READ_ONLY)
-                .resolve(DataDirectory.HISTORY + "-" + epoch)
-            : folder.resolve(DataDirectory.HISTORY);
+        isReadOnly ? scratchIndex(epoch) : folder.resolve(DataDirectory.HISTORY);
     return HistoryReader.openEnded(
         FileDisk.open(Files.createDirectories(indexDirectory)),
         FileDisk.existing(folder.resolve(DataDirectory.JOURNAL)),
@@ -85,6 +83,32 @@ public final class StoredEpochs implements EarlierEpochs {
         identity,
         Executors.newSingleThreadExecutor(
             Thread.ofPlatform().name("epoch-" + epoch + "-index").factory()));
+  }
+
+  /**
+   * Opens the history that was downloaded in place of an epoch's own, or returns null.
+   *
+   * @param indexName the directory of the index, which only one reader may use
+   */
+  public @Nullable HistoryReader openImported(long index, String indexName) throws IOException {
+    ImportedHistory history = imported(index);
+    return history == null
+        ? null
+        : history.open(isReadOnly ? scratchIndex(committee.genesisEpoch() + index) : history.folder().resolve(indexName));
+  }
+
+  private @Nullable ImportedHistory imported(long index) {
+    long epoch = committee.genesisEpoch() + index;
+    Committee opened = committee.chain().of(epoch + 1);
+    if (opened == null || directories.isComplete(epoch)) {
+      return null;
+    }
+    ImportedHistory history = new ImportedHistory(directories, opened);
+    return history.isComplete() ? history : null;
+  }
+
+  private Path scratchIndex(long epoch) {
+    return directories.folder(committee.epoch()).resolve(DataDirectory.READ_ONLY).resolve(DataDirectory.HISTORY + "-" + epoch);
   }
 
   /** Returns the key with which a data directory was written. */

@@ -1,5 +1,6 @@
 package io.meshpay.authority.status;
 
+import io.meshpay.authority.state.AuthorityState;
 import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.authority.data.LedgerStats;
 import io.meshpay.authority.data.OpenedStorage;
@@ -178,7 +179,9 @@ public final class Telemetry implements AutoCloseable {
   }
 
   /** Registers the peer and equivocation views, and starts logging contact changes. */
-  public void add(Supplier<CommitteeView> others, Supplier<EquivocationView> known) {
+  public void add(Supplier<CommitteeView> seen, Supplier<EquivocationView> known) {
+    Supplier<CommitteeView> others =
+        () -> serviceState.now().state() == AuthorityState.RECOVERING ? seen.get().withoutCatchUp() : seen.get();
     metrics.addPeers(others);
     metrics.addEquivocators(known);
     equivocators = known;

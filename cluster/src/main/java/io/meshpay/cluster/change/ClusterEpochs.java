@@ -107,8 +107,10 @@ public final class ClusterEpochs implements EarlierEpochs {
     long epoch = committee.genesisEpoch() + index;
     Path folder = directories.folder(epoch);
     Path replica = ClusterLayout.shard(folder, shard);
-    if (!directories.isComplete(epoch)
-        || shortReplicas.contains(replica)
+    if (!directories.isComplete(epoch)) {
+      return openings.openImported(index, DataDirectory.HISTORY + "-" + currentShard);
+    }
+    if (shortReplicas.contains(replica)
         || !Files.isDirectory(replica.resolve(DataDirectory.JOURNAL))) {
       return null;
     }

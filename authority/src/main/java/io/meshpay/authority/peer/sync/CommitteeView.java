@@ -35,6 +35,13 @@ public record CommitteeView(
     this(contact, unheard, List.of(), List.of(), List.of(), certificatesFetched);
   }
 
+  /** Returns the view of an authority that has lost data, and therefore never catches up. */
+  public CommitteeView withoutCatchUp() {
+    return contact != ContactState.RECOVERING
+        ? this
+        : new CommitteeView(ContactState.DEGRADED, unheard, unreachable, rolledBack, historyGap, certificatesFetched);
+  }
+
   /** Returns a human-readable description of the contact state and its causes. */
   public String describeContact() {
     String summary =
@@ -51,7 +58,10 @@ public record CommitteeView(
             "; receives heartbeats but cannot connect to %s (if this lasts, check the endpoint in the"
                 + " committee file and the firewall)",
             unreachable)
-        + clause("; missing history that was deleted by %s", historyGap);
+        + clause(
+            "; missing history that was deleted by %s (to transfer their state, run `meshpay"
+                + " committee change` with a plan without options)",
+            historyGap);
   }
 
   private static String clause(String format, List<String> names) {

@@ -1,0 +1,205 @@
+package io.meshpay.authority.history;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.List;
+import java.util.ArrayList;
+import java.nio.file.Files;
+import java.io.UncheckedIOException;
+import java.io.IOException;
+import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
+import org.jspecify.annotations.Nullable;
+import io.meshpay.state.epoch.EpochState;
+import io.meshpay.protocol.message.Message;
+import io.meshpay.protocol.crypto.SignatureVerifiers;
+import io.meshpay.protocol.file.FailureText;
+import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.committee.AuthorityMember;
+import io.meshpay.protocol.certificate.Certificate;
+import io.meshpay.protocol.certificate.CertificateCheck;
+import io.meshpay.authority.data.EpochDirectories;
+import io.meshpay.authority.data.DataLossGuard;
+import io.meshpay.authority.change.opening.Opening;
+import io.meshpay.authority.change.net.Requests;
+import io.meshpay.authority.change.net.RequestSender;
+import io.meshpay.authority.change.net.ChangeNetwork;
+import io.meshpay.authority.change.codec.BlobId;
+import io.meshpay.authority.change.InvalidChangeException;
+
+/**
+ * Obtains the history that a member lacks because it joined later or ended an epoch behind the
+ * others. It runs on a thread of its own, and a failure never affects payments. An interrupted
+ * backfill starts over.
+ */
+public final class HistoryBackfill {
+  private static final Logger LOG = LoggerFactory.getLogger(HistoryBackfill.class);
+
+  /** Lets the payments that have waited for the change go first. */
+  private static final long START_MICROS = 1_000_000;
+
+  private static final long RETRY_MILLIS = TimeUnit.MINUTES.toMillis(10);
+  private static final long SPACE_CHECK_BYTES = 1 << 20;
+
+  /** Far more than the requests in flight. Further responses are dropped, and requested again. */
+  private static final int REPLIES_MAX = 1024;
+
+  private final Committee committee;
+  private final Committee opened;
+  private final int self;
+  private final EpochDirectories directories;
+  private final long reserveBytes;
+  private final BlockingQueue<ChangeNetwork.Reply> replies = new ArrayBlockingQueue<>(REPLIES_MAX);
+
+  private HistoryBackfill(
+      Committee committee, Committee opened, int self, EpochDirectories directories, long reserveBytes) {
+    this.committee = committee;
+    this.opened = opened;
+    this.self = self;
+    this.directories = directories;
+    this.reserveBytes = reserveBytes;
+  }
+
+  /**
+   * Returns the backfill that a member needs, or null if it needs none.
+   *
+   * @param reserveBytes the disk space that must stay free for the current journal
+   */
+  public static @Nullable HistoryBackfill find(
+      Committee committee, int self, EpochDirectories directories, long reserveBytes) {
+    for (Committee opened : committee.chain().committees().reversed()) {
+      long before = opened.epoch() - 1;
+      if (opened.epoch() == committee.genesisEpoch()
+          || new ImportedHistory(directories, opened).isComplete()
+          || !Files.exists(directories.state(opened.epoch()))
+          || isDeletedByOperator(directories, before)) {
+        return null;
+      }
+      if (!directories.isComplete(before)) {
+        return new HistoryBackfill(committee, opened, self, directories, reserveBytes);
+      }
+    }
+    return null;
+  }
+
+  private static boolean isDeletedByOperator(EpochDirectories directories, long epoch) {
+    return !directories.hasData(epoch) && Files.exists(directories.folder(epoch).resolve(DataLossGuard.IDS));
+  }
+
+  /** Passes on a peer's response. Thread-safe. */
+  public void onResponse(AuthorityMember from, Message.Response response) {
+    var _ = replies.offer(new ChangeNetwork.Reply(from, response));
+  }
+
+  /** Runs until the history is complete, or the thread is interrupted. */
+  public void run(RequestSender sender) {
+    try {
+      while (true) {
+        try {
+          attempt(new Requests(sender, HistoryBackfill::nowMicros));
+          return;
+        } catch (IOException | UncheckedIOException e) {
+          if (Thread.currentThread().isInterrupted()) {
+            return;
+          }
+          LOG.warn(
+              "cannot obtain the history before epoch {}, and will retry in ten minutes: {}",
+              opened.epoch(),
+              FailureText.describe(e));
+          Thread.sleep(RETRY_MILLIS);
+        }
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void attempt(Requests requests) throws IOException, InterruptedException {
+    TimeUnit.MICROSECONDS.sleep(START_MICROS);
+    List<HistoryDownload.Payer> payers = payers();
+    long total = payers.stream().mapToLong(HistoryDownload.Payer::end).sum();
+    // A quarter of the heap at most, because the authority needs the rest.
+    long heapBytes = 4 * total * ImportedHistory.Writer.HEAP_BYTES_PER_CERTIFICATE;
+    if (heapBytes > Runtime.getRuntime().maxMemory() || total >= Integer.MAX_VALUE) {
+      LOG.warn(
+          "cannot obtain the {} payments before epoch {}: restart the authority with MESHPAY_OPTS=-Xmx{}m",
+          total,
+          opened.epoch(),
+          2 * heapBytes >> 20);
+      return;
+    }
+    ImportedHistory history = new ImportedHistory(directories, opened);
+    try (ImportedHistory.Writer writer = history.begin((int) total)) {
+      HistoryDownload download =
+          new HistoryDownload(
+              new CertificateCheck(committee, SignatureVerifiers.best()),
+              self,
+              opened.epoch(),
+              requests,
+              payers,
+              (certificate, sortMicros) -> store(history, writer, certificate, sortMicros));
+      await(download, requests);
+      writer.commit();
+    }
+    LOG.info("obtained the history before epoch {}: {} sequence numbers", opened.epoch(), total);
+  }
+
+  private List<HistoryDownload.Payer> payers() throws IOException {
+    List<HistoryDownload.Payer> payers = new ArrayList<>();
+    byte[] state = Files.readAllBytes(directories.state(opened.epoch()));
+    try {
+      Opening opening = Opening.parse(Files.readAllBytes(directories.opening(opened.epoch())));
+      if (!opening.digest().equals(opened.genesisDigest()) || !BlobId.of(state).equals(opening.header().state())) {
+        throw new InvalidChangeException("they are not the sealed ones");
+      }
+    } catch (InvalidChangeException e) {
+      throw new IOException(
+          "the files opening and state in %s are corrupt; copy them from another member"
+              .formatted(directories.folder(opened.epoch())),
+          e);
+    }
+    EpochState.parse(state)
+        .forEachAccount(
+            each -> {
+              if (each.nextSequenceNumber() > 0) {
+                payers.add(new HistoryDownload.Payer(each.account(), each.nextSequenceNumber()));
+              }
+            });
+    return payers;
+  }
+
+  private void store(ImportedHistory history, ImportedHistory.Writer writer, Certificate certificate, long sortMicros) {
+    try {
+      long before = writer.bytes();
+      writer.add(certificate, sortMicros);
+      // The journal, its preallocated segment and its index take up to twice the spooled bytes.
+      if (before / SPACE_CHECK_BYTES != writer.bytes() / SPACE_CHECK_BYTES
+          && Files.getFileStore(history.folder()).getUsableSpace() < reserveBytes + 2 * writer.bytes()) {
+        throw new IOException("it would fill the disk of " + history.folder() + "; free some space");
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e.getMessage(), e);
+    }
+  }
+
+  private void await(HistoryDownload download, Requests requests) throws InterruptedException {
+    boolean isStallLogged = false;
+    while (!download.isComplete()) {
+      ChangeNetwork.Reply reply = replies.poll(requests.tick() - nowMicros(), TimeUnit.MICROSECONDS);
+      if (reply != null) {
+        requests.onResponse(reply.from(), reply.response());
+      }
+      if (download.hasStalled() && !isStallLogged) {
+        isStallLogged = true;
+        LOG.warn(
+            "too few members serve the history before epoch {}, so this one cannot serve it yet."
+                + " Start them, and mount their archives; see docs/committee-change.md#history",
+            opened.epoch());
+      }
+    }
+  }
+
+  private static long nowMicros() {
+    return TimeUnit.NANOSECONDS.toMicros(System.nanoTime());
+  }
+}

@@ -1,0 +1,124 @@
+package io.meshpay.authority.history;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import java.util.stream.IntStream;
+import java.util.Queue;
+import java.util.Map;
+import java.util.List;
+import java.util.HashMap;
+import java.util.ArrayList;
+import java.util.ArrayDeque;
+import org.junit.jupiter.api.Test;
+import io.meshpay.testing.TestCommittee;
+import io.meshpay.protocol.order.ThawOrder;
+import io.meshpay.protocol.message.SyncResponse;
+import io.meshpay.protocol.message.SyncRequest;
+import io.meshpay.protocol.message.Message;
+import io.meshpay.protocol.crypto.SigningKey;
+import io.meshpay.protocol.crypto.SignatureVerifiers;
+import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.committee.AuthorityMember;
+import io.meshpay.protocol.certificate.TransferCertificate;
+import io.meshpay.protocol.certificate.ThawCertificate;
+import io.meshpay.protocol.certificate.CertificateCheck;
+import io.meshpay.protocol.certificate.Certificate;
+import io.meshpay.authority.change.net.Requests;
+import io.meshpay.authority.change.net.ChangeNetwork;
+
+/** Downloads one payer's history as the last of four members, on a virtual clock. */
+final class HistoryDownloadTest {
+  private static final TestCommittee FIRST = TestCommittee.of(1, 1, 1, 1).withEpochs();
+  private static final Committee SECOND = FIRST.next().committee();
+  private static final SigningKey PAYER = TestCommittee.key(1);
+
+  /** What each peer has, by index. A peer without an entry is silent. */
+  private final Map<Integer, List<Certificate>> served = new HashMap<>();
+
+  private final Queue<ChangeNetwork.Reply> replies = new ArrayDeque<>();
+  private final List<Certificate> stored = new ArrayList<>();
+  private long nowMicros;
+  private final Requests requests = new Requests(this::serve, () -> nowMicros);
+
+  private static TransferCertificate paid(long amount, long number) {
+    return FIRST.certificate(FIRST.order(PAYER, TestCommittee.key(2).publicKey(), amount, number), 0, 1, 2);
+  }
+
+  /** Serves pages of one certificate. */
+  private void serve(AuthorityMember peer, Message.Request request) {
+    SyncRequest sync = (SyncRequest) request;
+    List<Certificate> own = served.get(SECOND.indexOf(peer.key()));
+    if (own != null) {
+      List<Certificate> page =
+          own.stream().filter(each -> each.order().sequenceNumber() >= sync.firstSequenceNumber()).limit(1).toList();
+      replies.add(new ChangeNetwork.Reply(peer, new SyncResponse(sync.requestId(), sync.account(), 0, page)));
+    }
+  }
+
+  private HistoryDownload start(long end) {
+    return new HistoryDownload(
+        new CertificateCheck(SECOND, SignatureVerifiers.best()),
+        3,
+        SECOND.epoch(),
+        requests,
+        List.of(new HistoryDownload.Payer(PAYER.publicKey(), end)),
+        (certificate, _) -> stored.add(certificate));
+  }
+
+  private void runMinutes(HistoryDownload download, long minutes) {
+    for (long end = nowMicros + minutes * 60_000_000; !download.isComplete() && nowMicros < end; ) {
+      long dueMicros = requests.tick();
+      ChangeNetwork.Reply reply = replies.poll();
+      if (reply == null) {
+        nowMicros = dueMicros;
+      } else {
+        requests.onResponse(reply.from(), reply.response());
+      }
+    }
+  }
+
+  @Test
+  void believesNoCertificateThatOnlyOneMemberServes() {
+    List<Certificate> real = List.of(paid(1, 0), paid(2, 1));
+    served.put(0, List.of(real.getFirst(), paid(99, 1)));
+    served.put(1, real);
+    HistoryDownload download = start(2);
+
+    runMinutes(download, 5);
+    assertEquals(real.subList(0, 1), stored);
+    assertTrue(download.hasStalled());
+    assertFalse(download.isComplete());
+
+    served.put(2, real);
+    runMinutes(download, 10);
+    assertEquals(real, stored);
+    assertTrue(download.isComplete());
+  }
+
+  @Test
+  void skipsAnInvalidCertificateOfTheAgreedOrderAndStopsAtTheOpening() {
+    TransferCertificate real = paid(1, 0);
+    served.put(0, List.of(FIRST.certificate(real.order(), 0), paid(2, 1)));
+    served.put(1, List.of(real, paid(2, 1)));
+
+    runMinutes(start(1), 1);
+
+    assertEquals(List.of(real), stored);
+  }
+
+  @Test
+  void passesAThawWhoseTransferOnlyOneMemberHasExecuted() {
+    TransferCertificate before = paid(1, 0);
+    ThawOrder order = ThawOrder.sign(PAYER, FIRST.context(), List.of(before.order(), paid(2, 0).order()));
+    Certificate thaw =
+        new ThawCertificate(
+            FIRST.committee().epoch(), order, IntStream.range(0, 3).mapToObj(index -> FIRST.vote(index, order.digest())).toList());
+    Certificate after = paid(3, 2);
+    served.put(0, List.of(before, thaw, after));
+    served.put(1, List.of(thaw, after));
+
+    runMinutes(start(3), 1);
+
+    assertEquals(List.of(thaw, after), stored);
+  }
+}
