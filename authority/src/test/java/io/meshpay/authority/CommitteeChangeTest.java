@@ -112,6 +112,17 @@ final class CommitteeChangeTest {
       assertStatus(dead, "RETIRED", "NONE", next.epoch());
 
       refusesToStartTheEpochAgain(added, unused, first);
+
+      // Follows the advice. The replacement obtains the history of both earlier epochs.
+      added.stop();
+      ChangePlan repair = committee.replacement(3);
+      Machine last = committee.machine(5);
+      last.start();
+      for (Machine member : List.of(first, second, third)) {
+        var _ = member.approve(repair);
+      }
+      last.await(VOTING, committee.apply(repair).epoch());
+      Await.until(() -> history(last) == 3);
     }
   }
 
