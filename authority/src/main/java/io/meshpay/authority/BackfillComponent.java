@@ -1,19 +1,20 @@
 package io.meshpay.authority;
-import org.jspecify.annotations.Nullable;
-import java.util.concurrent.TimeoutException;
-import java.time.Duration;
-import io.meshpay.protocol.value.PublicKey;
-import io.meshpay.protocol.committee.Committee;
-import io.meshpay.node.run.OperatorException;
-import io.meshpay.mesh.security.MeshSecurity;
+
+import io.meshpay.authority.config.AuthorityConfig;
+import io.meshpay.authority.data.DataDirectory;
+import io.meshpay.authority.data.EpochDirectories;
+import io.meshpay.authority.epoch.ChangeLinks;
+import io.meshpay.authority.epoch.Membership;
+import io.meshpay.authority.history.HistoryBackfill;
 import io.meshpay.mesh.MeshNetwork;
 import io.meshpay.mesh.discovery.MeshDiscovery;
-import io.meshpay.authority.history.HistoryBackfill;
-import io.meshpay.authority.epoch.Membership;
-import io.meshpay.authority.epoch.ChangeLinks;
-import io.meshpay.authority.data.EpochDirectories;
-import io.meshpay.authority.data.DataDirectory;
-import io.meshpay.authority.config.AuthorityConfig;
+import io.meshpay.mesh.security.MeshSecurity;
+import io.meshpay.node.run.OperatorException;
+import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.value.PublicKey;
+import java.time.Duration;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 
 /** Runs a member's {@link HistoryBackfill}, on a single machine or on each machine of a cluster. */
 final class BackfillComponent {
@@ -34,7 +35,8 @@ final class BackfillComponent {
       return;
     }
     HistoryBackfill backfill =
-        HistoryBackfill.find(committee, committee.indexOf(key), directories, 4L * config.journal().segmentBytes());
+        HistoryBackfill.find(
+            committee, committee.indexOf(key), directories, 4L * config.journal().segmentBytes());
     if (backfill == null) {
       return;
     }
@@ -56,17 +58,22 @@ final class BackfillComponent {
   }
 
   private static void run(
-      HistoryBackfill backfill, MeshNetwork network, MeshSecurity security, @Nullable String interfaceName) {
+      HistoryBackfill backfill,
+      MeshNetwork network,
+      MeshSecurity security,
+      @Nullable String interfaceName) {
     try (MeshDiscovery discovery = MeshDiscovery.of(security, interfaceName)) {
       discovery.start(null, _ -> {});
-      ChangeLinks links = new ChangeLinks(network, security, interfaceName, discovery, backfill::onResponse);
+      ChangeLinks links =
+          new ChangeLinks(network, security, interfaceName, discovery, backfill::onResponse);
       try {
         backfill.run(links);
       } finally {
         links.close();
       }
     } catch (RuntimeException bug) {
-      Authority.LOG.error("cannot obtain the history of earlier epochs; payments are not affected", bug);
+      Authority.LOG.error(
+          "cannot obtain the history of earlier epochs; payments are not affected", bug);
     }
   }
 }

@@ -36,14 +36,13 @@ final class VotingGuard {
     disabledReason = disabledReason(storage);
   }
 
-  
-
   private String disabledReason(StorageComponent storage) {
     if (!storage.isReadOnly()) {
       return "";
     }
     return DataDirectory.isBackup(storage.directory().folder())
-        ? ServiceState.lostDataReason("its data is a backup or an older copy, which may be missing later votes", name)
+        ? ServiceState.lostDataReason(
+            "its data is a backup or an older copy, which may be missing later votes", name)
         : "it was started with --read-only";
   }
 
@@ -67,12 +66,13 @@ final class VotingGuard {
    * Disables voting permanently, because the data is an older copy.
    *
    * @param evidence shows that votes are missing
- */ synchronized void revoke(String evidence) {
+   */
+  synchronized void revoke(String evidence) {
     if (!disabledReason.isEmpty()) {
       return;
     }
     String reason = ServiceState.lostDataReason(evidence, name);
-disabledReason = reason;
+    disabledReason = reason;
     pipeline.setVoting(false);
     for (AuthorityState from :
         List.of(AuthorityState.VOTING, AuthorityState.DISK_FULL, AuthorityState.CHANGING)) {

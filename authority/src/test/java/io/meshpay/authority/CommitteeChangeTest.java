@@ -1,8 +1,5 @@
 package io.meshpay.authority;
 
-import io.meshpay.authority.config.JournalConfig;
-import io.meshpay.protocol.message.SyncResponse;
-import io.meshpay.protocol.message.SyncRequest;
 import static io.meshpay.authority.ChangingCommittee.PAYEE;
 import static io.meshpay.authority.ChangingCommittee.PAYER;
 import static io.meshpay.authority.state.AuthorityState.RETIRED;
@@ -20,6 +17,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.meshpay.authority.ChangingCommittee.Machine;
 import io.meshpay.authority.change.coordinator.ChangeStep;
 import io.meshpay.authority.change.plan.ChangePlan;
+import io.meshpay.authority.config.JournalConfig;
 import io.meshpay.authority.config.SegmentPolicy;
 import io.meshpay.authority.data.DataBackup;
 import io.meshpay.authority.data.EpochDirectories;
@@ -33,6 +31,8 @@ import io.meshpay.protocol.message.HistoryResponse;
 import io.meshpay.protocol.message.LinkRequest;
 import io.meshpay.protocol.message.LinkResponse;
 import io.meshpay.protocol.message.Message;
+import io.meshpay.protocol.message.SyncRequest;
+import io.meshpay.protocol.message.SyncResponse;
 import io.meshpay.protocol.sbe.HistoryRoles;
 import io.meshpay.testing.Await;
 import io.vertx.core.json.JsonObject;
@@ -94,8 +94,11 @@ final class CommitteeChangeTest {
       Await.until(() -> history(first) == 3);
       Await.until(() -> history(added) == 3);
       SyncResponse sent =
-          assertInstanceOf(SyncResponse.class, added.ask(new SyncRequest(1, PAYER.publicKey(), 0, 10)));
-      assertEquals(List.of(10L, 20L), sent.certificates().stream().map(each -> each.order().amount()).toList());
+          assertInstanceOf(
+              SyncResponse.class, added.ask(new SyncRequest(1, PAYER.publicKey(), 0, 10)));
+      assertEquals(
+          List.of(10L, 20L),
+          sent.certificates().stream().map(each -> each.order().amount()).toList());
 
       // The old machine has the same name, but its key is no longer a member.
       dead.start();
@@ -274,7 +277,8 @@ final class CommitteeChangeTest {
     int payments = 0;
     long before = 0;
     do {
-      if (!(machine.ask(new HistoryRequest(1, PAYEE, HistoryRoles.BOTH, before, 10)) instanceof HistoryResponse page)) {
+      if (!(machine.ask(new HistoryRequest(1, PAYEE, HistoryRoles.BOTH, before, 10))
+          instanceof HistoryResponse page)) {
         return -1;
       }
       payments += page.payments().size();

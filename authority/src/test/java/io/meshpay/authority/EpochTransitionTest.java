@@ -213,6 +213,11 @@ final class EpochTransitionTest {
     assertFalse(member.check().isStartPossible());
     assertEquals(untouched, DirectoryContents.of(member.folder));
 
+    Path unmounted = Files.move(member.config.data(), temporary.resolve("unmounted"));
+    assertRefusal("mount its disk");
+    assertEquals(outdated, Files.readString(member.config.key()));
+    Files.move(unmounted, member.config.data());
+
     member.writeKey(current);
     member.start();
     member.await(VOTING, next.epoch());

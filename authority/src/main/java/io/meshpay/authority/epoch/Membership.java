@@ -10,6 +10,7 @@ import io.meshpay.authority.data.DataLossGuard;
 import io.meshpay.authority.data.EpochDirectories;
 import io.meshpay.node.config.CommitteeFiles;
 import io.meshpay.node.run.OperatorException;
+import io.meshpay.protocol.committee.AuthorityMember;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.value.PublicKey;
 import java.io.IOException;
@@ -91,6 +92,13 @@ public record Membership(
   /** Refuses to retire with a key that is older than the data, which shows a later membership. */
   private static void requireLatestKey(AuthorityConfig config, EpochStore store, PublicKey key)
       throws OperatorException {
+    for (AuthorityMember member : store.newest().members()) {
+      if (member.name().equals(config.name())) {
+        // The data may merely be unmounted, but the marker beside the key knows the current key.
+        new DataLossGuard(config.key(), member.key())
+            .requireDataIfVoted(store.joined() == null, config.data());
+      }
+    }
     Committee joined = store.joined();
     if (joined != null && joined.indexOf(key) < 0) {
       throw OperatorException.configuration(

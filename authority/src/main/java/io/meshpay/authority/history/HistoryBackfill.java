@@ -1,31 +1,32 @@
 package io.meshpay.authority.history;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.List;
-import java.util.ArrayList;
-import java.nio.file.Files;
-import java.io.UncheckedIOException;
-import java.io.IOException;
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
-import org.jspecify.annotations.Nullable;
-import io.meshpay.state.epoch.EpochState;
-import io.meshpay.protocol.message.Message;
-import io.meshpay.protocol.crypto.SignatureVerifiers;
-import io.meshpay.protocol.file.FailureText;
-import io.meshpay.protocol.committee.Committee;
-import io.meshpay.protocol.committee.AuthorityMember;
+
+import io.meshpay.authority.change.InvalidChangeException;
+import io.meshpay.authority.change.codec.BlobId;
+import io.meshpay.authority.change.net.ChangeNetwork;
+import io.meshpay.authority.change.net.RequestSender;
+import io.meshpay.authority.change.net.Requests;
+import io.meshpay.authority.change.opening.Opening;
+import io.meshpay.authority.data.DataLossGuard;
+import io.meshpay.authority.data.EpochDirectories;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.certificate.CertificateCheck;
-import io.meshpay.authority.data.EpochDirectories;
-import io.meshpay.authority.data.DataLossGuard;
-import io.meshpay.authority.change.opening.Opening;
-import io.meshpay.authority.change.net.Requests;
-import io.meshpay.authority.change.net.RequestSender;
-import io.meshpay.authority.change.net.ChangeNetwork;
-import io.meshpay.authority.change.codec.BlobId;
-import io.meshpay.authority.change.InvalidChangeException;
+import io.meshpay.protocol.committee.AuthorityMember;
+import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.crypto.SignatureVerifiers;
+import io.meshpay.protocol.file.FailureText;
+import io.meshpay.protocol.message.Message;
+import io.meshpay.state.epoch.EpochState;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Obtains the history that a member lacks because it joined later or ended an epoch behind the
@@ -52,7 +53,11 @@ public final class HistoryBackfill {
   private final BlockingQueue<ChangeNetwork.Reply> replies = new ArrayBlockingQueue<>(REPLIES_MAX);
 
   private HistoryBackfill(
-      Committee committee, Committee opened, int self, EpochDirectories directories, long reserveBytes) {
+      Committee committee,
+      Committee opened,
+      int self,
+      EpochDirectories directories,
+      long reserveBytes) {
     this.committee = committee;
     this.opened = opened;
     this.self = self;
@@ -83,7 +88,8 @@ public final class HistoryBackfill {
   }
 
   private static boolean isDeletedByOperator(EpochDirectories directories, long epoch) {
-    return !directories.hasData(epoch) && Files.exists(directories.folder(epoch).resolve(DataLossGuard.IDS));
+    return !directories.hasData(epoch)
+        && Files.exists(directories.folder(epoch).resolve(DataLossGuard.IDS));
   }
 
   /** Passes on a peer's response. Thread-safe. */
@@ -149,7 +155,8 @@ public final class HistoryBackfill {
     byte[] state = Files.readAllBytes(directories.state(opened.epoch()));
     try {
       Opening opening = Opening.parse(Files.readAllBytes(directories.opening(opened.epoch())));
-      if (!opening.digest().equals(opened.genesisDigest()) || !BlobId.of(state).equals(opening.header().state())) {
+      if (!opening.digest().equals(opened.genesisDigest())
+          || !BlobId.of(state).equals(opening.header().state())) {
         throw new InvalidChangeException("they are not the sealed ones");
       }
     } catch (InvalidChangeException e) {
@@ -168,14 +175,20 @@ public final class HistoryBackfill {
     return payers;
   }
 
-  private void store(ImportedHistory history, ImportedHistory.Writer writer, Certificate certificate, long sortMicros) {
+  private void store(
+      ImportedHistory history,
+      ImportedHistory.Writer writer,
+      Certificate certificate,
+      long sortMicros) {
     try {
       long before = writer.bytes();
       writer.add(certificate, sortMicros);
       // The journal, its preallocated segment and its index take up to twice the spooled bytes.
       if (before / SPACE_CHECK_BYTES != writer.bytes() / SPACE_CHECK_BYTES
-          && Files.getFileStore(history.folder()).getUsableSpace() < reserveBytes + 2 * writer.bytes()) {
-        throw new IOException("it would fill the disk of " + history.folder() + "; free some space");
+          && Files.getFileStore(history.folder()).getUsableSpace()
+              < reserveBytes + 2 * writer.bytes()) {
+        throw new IOException(
+            "it would fill the disk of " + history.folder() + "; free some space");
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e.getMessage(), e);
@@ -185,7 +198,8 @@ public final class HistoryBackfill {
   private void await(HistoryDownload download, Requests requests) throws InterruptedException {
     boolean isStallLogged = false;
     while (!download.isComplete()) {
-      ChangeNetwork.Reply reply = replies.poll(requests.tick() - nowMicros(), TimeUnit.MICROSECONDS);
+      ChangeNetwork.Reply reply =
+          replies.poll(requests.tick() - nowMicros(), TimeUnit.MICROSECONDS);
       if (reply != null) {
         requests.onResponse(reply.from(), reply.response());
       }

@@ -1,24 +1,25 @@
 package io.meshpay.authority.history;
-import io.meshpay.protocol.error.ErrorCode;
-import org.jspecify.annotations.Nullable;
-import java.util.stream.Stream;
-import java.util.TreeMap;
-import java.util.Map;
-import java.util.List;
-import java.util.Iterator;
-import io.meshpay.protocol.order.ThawOrder;
-import io.meshpay.protocol.order.Order;
-import io.meshpay.protocol.message.ErrorMessage;
-import io.meshpay.protocol.message.SyncResponse;
-import io.meshpay.protocol.message.SyncRequest;
-import io.meshpay.protocol.message.Message;
-import io.meshpay.protocol.value.PublicKey;
-import io.meshpay.protocol.committee.Committee;
+
+import io.meshpay.authority.change.codec.VotingPower;
+import io.meshpay.authority.change.net.Requests;
+import io.meshpay.authority.change.net.Scope;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.certificate.CertificateCheck;
-import io.meshpay.authority.change.net.Scope;
-import io.meshpay.authority.change.net.Requests;
-import io.meshpay.authority.change.codec.VotingPower;
+import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.error.ErrorCode;
+import io.meshpay.protocol.message.ErrorMessage;
+import io.meshpay.protocol.message.Message;
+import io.meshpay.protocol.message.SyncRequest;
+import io.meshpay.protocol.message.SyncResponse;
+import io.meshpay.protocol.order.Order;
+import io.meshpay.protocol.order.ThawOrder;
+import io.meshpay.protocol.value.PublicKey;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Downloads every certificate that precedes an opening from the other members. The opening lists
@@ -63,7 +64,12 @@ final class HistoryDownload {
    * @param openingEpoch only certificates of earlier epochs are wanted
    */
   HistoryDownload(
-      CertificateCheck check, int self, long openingEpoch, Requests requests, List<Payer> payers, Sink sink) {
+      CertificateCheck check,
+      int self,
+      long openingEpoch,
+      Requests requests,
+      List<Payer> payers,
+      Sink sink) {
     this.check = check;
     this.self = self;
     this.openingEpoch = openingEpoch;
@@ -125,7 +131,8 @@ final class HistoryDownload {
     private boolean onResponse(int member, long first, Message.Response response) {
       if (response instanceof SyncResponse page) {
         pages.put(member, page.certificates());
-      } else if (response instanceof ErrorMessage error && error.code() == ErrorCode.HISTORY_UNAVAILABLE) {
+      } else if (response instanceof ErrorMessage error
+          && error.code() == ErrorCode.HISTORY_UNAVAILABLE) {
         pages.put(member, List.of());
       } else {
         return false;
@@ -169,9 +176,12 @@ final class HistoryDownload {
 
     /** Returns the certificate that spends the next number, if enough members have returned it. */
     private @Nullable Certificate agreed() {
-      List<Certificate> direct = offered().filter(each -> each.order().sequenceNumber() == next).toList();
+      List<Certificate> direct =
+          offered().filter(each -> each.order().sequenceNumber() == next).toList();
       return (direct.isEmpty() ? offered().filter(this::thawsNext) : direct.stream())
-          .filter(each -> VotingPower.exceedsFaulty(committee, member -> hasOffered(member, each.order())))
+          .filter(
+              each ->
+                  VotingPower.exceedsFaulty(committee, member -> hasOffered(member, each.order())))
           .filter(each -> check.checkAnyEpoch(each).isValid())
           .findFirst()
           .orElse(null);
@@ -188,13 +198,12 @@ final class HistoryDownload {
     }
 
     private boolean hasOffered(int member, Order order) {
-      return pages.getOrDefault(member, List.of()).stream().anyMatch(each -> each.order().equals(order));
+      return pages.getOrDefault(member, List.of()).stream()
+          .anyMatch(each -> each.order().equals(order));
     }
 
     private boolean thawsNext(Certificate certificate) {
       return certificate.order() instanceof ThawOrder thaw && thaw.thawedSequenceNumber() == next;
     }
   }
-
-  
 }

@@ -1,33 +1,34 @@
 package io.meshpay.authority.history;
-import java.nio.charset.StandardCharsets;
-import io.meshpay.state.journal.read.JournalReader;
-import java.util.stream.Stream;
-import java.util.concurrent.Executors;
-import java.util.Comparator;
-import java.util.Arrays;
-import java.security.SecureRandom;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.nio.channels.FileChannel;
-import java.nio.ByteBuffer;
-import java.io.IOException;
-import java.io.EOFException;
-import java.io.Closeable;
-import org.agrona.concurrent.UnsafeBuffer;
-import io.meshpay.state.journal.write.JournalFailedException;
-import io.meshpay.state.journal.write.JournalSync;
-import io.meshpay.state.journal.write.JournalSettings;
-import io.meshpay.state.journal.write.JournalEnvironment;
-import io.meshpay.state.journal.write.Journal;
-import io.meshpay.state.journal.format.JournalIdentity;
-import io.meshpay.state.disk.FileDisk;
-import io.meshpay.protocol.file.FailureText;
-import io.meshpay.protocol.file.DurableFiles;
-import io.meshpay.protocol.committee.Committee;
-import io.meshpay.protocol.certificate.Certificate;
+
 import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.authority.data.EpochDirectories;
+import io.meshpay.protocol.certificate.Certificate;
+import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.file.DurableFiles;
+import io.meshpay.protocol.file.FailureText;
+import io.meshpay.state.disk.FileDisk;
+import io.meshpay.state.journal.format.JournalIdentity;
+import io.meshpay.state.journal.read.JournalReader;
+import io.meshpay.state.journal.write.Journal;
+import io.meshpay.state.journal.write.JournalEnvironment;
+import io.meshpay.state.journal.write.JournalFailedException;
+import io.meshpay.state.journal.write.JournalSettings;
+import io.meshpay.state.journal.write.JournalSync;
+import java.io.Closeable;
+import java.io.EOFException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.security.SecureRandom;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.concurrent.Executors;
+import java.util.stream.Stream;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * The certificates of all epochs before one opening, as downloaded from other members. They are
@@ -72,15 +73,19 @@ final class ImportedHistory {
     try (JournalReader reader = JournalReader.open(journal, identity())) {
       // A journal that has lost a segment would otherwise pass for a shorter history.
       if (reader.firstPosition() != 1
-          || !Arrays.equals(marker(reader.findEnd(0).position()), Files.readAllBytes(folder.resolve(EpochDirectories.COMPLETE)))) {
+          || !Arrays.equals(
+              marker(reader.findEnd(0).position()),
+              Files.readAllBytes(folder.resolve(EpochDirectories.COMPLETE)))) {
         throw new IOException(folder + " is damaged: delete it, and restart the authority");
       }
     }
     return HistoryReader.openEnded(
         FileDisk.open(Files.createDirectories(index)),
-        journal, null,
+        journal,
+        null,
         identity(),
-        Executors.newSingleThreadExecutor(Thread.ofPlatform().name("earlier-history-index").factory()));
+        Executors.newSingleThreadExecutor(
+            Thread.ofPlatform().name("earlier-history-index").factory()));
   }
 
   private static byte[] marker(long certificates) {
@@ -143,11 +148,19 @@ final class ImportedHistory {
     /** Writes the journal, and marks the history as complete. */
     void commit() throws IOException {
       int segmentBytes =
-          Math.clamp(Long.highestOneBit(bytes() / 8), JournalSettings.SEGMENT_BYTES_MIN, SEGMENT_BYTES_MAX);
+          Math.clamp(
+              Long.highestOneBit(bytes() / 8),
+              JournalSettings.SEGMENT_BYTES_MIN,
+              SEGMENT_BYTES_MAX);
       JournalEnvironment environment =
           new JournalEnvironment(
-              FileDisk.open(folder.resolve(DataDirectory.JOURNAL)), () -> 0, new SecureRandom()::nextLong, Runnable::run);
-      JournalSettings settings = new JournalSettings(segmentBytes, JournalSettings.DEFAULT.groupBytesMax(), JournalSync.COMMIT);
+              FileDisk.open(folder.resolve(DataDirectory.JOURNAL)),
+              () -> 0,
+              new SecureRandom()::nextLong,
+              Runnable::run);
+      JournalSettings settings =
+          new JournalSettings(
+              segmentBytes, JournalSettings.DEFAULT.groupBytesMax(), JournalSync.COMMIT);
       try (Journal journal = Journal.open(environment, identity(), settings, 0)) {
         for (int each : sortedIndexes()) {
           byte[] certificate = read(each);
@@ -157,8 +170,7 @@ final class ImportedHistory {
       } catch (JournalFailedException e) {
         throw new IOException(FailureText.describe(e), e);
       }
-      DurableFiles.replace(
-          folder.resolve(EpochDirectories.COMPLETE), marker(count));
+      DurableFiles.replace(folder.resolve(EpochDirectories.COMPLETE), marker(count));
     }
 
     /** A stable sort without boxing, so that a payer's certificates stay in sequence. */

@@ -74,8 +74,7 @@ public final class StoredEpochs implements EarlierEpochs {
     Path folder = directories.folder(epoch);
     Committee ended = Objects.requireNonNull(committee.chain().of(epoch));
     JournalIdentity identity = new JournalIdentity(epoch, ended.id(), key(folder));
-    Path indexDirectory =
-        isReadOnly ? scratchIndex(epoch) : folder.resolve(DataDirectory.HISTORY);
+    Path indexDirectory = isReadOnly ? scratchIndex(epoch) : folder.resolve(DataDirectory.HISTORY);
     return HistoryReader.openEnded(
         FileDisk.open(Files.createDirectories(indexDirectory)),
         FileDisk.existing(folder.resolve(DataDirectory.JOURNAL)),
@@ -94,7 +93,10 @@ public final class StoredEpochs implements EarlierEpochs {
     ImportedHistory history = imported(index);
     return history == null
         ? null
-        : history.open(isReadOnly ? scratchIndex(committee.genesisEpoch() + index) : history.folder().resolve(indexName));
+        : history.open(
+            isReadOnly
+                ? scratchIndex(committee.genesisEpoch() + index)
+                : history.folder().resolve(indexName));
   }
 
   private @Nullable ImportedHistory imported(long index) {
@@ -108,7 +110,10 @@ public final class StoredEpochs implements EarlierEpochs {
   }
 
   private Path scratchIndex(long epoch) {
-    return directories.folder(committee.epoch()).resolve(DataDirectory.READ_ONLY).resolve(DataDirectory.HISTORY + "-" + epoch);
+    return directories
+        .folder(committee.epoch())
+        .resolve(DataDirectory.READ_ONLY)
+        .resolve(DataDirectory.HISTORY + "-" + epoch);
   }
 
   /** Returns the key with which a data directory was written. */

@@ -28,7 +28,7 @@ public final class ServiceState {
   /** Returns the reason for {@link AuthorityState#RECOVERING} after a loss, with the way back. */
   public static String lostDataReason(String evidence, String member) {
     return ("%s. It will never catch up or vote with this data. If the latest data is lost, stop it and"
- + " replace the member with \"meshpay committee change plan --replace %s\"")
+            + " replace the member with \"meshpay committee change plan --replace %s\"")
         .formatted(evidence, member);
   }
 

@@ -1,6 +1,5 @@
 package io.meshpay.authority.status;
 
-import io.meshpay.authority.state.AuthorityState;
 import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.authority.data.LedgerStats;
 import io.meshpay.authority.data.OpenedStorage;
@@ -13,6 +12,7 @@ import io.meshpay.authority.maintenance.SnapshotScheduler;
 import io.meshpay.authority.peer.equivocation.EquivocationView;
 import io.meshpay.authority.peer.sync.CommitteeView;
 import io.meshpay.authority.probe.EndpointMonitor;
+import io.meshpay.authority.state.AuthorityState;
 import io.meshpay.authority.state.ChangeProgress;
 import io.meshpay.authority.state.ServiceState;
 import io.meshpay.mesh.MeshNetwork;
@@ -181,7 +181,10 @@ public final class Telemetry implements AutoCloseable {
   /** Registers the peer and equivocation views, and starts logging contact changes. */
   public void add(Supplier<CommitteeView> seen, Supplier<EquivocationView> known) {
     Supplier<CommitteeView> others =
-        () -> serviceState.now().state() == AuthorityState.RECOVERING ? seen.get().withoutCatchUp() : seen.get();
+        () ->
+            serviceState.now().state() == AuthorityState.RECOVERING
+                ? seen.get().withoutCatchUp()
+                : seen.get();
     metrics.addPeers(others);
     metrics.addEquivocators(known);
     equivocators = known;

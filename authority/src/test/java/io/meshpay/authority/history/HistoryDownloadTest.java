@@ -1,30 +1,32 @@
 package io.meshpay.authority.history;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import java.util.stream.IntStream;
-import java.util.Queue;
-import java.util.Map;
-import java.util.List;
-import java.util.HashMap;
-import java.util.ArrayList;
-import java.util.ArrayDeque;
-import org.junit.jupiter.api.Test;
-import io.meshpay.testing.TestCommittee;
-import io.meshpay.protocol.order.ThawOrder;
-import io.meshpay.protocol.message.SyncResponse;
-import io.meshpay.protocol.message.SyncRequest;
-import io.meshpay.protocol.message.Message;
-import io.meshpay.protocol.crypto.SigningKey;
-import io.meshpay.protocol.crypto.SignatureVerifiers;
-import io.meshpay.protocol.committee.Committee;
-import io.meshpay.protocol.committee.AuthorityMember;
-import io.meshpay.protocol.certificate.TransferCertificate;
-import io.meshpay.protocol.certificate.ThawCertificate;
-import io.meshpay.protocol.certificate.CertificateCheck;
-import io.meshpay.protocol.certificate.Certificate;
-import io.meshpay.authority.change.net.Requests;
+
 import io.meshpay.authority.change.net.ChangeNetwork;
+import io.meshpay.authority.change.net.Requests;
+import io.meshpay.protocol.certificate.Certificate;
+import io.meshpay.protocol.certificate.CertificateCheck;
+import io.meshpay.protocol.certificate.ThawCertificate;
+import io.meshpay.protocol.certificate.TransferCertificate;
+import io.meshpay.protocol.committee.AuthorityMember;
+import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.crypto.SignatureVerifiers;
+import io.meshpay.protocol.crypto.SigningKey;
+import io.meshpay.protocol.message.Message;
+import io.meshpay.protocol.message.SyncRequest;
+import io.meshpay.protocol.message.SyncResponse;
+import io.meshpay.protocol.order.ThawOrder;
+import io.meshpay.testing.TestCommittee;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 
 /** Downloads one payer's history as the last of four members, on a virtual clock. */
 final class HistoryDownloadTest {
@@ -41,7 +43,8 @@ final class HistoryDownloadTest {
   private final Requests requests = new Requests(this::serve, () -> nowMicros);
 
   private static TransferCertificate paid(long amount, long number) {
-    return FIRST.certificate(FIRST.order(PAYER, TestCommittee.key(2).publicKey(), amount, number), 0, 1, 2);
+    return FIRST.certificate(
+        FIRST.order(PAYER, TestCommittee.key(2).publicKey(), amount, number), 0, 1, 2);
   }
 
   /** Serves pages of one certificate. */
@@ -50,8 +53,13 @@ final class HistoryDownloadTest {
     List<Certificate> own = served.get(SECOND.indexOf(peer.key()));
     if (own != null) {
       List<Certificate> page =
-          own.stream().filter(each -> each.order().sequenceNumber() >= sync.firstSequenceNumber()).limit(1).toList();
-      replies.add(new ChangeNetwork.Reply(peer, new SyncResponse(sync.requestId(), sync.account(), 0, page)));
+          own.stream()
+              .filter(each -> each.order().sequenceNumber() >= sync.firstSequenceNumber())
+              .limit(1)
+              .toList();
+      replies.add(
+          new ChangeNetwork.Reply(
+              peer, new SyncResponse(sync.requestId(), sync.account(), 0, page)));
     }
   }
 
@@ -109,10 +117,13 @@ final class HistoryDownloadTest {
   @Test
   void passesAThawWhoseTransferOnlyOneMemberHasExecuted() {
     TransferCertificate before = paid(1, 0);
-    ThawOrder order = ThawOrder.sign(PAYER, FIRST.context(), List.of(before.order(), paid(2, 0).order()));
+    ThawOrder order =
+        ThawOrder.sign(PAYER, FIRST.context(), List.of(before.order(), paid(2, 0).order()));
     Certificate thaw =
         new ThawCertificate(
-            FIRST.committee().epoch(), order, IntStream.range(0, 3).mapToObj(index -> FIRST.vote(index, order.digest())).toList());
+            FIRST.committee().epoch(),
+            order,
+            IntStream.range(0, 3).mapToObj(index -> FIRST.vote(index, order.digest())).toList());
     Certificate after = paid(3, 2);
     served.put(0, List.of(before, thaw, after));
     served.put(1, List.of(thaw, after));

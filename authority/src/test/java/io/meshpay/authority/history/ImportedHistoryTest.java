@@ -1,23 +1,25 @@
 package io.meshpay.authority.history;
-import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import java.util.Objects;
-import java.util.List;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.io.IOException;
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import io.meshpay.testing.TestCommittee;
-import io.meshpay.state.history.RoleFilter;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.meshpay.authority.data.EpochDirectories;
+import io.meshpay.protocol.certificate.Certificate;
+import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.message.ExecutedPayment;
 import io.meshpay.protocol.value.PublicKey;
-import io.meshpay.protocol.committee.Committee;
-import io.meshpay.protocol.certificate.Certificate;
-import io.meshpay.authority.data.EpochDirectories;
+import io.meshpay.state.history.RoleFilter;
+import io.meshpay.testing.TestCommittee;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 final class ImportedHistoryTest {
   private static final TestCommittee FIRST = TestCommittee.of(1);
@@ -53,7 +55,9 @@ final class ImportedHistoryTest {
       writer.commit();
     }
 
-    assertEquals(EarlierEpochs.ABSENT, new StoredEpochs(THIRD, directories(), null, false).openingSequenceNumber(1, PAYEE));
+    assertEquals(
+        EarlierEpochs.ABSENT,
+        new StoredEpochs(THIRD, directories(), null, false).openingSequenceNumber(1, PAYEE));
     try (HistoryReader reader = Objects.requireNonNull(open())) {
       assertFalse(reader.feed());
       assertEquals(
@@ -74,7 +78,9 @@ final class ImportedHistoryTest {
     }
 
     try (HistoryReader reader = Objects.requireNonNull(open())) {
-      assertEquals(new HistoryPage(List.of(), 0), reader.newest(PAYEE, RoleFilter.BOTH, Long.MAX_VALUE, 10, 1 << 16));
+      assertEquals(
+          new HistoryPage(List.of(), 0),
+          reader.newest(PAYEE, RoleFilter.BOTH, Long.MAX_VALUE, 10, 1 << 16));
     }
   }
 }

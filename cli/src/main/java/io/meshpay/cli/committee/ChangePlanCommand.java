@@ -1,6 +1,5 @@
 package io.meshpay.cli.committee;
 
-import io.meshpay.protocol.committee.Endpoint;
 import io.meshpay.authority.change.InvalidChangeException;
 import io.meshpay.authority.change.coordinator.ChangeCoordinator;
 import io.meshpay.authority.change.coordinator.CommitteeStatus;
@@ -13,6 +12,7 @@ import io.meshpay.client.command.Output;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.AuthorityMember;
 import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.committee.Endpoint;
 import io.meshpay.protocol.committee.GatewayMember;
 import io.meshpay.protocol.crypto.SignatureVerifiers;
 import io.meshpay.protocol.crypto.SigningKey;
@@ -108,7 +108,12 @@ final class ChangePlanCommand extends ChangeSubcommand {
     // earlier epoch.
     Committee base = status.newest().epoch() > known.epoch() ? status.newest() : known;
     ChangePlan plan =
-        write(base, withoutLocalEdits(base, mesh, output), template, mesh, Math.max(status.nextSerial(), System.currentTimeMillis()));
+        write(
+            base,
+            withoutLocalEdits(base, mesh, output),
+            template,
+            mesh,
+            Math.max(status.nextSerial(), System.currentTimeMillis()));
     if (status.isChanging()) {
       output.note(
           "meshpay: another change is in progress; once approved and applied, this plan takes over from it");
@@ -170,7 +175,12 @@ final class ChangePlanCommand extends ChangeSubcommand {
         .orElse(null);
   }
 
-  private ChangePlan write( Committee base, Committee published, @Nullable AuthorityConfig template, @Nullable String mesh, long serial)
+  private ChangePlan write(
+      Committee base,
+      Committee published,
+      @Nullable AuthorityConfig template,
+      @Nullable String mesh,
+      long serial)
       throws IOException, CommandFailure, InvalidChangeException {
     char[] keyPassphrase = CommitteeCreateCommand.passphrase(passphraseFile);
     char[] walletPassphrase =

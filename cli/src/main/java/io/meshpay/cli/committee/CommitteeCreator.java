@@ -88,7 +88,8 @@ public final class CommitteeCreator {
         GenesisJson.write(genesis, plan.tokens(), out);
       }
       List<GatewayMember> gateways = writeGateways(files, walletPassphrase);
-      Committee committee = writeAuthorities(files, genesis, gateways, keyPassphrase).withEndpointsRecorded();
+      Committee committee =
+          writeAuthorities(files, genesis, gateways, keyPassphrase).withEndpointsRecorded();
       Files.writeString(files.committee(), CommitteeJson.write(committee));
       String meshKey = plan.meshInterface() == null ? null : MeshKeys.generate().toText();
       if (meshKey != null) {

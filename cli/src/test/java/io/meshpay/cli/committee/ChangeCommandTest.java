@@ -1,10 +1,5 @@
 package io.meshpay.cli.committee;
 
-import java.util.ArrayList;
-import io.meshpay.protocol.committee.CommitteeJson;
-import io.meshpay.protocol.committee.Endpoint;
-import io.meshpay.protocol.committee.AuthorityMember;
-import io.meshpay.protocol.committee.Committee;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -15,6 +10,10 @@ import io.meshpay.authority.change.plan.ChangePlan;
 import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.cli.CommandRun;
 import io.meshpay.mesh.FreePorts;
+import io.meshpay.protocol.committee.AuthorityMember;
+import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.committee.CommitteeJson;
+import io.meshpay.protocol.committee.Endpoint;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.console.Progress;
 import io.meshpay.protocol.file.CommitteeReader;
@@ -22,6 +21,7 @@ import io.meshpay.protocol.value.PublicKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -107,16 +107,24 @@ final class ChangeCommandTest {
   @Test
   void planKeepsALocalAddressOutAndWarnsOfLostTolerance() throws Exception {
     Authority first =
-        Authority.start(AuthorityConfig.read(folder.resolve("c/authority-1/authority.toml")), null, false, () -> 0);
+        Authority.start(
+            AuthorityConfig.read(folder.resolve("c/authority-1/authority.toml")),
+            null,
+            false,
+            () -> 0);
     Committee created = CommitteeReader.readCommittee(committee);
     List<AuthorityMember> members = new ArrayList<>(created.members());
     List<Integer> ports = FreePorts.onLoopback(2);
     for (int index = 0; index < 2; index++) {
       AuthorityMember each = members.get(index);
-      members.set(index, new AuthorityMember(each.name(), each.key(), new Endpoint("127.0.0.1", ports.get(index)), 1));
+      members.set(
+          index,
+          new AuthorityMember(
+              each.name(), each.key(), new Endpoint("127.0.0.1", ports.get(index)), 1));
     }
     committee = folder.resolve("edited.json");
-    Files.writeString(committee, CommitteeJson.write(created.withEndpointsOf(members, created.gateways())));
+    Files.writeString(
+        committee, CommitteeJson.write(created.withEndpointsOf(members, created.gateways())));
 
     CommandRun run;
     try {

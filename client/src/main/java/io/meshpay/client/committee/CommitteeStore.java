@@ -58,7 +58,12 @@ public final class CommitteeStore {
     Committee newest = given;
     if (stored != null && Files.exists(stored)) {
       try {
-        newest = given.chain().merge(CommitteeFile.read(stored).chain()).current();
+        newest =
+            given
+                .chain()
+                .merge(CommitteeFile.read(stored).chain())
+                .current()
+                .withLocalEndpointsOf(given);
       } catch (InvalidCommitteeException e) {
         throw new InvalidCommitteeException(
             e.getMessage() + "; replace it with a copy of the current committee.json", e);

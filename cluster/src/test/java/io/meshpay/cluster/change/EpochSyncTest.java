@@ -335,6 +335,22 @@ final class EpochSyncTest {
   }
 
   @Test
+  void machineWithAnOutdatedKeyFileKeepsItUntilItHasFetchedTheCurrentOne() throws Exception {
+    Node restored = nodes.get(1);
+    String outdated = Files.readString(restored.config.key());
+    open(0, 1);
+    PublicKey key = change(2);
+
+    Files.writeString(restored.config.key(), outdated);
+    assertTrue(IdleAssembly.isNeeded(restored.config, restored.open()));
+    assertEquals(outdated, Files.readString(restored.config.key()));
+
+    settle();
+    assertEquals(key, restored.open().key());
+    assertEquals(key, restored.keys.configuredKey());
+  }
+
+  @Test
   void damagedStateIsNotStored() throws Exception {
     open(0, 1);
     var _ = change(2);

@@ -102,7 +102,9 @@ public final class Committee {
    * versions without epochs refuse its file.
    */
   public Committee withEpochs() {
-    return requiresEpochs() ? this : with(new Lineage(null, null, Set.of(), true, lineage.originalEndpoints()));
+    return requiresEpochs()
+        ? this
+        : with(new Lineage(null, null, Set.of(), true, lineage.originalEndpoints()));
   }
 
   /**
@@ -134,7 +136,12 @@ public final class Committee {
 
   Committee withOriginalEndpoints(Map<PublicKey, Endpoint> originals) {
     return with(
-        new Lineage(lineage.previous(), lineage.link(), lineage.retired(), requiresEpochs(), Map.copyOf(originals)));
+        new Lineage(
+            lineage.previous(),
+            lineage.link(),
+            lineage.retired(),
+            requiresEpochs(),
+            Map.copyOf(originals)));
   }
 
   private Map<PublicKey, Endpoint> endpointsByKey() {

@@ -1,6 +1,5 @@
 package io.meshpay.protocol.committee;
 
-import java.util.HashMap;
 import io.meshpay.protocol.crypto.SignatureVerifier;
 import io.meshpay.protocol.crypto.SignatureVerifiers;
 import io.meshpay.protocol.json.StrictJson;
@@ -10,6 +9,7 @@ import java.io.Reader;
 import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -121,7 +121,8 @@ public final class CommitteeJson {
             member.name(),
             member.key().toHex(),
             member.endpoint(),
-            member.votingPower(), machinesField + originalField(committee, member.key()));
+            member.votingPower(),
+            machinesField + originalField(committee, member.key()));
   }
 
   private static String writeGateway(Committee committee, int index) {
@@ -132,7 +133,9 @@ public final class CommitteeJson {
             gateway.name(),
             gateway.key().toHex(),
             endpoint == null ? "" : ", \"endpoint\": \"" + endpoint + "\"",
-            committee.isRetired(index) ? ", \"retired\": true" : originalField(committee, gateway.key()));
+            committee.isRetired(index)
+                ? ", \"retired\": true"
+                : originalField(committee, gateway.key()));
   }
 
   /** A later epoch's original endpoints are in its link. */
@@ -169,8 +172,8 @@ public final class CommitteeJson {
     private final Set<Integer> retired = new HashSet<>();
     private final List<byte[]> links = new ArrayList<>();
     private final Map<PublicKey, Endpoint> originals = new HashMap<>();
-private boolean requiresEpochs;
-private @Nullable Endpoint original;
+    private boolean requiresEpochs;
+    private @Nullable Endpoint original;
     private @Nullable Draft genesis;
     private long epoch;
     private Digest genesisDigest = NO_DIGEST;
@@ -211,7 +214,8 @@ private @Nullable Endpoint original;
       Committee.check(links.isEmpty(), "the file has links, but field \"genesis\" is missing");
       Committee.check(retired.isEmpty(), "only \"meshpay committee change\" can revoke a gateway");
       Committee committee =
-          withMachines(new Committee(epoch, genesisDigest, members, gateways, tokens)).withOriginalEndpoints(originals);
+          withMachines(new Committee(epoch, genesisDigest, members, gateways, tokens))
+              .withOriginalEndpoints(originals);
       return requiresEpochs ? committee.withEpochs() : committee;
     }
 
@@ -254,8 +258,12 @@ private @Nullable Endpoint original;
               "key", () -> key = json.text(PublicKey::fromHex),
               "endpoint", () -> endpoint = json.text(Endpoint::parse),
               "votingPower", () -> votingPower = json.decimal()),
-          Map.of("machines", () -> json.array(() -> readMachine(json, listed)), "original", () -> readOriginal(json)));
-recordOriginal();
+          Map.of(
+              "machines",
+              () -> json.array(() -> readMachine(json, listed)),
+              "original",
+              () -> readOriginal(json)));
+      recordOriginal();
       members.add(new AuthorityMember(name, key, endpoint, votingPower));
       machines.add(listed);
     }
@@ -275,8 +283,10 @@ recordOriginal();
               "endpoint",
               () -> gatewayEndpoint = json.text(Endpoint::parse),
               "retired",
-              () -> readRetired(json), "original", () -> readOriginal(json)));
-recordOriginal();
+              () -> readRetired(json),
+              "original",
+              () -> readOriginal(json)));
+      recordOriginal();
       gateways.add(new GatewayMember(name, key, gatewayEndpoint));
     }
 

@@ -160,7 +160,8 @@ public final class CommitteeLink {
       }
     }
     try {
-      return EndpointMerge.carryOver(previous, CommitteeDefinition.decode(previous, definition).sealedBy(this));
+      return EndpointMerge.carryOver(
+          previous, CommitteeDefinition.decode(previous, definition).sealedBy(this));
     } catch (InvalidCommitteeException e) {
       throw refusal(Reason.MALFORMED, String.valueOf(e.getMessage()));
     }

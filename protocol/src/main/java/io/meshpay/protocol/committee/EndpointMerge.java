@@ -1,7 +1,8 @@
 package io.meshpay.protocol.committee;
-import java.util.Objects;
-import java.util.List;
+
 import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
 
 /**
  * A three-way merge of endpoints across a committee change. Operators edit the endpoints in their
@@ -29,7 +30,8 @@ final class EndpointMerge {
       if (before.name().equals(member.name())
           && member.endpoint().equals(next.originalEndpoint(member.key()))
           && member.endpoint().equals(local.originalEndpoint(before.key()))) {
-        return new AuthorityMember(member.name(), member.key(), before.endpoint(), member.votingPower());
+        return new AuthorityMember(
+            member.name(), member.key(), before.endpoint(), member.votingPower());
       }
     }
     return member;

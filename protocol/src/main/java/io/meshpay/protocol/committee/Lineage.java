@@ -1,7 +1,7 @@
 package io.meshpay.protocol.committee;
 
-import java.util.Map;
 import io.meshpay.protocol.value.PublicKey;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -13,12 +13,13 @@ import org.jspecify.annotations.Nullable;
  *     drafts
  * @param retired the indexes of the revoked gateways
  * @param requiresEpochs see {@link Committee#requiresEpochs}
-  * @param originalEndpoints see {@link Committee#originalEndpoint}
+ * @param originalEndpoints see {@link Committee#originalEndpoint}
  */
 record Lineage(
     @Nullable Committee previous,
     @Nullable CommitteeLink link,
     Set<Integer> retired,
-    boolean requiresEpochs, Map<PublicKey, Endpoint> originalEndpoints) {
+    boolean requiresEpochs,
+    Map<PublicKey, Endpoint> originalEndpoints) {
   static final Lineage GENESIS = new Lineage(null, null, Set.of(), false, Map.of());
 }

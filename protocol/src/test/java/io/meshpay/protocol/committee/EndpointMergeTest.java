@@ -1,35 +1,44 @@
 package io.meshpay.protocol.committee;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import org.jspecify.annotations.Nullable;
-import java.util.stream.IntStream;
-import java.util.Set;
-import java.util.ArrayList;
-import java.util.List;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
+
 import io.meshpay.protocol.crypto.SignatureVerifiers;
 import io.meshpay.protocol.file.CommitteeUpdater;
 import io.meshpay.testing.TestCommittee;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 final class EndpointMergeTest {
   private static final Endpoint LOCAL = new Endpoint("192.0.2.1", 1);
   private static final Endpoint PLANNED = new Endpoint("192.0.2.2", 2);
   private static final TestCommittee FIRST =
-      TestCommittee.of(1, 1, 1, 1).movedTo(1, 2, 3, 4).withGateways(TestCommittee.key(7).publicKey());
+      TestCommittee.of(1, 1, 1, 1)
+          .movedTo(1, 2, 3, 4)
+          .withGateways(TestCommittee.key(7).publicKey());
   private static final Committee CREATED =
       CommitteeJson.parse(CommitteeJson.write(FIRST.committee().withEndpointsRecorded()));
 
-  /** Returns a committee file in which the first two members and the gateway have these addresses. */
-  private static Committee edited(Committee committee, Endpoint first, Endpoint second, @Nullable Endpoint gateway) {
+  /**
+   * Returns a committee file in which the first two members and the gateway have these addresses.
+   */
+  private static Committee edited(
+      Committee committee, Endpoint first, Endpoint second, @Nullable Endpoint gateway) {
     List<AuthorityMember> members = new ArrayList<>(committee.members());
     for (int index = 0; index < 2; index++) {
       AuthorityMember member = members.get(index);
-      members.set(index, new AuthorityMember(member.name(), member.key(), index == 0 ? first : second, 1));
+      members.set(
+          index, new AuthorityMember(member.name(), member.key(), index == 0 ? first : second, 1));
     }
     GatewayMember own = committee.gateways().getFirst();
-    return committee.withEndpointsOf(members, List.of(new GatewayMember(own.name(), own.key(), gateway)));
+    return committee.withEndpointsOf(
+        members, List.of(new GatewayMember(own.name(), own.key(), gateway)));
   }
 
   private static Endpoint endpoint(Committee committee, int member) {
@@ -40,12 +49,19 @@ final class EndpointMergeTest {
   private static CommitteeLink link(@Nullable Endpoint gateway) {
     Committee planned = edited(FIRST.next().committee(), endpoint(CREATED, 0), PLANNED, gateway);
     Committee draft =
-        CREATED.successor(planned.genesisDigest(), planned.members(), planned.gateways(), Set.of(), planned.tokens());
+        CREATED.successor(
+            planned.genesisDigest(),
+            planned.members(),
+            planned.gateways(),
+            Set.of(),
+            planned.tokens());
     byte[] message = CommitteeLink.sealMessage(draft, draft.id());
     return CommitteeLink.of(
         draft,
         draft.id(),
-        IntStream.range(0, 3).mapToObj(index -> new CommitteeLink.Seal(index, FIRST.memberKey(index).sign(message))).toList());
+        IntStream.range(0, 3)
+            .mapToObj(index -> new CommitteeLink.Seal(index, FIRST.memberKey(index).sign(message)))
+            .toList());
   }
 
   private static Committee follow(Committee local, CommitteeLink link) throws InvalidLinkException {
@@ -91,6 +107,7 @@ final class EndpointMergeTest {
 
     CommitteeUpdater.update(file, fourth);
 
-    assertEquals(edited(fourth, LOCAL, PLANNED, LOCAL), CommitteeJson.parse(Files.readString(file)));
+    assertEquals(
+        edited(fourth, LOCAL, PLANNED, LOCAL), CommitteeJson.parse(Files.readString(file)));
   }
 }

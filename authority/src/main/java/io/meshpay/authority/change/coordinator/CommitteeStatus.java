@@ -25,7 +25,8 @@ public record CommitteeStatus(Committee newest, List<Entry> members) {
   private static final long SERIAL_LEAD_MAX = 1000;
 
   static final String HISTORY_GAP_TEXT =
-      "it lacks history that the others have deleted. A change that they complete without it gives it" + " their state; see docs/recovery.md#a-gap-in-the-history";
+      "it lacks history that the others have deleted. A change that they complete without it gives it"
+          + " their state; see docs/recovery.md#a-gap-in-the-history";
 
   /**
    * One authority.

@@ -1,8 +1,8 @@
 package io.meshpay.authority.change.plan;
 
-import io.meshpay.protocol.committee.Endpoint;
 import io.meshpay.protocol.committee.AuthorityMember;
 import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.committee.Endpoint;
 import io.meshpay.protocol.committee.GatewayMember;
 import io.meshpay.protocol.committee.Token;
 import java.util.ArrayList;

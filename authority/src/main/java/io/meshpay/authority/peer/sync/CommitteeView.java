@@ -39,7 +39,13 @@ public record CommitteeView(
   public CommitteeView withoutCatchUp() {
     return contact != ContactState.RECOVERING
         ? this
-        : new CommitteeView(ContactState.DEGRADED, unheard, unreachable, rolledBack, historyGap, certificatesFetched);
+        : new CommitteeView(
+            ContactState.DEGRADED,
+            unheard,
+            unreachable,
+            rolledBack,
+            historyGap,
+            certificatesFetched);
   }
 
   /** Returns a human-readable description of the contact state and its causes. */
