@@ -92,14 +92,15 @@ public record Membership(
   /** Refuses to retire with a key that is older than the data, which shows a later membership. */
   private static void requireLatestKey(AuthorityConfig config, EpochStore store, PublicKey key)
       throws OperatorException {
+    Committee joined = store.joined();
     for (AuthorityMember member : store.newest().members()) {
       if (member.name().equals(config.name())) {
         // The data may merely be unmounted, but the marker beside the key knows the current key.
         new DataLossGuard(config.key(), member.key())
-            .requireDataIfVoted(store.joined() == null, config.data());
+            .requireDataIfVoted(joined == null, config.data());
       }
     }
-    Committee joined = store.joined();
+
     if (joined != null && joined.indexOf(key) < 0) {
       throw OperatorException.configuration(
           ("key file %s is outdated: data directory %s belongs to a member of epoch %d, and every"

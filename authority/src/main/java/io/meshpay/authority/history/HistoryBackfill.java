@@ -131,7 +131,7 @@ public final class HistoryBackfill {
           "cannot obtain the {} payments before epoch {}: restart the authority with MESHPAY_OPTS=-Xmx{}m",
           total,
           opened.epoch(),
-          2 * heapBytes >> 20);
+          (2 * heapBytes) >> 20);
       return;
     }
     ImportedHistory history = new ImportedHistory(directories, opened);
