@@ -44,6 +44,8 @@ final class HistoryDownload {
   /** Receives each payer's certificates in sequence, interleaved with those of other payers. */
   interface Sink {
     /**
+     * Stores a certificate.
+     *
      * @param sortMicros the order's timestamp, raised so that it never falls for one payer
      */
     void add(Certificate certificate, long sortMicros);
