@@ -14,12 +14,13 @@ import io.vertx.core.Vertx;
 import java.nio.ByteOrder;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
+import org.bouncycastle.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The client side of encryption on one link to a node. It first requests the node's key, unless
- * another link has already fetched it. The client renews its session before the node would expire
- * it, and renewal loses no frames.
+ * The client side of encryption on one link to a node. It requests a key for each session, with a
+ * challenge that the node signs, so neither side accepts a recording. The client renews its session
+ * before the node would expire it, and renewal loses no frames.
  *
  * <p>If the node loses the session, the client starts a new one. In that case, frames sent in the
  * meantime are lost.
@@ -35,6 +36,9 @@ final class ClientSessionHandler implements FrameReceiver {
 
   /** The minimum interval between the key requests that bypass the backoff. */
   private static final long EARLY_KEY_REQUEST_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+  /** Retries repeat a challenge for this long, so that a late response still counts. */
+  private static final long CHALLENGE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
   /** Ten minutes before {@link LinkSessions#LIFETIME_NANOS}. */
   static final long RENEW_NANOS = TimeUnit.MINUTES.toNanos(50);
@@ -56,6 +60,8 @@ final class ClientSessionHandler implements FrameReceiver {
   private boolean isKeyRequested;
 
   private long keyRequestedNanos;
+  private volatile byte[] challenge = SignedPrekey.NO_CHALLENGE;
+  private long challengeCreatedNanos;
 
   /** The ID of the key of the unauthenticated session, if there is one. */
   private int unverifiedKeyId;
@@ -117,7 +123,7 @@ final class ClientSessionHandler implements FrameReceiver {
   Future<CloseableLink> start(CloseableLink plain) {
     ClientLink begun = new ClientLink(plain);
     encryptedLink = begun;
-    startSession(begun, security.keyOf(node));
+    startSession(begun, null);
     return opened.future();
   }
 
@@ -130,9 +136,8 @@ final class ClientSessionHandler implements FrameReceiver {
       isKeyRequested = false;
       link.unauthenticated.use(null);
       opened.tryComplete(link);
-    } else if (!isKeyRequested) {
-      isKeyRequested = true;
-      requestKey(link, 0);
+    } else {
+      renew(link);
     }
   }
 
@@ -140,6 +145,7 @@ final class ClientSessionHandler implements FrameReceiver {
   private synchronized void renew(ClientLink link) {
     if (!isKeyRequested) {
       isKeyRequested = true;
+      replaceChallenge();
       requestKey(link, 0);
     }
   }
@@ -156,10 +162,22 @@ final class ClientSessionHandler implements FrameReceiver {
 
   private void sendKeyRequest(ClientLink link) {
     keyRequestedNanos = security.nowNanos();
-    byte[] request =
+    if (keyRequestedNanos - challengeCreatedNanos >= CHALLENGE_NANOS) {
+      replaceChallenge();
+    }
+    byte[] head =
         EnvelopeType.KEY_REQUEST.newBuffer().putLong(security.committee().epoch()).array();
+    byte[] request = Arrays.concatenate(head, challenge);
     link.plain.send(Buffers.of(request), 0, request.length);
     link.plain.flush();
+  }
+
+  /** A link to any node sends no challenge, because it cannot verify the answer. */
+  private void replaceChallenge() {
+    challengeCreatedNanos = security.nowNanos();
+    if (node != MeshSecurity.ANY_NODE) {
+      challenge = security.newChallenge();
+    }
   }
 
   /** Checks whether the node has reached this epoch, because a message is waiting for that. */
@@ -199,19 +217,19 @@ final class ClientSessionHandler implements FrameReceiver {
         receiver.onFrame(current, buffer, offset, length);
         return;
       }
-      onEnded(current);
-      if (receiver instanceof SessionListener listener) {
-        listener.onSessionLost();
-      }
+      onSessionLost(current);
     } else if (kind != null && isEncrypted && session != null) {
-      SessionCipher decrypting = decrypt(session, kind, buffer, offset, length);
+      SessionCipher decrypting = decrypt(current, session, kind, buffer, offset, length);
       if (decrypting != null) {
         receiver.onFrame(
             current, Buffers.of(decrypting.decrypted()), 0, decrypting.decryptedBytes());
         return;
       }
     } else if (kind != null && isEncrypted && unauthenticated != null) {
-      if (unauthenticated.decrypt(kind, buffer, offset, length) == SessionCipher.Outcome.OPENED) {
+      SessionCipher.Outcome outcome = unauthenticated.decrypt(kind, buffer, offset, length);
+      if (outcome == SessionCipher.Outcome.ENDED) {
+        onSessionLost(current);
+      } else if (outcome == SessionCipher.Outcome.OPENED) {
         DirectBuffer frame = Buffers.of(unauthenticated.decrypted());
         int bytes = unauthenticated.decryptedBytes();
         if (isOfTemplate(frame, 0, bytes, LinkResponseDecoder.TEMPLATE_ID)) {
@@ -228,9 +246,19 @@ final class ClientSessionHandler implements FrameReceiver {
 
   /** Returns the session that decrypted the frame, or null if neither did. */
   private @Nullable SessionCipher decrypt(
-      SessionCipher session, EnvelopeType kind, DirectBuffer buffer, int offset, int length) {
-    if (session.decrypt(kind, buffer, offset, length) == SessionCipher.Outcome.OPENED) {
+      ClientLink link,
+      SessionCipher session,
+      EnvelopeType kind,
+      DirectBuffer buffer,
+      int offset,
+      int length) {
+    SessionCipher.Outcome outcome = session.decrypt(kind, buffer, offset, length);
+    if (outcome == SessionCipher.Outcome.OPENED) {
       return session;
+    }
+    if (outcome == SessionCipher.Outcome.ENDED) {
+      onSessionLost(link);
+      return null;
     }
     SessionCipher before = previous;
     return before != null
@@ -239,12 +267,19 @@ final class ClientSessionHandler implements FrameReceiver {
         : null;
   }
 
+  private void onSessionLost(ClientLink link) {
+    onEnded(link);
+    if (receiver instanceof SessionListener listener) {
+      listener.onSessionLost();
+    }
+  }
+
   private void onKeyEnvelope(ClientLink link, DirectBuffer buffer, int offset) {
     if (node == MeshSecurity.ANY_NODE) {
       var _ = onKey(link, SignedPrekey.readUnverified(buffer, offset));
     } else if (SignedPrekey.epochAt(buffer, offset) != security.committee().epoch()) {
       onKeyOfOtherEpoch(link, SignedPrekey.readUnverified(buffer, offset));
-    } else if (onKey(link, security.readKey(node, buffer, offset))
+    } else if (onKey(link, security.readKey(node, buffer, offset, challenge))
         && receiver instanceof SessionListener listener) {
       listener.onAuthenticated();
     }
@@ -258,9 +293,6 @@ final class ClientSessionHandler implements FrameReceiver {
     }
     if (!isKeyRequested) {
       return false;
-    }
-    if (node != MeshSecurity.ANY_NODE) {
-      security.learn(node, key);
     }
     startSession(link, key);
     boolean hasResumed = hasWithheld && !isKeyRequested;
@@ -294,7 +326,6 @@ final class ClientSessionHandler implements FrameReceiver {
         startSession(link, null);
       }
     } else if (!isKeyRequested && security.mayRestartSession(node)) {
-      security.forget(node);
       startSession(link, null);
     }
   }

@@ -1,8 +1,6 @@
 package io.meshpay.mesh.security;
 
 import io.meshpay.mesh.MeshLimits;
-import io.meshpay.mesh.fair.FairShare;
-import io.meshpay.mesh.fair.Sender;
 import io.meshpay.mesh.security.LinkSessions.Session;
 import io.meshpay.protocol.buffer.Buffers;
 import io.meshpay.protocol.transport.FrameReceiver;
@@ -10,7 +8,6 @@ import io.meshpay.protocol.transport.Link;
 import java.nio.ByteOrder;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
@@ -21,23 +18,16 @@ import org.jspecify.annotations.Nullable;
  * is configured.
  */
 final class DecryptingReceiver implements FrameReceiver {
-  /**
-   * The rate limit on new sessions. Each takes 0.1 ms of the event loop, and unauthenticated
-   * clients can request one.
-   */
-  private static final int SESSIONS_PER_SECOND = 1_000;
-
   private final FrameReceiver receiver;
   private final RotatingPrekeys prekeys;
   private final @Nullable MeshKeys mesh;
   private final FrameRejectionCounts refusals;
   private final LongSupplier nanoClock;
 
-  /** One entry per link with a session, until the link closes. */
+  /** One entry per link with a session or a one-time key, until the link closes. */
   private final Map<Link, LinkSessions> sessionsByLink = new ConcurrentHashMap<>();
 
-  private final FairShare handshakes = new FairShare(SESSIONS_PER_SECOND);
-  private long handshakesSecond;
+  private final HandshakeLimiter handshakes = new HandshakeLimiter();
 
   /**
    * Creates a receiver.
@@ -76,7 +66,7 @@ final class DecryptingReceiver implements FrameReceiver {
     }
     EnvelopeType kind = EnvelopeType.at(buffer, offset, length);
     if (kind == EnvelopeType.KEY_REQUEST) {
-      respond(link, prekeys.signed());
+      onKeyRequest(link, buffer, offset, length);
     } else if (kind == EnvelopeType.HELLO) {
       onHello(link, buffer, offset, length);
     } else if (kind == EnvelopeType.SEALED) {
@@ -84,6 +74,28 @@ final class DecryptingReceiver implements FrameReceiver {
     } else {
       drop(link, FrameRejection.FORGED);
     }
+  }
+
+  private void onKeyRequest(Link link, DirectBuffer buffer, int offset, int length) {
+    long epoch = buffer.getLong(offset + EnvelopeType.FIELDS_OFFSET, ByteOrder.LITTLE_ENDIAN);
+    int challengeOffset = EnvelopeType.KEY_REQUEST.bytes();
+    if (length < challengeOffset + SignedPrekey.CHALLENGE_BYTES || !prekeys.signsFor(epoch)) {
+      respond(link, prekeys.signed());
+      return;
+    }
+    byte[] challenge = new byte[SignedPrekey.CHALLENGE_BYTES];
+    buffer.getBytes(offset + challengeOffset, challenge);
+    LinkSessions sessions = sessionsOf(link);
+    PrekeyPair pair = sessions == null ? null : sessions.offerFor(challenge);
+    if (pair == null) {
+      if (!handshakes.tryAcquire(link, nanoClock.getAsLong())) {
+        drop(link, FrameRejection.DROPPED);
+        return;
+      }
+      pair = prekeys.generate(challenge);
+      sessionsByLink.computeIfAbsent(link, _ -> new LinkSessions()).offer(challenge, pair);
+    }
+    respond(link, pair.envelope);
   }
 
   private @Nullable LinkSessions sessionsOf(Link link) {
@@ -129,11 +141,13 @@ final class DecryptingReceiver implements FrameReceiver {
       refuse(link, FrameRejection.STRANGER);
       return;
     }
-    if (!tryAcquireHandshake(link)) {
+    if (!handshakes.tryAcquire(link, nanoClock.getAsLong())) {
       drop(link, FrameRejection.DROPPED);
       return;
     }
-    SessionCipher begun = prekeys.agree(keyId, client, key);
+    PrekeyPair offered = sessions == null ? null : sessions.offerWithId(keyId);
+    PrekeyPair pair = offered == null ? prekeys.find(keyId) : offered;
+    SessionCipher begun = pair == null ? null : pair.agree(client, key);
     if (begun == null) {
       refuse(link, FrameRejection.ENDED);
       return;
@@ -142,18 +156,14 @@ final class DecryptingReceiver implements FrameReceiver {
       drop(link, FrameRejection.FORGED);
       return;
     }
+    if (!((sessions != null && sessions.claim(keyId)) || prekeys.claim(keyId, client))) {
+      // The frame is a replay, or its client has not noticed that the session ended.
+      refuse(link, FrameRejection.ENDED);
+      return;
+    }
     Session session = new Session(link, client, begun, nanoClock.getAsLong());
     sessionsByLink.computeIfAbsent(link, _ -> new LinkSessions()).add(session);
     deliver(session, begun);
-  }
-
-  private synchronized boolean tryAcquireHandshake(Link link) {
-    long now = TimeUnit.NANOSECONDS.toSeconds(nanoClock.getAsLong());
-    if (now != handshakesSecond) {
-      handshakesSecond = now;
-      handshakes.clear();
-    }
-    return handshakes.tryAcquire(Sender.ofLink(link));
   }
 
   /** Handles a frame if it belongs to this session, and returns whether it does. */

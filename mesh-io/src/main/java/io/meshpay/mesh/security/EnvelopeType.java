@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * Numbers are little-endian.
  *
  * <pre>
- * KEY_REQUEST  epoch i64
+ * KEY_REQUEST  epoch i64, optionally a challenge 16
  * KEY          epoch i64, node u16, keyId u32, X25519 key 32, signature 64
  * HELLO        keyId u32, meshKeyId u32, X25519 key 32, counter u32, encrypted frame, tag 8
  * WELCOME      prefix u64, counter u32, encrypted frame, tag 8

@@ -1,23 +1,31 @@
 package io.meshpay.mesh.security;
 
 import io.meshpay.protocol.transport.Link;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A server's encrypted sessions on one link, most recently used first. Thread-safe.
+ * A server's encrypted sessions on one link, most recently used first, and the one-time keys that
+ * it has offered there. Thread-safe.
  *
- * <p>A new session does not replace the existing ones, because it may be a replay. A client's
- * frames contain no value that the server chose for the session. An attacker can therefore replay a
- * recorded session in full, and the server cannot distinguish it from a new one.
+ * <p>A new session does not replace the existing ones, because anyone can send a datagram under the
+ * link's address, and because responses of the previous session may still be due.
  */
 final class LinkSessions {
   static final int SESSIONS_MAX = 4;
   static final long LIFETIME_NANOS = TimeUnit.HOURS.toNanos(1);
 
+  /** A client can ask for its next key before it has used the last. */
+  private static final int OFFERS_MAX = 2;
+
+  private record Offer(ByteBuffer challenge, PrekeyPair pair) {}
+
+  private final List<Offer> offers = new ArrayList<>();
   private volatile List<Session> sessions = List.of();
   private volatile @Nullable Session latest;
   private volatile boolean hasEndedAny;
@@ -53,6 +61,31 @@ final class LinkSessions {
     }
   }
 
+  /** Returns the unused key that answered this challenge, which a client repeats after a loss. */
+  synchronized @Nullable PrekeyPair offerFor(byte[] challenge) {
+    return findOffer(offer -> offer.challenge.equals(ByteBuffer.wrap(challenge)));
+  }
+
+  synchronized @Nullable PrekeyPair offerWithId(int id) {
+    return findOffer(offer -> offer.pair.key.id() == id);
+  }
+
+  private @Nullable PrekeyPair findOffer(Predicate<Offer> test) {
+    return offers.stream().filter(test).map(Offer::pair).findFirst().orElse(null);
+  }
+
+  synchronized void offer(byte[] challenge, PrekeyPair pair) {
+    if (offers.size() == OFFERS_MAX) {
+      offers.removeFirst();
+    }
+    offers.add(new Offer(ByteBuffer.wrap(challenge), pair));
+  }
+
+  /** Discards a one-time key that has started its session; returns false if there is none. */
+  synchronized boolean claim(int id) {
+    return offers.removeIf(offer -> offer.pair.key.id() == id);
+  }
+
   List<Session> all() {
     return sessions;
   }
@@ -64,7 +97,7 @@ final class LinkSessions {
 
   /** Returns whether a frame that no session can decrypt may belong to an ended session. */
   boolean hasEndedAny() {
-    return hasEndedAny;
+    return hasEndedAny || latest == null;
   }
 
   @Nullable Session find(byte[] clientKey) {
@@ -104,8 +137,11 @@ final class LinkSessions {
     }
   }
 
-  /** Ends the sessions that have reached their lifetime, and discards their keys. */
+  /** Discards the sessions and one-time keys that have reached their lifetime. */
   synchronized void expire(long nowNanos) {
+    while (!offers.isEmpty() && nowNanos - offers.getFirst().pair.createdNanos >= LIFETIME_NANOS) {
+      offers.removeFirst();
+    }
     for (Session session : sessions) {
       if (nowNanos - session.startedNanos >= LIFETIME_NANOS) {
         end(session);

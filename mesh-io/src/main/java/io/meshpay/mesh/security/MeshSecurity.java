@@ -16,7 +16,6 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLongArray;
-import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.LongSupplier;
 import org.agrona.DirectBuffer;
 import org.bouncycastle.math.ec.rfc7748.X25519;
@@ -46,7 +45,6 @@ public final class MeshSecurity {
   private final FrameRejectionCounts refusals = new FrameRejectionCounts();
 
   // By node index; gateways follow the authorities.
-  private final AtomicReferenceArray<@Nullable SignedPrekey> nodeKeys;
   private final AtomicLongArray restartedNanos;
 
   /**
@@ -68,7 +66,6 @@ public final class MeshSecurity {
     this.random = random;
     this.nanoClock = nanoClock;
     int nodes = committee.members().size() + committee.gateways().size();
-    nodeKeys = new AtomicReferenceArray<>(nodes);
     restartedNanos = new AtomicLongArray(nodes);
     for (int node = 0; node < nodes; node++) {
       restartedNanos.set(node, NEVER);
@@ -96,7 +93,7 @@ public final class MeshSecurity {
    * Clients send it only link requests, unless they connect to {@link #ANY_NODE}.
    */
   public FrameReceiver serveAnonymously(FrameReceiver receiver) {
-    return serve(new RotatingPrekeys(SignedPrekey::anonymous, random, nanoClock), receiver);
+    return serve(new RotatingPrekeys(random, nanoClock), receiver);
   }
 
   private FrameReceiver serve(RotatingPrekeys own, FrameReceiver receiver) {
@@ -184,9 +181,10 @@ public final class MeshSecurity {
     return committee;
   }
 
-  /** Parses a KEY envelope; returns null unless the node has signed it. */
-  synchronized @Nullable SignedPrekey readKey(int node, DirectBuffer buffer, int offset) {
-    return SignedPrekey.read(buffer, offset, committee, node, verifier);
+  /** Parses a KEY envelope; returns null unless the node has signed it for this challenge. */
+  synchronized @Nullable SignedPrekey readKey(
+      int node, DirectBuffer buffer, int offset, byte[] challenge) {
+    return SignedPrekey.read(buffer, offset, committee, node, challenge, verifier);
   }
 
   /** Returns a new cipher for multicast traffic, or null if the mesh has no key. */
@@ -194,21 +192,10 @@ public final class MeshSecurity {
     return mesh == null ? null : new GroupCipher(mesh, random.nextLong(), refusals);
   }
 
-  /**
-   * Returns the cached public key of a node, or null if there is none. Each machine of a cluster
-   * has its own key, so a link to one always requests it.
-   */
-  @Nullable SignedPrekey keyOf(int node) {
-    boolean isCluster = committee.member(node) != null && !committee.machines(node).isEmpty();
-    return node == ANY_NODE || isCluster ? null : nodeKeys.get(node);
-  }
-
-  void learn(int node, SignedPrekey key) {
-    nodeKeys.set(node, key);
-  }
-
-  void forget(int node) {
-    nodeKeys.set(node, null);
+  byte[] newChallenge() {
+    byte[] challenge = new byte[SignedPrekey.CHALLENGE_BYTES];
+    random.nextBytes(challenge);
+    return challenge;
   }
 
   boolean mayRestartSession(int node) {

@@ -2,106 +2,122 @@ package io.meshpay.mesh.security;
 
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.Signer;
+import java.nio.ByteBuffer;
 import java.security.SecureRandom;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
-import org.bouncycastle.math.ec.rfc7748.X25519;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A server's X25519 key pairs for key agreement with clients, rotated every hour. It holds the
- * current pair, and keeps the previous pair for clients that fetched its public key just before the
- * rotation. Thread-safe.
+ * A server's source of X25519 key pairs. A client that sends a challenge gets a one-time key. All
+ * others share a key that is rotated every hour; the previous one is kept for clients that fetched
+ * it just before the rotation. Thread-safe.
  *
  * <p>Rotation provides forward secrecy. One to two hours after a session, an attacker can no longer
  * decrypt its recorded traffic, even by stealing every key.
+ *
+ * <p>A shared key remembers the sessions that it has started, so that none can be replayed. Like
+ * the key, that memory does not survive a restart.
  */
 final class RotatingPrekeys {
   static final long LIFETIME_NANOS = TimeUnit.HOURS.toNanos(1);
 
-  private static final class PrekeyPair {
-    private final SignedPrekey key;
-    private final byte[] secret;
-    private final byte[] signed;
-    private final long createdNanos;
+  /** A shared key that has started this many sessions is discarded early. */
+  static final int SESSIONS_PER_KEY_MAX = 32_768;
 
-    PrekeyPair(SignedPrekey key, byte[] secret, byte[] signed, long createdNanos) {
-      this.key = key;
-      this.secret = secret;
-      this.signed = signed;
-      this.createdNanos = createdNanos;
-    }
-  }
+  /**
+   * @param clients the first eight bytes of each client key that has started a session
+   */
+  private record SharedKey(PrekeyPair pair, Set<Long> clients) {}
 
-  private final Function<SignedPrekey, byte[]> envelope;
+  private final BiFunction<SignedPrekey, byte[], byte[]> envelope;
+  private final @Nullable Committee committee;
   private final SecureRandom random;
   private final LongSupplier nanoClock;
-  private @Nullable PrekeyPair newest;
-  private @Nullable PrekeyPair previous;
+  private @Nullable SharedKey newest;
+  private @Nullable SharedKey previous;
 
   RotatingPrekeys(
       Committee committee, int node, Signer signer, SecureRandom random, LongSupplier nanoClock) {
-    this(key -> key.signed(committee, node, signer), random, nanoClock);
-  }
-
-  /** Creates keys that are published in the KEY envelope that the function returns. */
-  RotatingPrekeys(
-      Function<SignedPrekey, byte[]> envelope, SecureRandom random, LongSupplier nanoClock) {
-    this.envelope = envelope;
+    envelope = (key, challenge) -> key.signed(committee, node, signer, challenge);
+    this.committee = committee;
     this.random = random;
     this.nanoClock = nanoClock;
   }
 
-  /** Returns the signed KEY envelope of the current key, generating a key if needed. */
+  /** Creates the keys of a server that has no committee key to sign them with. */
+  RotatingPrekeys(SecureRandom random, LongSupplier nanoClock) {
+    envelope = (key, _) -> key.anonymous();
+    committee = null;
+    this.random = random;
+    this.nanoClock = nanoClock;
+  }
+
+  /** Returns whether a client in this epoch can verify the keys. */
+  boolean signsFor(long epoch) {
+    return committee != null && committee.epoch() == epoch;
+  }
+
+  /** Returns a new key whose signature covers the challenge. */
+  synchronized PrekeyPair generate(byte[] challenge) {
+    return new PrekeyPair(key -> envelope.apply(key, challenge), random, nanoClock.getAsLong());
+  }
+
+  /** Returns the KEY envelope of the current shared key, generating a key if needed. */
   synchronized byte[] signed() {
     expire();
-    PrekeyPair current = newest;
-    if (current == null) {
-      current = generate(nanoClock.getAsLong());
-      newest = current;
+    if (newest == null) {
+      newest = new SharedKey(generate(SignedPrekey.NO_CHALLENGE), new HashSet<>());
     }
-    return current.signed;
+    return newest.pair.envelope;
   }
 
   /** Stops offering a key after one lifetime, and discards it after two. */
   synchronized void expire() {
     long now = nanoClock.getAsLong();
-    if (newest != null && now - newest.createdNanos > LIFETIME_NANOS) {
+    if (newest != null && now - newest.pair.createdNanos > LIFETIME_NANOS) {
       previous = newest;
       newest = null;
     }
-    if (previous != null && now - previous.createdNanos > 2 * LIFETIME_NANOS) {
+    if (previous != null && now - previous.pair.createdNanos > 2 * LIFETIME_NANOS) {
       previous = null;
     }
   }
 
-  private PrekeyPair generate(long now) {
-    byte[] secret = new byte[SessionCipher.X25519_BYTES];
-    X25519.generatePrivateKey(random, secret);
-    byte[] key = new byte[SessionCipher.X25519_BYTES];
-    X25519.generatePublicKey(secret, 0, key, 0);
-    SignedPrekey made = new SignedPrekey(random.nextInt(), key);
-    return new PrekeyPair(made, secret, envelope.apply(made), now);
+  /** Returns the shared key with this ID, or null if it has expired. */
+  synchronized @Nullable PrekeyPair find(int id) {
+    SharedKey found = shared(id);
+    return found == null ? null : found.pair;
   }
 
-  /**
-   * Creates the server side of a client's session.
-   *
-   * @return null if the key with this ID has expired or the client's key is invalid
-   */
-  @Nullable SessionCipher agree(int id, byte[] client, MeshKeys.@Nullable Key mesh) {
-    PrekeyPair own = find(id);
-    return own == null
-        ? null
-        : SessionCipher.ofNode(own.secret, own.key.key(), client, mesh, random.nextLong());
+  /** Records an authentic HELLO, and returns false unless it may start a session. */
+  synchronized boolean claim(int id, byte[] client) {
+    SharedKey key = shared(id);
+    if (key == null || !key.clients.add(ByteBuffer.wrap(client).getLong())) {
+      return false;
+    }
+    if (key.clients.size() == SESSIONS_PER_KEY_MAX) {
+      if (has(newest, id)) {
+        newest = null;
+      } else {
+        previous = null;
+      }
+    }
+    return true;
   }
 
-  private synchronized @Nullable PrekeyPair find(int id) {
+  private @Nullable SharedKey shared(int id) {
     expire();
-    if (newest != null && newest.key.id() == id) {
+    if (has(newest, id)) {
       return newest;
     }
-    return previous != null && previous.key.id() == id ? previous : null;
+    return has(previous, id) ? previous : null;
+  }
+
+  private static boolean has(@Nullable SharedKey shared, int id) {
+    return shared != null && shared.pair.key.id() == id;
   }
 }

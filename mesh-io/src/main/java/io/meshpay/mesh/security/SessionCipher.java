@@ -16,9 +16,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Until the peer has shown that it knows the session, every frame carries handshake data. The
  * client sends its public key, and the server sends its nonce prefix.
  *
- * <p>The server chooses the prefix at random so that it never reuses a nonce. Otherwise, an
- * attacker could cause a reuse by replaying a client's first frame after the server has forgotten
- * the session.
+ * <p>The server chooses the prefix at random. Older servers start a session again when its first
+ * frame is replayed, and would otherwise reuse a nonce.
  */
 final class SessionCipher {
   static final int X25519_BYTES = X25519.POINT_SIZE;

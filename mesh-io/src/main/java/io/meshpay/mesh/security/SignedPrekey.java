@@ -9,16 +9,24 @@ import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.protocol.value.Signature;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.util.Arrays;
 import org.agrona.DirectBuffer;
+import org.bouncycastle.crypto.digests.SHA256Digest;
+import org.bouncycastle.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A node's short-lived X25519 public key, which clients use for key agreement. The node signs it in
  * the signature domain SESSION_KEY. The signed message consists of the node index (u16), the key ID
- * (u32) and the key.
+ * (u32), the key and the client's challenge, if the client sent one.
+ *
+ * <p>A site has no common clock, so the challenge is what makes a signature expire. Older nodes
+ * ignore challenges, and choose IDs at random. A current node derives the ID from the key, which
+ * tells a client that it must not accept that key without its challenge.
  */
 final class SignedPrekey {
+  static final int CHALLENGE_BYTES = 16;
+  static final byte[] NO_CHALLENGE = {};
+
   private static final int SIGNED_BYTES = Short.BYTES + Integer.BYTES + SessionCipher.X25519_BYTES;
 
   /** The offset of the signed fields, after the epoch. */
@@ -41,6 +49,19 @@ final class SignedPrekey {
     this.key = key;
   }
 
+  /** Returns the key of a node that answers challenges. */
+  static SignedPrekey of(byte[] key) {
+    return new SignedPrekey(derivedId(key), key);
+  }
+
+  private static int derivedId(byte[] key) {
+    SHA256Digest sha256 = new SHA256Digest();
+    byte[] hash = new byte[sha256.getDigestSize()];
+    sha256.update(key, 0, key.length);
+    sha256.doFinal(hash, 0);
+    return ByteBuffer.wrap(hash).order(ByteOrder.LITTLE_ENDIAN).getInt();
+  }
+
   int id() {
     return id;
   }
@@ -51,13 +72,14 @@ final class SignedPrekey {
   }
 
   /** Returns the signed KEY envelope that publishes this key. */
-  byte[] signed(Committee committee, int node, Signer signer) {
+  byte[] signed(Committee committee, int node, Signer signer, byte[] challenge) {
     byte[] envelope = new byte[EnvelopeType.KEY.bytes()];
     ByteBuffer fields = ByteBuffer.wrap(envelope).order(ByteOrder.LITTLE_ENDIAN);
     EnvelopeType.KEY.writeHeader(fields);
     fields.putLong(committee.epoch()).putShort((short) node).putInt(id).put(key);
     byte[] body = Arrays.copyOfRange(envelope, SIGNED_OFFSET, SIGNED_OFFSET + SIGNED_BYTES);
-    byte[] message = committee.signingContext().message(Domain.SESSION_KEY, body);
+    byte[] message =
+        committee.signingContext().message(Domain.SESSION_KEY, Arrays.concatenate(body, challenge));
     fields.put(signer.sign(message).toBytes());
     return envelope;
   }
@@ -84,9 +106,18 @@ final class SignedPrekey {
     return new SignedPrekey(buffer.getInt(idOffset, ByteOrder.LITTLE_ENDIAN), key);
   }
 
-  /** Parses a KEY envelope; returns null unless the given committee node has signed it. */
+  /**
+   * Parses a KEY envelope; returns null unless the given committee node has signed it.
+   *
+   * @param challenge the one in the request for this key
+   */
   static @Nullable SignedPrekey read(
-      DirectBuffer buffer, int offset, Committee committee, int node, SignatureVerifier verifier) {
+      DirectBuffer buffer,
+      int offset,
+      Committee committee,
+      int node,
+      byte[] challenge,
+      SignatureVerifier verifier) {
     byte[] envelope = new byte[EnvelopeType.KEY.bytes()];
     buffer.getBytes(offset, envelope);
     ByteBuffer fields =
@@ -112,7 +143,7 @@ final class SignedPrekey {
             signer(committee, node),
             Signature.of(signature),
             committee.signingContext().prefix(Domain.SESSION_KEY),
-            body);
+            id == derivedId(key) ? Arrays.concatenate(body, challenge) : body);
     verifier.verify(batch);
     return batch.isValid(0) ? new SignedPrekey(id, key) : null;
   }

@@ -1,5 +1,6 @@
 package io.meshpay.mesh.security;
 
+import static io.meshpay.mesh.security.SignedPrekey.NO_CHALLENGE;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -13,12 +14,14 @@ import io.meshpay.protocol.transport.FrameReceiver;
 import io.meshpay.protocol.transport.Link;
 import io.meshpay.testing.Seed;
 import io.meshpay.testing.TestCommittee;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import org.agrona.DirectBuffer;
+import org.bouncycastle.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -69,16 +72,16 @@ final class DecryptingReceiverTest {
     node.onFrame(link, Buffers.of(frame), 0, frame.length);
   }
 
-  /** Requests the node's key as a client would. */
+  /** Requests the node's shared key, as a client that sends no challenge would. */
   private SignedPrekey keyOf(FrameReceiver node, MeshSecurity client) {
     deliver(node, wire, EnvelopeType.KEY_REQUEST.newBuffer().putLong(1).array());
     byte[] answer = wire.sent.removeLast();
     assertEquals(EnvelopeType.KEY, EnvelopeType.at(Buffers.of(answer), 0, answer.length));
-    assertNull(client.readKey(2, Buffers.of(answer), 0), "it is another node's");
-    SignedPrekey key = client.readKey(1, Buffers.of(answer), 0);
+    assertNull(client.readKey(2, Buffers.of(answer), 0, NO_CHALLENGE), "it is another node's");
+    SignedPrekey key = client.readKey(1, Buffers.of(answer), 0, NO_CHALLENGE);
     assertNotNull(key);
     answer[EnvelopeType.FIELDS_OFFSET + 20] ^= 1;
-    assertNull(client.readKey(1, Buffers.of(answer), 0), "it was changed");
+    assertNull(client.readKey(1, Buffers.of(answer), 0, NO_CHALLENGE), "it was changed");
     return key;
   }
 
@@ -150,25 +153,99 @@ final class DecryptingReceiverTest {
     assertEquals(SessionCipher.Outcome.REPLAYED, open(client, answer));
   }
 
-  /**
-   * An attacker who replays the frame gets a response that only the client can decrypt, and no two
-   * responses are equal.
-   */
+  /** An order that was refused for funds must not get a vote after a top-up. */
   @Test
-  void helloReplayedFromOtherAddressRevealsNothing() {
+  void aSessionWithTheSharedKeyCannotBeReplayed() {
     FrameReceiver node = node(security(null));
     SessionCipher client = session(node, security(null));
-    byte[] sealed = seal(client, ORDER);
-    deliver(node, wire, sealed);
-    CapturingLink attacker = new CapturingLink();
-    deliver(node, attacker, sealed);
-    assertEquals(2, arrived.size(), "requests may come twice: they change nothing then");
-    byte[] ofClient = wire.sent.getFirst();
-    byte[] ofThief = attacker.sent.getFirst();
-    assertEquals(ofClient.length, ofThief.length);
-    assertFalse(java.util.Arrays.equals(ofClient, ofThief));
-    assertEquals(SessionCipher.Outcome.OPENED, open(client, ofClient));
-    assertEquals(SessionCipher.Outcome.ENDED, open(client, ofThief));
+    List<byte[]> recorded = List.of(exchange(node, client), exchange(node, client));
+    assertReplayIsRefused(node, new CapturingLink(), recorded);
+    node.onClosed(wire);
+    nowNanos = RotatingPrekeys.LIFETIME_NANOS + 1;
+    assertReplayIsRefused(node, wire, recorded);
+  }
+
+  private void assertReplayIsRefused(FrameReceiver node, CapturingLink link, List<byte[]> frames) {
+    int before = arrived.size();
+    frames.forEach(frame -> deliver(node, link, frame));
+    assertEquals(before, arrived.size());
+    byte[] answer = link.sent.getLast();
+    assertEquals(EnvelopeType.REFUSED, EnvelopeType.at(Buffers.of(answer), 0, answer.length));
+  }
+
+  @Test
+  void aOneTimeKeyStartsOneSessionOnItsOwnLink() {
+    MeshSecurity client = security(null);
+    FrameReceiver node = node(security(null));
+    byte[] challenge = client.newChallenge();
+    byte[] request = keyRequest(challenge);
+    deliver(node, wire, request);
+    deliver(node, wire, request);
+    byte[] answer = wire.sent.removeLast();
+    assertArrayEquals(answer, wire.sent.removeLast(), "a retry gets the same key");
+    SignedPrekey key = client.readKey(1, Buffers.of(answer), 0, challenge);
+    assertNotNull(key);
+
+    SessionCipher session = client(key);
+    List<byte[]> withheld = List.of(request, seal(session, ORDER));
+    assertReplayIsRefused(node, new CapturingLink(), withheld);
+    List<byte[]> recorded = List.of(request, exchange(node, session), exchange(node, session));
+    assertEnded(node, client(key));
+    node.onClosed(wire);
+    assertReplayIsRefused(node, wire, recorded);
+  }
+
+  @Test
+  void anUnusedOneTimeKeyExpires() {
+    FrameReceiver node = node(security(null));
+    deliver(node, wire, keyRequest(security(null).newChallenge()));
+    SignedPrekey key = SignedPrekey.readUnverified(Buffers.of(wire.sent.removeLast()), 0);
+    nowNanos = LinkSessions.LIFETIME_NANOS;
+    assertEnded(node, client(key));
+  }
+
+  @Test
+  void aClientAcceptsNoRecordedKeyOfACurrentNode() {
+    MeshSecurity client = security(null);
+    FrameReceiver node = node(security(null));
+    deliver(node, wire, keyRequest(client.newChallenge()));
+    deliver(node, wire, keyRequest(NO_CHALLENGE));
+    assertEquals(2, wire.sent.size());
+    for (byte[] recorded : wire.sent) {
+      assertNull(client.readKey(1, Buffers.of(recorded), 0, client.newChallenge()));
+    }
+  }
+
+  private static byte[] keyRequest(byte[] challenge) {
+    byte[] head = EnvelopeType.KEY_REQUEST.newBuffer().putLong(1).array();
+    return Arrays.concatenate(head, challenge);
+  }
+
+  @Test
+  void aSharedKeyIsDiscardedBeforeItCouldForgetASession() {
+    RotatingPrekeys prekeys = new RotatingPrekeys(new SecureRandom(), () -> nowNanos);
+    int id = SignedPrekey.readUnverified(Buffers.of(prekeys.signed()), 0).id();
+    for (long i = 0; i <= RotatingPrekeys.SESSIONS_PER_KEY_MAX; i++) {
+      byte[] client = ByteBuffer.allocate(SessionCipher.X25519_BYTES).putLong(i).array();
+      assertEquals(i < RotatingPrekeys.SESSIONS_PER_KEY_MAX, prekeys.claim(id, client));
+    }
+    assertNull(prekeys.find(id));
+    assertNotNull(prekeys.find(SignedPrekey.readUnverified(Buffers.of(prekeys.signed()), 0).id()));
+  }
+
+  @Test
+  void aHundredSourcesCannotUseUpTheHandshakesOfASecond() {
+    HandshakeLimiter limiter = new HandshakeLimiter();
+    int granted = 0;
+    for (int source = 0; source < 100; source++) {
+      CapturingLink flooder = new CapturingLink();
+      for (int i = 0; i < 1_000; i++) {
+        granted += limiter.tryAcquire(flooder, 0) ? 1 : 0;
+      }
+    }
+    assertTrue(granted <= 2_000, "the rate is still limited");
+    assertTrue(limiter.tryAcquire(wire, 0), "a newcomer gets its key");
+    assertTrue(limiter.tryAcquire(wire, 0), "and its session");
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.meshpay.mesh.security;
 
 import static io.meshpay.mesh.Futures.result;
+import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -27,6 +28,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.DirectBuffer;
+import org.bouncycastle.math.ec.rfc7748.X25519;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -131,7 +133,6 @@ final class MeshSecurityTest {
     String longest = "x".repeat(MeshLimits.DEFAULT.frameBytesMax());
     say(link, longest);
     assertEquals(longest, answer());
-    // The node's key is now cached, so the second connection can send immediately.
     CloseableLink other =
         result(own.connectTcp(NODE, network, address, new Client(), MeshLimits.DEFAULT));
     say(other, "once more");
@@ -189,6 +190,61 @@ final class MeshSecurityTest {
       answer = answers.poll(100, TimeUnit.MILLISECONDS);
     }
     assertEquals("and again", answer);
+  }
+
+  /**
+   * An older node ignores challenges. It also starts a session anew, with another prefix, if it has
+   * forgotten it and gets its HELLO again; this one does so for the second request.
+   */
+  @Test
+  void clientWorksWithAnOlderNodeAndLeavesASessionThatItRestarted() throws InterruptedException {
+    byte[] secret = new byte[SessionCipher.X25519_BYTES];
+    X25519.generatePrivateKey(new SecureRandom(), secret);
+    byte[] own = new byte[SessionCipher.X25519_BYTES];
+    X25519.generatePublicKey(secret, 0, own, 0);
+    byte[] key =
+        new SignedPrekey(7, own)
+            .signed(
+                committee.committee(), NODE, committee.memberKey(NODE), SignedPrekey.NO_CHALLENGE);
+    AtomicLong keyRequests = new AtomicLong();
+    FrameReceiver older =
+        new FrameReceiver() {
+          private final byte[] client = new byte[SessionCipher.X25519_BYTES];
+          private long prefix;
+
+          @Override
+          public void onFrame(Link link, DirectBuffer buffer, int offset, int length) {
+            EnvelopeType kind = EnvelopeType.at(buffer, offset, length);
+            byte[] answer = key;
+            if (kind == EnvelopeType.KEY_REQUEST) {
+              keyRequests.incrementAndGet();
+            } else {
+              if (kind == EnvelopeType.HELLO) {
+                buffer.getBytes(offset + EnvelopeType.FIELDS_OFFSET + 2 * Integer.BYTES, client);
+              }
+              SessionCipher session =
+                  requireNonNull(SessionCipher.ofNode(secret, own, client, null, ++prefix));
+              byte[] text = "welcome!".getBytes(StandardCharsets.US_ASCII);
+              answer = requireNonNull(session.encrypt(Buffers.of(text), 0, text.length));
+            }
+            link.send(Buffers.of(answer), 0, answer.length);
+            link.flush();
+            link.completed(1);
+          }
+
+          @Override
+          public void onUnframed(Link link, long claimedBytes) {}
+        };
+    InetSocketAddress address =
+        result(network.listenTcp(ANY_PORT, older, MeshLimits.DEFAULT)).address();
+    CloseableLink link =
+        result(security(null).connectTcp(NODE, network, address, new Client(), MeshLimits.DEFAULT));
+    say(link, "the first");
+    assertEquals("welcome!", answer());
+    long before = keyRequests.get();
+    say(link, "the second");
+    Await.until(() -> keyRequests.get() > before);
+    assertEquals(List.of(), List.copyOf(answers));
   }
 
   @Test

@@ -35,7 +35,8 @@ public class SessionBenchmark {
       new RotatingPrekeys(
           committee.committee(), 0, committee.memberKey(0), random, System::nanoTime);
   private final SignedPrekey key =
-      Objects.requireNonNull(client.readKey(0, Buffers.of(node.signed()), 0));
+      Objects.requireNonNull(
+          client.readKey(0, Buffers.of(node.signed()), 0, SignedPrekey.NO_CHALLENGE));
   private final byte[] frame = new byte[FRAME_BYTES];
   private SessionCipher ofClient = begin();
   private SessionCipher ofNode = answer(seal());
@@ -51,7 +52,7 @@ public class SessionBenchmark {
   private SessionCipher answer(byte[] hello) {
     byte[] own = new byte[SessionCipher.X25519_BYTES];
     System.arraycopy(hello, EnvelopeType.FIELDS_OFFSET + 2 * Integer.BYTES, own, 0, own.length);
-    return Objects.requireNonNull(node.agree(key.id(), own, null));
+    return Objects.requireNonNull(Objects.requireNonNull(node.find(key.id())).agree(own, null));
   }
 
   /** Encrypts a 300-byte frame on one side and decrypts it on the other. */
