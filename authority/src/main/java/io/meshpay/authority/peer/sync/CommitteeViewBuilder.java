@@ -15,6 +15,7 @@ final class CommitteeViewBuilder {
   private long alivePower;
   private long inSyncPower;
   private long gapPower;
+  private boolean lacksConnection;
 
   CommitteeViewBuilder(Committee committee, int self) {
     this.committee = committee;
@@ -37,7 +38,8 @@ final class CommitteeViewBuilder {
     }
     alivePower += member.votingPower();
     inSyncPower += peer.mayBeAhead() ? 0 : member.votingPower();
-    if (peer.isUnreachable()) {
+    lacksConnection |= peer.isUnreachable();
+    if (peer.isOneWay()) {
       unreachable.add(member.name());
     }
   }
@@ -61,7 +63,7 @@ final class CommitteeViewBuilder {
     if (inSyncPower < committee.quorum()) {
       return ContactState.RECOVERING;
     }
-    boolean isHealthy = inSyncPower == committee.totalPower() && unreachable.isEmpty() && !hasGap;
+    boolean isHealthy = inSyncPower == committee.totalPower() && !lacksConnection && !hasGap;
     return isHealthy ? ContactState.CONNECTED : ContactState.DEGRADED;
   }
 }

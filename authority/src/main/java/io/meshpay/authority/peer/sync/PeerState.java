@@ -29,6 +29,11 @@ public final class PeerState {
   private long lastHeartbeatAtMicros;
   private boolean isAbsent;
   private boolean isUnreachable;
+
+  /** The first heartbeat since connecting failed or the peer returned. */
+  private long oneWaySinceMicros = NEVER;
+
+  private boolean isOneWay;
   private boolean wasAliveAtLastCheck;
 
   /** Whether the last two heartbeats reported the same journal position. */
@@ -84,6 +89,12 @@ public final class PeerState {
         < Math.max(progress.completePosition(), progress.scannedPosition())) {
       progress.reset();
     }
+    if (isUnreachable) {
+      if (wasAway || oneWaySinceMicros == NEVER) {
+        oneWaySinceMicros = nowMicros;
+      }
+      isOneWay = nowMicros - oneWaySinceMicros >= timeoutMicros;
+    }
     remember(beat);
     isAbsent = false;
     last = beat;
@@ -117,7 +128,17 @@ public final class PeerState {
     return isUnreachable;
   }
 
+  /**
+   * Returns whether heartbeats have kept arriving for a whole timeout while connecting fails. A
+   * peer that stops or starts is unreachable too, but only for a moment.
+   */
+  boolean isOneWay() {
+    return isOneWay;
+  }
+
   void connected() {
+    oneWaySinceMicros = NEVER;
+    isOneWay = false;
     isUnreachable = false;
   }
 

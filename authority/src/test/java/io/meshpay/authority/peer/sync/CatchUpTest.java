@@ -1,6 +1,7 @@
 package io.meshpay.authority.peer.sync;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
@@ -353,9 +354,24 @@ final class CatchUpTest {
     peers.unreachable(3);
     run(3, this::serveReceipt);
     assertEquals(ContactState.DEGRADED, peers.view().contact());
+    run(PeerSettings.BEATS_MISSED_MAX, this::serveReceipt);
     assertEquals(List.of("authority-4"), peers.view().unreachable());
+    assertTrue(peers.view().describeContact().contains("firewall"));
     peers.connected(3);
     assertEquals(ContactState.CONNECTED, peers.view().contact());
+  }
+
+  @Test
+  void restartOfAPeerGivesNoFirewallAdvice() {
+    theirs = own;
+    run(3, this::serveReceipt);
+    peers.unreachable(3); // It has stopped, but its last heartbeat is still recent.
+    assertFalse(peers.view().describeContact().contains("firewall"));
+    run(1, this::serveReceipt); // A heartbeat that was under way.
+    around.nowMicros += 100 * BEAT;
+    run(1, this::serveReceipt); // It is back, and this authority has yet to reconnect.
+    assertFalse(peers.view().describeContact().contains("firewall"));
+    assertEquals(List.of(), peers.view().unreachable());
   }
 
   @Test
