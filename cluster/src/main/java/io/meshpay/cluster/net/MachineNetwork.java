@@ -3,6 +3,7 @@ package io.meshpay.cluster.net;
 import io.meshpay.cluster.net.Hello.Lane;
 import io.meshpay.cluster.net.MachineCallException.Kind;
 import io.meshpay.cluster.tls.ClusterTls;
+import io.meshpay.node.http.TlsHandshakeLimit;
 import io.meshpay.protocol.committee.Endpoint;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -108,7 +109,7 @@ public final class MachineNetwork implements MachineCalls, MachineStreams, AutoC
                   .setKeyCertOptions(keys)
                   .setTrustOptions(trust)
                   .setEnabledSecureTransportProtocols(TLS_VERSIONS);
-          server = vertx.createNetServer(options);
+          server = TlsHandshakeLimit.createServer(vertx, options);
           return server
               .connectHandler(socket -> open(socket, new Hello(Lane.CALLS, self), new Acceptor()))
               .exceptionHandler(failure -> LOG.debug("refused a TLS connection", failure))

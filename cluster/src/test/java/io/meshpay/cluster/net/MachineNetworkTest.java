@@ -11,6 +11,7 @@ import io.meshpay.cluster.net.MachineCallException.Kind;
 import io.meshpay.cluster.net.MachineCalls.Service;
 import io.meshpay.cluster.tls.ClusterTls;
 import io.meshpay.mesh.FreePorts;
+import io.meshpay.node.http.TlsHandshakeLimit;
 import io.meshpay.protocol.committee.Endpoint;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.testing.Await;
@@ -22,6 +23,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -122,6 +124,29 @@ final class MachineNetworkTest {
             MachineCallException.of(assertThrows(ExecutionException.class, call::get)));
     assertEquals(kind, failure.kind(), failure.getMessage());
     assertTrue(String.valueOf(failure.getMessage()).contains(cause), failure.getMessage());
+  }
+
+  @Test
+  void unfinishedHandshakesMakeRoomForACommand() throws Exception {
+    var _ = start(0);
+    List<Socket> held = new ArrayList<>();
+    try {
+      for (int i = 0; i <= TlsHandshakeLimit.HANDSHAKES_MAX; i++) {
+        held.add(
+            new Socket(InetAddress.ofLiteral("127.0.0.1"), addresses.getFirst().endpoint().port()));
+      }
+      held.getFirst().setSoTimeout((int) TIMEOUT_MILLIS);
+      var _ = held.getFirst().getInputStream().readAllBytes();
+      // The handshake timeout would have closed the others too.
+      held.get(1).setSoTimeout(100);
+      assertThrows(SocketTimeoutException.class, held.get(1).getInputStream()::read);
+      assertArrayEquals(
+          REQUEST, command(EPOCH).call(0, Service.STATUS, REQUEST, TIMEOUT_MILLIS).get());
+    } finally {
+      for (Socket socket : held) {
+        socket.close();
+      }
+    }
   }
 
   @Test

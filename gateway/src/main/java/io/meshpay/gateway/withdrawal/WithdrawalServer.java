@@ -43,6 +43,10 @@ import org.jspecify.annotations.Nullable;
 public final class WithdrawalServer implements FrameReceiver, AutoCloseable {
   static final int WAITING_MAX = 1_000;
   static final int WORKERS = 16;
+
+  /** Closes a connection that completes no frame, as an authority does by default. */
+  private static final long IDLE_MILLIS = 120_000;
+
   private static final long CLOSE_SECONDS = 5;
 
   private final Function<Message.Request, Message.Response> service;
@@ -89,8 +93,9 @@ public final class WithdrawalServer implements FrameReceiver, AutoCloseable {
     int bytesMax = MessageLimits.of(committee).messageBytesMax() + PayoutDetails.SEALED_BYTES;
     MeshLimits limits =
         MeshSecurity.withEncryptionOverhead(
-            MeshLimits.DEFAULT.withFrameBytesMax(
-                Math.max(MeshLimits.DEFAULT.frameBytesMax(), bytesMax)));
+                MeshLimits.DEFAULT.withFrameBytesMax(
+                    Math.max(MeshLimits.DEFAULT.frameBytesMax(), bytesMax)))
+            .withIdleTimeoutMillis(IDLE_MILLIS);
     return network
         .listenTcp(address, security.apply(this), limits)
         .map(server -> server.address().getPort());
