@@ -48,7 +48,8 @@ import tools.jackson.databind.node.ObjectNode;
     description = {
       "List the withdrawals to pay outside the mesh, or mark one as paid.",
       "The withdrawn money has left the mesh. Pay it in cash or by bank transfer, then"
-          + " record the payment with --paid.",
+          + " record the payment with --paid. If the recipient starts with \"cash:\", run --paid"
+          + " first, because a cash desk can pay it too.",
       "Alternatively, --pain001 writes a bank payment order for all withdrawals whose"
           + " recipient is an IBAN, and lists the others for manual payment."
     },
@@ -125,7 +126,10 @@ final class GatewayWithdrawals extends GatewaySubcommand {
       // A backup taken since the ledger was opened lacks these changes, and must count as older.
       RollbackMarker.beside(ledgerOptions.wallet).advance(ledger);
       if (sheet != null) {
-        DurableFiles.replace(sheet, WithdrawalCsvWriter.write(payable, members));
+        DurableFiles.replace(
+            sheet,
+            WithdrawalCsvWriter.write(
+                payable.stream().filter(each -> !isForDesk(each)).toList(), members));
       }
       List<BookedWithdrawal> blocked =
           ledger.withdrawals().unpaid(LISTED_MAX).stream()
@@ -154,6 +158,11 @@ final class GatewayWithdrawals extends GatewaySubcommand {
     }
   }
 
+  /** A cashier can pay such a withdrawal while the operator is still reading a list. */
+  private static boolean isForDesk(BookedWithdrawal booked) {
+    return booked.withdrawal().recipient().startsWith("cash:");
+  }
+
   private static boolean hasTokens(Committee members, List<BookedWithdrawal> withdrawals) {
     return withdrawals.stream()
         .allMatch(each -> members.tokenBySymbol(each.withdrawal().token()) != null);
@@ -175,6 +184,7 @@ final class GatewayWithdrawals extends GatewaySubcommand {
     ObjectNode json = Output.object();
     ArrayNode all = json.putArray("payable");
     List<String> lines = new ArrayList<>();
+    List<String> atDesk = new ArrayList<>();
     BookedWithdrawal first = null;
     for (BookedWithdrawal each : payable) {
       Withdrawal withdrawal = each.withdrawal();
@@ -187,7 +197,12 @@ final class GatewayWithdrawals extends GatewaySubcommand {
       if (obstacle != null) {
         entry.put("manualReason", obstacle);
       }
-      if (order.file == null || !isForBank) {
+      if (isForDesk(each)) {
+        entry.put("atDesk", true);
+        atDesk.add(
+            "%d  %s %s to %s"
+                .formatted(each.id(), amount, withdrawal.token(), withdrawal.recipient()));
+      } else if (order.file == null || !isForBank) {
         first = first == null ? each : first;
         lines.add(
             "%d  %s %s to %s%s%s"
@@ -206,8 +221,14 @@ final class GatewayWithdrawals extends GatewaySubcommand {
       }
       lines.addFirst(describe(written));
       json.put("order", written == null ? "" : written.id());
-    } else if (lines.isEmpty()) {
+    } else if (payable.isEmpty()) {
       lines.add("No withdrawals are payable.");
+    }
+    if (!atDesk.isEmpty()) {
+      lines.add(
+          "A cash desk can pay these at any moment. To pay one yourself, run --paid NUMBER first,"
+              + " and hand out the cash only if that succeeds:");
+      lines.addAll(atDesk);
     }
     addBlocked(json.putArray("notPayable"), lines, blocked, members);
     if (Stream.concat(payable.stream(), blocked.stream())

@@ -95,6 +95,29 @@ final class GatewayWithdrawalsTest {
   }
 
   @Test
+  void aDeskWithdrawalIsNotExportedAndOnlyItsFirstPayoutIsRecorded() throws Exception {
+    Path file = folder.resolve("gateway.books");
+    try (PrimaryLedger ledger = LedgerDatabase.openFile(file, () -> FUTURE_MILLIS)) {
+      for (long number = 3; number < 5; number++) {
+        Withdrawal cash =
+            new Withdrawal(
+                "mp1anna", number, "USD", 500, "cash:00", false, "mp1gate", "c" + number, "r");
+        ledger.withdrawals().markAcknowledged(ledger.withdrawals().recordOutcome(cash).id());
+      }
+    }
+    JsonNode listed = run(0, "--csv=" + folder.resolve("sheet.csv"));
+    assertEquals(List.of("true", "true"), listed.path("payable").findValuesAsString("atDesk"));
+    assertEquals(1, Files.readAllLines(folder.resolve("sheet.csv")).size());
+
+    var _ = run(0, "--paid", "4");
+    try (PrimaryLedger ledger = LedgerDatabase.openFile(file, () -> FUTURE_MILLIS)) {
+      assertFalse(ledger.withdrawals().claimPayout(4, "desk"));
+      assertTrue(ledger.withdrawals().claimPayout(5, "desk"));
+    }
+    assertEquals("NOT_PAYABLE", run(1, "--paid", "5").path("code").asString());
+  }
+
+  @Test
   void refusedDecisionsChangeNothing() {
     JsonNode before = run(0);
     for (String number : List.of("1", "3", "9")) {
