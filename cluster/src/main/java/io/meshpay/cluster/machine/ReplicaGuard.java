@@ -1,6 +1,7 @@
 package io.meshpay.cluster.machine;
 
 import io.meshpay.authority.Authority;
+import io.meshpay.authority.state.ServiceState;
 import io.meshpay.cluster.replica.Replica;
 import io.meshpay.cluster.shard.LocalReplicas;
 import io.meshpay.node.run.OperatorException;
@@ -29,9 +30,11 @@ final class ReplicaGuard implements LocalReplicas {
     return isInformed && !isHalted && revocation.isEmpty();
   }
 
-  /** Returns why voting is disabled permanently, or an empty string. */
+  /** Returns why voting is disabled permanently and what to do, or an empty string. */
   String revocation() {
-    return revocation;
+    return revocation.isEmpty()
+        ? ""
+        : ServiceState.lostDataReason(revocation, storage.config().name());
   }
 
   /** Allows voting, because the other members have had the chance to show a loss of data. */
