@@ -116,6 +116,7 @@
       <validValue name="SENT">1</validValue>
       <validValue name="RECEIVED">2</validValue>
       <validValue name="BOTH">3</validValue>
+      <validValue name="THAWED">4</validValue>
     </enum>
   </types>
 

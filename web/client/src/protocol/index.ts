@@ -43,7 +43,13 @@ export {
   type WithdrawalFields,
   type WithdrawalOrder,
 } from './order.js';
-export { parseOrderId, randomOrderId, versionedOrderId } from './order-id.js';
+export {
+  parseOrderId,
+  randomOrderId,
+  requestOrderId,
+  sharedTimestampMicros,
+  versionedOrderId,
+} from './order-id.js';
 export {
   PaymentRequest,
   type PaymentRequestFields,
@@ -65,4 +71,14 @@ export {
 export { isAcceptableKey, SEED_BYTES, SigningKey, verify } from './signature.js';
 export { leafHash, type SignedLeaf, verifyAcknowledgement, verifyVote } from './signed-leaf.js';
 export * from './stall.js';
-export { decodeThaw, signThaw, THAW_ORDERS_MAX, type ThawOrder, verifyThaw } from './thaw.js';
+export {
+  decodeThaw,
+  isMerged,
+  mergeDuplicates,
+  paymentFor,
+  paymentsOf,
+  signThaw,
+  THAW_ORDERS_MAX,
+  type ThawOrder,
+  verifyThaw,
+} from './thaw.js';

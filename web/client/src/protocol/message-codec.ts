@@ -54,7 +54,7 @@ export const MESSAGE_TEMPLATES: Readonly<Record<MessageType, Template>> = {
   thawReceiptRequest: { id: 46, blockLength: 9 },
 };
 
-const ROLES = ['sent', 'received', 'both'] as const;
+const ROLES = ['sent', 'received', 'both', 'thawed'] as const;
 const POSITION_BYTES = 8;
 const KIND_BYTES = 1;
 const CHUNK_BYTES_MAX = 1_024;

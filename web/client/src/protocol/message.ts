@@ -9,7 +9,7 @@ import type { Settlement } from './settlement.js';
 import type { SignedLeaf } from './signed-leaf.js';
 import type { ThawOrder } from './thaw.js';
 
-export type HistoryRoles = 'sent' | 'received' | 'both';
+export type HistoryRoles = 'sent' | 'received' | 'both' | 'thawed';
 
 export interface PositionedCertificate {
   /** The place in the responding authority's journal; meaningless at other authorities. */

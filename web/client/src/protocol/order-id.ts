@@ -6,9 +6,35 @@ export const ORDER_ID_BYTES = 16;
 
 const UUID = /^[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
 
+const REQUEST_ID = /^.{14}8.{6}74-73(.{8})00$/;
+/** The offsets of all current time zones are multiples of it, so rounding keeps the local day. */
+const ROUNDING_MICROS = 15n * 60n * 1_000_000n;
+
 /** Returns a version 4 UUID. `crypto.randomUUID` is missing on plain HTTP. */
 export function randomOrderId(): string {
   return versionedOrderId(randomBytes(ORDER_ID_BYTES), 4);
+}
+
+/**
+ * Returns a new id for a payment request. It contains the time, which every device that pays the
+ * request signs, so that they all sign the same bytes (docs/protocol.md, section 6).
+ */
+export function requestOrderId(): string {
+  const bytes = randomBytes(ORDER_ID_BYTES);
+  const view = new DataView(bytes.buffer, bytes.byteOffset);
+  view.setUint16(9, 0x7473);
+  view.setUint32(11, Math.floor(Date.now() / 1_000));
+  view.setUint8(15, 0);
+  return versionedOrderId(bytes, 8);
+}
+
+/**
+ * Returns the timestamp of an order whose id several devices may pay. An id without a time gets the
+ * payer's, rounded down so that devices usually agree, because its payee dates the sale by it.
+ */
+export function sharedTimestampMicros(id: string, nowMicros: bigint): bigint {
+  const seconds = REQUEST_ID.exec(id)?.[1];
+  return seconds ? BigInt(`0x${seconds}`) * 1_000_000n : nowMicros - (nowMicros % ROUNDING_MICROS);
 }
 
 /** Makes a UUID from the first 16 bytes. Version 8 is for ids derived from a hash. */

@@ -3,7 +3,7 @@ import { checkAmount, formatAmount, parseAmount, type Token } from './amount.js'
 import { equalBytes } from './bytes.js';
 import type { Committee } from './committee.js';
 import { InputError } from './input-error.js';
-import { parseOrderId, randomOrderId } from './order-id.js';
+import { parseOrderId, requestOrderId } from './order-id.js';
 import type { Order } from './order.js';
 import { isWellFormed, withoutGaps } from './text.js';
 
@@ -17,7 +17,7 @@ export interface PaymentRequestFields {
   readonly payee: Uint8Array;
   readonly token: Token;
   readonly amount: bigint;
-  /** Random unless given. */
+  /** A new {@link requestOrderId} unless given. */
   readonly orderId?: string;
   readonly reference?: string;
 }
@@ -38,7 +38,7 @@ export class PaymentRequest {
     payee,
     token,
     amount,
-    orderId = randomOrderId(),
+    orderId = requestOrderId(),
     reference = '',
   }: PaymentRequestFields) {
     if (reference.length > REFERENCE_CHARACTERS_MAX) {

@@ -12,6 +12,7 @@ import {
   payoutCode,
   payoutCommitment,
   randomOrderId,
+  sharedTimestampMicros,
   type SigningKey,
   signTransfer,
   signWithdrawal,
@@ -23,10 +24,12 @@ import type { Refused, Transfer, Withdrawal } from './types.js';
 
 const EXPIRY_DEFAULT_MILLIS = 7 * 24 * 60 * 60 * 1_000;
 
+/** @param timestampMicros the time that every device signs, if the order id does not determine it */
 export function draftTransfer(
   committee: Committee,
   key: SigningKey,
   transfer: Transfer,
+  timestampMicros?: bigint,
 ): Draft | Refused {
   const terms = termsOf(committee, transfer);
   if ('status' in terms) return terms;
@@ -43,7 +46,9 @@ export function draftTransfer(
         ...terms,
         recipient,
         sequenceNumber,
-        timestampMicros: nowMicros(),
+        timestampMicros:
+          timestampMicros ??
+          (terms.isRepeatable ? sharedTimestampMicros(terms.id, nowMicros()) : nowMicros()),
       }),
   };
 }

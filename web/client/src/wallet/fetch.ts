@@ -19,8 +19,11 @@ import { acceptFrom } from './witnesses.js';
 const FIRST_PAGE_CERTIFICATES = 4;
 const PAGE_CERTIFICATES_MAX = 64;
 
-/** `new` stops at the first page that ends with a known payment; `all` reads the whole list. */
-export type Depth = 'new' | 'all';
+/**
+ * `new` stops at the first page that ends with a known payment, and `all` reads the whole list.
+ * `thawed` reads the list of thaws that pay the account, whose payments may have no receipts.
+ */
+export type Depth = 'new' | 'all' | 'thawed';
 
 /** Obtains the certificates of the sequence numbers first..end-1. Returns whether it has them all. */
 export async function fetchSent(
@@ -99,7 +102,13 @@ export async function fetchReceivedFrom(
   const wasKnown = context.ledger.snapshot();
   const seen = new Set<string>();
   for (let before = 0n; ;) {
-    const page = await fetchPage(context, node, before, deadline);
+    const page = await fetchPage(
+      context,
+      node,
+      depth === 'thawed' ? depth : 'received',
+      before,
+      deadline,
+    );
     if (page === undefined) return 'failed';
     if (page === 'unavailable') return context.committee.previous ? 'truncated' : 'failed';
     // Every further page must add a certified payment, so a faulty authority cannot page forever.
@@ -180,6 +189,7 @@ export function receiptIn(
 async function fetchPage(
   context: Context,
   node: number,
+  roles: 'received' | 'thawed',
   beforePosition: bigint,
   parent: Deadline,
 ): Promise<MessageOf<'historyResponse'> | 'unavailable' | undefined> {
@@ -190,10 +200,13 @@ async function fetchPage(
   await retry(deadline, async () => {
     const response = await context.request(
       node,
-      { type: 'historyRequest', account, roles: 'received', beforePosition, certificatesMax },
+      { type: 'historyRequest', account, roles, beforePosition, certificatesMax },
       deadline,
     );
-    if (isUnavailable(response)) page = 'unavailable';
+    // Older authorities do not know the list of thaws.
+    const isUnknown =
+      roles === 'thawed' && response?.type === 'error' && response.code === 'MALFORMED';
+    if (isUnknown || isUnavailable(response)) page = 'unavailable';
     if (response?.type !== 'historyResponse') return page !== undefined;
     let previous = beforePosition;
     for (const { position, certificate } of response.entries) {

@@ -94,7 +94,10 @@ export class HistorySync {
     if (last?.surplus === surplusOf() && Date.now() - last.atMillis < RESCAN_INTERVAL_MILLIS) {
       return true;
     }
-    if (!(await fetchReceived(this.context, 'all'))) return false;
+    const isListed = await fetchReceived(this.context, 'all');
+    if (this.context.committee.requiresEpochs && !this.isProven(view))
+      await fetchReceived(this.context, 'thawed');
+    if (!isListed) return false;
     this.fruitlessScan = { surplus: surplusOf(), atMillis: Date.now() };
     return true;
   }

@@ -13,6 +13,7 @@ import {
   isPayoutCommitment,
   type Order,
   ordersOf,
+  paymentFor,
   refundId,
   refundNumber,
   type Settlement,
@@ -58,6 +59,8 @@ export class Ledger {
   private readonly scope: string;
   /** By order digest. */
   private readonly records = new Map<string, PaymentRecord>();
+  /** The digest of the payment that a thaw has made for each duplicate of it. */
+  private readonly merged = new Map<string, string>();
   /** The account's own certificates, including thaws, by sequence number. */
   private readonly sentByNumber = new Map<bigint, AnyCertificate>();
   /** The store keys of the certificates in the index. */
@@ -188,7 +191,7 @@ export class Ledger {
   }
 
   has(order: Order | ThawOrder): boolean {
-    if (order.kind !== 'thaw') return this.records.has(toHex(order.digest));
+    if (order.kind !== 'thaw') return this.recordOf(order) !== undefined;
     const known = this.sentByNumber.get(order.sequenceNumber)?.order;
     return known !== undefined && equalBytes(known.digest, order.digest);
   }
@@ -201,7 +204,7 @@ export class Ledger {
   /** Returns a test for the orders that are known now, which later records do not change. */
   snapshot(): (order: Order | ThawOrder) => boolean {
     const { serials } = this;
-    return (order) => (this.records.get(toHex(order.digest))?.serial ?? serials) < serials;
+    return (order) => (this.recordOf(order)?.serial ?? serials) < serials;
   }
 
   /**
@@ -213,7 +216,7 @@ export class Ledger {
     const { order } = certificate;
     if (order.kind === 'thaw' || !this.involves(certificate)) return false;
     const key = toHex(order.digest);
-    if (!this.records.has(key)) {
+    if (!this.has(order)) {
       // Several authorities report the same payment at once, and one verification is enough.
       let write = this.writes.get(key);
       if (write === undefined) {
@@ -310,10 +313,10 @@ export class Ledger {
   }
 
   /** The ledger must have the order. */
-  entry(order: Order): HistoryEntry {
-    const record = this.records.get(toHex(order.digest));
-    if (record === undefined) throw new Error(`the order ${order.id} has no certificate`);
-    const { certificate, recordedMicros } = record;
+  entry(known: Order): HistoryEntry {
+    const record = this.recordOf(known);
+    if (record === undefined) throw new Error(`the order ${known.id} has no certificate`);
+    const { order, certificate, recordedMicros } = record;
     const entry = { ...this.summary(order), certificate, recordedMicros };
     if (order.kind === 'withdrawal') {
       return { ...entry, withdrawal: this.receipt(order.sequenceNumber)?.outcome ?? 'open' };
@@ -345,6 +348,25 @@ export class Ledger {
     );
   }
 
+  private recordOf(order: Order | ThawOrder): PaymentRecord | undefined {
+    const digest = toHex(order.digest);
+    return this.records.get(this.merged.get(digest) ?? digest);
+  }
+
+  /** Removes the records that a thaw replaces: duplicates of its payments, and a cancelled withdrawal. */
+  private indexThaw(thaw: ThawOrder): void {
+    for (const listed of thaw.orders) {
+      const payment = paymentFor(thaw, listed);
+      if (payment === listed) continue;
+      this.merged.set(toHex(listed.digest), toHex(payment.digest));
+      this.records.delete(toHex(listed.digest));
+    }
+    const before = this.isSent(thaw)
+      ? this.sentByNumber.get(thaw.sequenceNumber - 1n)?.order
+      : undefined;
+    if (before?.kind === 'withdrawal') this.records.delete(toHex(before.digest));
+  }
+
   private keyOf(order: Order | ThawOrder): string {
     if (!this.isSent(order)) return `received-${toHex(order.digest)}`;
     const first = this.sentByNumber.get(order.sequenceNumber)?.order ?? order;
@@ -364,9 +386,13 @@ export class Ledger {
       this.sentByNumber.set(sequenceNumber, certificate);
       if (sequenceNumber >= this.nextSequenceNumber) this.nextSequenceNumber = sequenceNumber + 1n;
     }
+    if (certificate.order.kind === 'thaw') this.indexThaw(certificate.order);
+    if (kind === 'withdrawal' && this.sentByNumber.get(sequenceNumber + 1n)?.order.kind === 'thaw')
+      return;
     for (const order of ordersOf(certificate)) {
       if (!this.isSent(order) && !this.isReceived(order)) continue;
       const digest = toHex(order.digest);
+      if (this.merged.has(digest)) continue;
       const known = this.records.get(digest);
       if (known === undefined) {
         this.records.set(digest, { order, certificate, recordedMicros, serial: this.serials++ });
@@ -382,7 +408,7 @@ export class Ledger {
     if (this.receipts.has(receipt.sequenceNumber)) return;
     this.receipts.set(receipt.sequenceNumber, receipt);
     const withdrawal = this.sent(receipt.sequenceNumber)?.order;
-    if (withdrawal?.kind === 'withdrawal') this.announce(withdrawal);
+    if (withdrawal?.kind === 'withdrawal' && this.has(withdrawal)) this.announce(withdrawal);
   }
 
   private announce(order: Order): void {

@@ -51,7 +51,8 @@ async function readOnce(context: Context, graceMillis: number): Promise<QuorumVi
     const response = await context.request(node, { type: 'accountInfoRequest', account }, deadline);
     if (response?.type !== 'accountInfoResponse') return false;
     const { info, seal } = response;
-    if (isAgreed && info.pendingOrder === undefined) return true;
+    const isIdle = [info, ...answers.values()].every((each) => each.pendingOrder === undefined);
+    if (isAgreed && isIdle) return true;
     const isAuthentic =
       seal.authority === node &&
       info.requestId === response.requestId &&

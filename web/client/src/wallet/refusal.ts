@@ -14,13 +14,15 @@ const MESSAGES: Readonly<Record<RefusalCode, string>> = {
   notFrozen: 'the account has no conflicting orders, so there is nothing to unfreeze',
   unfreezeDisabled: 'this committee has not enabled unfreezing: contact the operator',
   notUnfreezable:
-    'the conflict involves a withdrawal or more than four transfers, which unfreezing cannot pay: contact the operator',
+    'the conflict involves a withdrawal or more than four transfers: ask the operator for a committee change, and unfreeze the account after it',
   planChanged:
     'the conflicting orders have changed, so nothing was signed: plan the unfreezing again',
   historyUnavailable:
     'earlier payments could not be fetched, so this one might be paid twice: try again later',
   alreadyPaid: 'this id was already paid with another amount or token: use a new id',
   superseded: 'another device used the sequence number, so this order is void: pay again',
+  dropped:
+    'the authorities did not vote for the order, so it was dropped and the account can pay again: ask the operator before you repeat it',
   notRefundable: 'only a payment that this account received from another can be refunded',
   refundTooLarge: 'the refunds would exceed the payment: refund less',
   partitioned: 'no quorum accepts withdrawals now, so nothing was signed: try again later',

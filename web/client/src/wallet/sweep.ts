@@ -1,12 +1,47 @@
 // A voucher is an ordinary account. Its orders are stored under its own scope, like the wallet's.
-import { fromHex, type Order, ReadKey, type SigningKey, toHex } from '../protocol/index.js';
+import {
+  equalBytes,
+  fromHex,
+  type Order,
+  ReadKey,
+  type SigningKey,
+  toHex,
+} from '../protocol/index.js';
+import { holderOf, sweepId, thawClaims } from './claim.js';
 import type { Context } from './context.js';
 import { draftTransfer } from './drafts.js';
 import { fetchSent } from './fetch.js';
 import { refuse } from './refusal.js';
-import { refusalFor, submitDraft } from './signing.js';
-import type { HistoryEntry, PayResult, SweepResult } from './types.js';
+import { settle } from './settlement.js';
+import { type Draft, refusalFor, submitDraft } from './signing.js';
+import type {
+  HistoryEntry,
+  KnownState,
+  PayResult,
+  Pending,
+  RefusalCode,
+  Refused,
+  SweepResult,
+} from './types.js';
 import { completeOrders } from './voting.js';
+
+/** A sweep takes one order for the claim and one for each token, unless other wallets interfere. */
+const STEPS_MAX = 256;
+const THAWS_MAX = 4;
+/** How often the loser of a claim looks whether the winner has swept the voucher. */
+const POLL_MILLIS = 500;
+/** Refusals that mean that another tab or phone was faster. */
+const RETRIED: readonly RefusalCode[] = [
+  'superseded',
+  'insufficientFunds',
+  'alreadyPaid',
+  'frozen',
+];
+
+interface Progress {
+  /** The voucher's next sequence number before this call signed anything. */
+  firstNumber?: bigint;
+}
 
 /** Moves all of a voucher's balances to the wallet's account. */
 export async function sweepVoucher(wallet: Context, key: SigningKey): Promise<SweepResult> {
@@ -19,26 +54,19 @@ export async function sweepVoucher(wallet: Context, key: SigningKey): Promise<Sw
   // First, so that `resume` finds the voucher's order after a crash. Only its read key is stored.
   await ledger.put('sweeps', toHex(key.publicKey), readKey.toBytes());
 
-  const view = await completeOrders(voucher);
-  if ('reason' in view) {
-    const order = await voucher.ledger.uncertifiedOrder();
-    if (order === undefined || !ledger.isReceived(order)) return refusalFor(view);
-    return { status: 'pending', order: ledger.summary(order), ...view };
-  }
-  let failure: PayResult | undefined;
-  for (const { token, spendable: amount } of view.state.balances) {
-    if (amount === 0n) continue;
-    const draft = draftTransfer(wallet.committee, key, { to: account, token, amount });
-    const result = 'status' in draft ? draft : await submitDraft(voucher, draft);
-    if (result.status === 'pending')
-      return { ...result, order: ledger.summary(result.order.order) };
-    // Insufficient funds mean that another tab or phone was faster.
-    if (result.status === 'refused' && result.code !== 'insufficientFunds') failure = result;
-  }
+  const progress: Progress = {};
+  const end = await empty(voucher, key, account, progress);
+  if ('status' in end && end.status === 'pending')
+    return { ...end, order: ledger.summary(end.order.order) };
+  if (progress.firstNumber === undefined && 'status' in end) return end;
+  const { firstNumber = 0n } = progress;
+  const failure = 'status' in end ? end : undefined;
+  const isLocked = !('status' in end) && end.balances.some(({ locked }) => locked > 0n);
+  const unfinished = isLocked ? ({ unfinished: true } as const) : {};
 
   // The voucher's own history shows who has emptied it, also to a restored wallet.
   const known = voucher.ledger.nextSequenceNumber;
-  const next = view.state.nextSequenceNumber;
+  const next = 'status' in end ? firstNumber : end.nextSequenceNumber;
   const isComplete = await fetchSent(voucher, 0n, known > next ? known : next);
   const payments: HistoryEntry[] = [];
   for (const { order, certificate } of voucher.ledger.sentPayments()) {
@@ -48,12 +76,83 @@ export async function sweepVoucher(wallet: Context, key: SigningKey): Promise<Sw
   }
   const fresh = payments.filter(({ order }) => !wasKnown(order));
   if (fresh.length > 0) {
-    const repeated = fresh.every(({ order }) => order.sequenceNumber < next);
-    return { status: 'swept', payments: fresh, repeated };
+    const repeated = fresh.every(({ order }) => order.sequenceNumber < firstNumber);
+    return { status: 'swept', payments: fresh, repeated, ...unfinished };
   }
-  if (failure?.status === 'refused') return failure;
+  if (failure !== undefined) return failure;
+  if (isLocked) return refuse('withdrawalOpen');
   if (payments.length > 0) return { status: 'swept', payments, repeated: true };
   return refuse(isComplete ? 'voucherEmpty' : 'historyUnavailable');
+}
+
+/** Claims and sweeps the voucher, one order at a time. Returns its last state, or why money remains. */
+async function empty(
+  voucher: Context,
+  key: SigningKey,
+  wallet: Uint8Array,
+  progress: Progress,
+): Promise<Omit<KnownState, 'status'> | Pending | Refused> {
+  let hasCancelled = false;
+  let waitedMillis = 0;
+  let thaws = 0;
+  for (let step = 0; step < STEPS_MAX;) {
+    const view = await completeOrders(voucher);
+    if ('reason' in view) {
+      if (
+        view.reason === 'frozen' &&
+        thaws++ < THAWS_MAX &&
+        (await thawClaims(voucher, key, wallet))
+      )
+        continue;
+      const order = await voucher.ledger.uncertifiedOrder();
+      const isSweep = order?.kind === 'transfer' && equalBytes(order.recipient, wallet);
+      return isSweep
+        ? { status: 'pending', order: voucher.ledger.summary(order), ...view }
+        : refusalFor(view);
+    }
+    const { nextSequenceNumber: next, balances, frozen } = view.state;
+    progress.firstNumber ??= next;
+    if (!hasCancelled && balances.some(({ locked }) => locked > 0n)) {
+      hasCancelled = true;
+      await cancelWithdrawal(voucher, key, next);
+      continue;
+    }
+    const holding = balances.find(({ spendable }) => spendable > 0n);
+    if (holding === undefined) return { nextSequenceNumber: next, balances, frozen };
+
+    const holder = await holderOf(voucher, wallet, next);
+    const hasLost = holder === 'other' || (holder === 'nobody' && waitedMillis > 0);
+    // A winner that has gone away must not block the voucher, so the claim lapses.
+    if (hasLost && waitedMillis < voucher.timeoutMillis) {
+      await voucher.relay.deadline(POLL_MILLIS).expiry();
+      waitedMillis += POLL_MILLIS;
+      continue;
+    }
+    step++;
+    const { token, spendable } = holding;
+    const terms =
+      holder === 'us' ? { to: wallet, amount: spendable } : { to: key.publicKey, amount: 1n };
+    const transfer = { ...terms, token, id: sweepId(key.publicKey, wallet, next), isLocalId: true };
+    const draft = draftTransfer(voucher.committee, key, transfer, 0n);
+    if ('status' in draft) return draft;
+    const check: Draft['check'] = (state) =>
+      state.nextSequenceNumber === next ? undefined : refuse('superseded');
+    const result = await submitDraft(voucher, { ...draft, check });
+    if (result.status === 'refused' && !RETRIED.includes(result.code)) return result;
+    if (result.status === 'pending' && result.reason !== 'frozen')
+      return holder === 'us' ? result : refuse('noQuorum');
+    if (holder !== 'us') waitedMillis = 0;
+  }
+  return refuse('busy');
+}
+
+/** Has the open withdrawal voided, or ended if a gateway has already accepted it. */
+async function cancelWithdrawal(voucher: Context, key: SigningKey, next: bigint): Promise<void> {
+  await fetchSent(voucher, 0n, next);
+  const open = voucher.ledger.openWithdrawal();
+  if (open === undefined) return;
+  await voucher.ledger.put('cancellations', toHex(open.order.digest));
+  await settle(voucher, key, open);
 }
 
 /** Returns the stored voucher orders that may still credit the wallet, or that it has not recorded. */

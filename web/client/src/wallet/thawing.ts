@@ -4,6 +4,7 @@ import {
   type AnyCertificate,
   buildCertificate,
   type ErrorCode,
+  isMerged,
   type Order,
   type RequestBody,
   type SignedLeaf,
@@ -83,6 +84,7 @@ async function issueReceipts(
   acknowledged: AnyCertificate,
 ): Promise<Obstacle | undefined> {
   for (const [index, order] of thaw.orders.entries()) {
+    if (isMerged(thaw, order)) continue;
     const receipt = await certify(context, order, {
       type: 'thawReceiptRequest',
       index,

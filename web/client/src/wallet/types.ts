@@ -54,7 +54,10 @@ export interface OrderSummary {
   readonly counterparty: string;
   readonly token: Token;
   readonly amount: bigint;
-  /** By the payer's clock, which may be wrong. */
+  /**
+   * By the payer's clock, which may be wrong. A paid request has the time of its creation, a
+   * refund that of its payment, and a sweep 0.
+   */
   readonly timestampMicros: bigint;
   /** The text saved for the order id on this device, or ''. */
   readonly reference: string;
@@ -153,7 +156,7 @@ export type RefusalCode =
   | 'notFrozen'
   /** The committee has never changed, and was created without unfreezing. */
   | 'unfreezeDisabled'
-  /** The conflict involves a withdrawal, or more than four transfers. */
+  /** A withdrawal or more than four transfers conflict, so the committee must change first. */
   | 'notUnfreezable'
   /** The conflicting orders are no longer those of the plan. */
   | 'planChanged'
@@ -163,6 +166,8 @@ export type RefusalCode =
   | 'alreadyPaid'
   /** Another device's order was certified with this order's sequence number. */
   | 'superseded'
+  /** The authorities did not vote for the order, and the wallet has given it up. */
+  | 'dropped'
   | 'notRefundable'
   | 'refundTooLarge'
   | 'partitioned'
@@ -213,15 +218,23 @@ export type WithdrawResult = Withdrawn | Pending | Refused;
 export type ResumeResult = Paid | Withdrawn | Pending | Refused;
 
 export type SweepResult =
-  /** One payment per token. `repeated` means that this wallet had already swept the voucher. */
-  | { readonly status: 'swept'; readonly payments: HistoryEntry[]; readonly repeated: boolean }
+  /**
+   * One payment per token. `repeated` means that this wallet had already swept the voucher, and
+   * `unfinished` that a withdrawal still locks some of its money: sweep it again later.
+   */
+  | {
+      readonly status: 'swept';
+      readonly payments: HistoryEntry[];
+      readonly repeated: boolean;
+      readonly unfinished?: true;
+    }
   | Pending
   | Refused;
 
 /** What unfreezing would pay: every conflicting transfer, because any of them may be certified. */
 export interface UnfreezePlan {
   readonly status: 'planned';
-  /** The transfers that would be paid now. */
+  /** The transfers that would be paid now. Of those with one id and recipient, only the largest is paid. */
   readonly payments: readonly OrderSummary[];
   /** Their sums. If a token has a `shortfall`, the account needs that top-up first. */
   readonly totals: readonly {
@@ -229,6 +242,8 @@ export interface UnfreezePlan {
     readonly total: bigint;
     readonly shortfall: bigint;
   }[];
+  /** The conflicting withdrawals, which would not be made. */
+  readonly cancelled?: readonly OrderSummary[];
   /** All transfers of the thaw, including one that is already paid. */
   readonly listed: readonly TransferOrder[];
   /** A thaw that the account has already signed, perhaps on another device. */

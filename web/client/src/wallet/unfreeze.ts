@@ -2,8 +2,10 @@
 import { broadcast } from '../net/retry.js';
 import {
   equalBytes,
+  mergeDuplicates,
   type MessageOf,
   type Order,
+  paymentsOf,
   type SigningKey,
   signThaw,
   THAW_ORDERS_MAX,
@@ -14,6 +16,7 @@ import {
 } from '../protocol/index.js';
 import type { Context } from './context.js';
 import { fetchSent } from './fetch.js';
+import { isToSelf, signPlaceholder } from './placeholder.js';
 import { authoritiesWith, isOwnOrder, readAccount } from './quorum-read.js';
 import { refuse } from './refusal.js';
 import { completeThaw } from './thawing.js';
@@ -41,27 +44,32 @@ export async function planUnfreeze(context: Context): Promise<UnfreezePlan | Ref
     .filter((thaw) => thaw.sequenceNumber === next || thaw.sequenceNumber === next + 1n)
     .filter((thaw) => ledger.isSent(thaw) && verifyThaw(context.committee, thaw))
     .sort((a, b) => Number(votesFor(context, conflicts, b) - votesFor(context, conflicts, a)))[0];
+  const reported = [...conflicts.values()].flatMap((each) => each.orders);
   let orders = voted?.orders;
   if (orders === undefined) {
     const stored = await ledger.uncertifiedOrder();
-    const reported = [...conflicts.values()].flatMap((each) => each.orders);
+
     const all = distinct([...reported, ...view.pending, stored ?? []].flat().filter(isConflicting));
     if (all.length < 2) return refuse('notFrozen');
     orders = all.filter((order) => order.kind === 'transfer');
-    const refusing = authoritiesWith(conflicts, (each) =>
-      each.orders.some((order) => order.kind !== 'transfer' && isConflicting(order)),
-    );
-    if (orders.length === 0 || orders.length > THAW_ORDERS_MAX || context.blocksQuorum(refusing)) {
-      return refuse('notUnfreezable');
+    // Withdrawals that a committee change has carried over have no votes, and the thaw cancels them.
+    const willing = authoritiesWith(conflicts, (each) => {
+      const held = distinct(each.orders.filter(isConflicting));
+      return held.length !== 1 || held[0]?.kind === 'transfer';
+    });
+    if (orders.length < all.length && !context.isQuorum(willing)) {
+      return refuse(view.isSplit ? 'notUnfreezable' : 'notFrozen');
     }
+    if (orders.length > THAW_ORDERS_MAX) return refuse('notUnfreezable');
   } else if (voted?.sequenceNumber === next && !(await fetchSent(context, next - 1n, next))) {
     return refuse('historyUnavailable');
   }
 
-  const unpaid = orders.filter((order) => order.sequenceNumber === next || !ledger.has(order));
+  const paid = voted ? paymentsOf(voted) : mergeDuplicates(orders);
+  const unpaid = paid.filter((order) => order.sequenceNumber === next || !ledger.has(order));
   const totals = view.state.balances.flatMap(({ token, balance }) => {
     const total = unpaid.reduce(
-      (sum, each) => sum + (each.token === token.id ? each.amount : 0n),
+      (sum, each) => sum + (each.token === token.id && !isToSelf(each) ? each.amount : 0n),
       0n,
     );
     return total === 0n ? [] : { token, total, shortfall: total > balance ? total - balance : 0n };
@@ -69,7 +77,12 @@ export async function planUnfreeze(context: Context): Promise<UnfreezePlan | Ref
   const payments = unpaid
     .sort((a, b) => Number(a.timestampMicros - b.timestampMicros))
     .map((order) => ledger.summary(order));
-  return { status: 'planned', payments, totals, listed: orders, thaw: voted };
+  const cancelled = distinct(
+    reported.filter((order) => order.kind === 'withdrawal' && isConflicting(order)),
+  )
+    .sort((a, b) => a.token - b.token)
+    .map((order) => ledger.summary(order));
+  return { status: 'planned', payments, totals, cancelled, listed: orders, thaw: voted };
 }
 
 /** Signs, stores and completes the thaw, provided that it pays exactly what the user has seen. */
@@ -83,11 +96,14 @@ export async function unfreeze(
   if (plan.status === 'refused') return plan;
   if (digestsOf(plan.listed) !== digestsOf(accepted.listed)) return refuse('planChanged');
   if (plan.totals.some(({ shortfall }) => shortfall > 0n)) return refuse('insufficientFunds');
-  const thaw = plan.thaw ?? signThaw(context.committee, key, plan.listed);
+  // A thaw must list a transfer, even if only withdrawals conflict.
+  const withdrawal = plan.listed.length === 0 ? plan.cancelled?.[0]?.order : undefined;
+  const listed = withdrawal ? [signPlaceholder(context, key, withdrawal)] : plan.listed;
+  const thaw = plan.thaw ?? signThaw(context.committee, key, listed, true);
   await ledger.saveThaw(thaw);
   const obstacle = await completeThaw(context, thaw);
   if (ledger.has(thaw)) {
-    return { status: 'unfrozen', payments: thaw.orders.map((order) => ledger.entry(order)) };
+    return { status: 'unfrozen', payments: paymentsOf(thaw).map((order) => ledger.entry(order)) };
   }
   return obstacle ? { status: 'unfreezing', ...obstacle } : refuse('superseded');
 }

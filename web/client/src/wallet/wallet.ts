@@ -14,6 +14,7 @@ import { Account } from './account.js';
 import { confirm } from './delivery.js';
 import { draftTransfer, draftWithdrawal, unlessInvalid } from './drafts.js';
 import { fetchSent } from './fetch.js';
+import { abandon, isPlaceholder } from './placeholder.js';
 import { refuse } from './refusal.js';
 import { probeWithdrawals, settle } from './settlement.js';
 import { type Draft, refusalFor, submitDraft } from './signing.js';
@@ -87,7 +88,9 @@ export class Wallet extends Account {
       return refuse('notRefundable');
     }
     const { token } = ledger.summary(order);
-    const draft = draftTransfer(this.committee, this.key, { to: order.sender, token, amount, id });
+    // The payment's timestamp, so that every device signs the same bytes.
+    const refund = { to: order.sender, token, amount, id };
+    const draft = draftTransfer(this.committee, this.key, refund, order.timestampMicros);
     if ('status' in draft) return draft;
     let confirmedEpoch = 0n;
     const check: Draft['check'] = async () => {
@@ -152,6 +155,19 @@ export class Wallet extends Account {
     const obstacle = ledger.has(order) ? undefined : await this.completeOrders();
     const result = await this.outcomeOf(order, obstacle);
     return result.status === 'paid' ? this.endWithdrawal(result.payment) : result;
+  }
+
+  /**
+   * Gives up the pending order if a quorum has not voted for it, and returns whether it can now never
+   * be paid. Ask the user first: errors are unsigned, so a relay that holds the order back can use
+   * this to freeze the account.
+   */
+  async abandon(): Promise<boolean> {
+    const { context } = this;
+    const order = await context.ledger.uncertifiedOrder();
+    if (order === undefined || !(await this.queue.run(() => abandon(context, this.key, order))))
+      return false;
+    return (await this.outcomeOf(order, await this.completeOrders())).status === 'refused';
   }
 
   /** Moves a voucher's balances to this account. Repeating it is safe. */
@@ -219,12 +235,26 @@ export class Wallet extends Account {
 
   /** Completes signed orders, and fetches the open withdrawal if the store lacks it. */
   private async completeOrders(): Promise<Obstacle | undefined> {
-    const view = await this.queue.run(() => completeOrders(this.context));
+    const view = await this.queue.run(async () => {
+      const outcome = await completeOrders(this.context);
+      return 'reason' in outcome && (await this.abandonRefused(outcome))
+        ? completeOrders(this.context)
+        : outcome;
+    });
     if ('reason' in view) return view;
     const { balances, nextSequenceNumber } = view.state;
     if (balances.every(({ locked }) => locked === 0n)) return undefined;
     const isComplete = await fetchSent(this.context, 0n, nextSequenceNumber);
     return isComplete ? undefined : { reason: 'noQuorum' };
+  }
+
+  /** Gives up a stored withdrawal if authorities have no capacity for it, or refuse it after its cancellation. */
+  private async abandonRefused({ reason, error }: Obstacle): Promise<boolean> {
+    const { ledger } = this.context;
+    const order = reason === 'rejected' ? await ledger.uncertifiedOrder() : undefined;
+    if (order?.kind !== 'withdrawal') return false;
+    const isCancelled = (await ledger.get('cancellations', toHex(order.digest))) !== undefined;
+    return (error === 'ACCOUNTS_FULL' || isCancelled) && abandon(this.context, this.key, order);
   }
 
   /** What became of a stored order after `completeOrders`. */
@@ -235,7 +265,12 @@ export class Wallet extends Account {
     }
     // Another tab or device may have made the same payment with another signature.
     const payment = ledger.sentPayments().find((sent) => isSamePayment(sent.order, order));
-    if (payment === undefined) return refuse('superseded');
+    if (payment === undefined) {
+      const winner = ledger.sent(order.sequenceNumber)?.order;
+      return refuse(
+        winner?.kind === 'transfer' && isPlaceholder(winner) ? 'dropped' : 'superseded',
+      );
+    }
     return {
       status: 'paid',
       payment: ledger.entry(payment.order),
@@ -253,7 +288,12 @@ export class Wallet extends Account {
   }
 
   private submit(draft: Draft): Promise<PayResult> {
-    return this.enqueue(() => submitDraft(this.context, draft));
+    return this.enqueue(async () => {
+      const result = await submitDraft(this.context, draft);
+      if (result.status !== 'pending' || !(await this.abandonRefused(result))) return result;
+      const view = await completeOrders(this.context);
+      return this.outcomeOf(result.order.order, 'reason' in view ? view : undefined);
+    });
   }
 
   private async enqueue<T>(operation: () => Promise<T>): Promise<T | Refused> {

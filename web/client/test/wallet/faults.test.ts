@@ -41,10 +41,13 @@ describe.each(['same', 'empty'])('killed at every step and reopened with the %s 
 
       const { wallet, kill } = world.device(key, kind === 'same' ? store : new p.MemoryStore());
       await world.run(wallet.resume());
-      if (world.released(voucher.publicKey).length > 0 && kind === 'same') {
-        expect(world.executed(voucher.publicKey), `resumed after step ${fatalStep}`).toHaveLength(
-          1,
-        );
+      // A voucher's claim moves no money, so only the next sweep continues it.
+      const moving = (orders: p.Order[]): p.Order[] => orders.filter((order) => order.amount > 1n);
+      if (moving(world.released(voucher.publicKey)).length > 0 && kind === 'same') {
+        expect(
+          moving(world.executed(voucher.publicKey)),
+          `resumed after step ${fatalStep}`,
+        ).toHaveLength(1);
       }
       having(status, await world.run(operation(wallet, voucher)));
       expect(await world.run(balanceOf(wallet)), `killed at step ${fatalStep}`).toBe(balance);

@@ -29,10 +29,13 @@ interface AccountRecord {
 export class SimulatedAuthority {
   isPartitioned = false;
   isPruned = false;
+  /** Whether it refuses withdrawals, and transfers to new accounts, for lack of capacity. */
+  isFull = false;
   private readonly accounts = new Map<string, AccountRecord>();
   /** Whether it is a new member, which cannot serve the certificates of earlier epochs. */
   private lacksEarlierEpochs = false;
   private readonly journal: p.AnyCertificate[] = [];
+  private readonly thaws: p.AnyCertificate[] = [];
   private readonly signatures = new Map<string, Uint8Array>();
   private readonly waiting = new Set<() => void>();
 
@@ -46,6 +49,7 @@ export class SimulatedAuthority {
   import(previous: readonly SimulatedAuthority[], isNew: boolean): void {
     this.lacksEarlierEpochs = isNew;
     this.journal.push(...previous[0]!.journal);
+    this.thaws.push(...previous[0]!.thaws);
     for (const [key, { balances, sent, receipts, open }] of previous[0]!.accounts) {
       const orders = previous
         .flatMap((each) => each.openOrders(p.fromHex(key)))
@@ -115,7 +119,9 @@ export class SimulatedAuthority {
         if (valid.length < this.committee.quorum) return error('BAD_VOTE');
         const next = BigInt(this.account(order.sender).sent.length);
         if (next <= order.sequenceNumber) return error('MISSING_PREDECESSOR', next);
-        return this.voteFor(p.ordersOf(request.acknowledged)[request.index]!);
+        if (order.kind !== 'thaw' || p.isMerged(order, order.orders[request.index]!))
+          return error('SEQUENCE_ALREADY_USED', next);
+        return this.voteFor(order.orders[request.index]!);
       }
       case 'conflictRequest': {
         const { account } = request;
@@ -149,9 +155,9 @@ export class SimulatedAuthority {
       }
       case 'historyRequest': {
         const { account, beforePosition } = request;
-        const older = this.received(account).filter(
-          ({ position }) => beforePosition === 0n || position < beforePosition,
-        );
+        const older = (
+          request.roles === 'thawed' ? this.thawsTo(account) : this.received(account)
+        ).filter(({ position }) => beforePosition === 0n || position < beforePosition);
         if (older[0] && this.lacks(older[0].certificate)) return error('HISTORY_UNAVAILABLE');
         const entries = older
           .slice(0, Math.min(request.certificatesMax, 3))
@@ -208,7 +214,11 @@ export class SimulatedAuthority {
     if (next > thaw.sequenceNumber) return error('SEQUENCE_ALREADY_USED', next);
     if (record.thaw && !p.equalBytes(record.thaw.digest, thaw.digest)) return error('THAW_PENDING');
     const required =
-      next === thaw.sequenceNumber ? [record.sent.at(-1)!.order] : this.openOrders(thaw.sender);
+      next === thaw.sequenceNumber
+        ? [record.sent.at(-1)!.order]
+        : this.openOrders(thaw.sender).filter(
+            (order) => order.kind === 'transfer' || order === record.pending,
+          );
     if (!required.every((order) => includes(thaw.orders, order))) return error('THAW_INCOMPLETE');
     record.thaw = thaw;
     return this.voteFor(thaw);
@@ -231,6 +241,12 @@ export class SimulatedAuthority {
     }
     const balance = record.balances.get(order.token) ?? 0n;
     if (balance < order.amount) return error('INSUFFICIENT_BALANCE', balance);
+    if (
+      this.isFull &&
+      !record.pending &&
+      (order.kind !== 'transfer' || !this.accounts.has(p.toHex(order.recipient)))
+    )
+      return error('ACCOUNTS_FULL');
     record.pending = order;
     return this.voteFor(order);
   }
@@ -290,12 +306,15 @@ export class SimulatedAuthority {
     if (next < sequenceNumber - 1n) return error('MISSING_PREDECESSOR', next);
     if (next <= sequenceNumber) {
       const executed = record.sent.map(({ order }) => order);
-      for (const { recipient, token, amount } of orders.filter(
-        (each) => !includes(executed, each),
-      )) {
-        this.credit(sender, token, -amount);
-        this.credit(recipient, token, amount);
+      for (const payment of p.paymentsOf(certificate.order)) {
+        const paid = orders.find(
+          (each) => includes(executed, each) && p.paymentFor(certificate.order, each) === payment,
+        );
+        const rest = payment.amount - (paid?.amount ?? 0n);
+        this.credit(sender, payment.token, -rest);
+        this.credit(payment.recipient, payment.token, rest);
       }
+      this.thaws.push(certificate);
       while (record.sent.length <= sequenceNumber) record.sent.push(certificate);
       record.pending = record.carried = record.thaw = undefined;
     }
@@ -309,6 +328,17 @@ export class SimulatedAuthority {
 
   private lacks({ epoch }: p.AnyCertificate): boolean {
     return this.lacksEarlierEpochs && epoch < this.committee.epoch;
+  }
+
+  private thawsTo(account: Uint8Array): p.PositionedCertificate[] {
+    return this.thaws
+      .map((certificate, index) => ({ certificate, position: BigInt(index + 1) }))
+      .filter(({ certificate }) =>
+        p
+          .ordersOf(certificate)
+          .some((order) => order.kind === 'transfer' && p.equalBytes(order.recipient, account)),
+      )
+      .reverse();
   }
 
   private received(account: Uint8Array): p.PositionedCertificate[] {

@@ -36,7 +36,8 @@ const useText = defineText(
     planChanged: 'The list of payments has changed, so nothing was paid. Check it again.',
     notFrozen: 'This wallet is not frozen.',
     notUnfreezable:
-      'The wallet cannot be unfrozen here, because the conflict involves a withdrawal or more than four payments. Do not top it up. Ask at the desk.',
+      'A withdrawal or many payments are involved, so the organiser must first renew the payment network. Your money is safe. Ask at the desk for a “committee change”, and try again afterwards.',
+    cancelled: 'This withdrawal is cancelled, and its amount stays in your wallet:',
     unfreezing: 'Unfreezing',
     unfreezingHint:
       'Do not pay again. Your consent is saved on this phone, and the wallet finishes when the network answers. Keep this page open.',
@@ -66,7 +67,8 @@ const useText = defineText(
       'Die Liste der Zahlungen hat sich geändert, daher wurde nichts bezahlt. Prüfen Sie sie erneut.',
     notFrozen: 'Dieses Wallet ist nicht gesperrt.',
     notUnfreezable:
-      'Das Wallet lässt sich hier nicht entsperren, weil eine Auszahlung oder mehr als vier Zahlungen betroffen sind. Laden Sie es nicht auf. Fragen Sie am Schalter.',
+      'Eine Auszahlung oder viele Zahlungen sind betroffen, daher muss der Veranstalter zuerst das Zahlungsnetz erneuern. Ihr Geld ist sicher. Bitten Sie am Schalter um einen „Komiteewechsel“ und versuchen Sie es danach erneut.',
+    cancelled: 'Diese Auszahlung wird storniert, und ihr Betrag bleibt in Ihrem Wallet:',
     unfreezing: 'Entsperren läuft',
     unfreezingHint:
       'Zahlen Sie nicht noch einmal. Ihre Zustimmung ist auf diesem Handy gespeichert, und das Wallet schließt den Vorgang ab, sobald das Netz antwortet. Lassen Sie die Seite offen.',
@@ -95,7 +97,7 @@ export function UnfreezeScreen({ view, navigate }: ScreenProps): VNode {
 
   if (typeof plan !== 'object') {
     const isKnown = plan === 'notFrozen' || plan === 'notUnfreezable';
-    const retry = plan && !isKnown && <Button onClick={load}>{t.retry}</Button>;
+    const retry = plan && plan !== 'notFrozen' && <Button onClick={load}>{t.retry}</Button>;
     return (
       <Screen title={t.title} onBack={home} actions={retry}>
         {plan === undefined && <Spinner label={t.checking} />}
@@ -112,7 +114,10 @@ export function UnfreezeScreen({ view, navigate }: ScreenProps): VNode {
     <PaymentCard key={payment.key} payment={payment} />
   ));
   // The store decides, because the wallet also finishes in the background.
-  const isPaid = plan.payments.every(({ key }) => view.entries.some((entry) => entry.key === key));
+  const isPaid =
+    plan.payments.length === 0
+      ? view.state?.frozen === false
+      : plan.payments.every(({ key }) => view.entries.some((entry) => entry.key === key));
   if (progress !== undefined) {
     return (
       <Screen
@@ -155,7 +160,7 @@ export function UnfreezeScreen({ view, navigate }: ScreenProps): VNode {
         isShort ? (
           <Button onClick={() => navigate({ screen: 'receive' })}>{t.topUp}</Button>
         ) : (
-          <Button onClick={confirm}>{t.confirm}</Button>
+          <Button onClick={confirm}>{payments.length > 0 ? t.confirm : t.title}</Button>
         )
       }
     >
@@ -165,10 +170,19 @@ export function UnfreezeScreen({ view, navigate }: ScreenProps): VNode {
         <FailureNotice failure={failure} />
       )}
       {isShort && <Notice kind="warning">{t.shortfallHint}</Notice>}
-      <p>{t.explanation}</p>
-      <Card>
-        <Facts rows={rows} />
-      </Card>
+      {plan.cancelled?.map(({ key, amount, token }) => (
+        <Notice key={key} kind="info">
+          {t.cancelled} <Money amount={amount} token={token} />
+        </Notice>
+      ))}
+      {payments.length > 0 && (
+        <>
+          <p>{t.explanation}</p>
+          <Card>
+            <Facts rows={rows} />
+          </Card>
+        </>
+      )}
       {payments}
     </Screen>
   );

@@ -34,6 +34,11 @@ const useText = defineText(
     redeem: 'Add to my wallet',
     redeeming: 'Redeeming…',
     unfinished: 'The voucher has not been fully redeemed yet. Keep it, and try again.',
+    taken: 'Another phone has just redeemed this voucher. Its value went to that phone.',
+    frozen:
+      'Two phones used this code at the same time, and that has blocked it. Its money is not lost. Show it at the desk, and then try again.',
+    locked:
+      'Some of this money is held for a withdrawal that could not be cancelled yet. Keep the code, and try again later.',
     reference: 'Voucher',
     redeemed: 'Voucher redeemed',
     repeated: 'Already redeemed',
@@ -49,6 +54,12 @@ const useText = defineText(
     redeeming: 'Wird eingelöst…',
     unfinished:
       'Der Gutschein ist noch nicht ganz eingelöst. Behalten Sie ihn und versuchen Sie es erneut.',
+    taken:
+      'Ein anderes Handy hat diesen Gutschein gerade eingelöst. Sein Wert ging an das andere Handy.',
+    frozen:
+      'Zwei Handys haben diesen Code gleichzeitig verwendet, und das hat ihn gesperrt. Sein Geld ist nicht verloren. Zeigen Sie ihn am Schalter und versuchen Sie es dann erneut.',
+    locked:
+      'Ein Teil des Geldes ist für eine Auszahlung reserviert, die noch nicht storniert werden konnte. Behalten Sie den Code und versuchen Sie es später erneut.',
     reference: 'Gutschein',
     redeemed: 'Gutschein eingelöst',
     repeated: 'Schon eingelöst',
@@ -90,8 +101,8 @@ export function VoucherScreen(
 
   const value =
     state?.status === 'known'
-      ? state.balances.flatMap(({ token, balance }) =>
-          balance > 0n ? { token, amount: balance } : [],
+      ? state.balances.flatMap(({ token, balance, locked }) =>
+          balance + locked > 0n ? { token, amount: balance + locked } : [],
         )
       : undefined;
   // Another wallet may have redeemed the voucher since its value was read.
@@ -100,7 +111,17 @@ export function VoucherScreen(
   const address = formatAddress(voucher.publicKey);
   const earlier = view.entries.filter((e) => e.kind === 'received' && e.counterparty === address);
   // A voucher with several tokens takes one payment for each, and any of them can fail.
+  const isFrozen =
+    result?.status === 'pending'
+      ? result.reason === 'frozen'
+      : result?.status === 'refused' && result.code === 'frozen';
+  const isLocked =
+    result?.status === 'swept'
+      ? result.unfinished === true
+      : result?.status === 'refused' && result.code === 'withdrawalOpen';
+  const condition = isFrozen ? t.frozen : isLocked ? t.locked : undefined;
   const isUnfinished =
+    isLocked ||
     result?.status === 'pending' ||
     (result?.status === 'swept' &&
       value?.some(({ token }) => !earlier.some((each) => each.token.id === token.id)) === true);
@@ -117,7 +138,11 @@ export function VoucherScreen(
   if (isEmpty) {
     return (
       <Screen title={t.title} actions={done}>
-        <ConditionNotice failure="voucherEmpty" />
+        {value?.length ? (
+          <Notice kind="error">{t.taken}</Notice>
+        ) : (
+          <ConditionNotice failure="voucherEmpty" />
+        )}
       </Screen>
     );
   }
@@ -133,9 +158,9 @@ export function VoucherScreen(
         )
       }
     >
-      {result?.status === 'refused' && <FailureNotice failure={result.code} />}
+      {result?.status === 'refused' && !condition && <FailureNotice failure={result.code} />}
       {result?.status === 'storageFailed' && <FailureNotice failure="storage" />}
-      {isUnfinished && <Notice kind="warning">{t.unfinished}</Notice>}
+      {(isFrozen || isUnfinished) && <Notice kind="warning">{condition ?? t.unfinished}</Notice>}
       {state === undefined && <Spinner label={t.checking} />}
       {state?.status === 'unknown' && <Notice kind="warning">{t.unknown}</Notice>}
       {value && <Amounts amounts={value} />}

@@ -10,6 +10,7 @@ import io.meshpay.client.flow.SettlementOutcome;
 import io.meshpay.client.net.ClientOptions;
 import io.meshpay.client.net.CommitteeClient;
 import io.meshpay.client.request.PaymentRequest;
+import io.meshpay.client.request.RequestId;
 import io.meshpay.client.session.AwaitedPayment;
 import io.meshpay.client.session.ClientCalls;
 import io.meshpay.client.session.CommitteeRefresh;
@@ -295,8 +296,8 @@ public final class MeshPay implements AutoCloseable {
    * @return the payments made; empty if the account is not frozen
    * @throws NotPaidException with the code {@code DECLINED} without consent; {@code
    *     INSUFFICIENT_BALANCE} if the account needs a top-up first; {@code UNFREEZE_DISABLED} if the
-   *     committee has not enabled unfreezing; {@code WITHDRAWAL_CONFLICT} if a withdrawal is among
-   *     the orders
+   *     committee has not enabled unfreezing; {@code WITHDRAWAL_CONFLICT} if the committee must
+   *     change first, because a withdrawal is among the orders
    */
   public synchronized List<Payment> unfreeze(Predicate<List<ConflictingPayment>> consent)
       throws NotPaidException, IOException, WalletException {
@@ -304,7 +305,7 @@ public final class MeshPay implements AutoCloseable {
     if (result instanceof UnfreezeResult.Planned plan) {
       if (!plan.isStarted()
           && !consent.test(
-              plan.orders().stream()
+              plan.payments().stream()
                   .map(each -> ConflictingPayment.of(committee(), each))
                   .toList())) {
         throw new NotPaidException("DECLINED", "nothing was signed, and the account stays frozen");
@@ -357,7 +358,11 @@ public final class MeshPay implements AutoCloseable {
     }
     wallet.cancelWithdrawal(key, committee());
     if (wallet.openWithdrawal() == null && wallet.view().cancellation() != null) {
-      var _ = results.payment(session.resume());
+      PaymentResult made = session.resume();
+      if (wallet.pendingOrder() != null && session.abandon(key)) {
+        return true;
+      }
+      var _ = results.payment(made);
     }
     SettlementOutcome outcome = session.settle();
     if (outcome != null && SessionResultMapper.receipt(outcome).outcome() == Outcome.SETTLED) {
@@ -365,6 +370,15 @@ public final class MeshPay implements AutoCloseable {
           "PAID_OUT", "the withdrawal cannot be cancelled: a gateway has already accepted it");
     }
     return outcome != null;
+  }
+
+  /**
+   * Gives up a pending order that authorities do not vote for, so that the wallet can pay again.
+   *
+   * @return whether the order can now never be paid; if not, it may still be pending
+   */
+  public synchronized boolean abandon() throws IOException, WalletException {
+    return session.abandon(key);
   }
 
   /** Settles the open withdrawal and returns it, or returns null if there is none. */
@@ -448,7 +462,11 @@ public final class MeshPay implements AutoCloseable {
   public String request(String amount, String reference) {
     PaymentArguments wanted = arguments(address(), amount);
     return new PaymentRequest(
-            wanted.payee(), wanted.token(), wanted.units(), UUID.randomUUID(), reference)
+            wanted.payee(),
+            wanted.token(),
+            wanted.units(),
+            RequestId.of(UUID.randomUUID(), epochMicros()),
+            reference)
         .text();
   }
 
@@ -462,7 +480,7 @@ public final class MeshPay implements AutoCloseable {
       throws NotPaidException, IOException, WalletException {
     AwaitedPayment awaited = awaited(request);
     Payment paid = look(awaited, HistoryQuestion.ANY);
-    if (paid == null && !awaited.isCommitteeReachable()) {
+    if (paid == null && !awaited.isAbsenceKnown()) {
       throw unknownWhetherPaid();
     }
     return paid;
@@ -507,7 +525,8 @@ public final class MeshPay implements AutoCloseable {
 
   private synchronized @Nullable Payment look(AwaitedPayment awaited, int authority)
       throws NotPaidException, IOException, WalletException {
-    return accept(awaited.request(), awaited.look(authority, epochMicros()));
+    var _ = awaited.look(authority, epochMicros());
+    return accept(awaited);
   }
 
   private synchronized @Nullable Payment conclude(AwaitedPayment awaited)
@@ -515,13 +534,16 @@ public final class MeshPay implements AutoCloseable {
     if (!awaited.concludeEarlier(epochMicros())) {
       throw unknownWhetherPaid();
     }
-    return accept(awaited.request(), awaited.payment());
+    return accept(awaited);
   }
 
-  private @Nullable Payment accept(PaymentRequest request, @Nullable Certificate paid)
+  private @Nullable Payment accept(AwaitedPayment awaited)
       throws NotPaidException, IOException, WalletException {
+    PaymentRequest request = awaited.request();
+    Certificate paid = awaited.payment();
     if (paid == null) {
-      return null;
+      IncomingPayments.Thawed thawed = awaited.thawed();
+      return thawed == null ? null : Payment.of(committee(), thawed.order(), thawed.thaw());
     }
     wallet.noteReference(request);
     return results.payment(session.receive(paid, "request " + request.orderId()));
@@ -530,7 +552,7 @@ public final class MeshPay implements AutoCloseable {
   private static NotPaidException unknownWhetherPaid() {
     return new NotPaidException(
         NotPaidException.NO_QUORUM,
-        "no quorum responded, so it is unknown whether the request was paid; ask the"
+        "no quorum supplied the history, so it is unknown whether the request was paid; ask the"
             + " payer for the receipt, or check again later");
   }
 

@@ -99,7 +99,7 @@ public final class SimulateCommand implements Callable<Integer> {
               + " equivocating-gateway, pruned-segments, isolated-authorities, member-flood,"
               + " client-flood, full-account-map, recycled-cent, committee-change, two-operators,"
               + " coordinator-kill, two-openings, change-crash, disk-loss, new-member-loss,"
-              + " hidden-certificates, sleeping-wallet, leaked-keys, forged-links and two-devices. A cluster also"
+              + " hidden-certificates, sleeping-wallet, leaked-keys, forged-links, duplicate-orders, withdrawal-conflict and two-devices. A cluster also"
               + " has failover, deposed-leader, failed-proposal, late-commit, handover,"
               + " abandoned-votes and replica-copy. See docs/simulator.md.")
   private @Nullable String faults;

@@ -184,6 +184,14 @@ public final class BuggyReplacements {
     return thaw.orders();
   }
 
+  public static List<TransferOrder> listedOrders(ThawOrder thaw) {
+    return thaw.orders();
+  }
+
+  public static long anyTime(Object intent) {
+    return System.identityHashCode(intent);
+  }
+
   public static long half(Committee committee) {
     return committee.totalPower() / 2;
   }

@@ -206,6 +206,22 @@ enum InjectedBug {
   A_THAW_OMITS_A_CARRIED_ORDER(
       "committee-change,hidden-certificates,faulty-authorities",
       new Patch("", "io.meshpay.state.rules.ThawRules", "listsCarried", "yes")),
+  A_THAW_PAYS_ONE_ORDER_ID_TWICE(
+      "two-devices,duplicate-orders",
+      new Patch(
+          "io.meshpay.state.rules.ThawRules",
+          "io.meshpay.protocol.order.ThawOrder",
+          "payments",
+          "listedOrders")),
+  DUPLICATES_GET_RECEIPTS(
+      "two-devices,duplicate-orders",
+      new Patch("", "io.meshpay.protocol.order.ThawOrder", "isMerged", "no")),
+  EACH_DEVICE_SIGNS_ITS_OWN_TIME(
+      "two-devices,duplicate-orders",
+      new Patch("", "io.meshpay.client.session.Draft$Intent", "timestampMicros", "anyTime")),
+  A_CARRIED_WITHDRAWAL_PREVENTS_THE_THAW(
+      "committee-change,two-devices,withdrawal-conflict",
+      new Patch("", "io.meshpay.state.rules.ThawRules", "isCancellable", "no")),
   A_THAW_OVERDRAWS_THE_ACCOUNT(
       "committee-change,thief,faulty-authorities",
       new Patch("", "io.meshpay.state.rules.ThawRules", "allowsFunds", "yes")),

@@ -135,7 +135,7 @@ public final class AuditVerifyProofCommand implements Callable<Integer> {
                     head.authority(),
                     head.time());
     StringBuilder result = new StringBuilder("valid: %s %s\n".formatted(claim, basis));
-    for (Order payment : order instanceof ThawOrder thaw ? thaw.orders() : List.of(order)) {
+    for (Order payment : order instanceof ThawOrder thaw ? thaw.payments() : List.of(order)) {
       result.append(payment(new OrderFormatter(text.committee(), payment)));
     }
     return result.toString();

@@ -190,6 +190,7 @@ final class HistoryResponder {
       case SENT -> RoleFilter.SENT;
       case RECEIVED -> RoleFilter.RECEIVED;
       case BOTH -> RoleFilter.BOTH;
+      case THAWED -> RoleFilter.THAWED;
       case NULL_VAL -> throw new IllegalArgumentException("the request has no role filter");
     };
   }

@@ -13,6 +13,7 @@ import io.meshpay.client.wallet.WalletView;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.certificate.ThawCertificate;
 import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.order.ThawOrder;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -121,8 +122,8 @@ final class LocalHistoryPrinter {
     }
     PendingThaw thaw = view.thaw();
     if (thaw != null && range.beforePosition() == 0) {
-      thaw.order().orders().stream()
-          .filter(order -> pending == null || !order.equals(pending.order()))
+      thaw.order().payments().stream()
+          .filter(order -> pending == null || !ThawOrder.areDuplicates(order, pending.order()))
           .forEach(order -> add(listing, ListedPayment.signed("pending", order)));
     }
     if (damagedBytes > 0) {

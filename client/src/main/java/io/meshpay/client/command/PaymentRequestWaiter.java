@@ -69,9 +69,16 @@ final class PaymentRequestWaiter {
                   : awaited.conclude(Connection.epochMicros()));
       Certificate paid = awaited.payment();
       reportOthers();
+      IncomingPayments.Thawed thawed = awaited.thawed();
+      if (paid == null && thawed != null) {
+        ObjectNode json = Output.object().put("status", "paid");
+        ResultFormatter.putOrder(json, connection.committee(), thawed.order());
+        showPaid(json, thawed.order());
+        return;
+      }
       if (paid == null) {
         putOthers(failureDetails);
-        throw isKnown ? notPaid() : unknown("no quorum responded");
+        throw isKnown ? notPaid() : unknown("no quorum supplied the history");
       }
       accept(paid);
     } catch (WalletException e) {
@@ -88,7 +95,8 @@ final class PaymentRequestWaiter {
     }
     Certificate paid = awaited.look(authority, Connection.epochMicros());
     reportOthers();
-    return paid;
+    IncomingPayments.Thawed thawed = awaited.thawed();
+    return paid == null && thawed != null ? thawed.thaw() : paid;
   }
 
   private void checkQuorum() throws IOException {
@@ -149,13 +157,17 @@ final class PaymentRequestWaiter {
     }
     ObjectNode json = Output.object().put("status", "paid");
     ResultFormatter.putCertificate(json, connection.committee(), paid);
+    showPaid(json, paid.order());
+  }
+
+  private void showPaid(ObjectNode json, Order order) {
     putOthers(json);
     output.result(
         json,
         "Paid: %s by %s%s."
             .formatted(
-                ResultFormatter.amount(connection.committee(), paid.order()),
-                Address.format(paid.order().payer()),
+                ResultFormatter.amount(connection.committee(), order),
+                Address.format(order.payer()),
                 request.reference().isEmpty()
                     ? ""
                     : ", for " + SavedText.printable(request.reference())));

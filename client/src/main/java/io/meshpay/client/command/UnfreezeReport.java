@@ -5,7 +5,9 @@ import io.meshpay.client.session.Wording;
 import io.meshpay.client.wallet.PendingOrder;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.order.TransferOrder;
+import io.meshpay.protocol.order.WithdrawalOrder;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -20,18 +22,34 @@ final class UnfreezeReport {
   static List<String> explain(
       Committee committee, UnfreezeResult.Planned plan, FollowUpCommands next, ObjectNode json) {
     List<String> lines = new ArrayList<>();
+    for (WithdrawalOrder order : plan.cancelled()) {
+      ResultFormatter.putOrder(json.withArrayProperty("cancelled").addObject(), committee, order);
+      lines.add(
+          "Unfreezing cancels the withdrawal of %s. Its amount stays in the account."
+              .formatted(Wording.payment(committee, order)));
+    }
+    if (plan.orders().isEmpty()) {
+      json.put("frozen", true).putArray("payments");
+      json.putArray("totals");
+      return lines;
+    }
     lines.add(
         ("Copies of this wallet signed different payments with sequence number %d."
                 + " Any of them may have been certified, so unfreezing pays ALL of them:")
             .formatted(plan.orders().getFirst().sequenceNumber()));
     ArrayNode payments = json.putArray("payments");
-    for (TransferOrder order : plan.orders()) {
+    for (TransferOrder order : plan.payments()) {
       ResultFormatter.putOrder(payments.addObject(), committee, order);
       lines.add(
           "  "
               + Wording.payment(committee, order)
               + ", signed "
-              + Wording.time(order.timestampMicros()));
+              + Wording.time(order.timestampMicros())
+              + (plan.orders().stream().filter(each -> ThawOrder.areDuplicates(each, order)).count()
+                          > 1
+                      && plan.payments().size() < plan.orders().size()
+                  ? " (signed more than once, paid once)"
+                  : ""));
     }
     ArrayNode totals = json.putArray("totals");
     List<String> sums = new ArrayList<>();

@@ -3,6 +3,7 @@ package io.meshpay.client.command;
 import io.meshpay.client.net.NoTransportException;
 import io.meshpay.client.request.PaymentRequest;
 import io.meshpay.client.request.QrCode;
+import io.meshpay.client.request.RequestId;
 import io.meshpay.client.wallet.Wallet;
 import io.meshpay.client.wallet.WalletException;
 import io.meshpay.protocol.committee.Committee;
@@ -128,7 +129,7 @@ final class WalletRequestCommand extends WalletSubcommand {
           opened.account(),
           token,
           token.parseAmount(Objects.requireNonNull(amountText)),
-          UUID.randomUUID(),
+          RequestId.of(UUID.randomUUID(), Connection.epochMicros()),
           reference.strip());
     } catch (IllegalArgumentException e) {
       throw CommandFailure.usage(String.valueOf(e.getMessage()));

@@ -6,6 +6,7 @@ import io.meshpay.client.session.Wording;
 import io.meshpay.client.wallet.DiskWalletStorage;
 import io.meshpay.client.wallet.History;
 import io.meshpay.client.wallet.HistoryEntry;
+import io.meshpay.client.wallet.PaymentReferences;
 import io.meshpay.client.wallet.ThawedPayments;
 import io.meshpay.client.wallet.Wallet;
 import io.meshpay.client.wallet.WalletException;
@@ -50,6 +51,9 @@ final class WalletTakingsCommand extends WalletSubcommand {
   @Option(names = "--offline", description = "Count only the wallet's local history.")
   boolean isOffline;
 
+  /** The payments that thaws have made without a receipt, which the wallet cannot store. */
+  private List<IncomingPayments.Thawed> withoutReceipt = List.of();
+
   /** The day's totals for one token. Refunds may belong to payments of earlier days. */
   private record Sum(long payments, BigInteger units, long refunds, BigInteger refundedUnits) {
     static Sum ofPayment(Order order) {
@@ -79,6 +83,12 @@ final class WalletTakingsCommand extends WalletSubcommand {
       SortedMap<Integer, Sum> sums = new TreeMap<>();
       SortedMap<Integer, Sum> otherDays = new TreeMap<>();
       ThawedPayments thawed = ThawedPayments.of(view.history());
+      PaymentReferences notes = PaymentReferences.read(view.history());
+      for (IncomingPayments.Thawed each : withoutReceipt) {
+        if (day.includes(each.order().timestampMicros())) {
+          sums.merge(each.order().token(), Sum.ofPayment(each.order()), Sum::plus);
+        }
+      }
       History.Reader reader = view.history().read();
       for (HistoryEntry entry = reader.next(); entry != null; entry = reader.next()) {
         if (entry instanceof HistoryEntry.Received received) {
@@ -89,7 +99,7 @@ final class WalletTakingsCommand extends WalletSubcommand {
           }
         } else if (entry instanceof HistoryEntry.Sent(Certificate certificate)) {
           for (Order order : thawed.paidBy(certificate)) {
-            if (RefundId.isLikely(order) && day.includes(order.timestampMicros())) {
+            if (RefundId.isLikely(order) && day.includes(notes.signedMicros(order))) {
               sums.merge(order.token(), Sum.ofRefund(order), Sum::plus);
             }
           }
@@ -119,9 +129,12 @@ final class WalletTakingsCommand extends WalletSubcommand {
     FollowUpCommands next = new FollowUpCommands(wallet.file, committeeOption.file);
     String problem = "no quorum of authorities supplied the day's history";
     try (Connection connection = Connection.open(committee, network, spec.commandLine().getErr())) {
-      if (new IncomingPayments(connection.calls(), account, shared)
-              .takeInFromQuorum(
-                  TimeUnit.SECONDS.toMicros(start.getEpochSecond()), Connection.epochMicros())
+      IncomingPayments incoming = new IncomingPayments(connection.calls(), account, shared);
+      boolean hasAll =
+          incoming.takeInFromQuorum(
+              TimeUnit.SECONDS.toMicros(start.getEpochSecond()), Connection.epochMicros());
+      withoutReceipt = incoming.withoutReceipt();
+      if (hasAll
           && shared.write(
               open -> {
                 output.warn(next.notice(open));

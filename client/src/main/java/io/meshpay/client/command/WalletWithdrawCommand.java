@@ -4,6 +4,7 @@ import io.meshpay.client.flow.SettlementOutcome;
 import io.meshpay.client.net.NoTransportException;
 import io.meshpay.client.session.PaymentResult;
 import io.meshpay.client.session.WalletSession;
+import io.meshpay.client.session.Wording;
 import io.meshpay.client.wallet.OpenWithdrawal;
 import io.meshpay.client.wallet.PaymentReferences;
 import io.meshpay.client.wallet.PendingOrder;
@@ -14,6 +15,7 @@ import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.protocol.message.Settlement;
+import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.protocol.sbe.Outcome;
 import java.io.IOException;
@@ -26,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code meshpay wallet withdraw}: withdraws money through a gateway, or cancels a withdrawal. */
 @Command(
@@ -105,7 +108,16 @@ final class WalletWithdrawCommand extends WalletSubcommand {
         PaymentResult made = isCertified ? null : certify(session, key, committee);
         output.warn(session.notice());
         OpenWithdrawal open = opened.openWithdrawal();
-        if (made != null && (open == null || !isCertifiedResult(made))) {
+        PendingOrder pending = opened.pendingOrder();
+        Order blocking = isCancelling && pending != null ? pending.order() : null;
+        if (made != null && blocking instanceof WithdrawalOrder && session.abandon(key)) {
+          ObjectNode json = Output.object().put("status", "cancelled");
+          ResultFormatter.putOrder(json, connection.committee(), blocking);
+          output.result(
+              json,
+              "Cancelled the withdrawal of %s. No money has moved, and the wallet can pay again."
+                  .formatted(Wording.payment(connection.committee(), blocking)));
+        } else if (made != null && (open == null || !isCertifiedResult(made))) {
           if (opened.view().cancellation() != null) {
             output.warn(
                 "the cancellation is saved, so this wallet will not ask a gateway to"

@@ -7,11 +7,14 @@ import io.meshpay.protocol.message.ErrorMessage;
 import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.order.ThawOrder;
+import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.protocol.value.PublicKey;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -147,10 +150,23 @@ public final class ConflictQuery extends ReceiptInquiry<ConflictOutcome> {
             .filter(thaw -> thaw.sequenceNumber() == sequenceNumber + 1)
             .distinct()
             .filter(
-                thaw -> thaw.orders().containsAll(orders) || votes(thaw) > committee.faultyMax())
+                thaw ->
+                    orders.stream()
+                            .allMatch(each -> thaw.lists(each) || each instanceof WithdrawalOrder)
+                        || votes(thaw) > committee.faultyMax())
             .sorted(Comparator.comparingLong(this::votes).reversed())
             .toList();
-    return new ConflictOutcome.Found(sequenceNumber, orders, thaws);
+    Map<Order, Long> votes = new HashMap<>();
+    for (Order order : orders) {
+      votes.put(
+          order,
+          power(
+              response ->
+                  !response.orders().isEmpty()
+                      && response.orders().stream().allMatch(order::equals)));
+    }
+    return new ConflictOutcome.Found(
+        sequenceNumber, orders, thaws, votes, countedPower - committee.quorum());
   }
 
   private Stream<ConflictResponse> received() {

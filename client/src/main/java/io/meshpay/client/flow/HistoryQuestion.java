@@ -41,6 +41,8 @@ public record HistoryQuestion(
       case SENT -> isSent(order);
       case RECEIVED -> isReceived(order);
       case BOTH -> isSent(order) || isReceived(order);
+      case THAWED ->
+          order instanceof ThawOrder thaw && thaw.orders().stream().anyMatch(this::isReceived);
       case NULL_VAL -> false;
     };
   }

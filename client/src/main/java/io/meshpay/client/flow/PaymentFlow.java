@@ -360,6 +360,8 @@ public final class PaymentFlow implements Flow {
       if (made != null) {
         certify(made, nowMicros);
         sendToAll(nowMicros);
+      } else if (thawReceipt.isThawFinal() && thawReceipt.thaw().order().isMerged(order)) {
+        endAsPaidBy(thawReceipt.thaw(), nowMicros);
       }
     }
   }

@@ -3,6 +3,7 @@ package io.meshpay.client.flow;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.order.TransferOrder;
+import io.meshpay.protocol.order.WithdrawalOrder;
 import java.math.BigInteger;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * have a certificate that a payee has accepted.
  *
  * @param sequenceNumber the number that the transfers share
- * @param orders the transfers that will be paid
+ * @param orders the transfers to list; empty if only withdrawals conflict
  * @param adopted a thaw that is already under way and must be sent instead of a new one, or null
  * @param obstacle why the account cannot be unfrozen, or null if it can
  */
@@ -29,7 +30,7 @@ public record UnfreezePlan(
   public enum Obstacle {
     /** There is at most one order, so finish that one instead. */
     NO_CONFLICT,
-    /** One of the conflicting orders is a withdrawal, which a thaw cannot list. */
+    /** Too many authorities have voted for a withdrawal. A committee change clears those votes. */
     NOT_TRANSFERS,
     /** There are more than {@link ThawOrder#ORDERS_MAX} conflicting transfers. */
     TOO_MANY_ORDERS
@@ -61,23 +62,27 @@ public record UnfreezePlan(
             .filter(TransferOrder.class::isInstance)
             .map(TransferOrder.class::cast)
             .toList();
-    return new UnfreezePlan(number, transfers, null, obstacle(all.size(), transfers.size()));
+    return new UnfreezePlan(number, transfers, null, obstacle(found, all.size(), transfers.size()));
   }
 
-  private static @Nullable Obstacle obstacle(int orders, int transfers) {
+  private static @Nullable Obstacle obstacle(
+      ConflictOutcome.Found found, int orders, int transfers) {
     if (orders < 2) {
       return Obstacle.NO_CONFLICT;
     }
-    if (transfers < orders) {
+    if (transfers < orders && !found.hasQuorumWithout(WithdrawalOrder.class::isInstance)) {
       return Obstacle.NOT_TRANSFERS;
     }
-    return orders > ThawOrder.ORDERS_MAX ? Obstacle.TOO_MANY_ORDERS : null;
+    return transfers > ThawOrder.ORDERS_MAX ? Obstacle.TOO_MANY_ORDERS : null;
   }
 
-  /** Returns the sum of the transfers, by token. */
+  /** Returns the sum of the payments to other accounts, by token. */
   public SortedMap<Integer, BigInteger> totals() {
     SortedMap<Integer, BigInteger> totals = new TreeMap<>();
-    for (TransferOrder order : orders) {
+    for (TransferOrder order : adopted == null ? ThawOrder.merge(orders) : adopted.payments()) {
+      if (order.recipient().equals(order.sender())) {
+        continue;
+      }
       totals.merge(order.token(), BigInteger.valueOf(order.amount()), BigInteger::add);
     }
     return totals;

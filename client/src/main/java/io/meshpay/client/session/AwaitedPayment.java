@@ -16,6 +16,7 @@ public final class AwaitedPayment {
   private final IncomingPayments incoming;
   private List<Certificate> arrived = List.of();
   private boolean hasResponse;
+  private boolean isComplete;
   private @Nullable Certificate found;
 
   /**
@@ -60,13 +61,34 @@ public final class AwaitedPayment {
     if (found != null) {
       return found;
     }
-    hasResponse = incoming.takeIn(authority, nowMicros) != null;
-    return search();
+    IncomingPayments.Fetched fetched = incoming.takeInNew(authority, nowMicros);
+    hasResponse = fetched != null;
+    isComplete = fetched != null && fetched.isComplete();
+    if (search() == null && hasResponse && authority == HistoryQuestion.ANY) {
+      incoming.takeInThawed(nowMicros);
+      return search();
+    }
+    return found;
   }
 
   /** Returns whether the last check reached an authority and a quorum is reachable now. */
   public boolean isCommitteeReachable() throws IOException {
     return hasResponse && incoming.isQuorumReachable();
+  }
+
+  /**
+   * Returns whether the last check, if it found nothing, shows that the request is not paid yet.
+   */
+  public boolean isAbsenceKnown() throws IOException {
+    return isComplete && isCommitteeReachable();
+  }
+
+  /** Returns the payment of the request if a thaw has made it without a receipt, or null. */
+  public IncomingPayments.@Nullable Thawed thawed() {
+    return incoming.withoutReceipt().stream()
+        .filter(each -> request.isPaidBy(each.order()))
+        .findFirst()
+        .orElse(null);
   }
 
   /**
@@ -91,7 +113,7 @@ public final class AwaitedPayment {
 
   private boolean conclude(long sinceMicros, long nowMicros) throws IOException, WalletException {
     boolean isQuorum = incoming.takeInFromQuorum(sinceMicros, nowMicros);
-    return search() != null || isQuorum;
+    return search() != null || thawed() != null || isQuorum;
   }
 
   /** Returns the payment of the request, or null if it has not been found. */

@@ -6,6 +6,7 @@ import io.meshpay.protocol.order.PayoutDetails;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.protocol.value.PublicKey;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** An unsigned order, to be signed once the account's next sequence number is known. */
@@ -20,6 +21,9 @@ sealed interface Draft {
 
   /** Returns whether an already signed order matches this draft. */
   boolean isSame(Order signed);
+
+  /** A payment that several devices may sign, with everything that determines its bytes. */
+  record Intent(Transfer transfer, UUID orderId, long timestampMicros) {}
 
   /** A payment to another account. */
   record Transfer(PublicKey recipient, int token, long amount) implements Draft {

@@ -10,6 +10,7 @@ import io.meshpay.protocol.certificate.ThawCertificate;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.message.ExecutedPayment;
+import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.sbe.HistoryRoles;
 import io.meshpay.protocol.value.PublicKey;
 import java.io.IOException;
@@ -48,7 +49,7 @@ public final class IncomingPayments {
   /** A start time that means: stop at the first payment that the wallet already has. */
   public static final long UNTIL_KNOWN = Long.MAX_VALUE;
 
-  /** A start time that means: fetch everything that the authorities still serve. */
+  /** A start time that means: fetch the whole history. */
   public static final long ALL_SERVED = Long.MIN_VALUE;
 
   /**
@@ -56,12 +57,17 @@ public final class IncomingPayments {
    *
    * @param certificates those missing from the wallet, oldest first
    * @param isComplete false if payments in the requested period may have been archived
+   * @param isWholeHistory whether the requested period reaches back to the first payment
    */
-  private record Fetched(List<Certificate> certificates, boolean isComplete) {}
+  record Fetched(List<Certificate> certificates, boolean isComplete, boolean isWholeHistory) {}
+
+  /** A payment that a final thaw has made, and for which no receipt can be issued. */
+  public record Thawed(TransferOrder order, ThawCertificate thaw) {}
 
   private final ClientCalls calls;
   private final PublicKey account;
   private final WalletAccess wallet;
+  private final ThawedArrivals thawed;
 
   /** The signals of the threads that are waiting. */
   private final Set<ArrivalSignal> signals = ConcurrentHashMap.newKeySet();
@@ -92,6 +98,7 @@ public final class IncomingPayments {
     this.calls = calls;
     this.account = account;
     this.wallet = wallet;
+    thawed = new ThawedArrivals(calls, account, wallet);
   }
 
   /**
@@ -141,6 +148,24 @@ public final class IncomingPayments {
    */
   public @Nullable List<Certificate> takeIn(int authority, long nowMicros)
       throws IOException, WalletException {
+    Fetched fetched = takeInNew(authority, nowMicros);
+    return fetched == null ? null : fetched.certificates();
+  }
+
+  /** Returns the payments without a receipt that this object has found. No wallet stores them. */
+  public List<Thawed> withoutReceipt() {
+    return thawed.withoutReceipt();
+  }
+
+  /**
+   * Stores the receipts of payments that thaws have made, according to the first authority to
+   * respond.
+   */
+  void takeInThawed(long nowMicros) throws IOException, WalletException {
+    var _ = thawed.takeIn(HistoryQuestion.ANY, false, nowMicros);
+  }
+
+  @Nullable Fetched takeInNew(int authority, long nowMicros) throws IOException, WalletException {
     Fetched fetched =
         authority == HistoryQuestion.ANY || authority >= calls.committee().members().size()
             ? null
@@ -153,7 +178,7 @@ public final class IncomingPayments {
       return null;
     }
     store(fetched, nowMicros);
-    return fetched.certificates();
+    return fetched;
   }
 
   /**
@@ -162,7 +187,7 @@ public final class IncomingPayments {
    *
    * @param sinceMicros how far to go back, by the payers' clocks; or {@link #UNTIL_KNOWN} or {@link
    *     #ALL_SERVED}
-   * @return false if no quorum responded, so that payments may be missing
+   * @return false if no quorum supplied that much history, so that payments may be missing
    */
   public boolean takeInFromQuorum(long sinceMicros, long nowMicros)
       throws IOException, WalletException {
@@ -177,7 +202,9 @@ public final class IncomingPayments {
       }
       if (fetched != null) {
         store(fetched, nowMicros);
-        answeredPower += fetched.isComplete() ? committee.members().get(i).votingPower() : 0;
+        boolean isComplete =
+            thawed.takeIn(i, fetched.isWholeHistory(), nowMicros) && fetched.isComplete();
+        answeredPower += isComplete ? committee.members().get(i).votingPower() : 0;
       }
     }
     return answeredPower >= committee.quorum();
@@ -219,7 +246,7 @@ public final class IncomingPayments {
                   : isBefore(page, sinceMicros);
           boolean isComplete = isFarEnough || page.nextBeforePosition() == 0;
           if (isComplete || seen > PAYMENTS_MAX - PAGE_PAYMENTS) {
-            return new Fetched(newestFirst.reversed(), isComplete);
+            return new Fetched(newestFirst.reversed(), isComplete, page.nextBeforePosition() == 0);
           }
           int paymentsMax = Math.max(PAGE_PAYMENTS, first.paymentsMax());
           query = query(page.authority(), page.nextBeforePosition(), paymentsMax);
@@ -227,8 +254,7 @@ public final class IncomingPayments {
         case HistoryOutcome.NoAnswer none -> {
           // One authority may have archived its history while the others still serve theirs.
           boolean isEnd = query.authority() != HistoryQuestion.ANY && isArchived(none);
-          boolean isComplete = sinceMicros == UNTIL_KNOWN || sinceMicros == ALL_SERVED;
-          return isEnd ? new Fetched(newestFirst.reversed(), isComplete) : null;
+          return isEnd ? new Fetched(newestFirst.reversed(), false, false) : null;
         }
       }
     }

@@ -131,9 +131,12 @@ public final class Refunds {
         return new Result(doubt, false);
       }
       long next = wallet.nextSequenceNumber();
+      wallet.noteTime(id, payment.sender(), session.nowMicros());
+      // The payment's timestamp, so that every device signs the same bytes.
+      Draft.Transfer refund =
+          new Draft.Transfer(payment.sender(), payment.token(), amount == REST ? left : amount);
       PaymentResult result =
-          session.pay(
-              signer, payment.sender(), payment.token(), amount == REST ? left : amount, next);
+          session.pay(signer, new Draft.Intent(refund, id, payment.timestampMicros()), next);
       if (!session.isOvertaken(result, next) || attempt == ATTEMPTS_MAX) {
         return new Result(session.explainOvertaken(result, next), false);
       }

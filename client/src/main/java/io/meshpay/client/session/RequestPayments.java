@@ -1,6 +1,7 @@
 package io.meshpay.client.session;
 
 import io.meshpay.client.request.PaymentRequest;
+import io.meshpay.client.request.RequestId;
 import io.meshpay.client.wallet.PendingOrder;
 import io.meshpay.client.wallet.ThawedPayments;
 import io.meshpay.client.wallet.Wallet;
@@ -38,7 +39,7 @@ public final class RequestPayments {
   /**
    * Creates an instance.
    *
-   * @param session a session of the wallet whose next order gets the request's order id
+   * @param session a session of the wallet
    */
   public RequestPayments(Wallet wallet, Committee committee, WalletSession session) {
     this.wallet = wallet;
@@ -67,7 +68,13 @@ public final class RequestPayments {
       wallet.noteReference(request);
       long next = wallet.nextSequenceNumber();
       PaymentResult result =
-          session.pay(signer, request.payee(), request.token().id(), request.amount(), next);
+          session.pay(
+              signer,
+              new Draft.Intent(
+                  new Draft.Transfer(request.payee(), request.token().id(), request.amount()),
+                  request.orderId(),
+                  RequestId.timestampMicros(request.orderId(), session.nowMicros())),
+              next);
       if (!session.isOvertaken(result, next) || attempt == ATTEMPTS_MAX) {
         return new Result(session.explainOvertaken(result, next), null);
       }

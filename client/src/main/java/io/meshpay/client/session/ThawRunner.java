@@ -110,6 +110,9 @@ final class ThawRunner {
       if (thaw.epoch() < calls.committee().epoch()) {
         break; // A later committee issues no receipts for this thaw.
       }
+      if (order.isMerged(listed)) {
+        continue;
+      }
       switch (calls.pay(listed, wallet.evidence(), SharedDeadlineCalls.PaymentRecorder.NOTHING)) {
         case PaymentOutcome.Confirmed made -> receipts.put(listed, made.certificate());
         // Payees see a receipt only once it is delivered, so the wallet keeps trying.
@@ -161,7 +164,7 @@ final class ThawRunner {
         switch (code) {
           case INSUFFICIENT_BALANCE ->
               "the balance does not cover all conflicting payments (%s). Top the account up, and run: %s"
-                  .formatted(Wording.payments(calls.committee(), order.orders()), resumeCommand);
+                  .formatted(Wording.payments(calls.committee(), order.payments()), resumeCommand);
           case THAW_INCOMPLETE, THAW_PENDING ->
               ("authorities know a conflicting payment or another unfreeze that this one"
                       + " does not cover. Run: %s. If that fails too, ask the operator to run"

@@ -11,9 +11,12 @@ import io.meshpay.client.wallet.WalletException;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.error.ErrorCode;
+import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.order.ThawOrder;
+import io.meshpay.protocol.order.WithdrawalOrder;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -71,17 +74,33 @@ final class UnfreezePlanner {
       case ConflictOutcome.Spent _ ->
           stored == null ? new UnfreezeResult.NotFrozen() : started(stored);
       case ConflictOutcome.Found found ->
-          plan(account, UnfreezePlan.of(found, pending == null ? null : pending.order()), stored);
+          plan(
+              account,
+              found,
+              UnfreezePlan.of(found, pending == null ? null : pending.order()),
+              stored);
     };
   }
 
   private UnfreezeResult plan(
-      QueryOutcome.Answered account, UnfreezePlan plan, @Nullable PendingThaw stored) {
+      QueryOutcome.Answered account,
+      ConflictOutcome.Found found,
+      UnfreezePlan plan,
+      @Nullable PendingThaw stored) {
     // A second thaw could split the votes, so it is signed only if the first misses a payment.
     if (stored != null
         && plan.adopted() == null
         && stored.order().orders().containsAll(plan.orders())) {
       return started(stored);
+    }
+    List<WithdrawalOrder> withdrawals =
+        found.orders().stream()
+            .filter(WithdrawalOrder.class::isInstance)
+            .map(WithdrawalOrder.class::cast)
+            .sorted(Comparator.comparingInt(Order::token))
+            .toList();
+    if (!withdrawals.isEmpty() && !account.isFrozen() && plan.adopted() == null) {
+      return new UnfreezeResult.NotFrozen(); // One of the orders can still be completed.
     }
     UnfreezePlan.Obstacle obstacle = plan.obstacle();
     if (obstacle != null) {
@@ -92,7 +111,11 @@ final class UnfreezePlanner {
     }
     UnfreezeResult.Planned planned =
         new UnfreezeResult.Planned(
-            plan.orders(), plan.adopted(), false, account.isFrozen() || plan.adopted() != null);
+            plan.orders(),
+            plan.adopted(),
+            false,
+            account.isFrozen() || plan.adopted() != null,
+            withdrawals);
     List<String> missing = new ArrayList<>();
     if (!calls.committee().issuers().contains(wallet.account())) {
       plan.shortfall(account)
@@ -106,7 +129,7 @@ final class UnfreezePlanner {
                     + " short. Nothing was signed. The account still receives payments: top it"
                     + " up at %s, and unfreeze it again")
                 .formatted(
-                    Wording.payments(calls.committee(), planned.orders()),
+                    Wording.payments(calls.committee(), planned.payments()),
                     String.join(" and ", missing),
                     Address.format(wallet.account())));
   }
@@ -121,25 +144,20 @@ final class UnfreezePlanner {
   }
 
   private UnfreezeResult obstructed(UnfreezePlan.Obstacle obstacle) {
-    String advice =
-        " Nothing was signed. Ask the operator to run \"meshpay committee"
-            + " change\", which drops orders that cannot have a certificate; then run: "
-            + resumeCommand
-            + ". If the account is still frozen then, use a new wallet, and keep this one";
     return switch (obstacle) {
       case NO_CONFLICT -> new UnfreezeResult.NotFrozen();
       case NOT_TRANSFERS ->
           refused(
               "WITHDRAWAL_CONFLICT",
-              "one of the conflicting orders is a withdrawal, and unfreezing can pay only transfers."
-                  + advice);
+              "one of the conflicting orders is a withdrawal, which unfreezing can cancel only after a committee change. Nothing was signed, and the balance is safe. Ask the operator to run \"meshpay committee change\" (it may keep all members); then run: "
+                  + Wording.unfreezeCommand(resumeCommand));
       case TOO_MANY_ORDERS ->
           refused(
               "TOO_MANY_ORDERS",
               "more than "
                   + ThawOrder.ORDERS_MAX
-                  + " payments conflict, and unfreezing cannot pay that many."
-                  + advice);
+                  + " payments conflict, and unfreezing cannot pay that many. Nothing was signed. Ask the operator to run \"meshpay committee change\" while all members are up, which drops orders that cannot have a certificate; then run: "
+                  + Wording.unfreezeCommand(resumeCommand));
     };
   }
 

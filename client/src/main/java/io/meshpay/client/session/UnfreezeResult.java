@@ -5,6 +5,7 @@ import io.meshpay.protocol.certificate.ThawCertificate;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.order.TransferOrder;
+import io.meshpay.protocol.order.WithdrawalOrder;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.SortedMap;
@@ -20,25 +21,49 @@ public sealed interface UnfreezeResult {
    * What unfreezing would pay. Show it to the owner, and pass it to {@link WalletSession#unfreeze}
    * if they agree.
    *
-   * @param orders the conflicting payments, all of which will be paid
+   * @param orders the conflicting transfers; see {@link #payments}
    * @param signed the thaw for these payments, if a copy of the wallet or this one has signed it
    * @param isStarted whether this wallet has stored exactly this thaw, so its owner has agreed
    *     before
    * @param isFrozen false if one of the payments may still complete alone, through {@link
    *     WalletSession#resume}
+   * @param cancelled the conflicting withdrawals, none of which will be made
    */
   record Planned(
-      List<TransferOrder> orders, @Nullable ThawOrder signed, boolean isStarted, boolean isFrozen)
+      List<TransferOrder> orders,
+      @Nullable ThawOrder signed,
+      boolean isStarted,
+      boolean isFrozen,
+      List<WithdrawalOrder> cancelled)
       implements UnfreezeResult {
     public Planned {
       orders = List.copyOf(orders);
+      cancelled = List.copyOf(cancelled);
+    }
+
+    /** Creates a plan that cancels no withdrawal. */
+    public Planned(
+        List<TransferOrder> orders,
+        @Nullable ThawOrder signed,
+        boolean isStarted,
+        boolean isFrozen) {
+      this(orders, signed, isStarted, isFrozen, List.of());
+    }
+
+    /**
+     * Returns what will be paid: every order, but only the largest of those with one id and payee.
+     */
+    public List<TransferOrder> payments() {
+      return signed == null ? ThawOrder.merge(orders) : signed.payments();
     }
 
     /** Returns the sum of the payments, by token id. */
     public SortedMap<Integer, BigInteger> totals() {
       SortedMap<Integer, BigInteger> totals = new TreeMap<>();
-      orders.forEach(
-          each -> totals.merge(each.token(), BigInteger.valueOf(each.amount()), BigInteger::add));
+      payments()
+          .forEach(
+              each ->
+                  totals.merge(each.token(), BigInteger.valueOf(each.amount()), BigInteger::add));
       return totals;
     }
   }
@@ -46,8 +71,8 @@ public sealed interface UnfreezeResult {
   /**
    * A quorum has executed the thaw: all its payments are final, and the account can pay again.
    *
-   * @param receipts the payments' certificates. A payment has none if the committee changed before
-   *     it was issued
+   * @param receipts the payments' certificates. A payment has none if it was signed twice, or if
+   *     the committee changed before it was issued
    */
   record Unfrozen(ThawCertificate thaw, List<Certificate> receipts) implements UnfreezeResult {
     public Unfrozen {
@@ -56,7 +81,7 @@ public sealed interface UnfreezeResult {
 
     /** Returns the payments. */
     public List<TransferOrder> orders() {
-      return thaw.order().orders();
+      return thaw.order().payments();
     }
 
     /** Returns the certificate of a payment, or null if it has none. */

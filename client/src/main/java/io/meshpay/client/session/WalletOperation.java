@@ -1,5 +1,6 @@
 package io.meshpay.client.session;
 
+import io.meshpay.client.flow.ConflictOutcome;
 import io.meshpay.client.flow.Evidence;
 import io.meshpay.client.flow.PaymentOutcome;
 import io.meshpay.client.flow.QueryOutcome;
@@ -20,9 +21,11 @@ import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.order.PayoutDetails;
 import io.meshpay.protocol.order.ThawOrder;
+import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.order.WithdrawalOrder;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.function.LongSupplier;
@@ -50,6 +53,7 @@ final class WalletOperation {
   /** If set, the only sequence number that may be signed. */
   private @Nullable Long requiredSequenceNumber;
 
+  private Draft.@Nullable Intent intent;
   private @Nullable String notice;
   private boolean isUnchecked;
   private @Nullable Reception reception;
@@ -78,7 +82,68 @@ final class WalletOperation {
     return this;
   }
 
+  /** Takes the order id and the timestamp from an intent. */
+  WalletOperation requireIntent(Draft.Intent required) {
+    intent = required;
+    return this;
+  }
+
   PaymentResult pay(Signer signer, Draft draft) throws IOException, WalletException {
+    PaymentResult result = signAndSubmit(signer, draft);
+    // A gateway's ledger tracks the numbers of its wallet, so the gateway decides for itself.
+    boolean isBlocked =
+        result instanceof PaymentResult.Refused refused
+            && refused.code().equals(ErrorCode.ACCOUNTS_FULL.name())
+            && !calls.committee().issuers().contains(wallet.account());
+    return isBlocked && abandon(signer)
+        ? refused(
+            ErrorCode.ACCOUNTS_FULL.name(),
+            "the authorities have no capacity for this order, so it was dropped. No money has moved, and the wallet can make other payments. Ask the committee's operator for more capacity, and then repeat it")
+        : result;
+  }
+
+  /** See {@link WalletSession#abandon}. */
+  boolean abandon(Signer signer) throws IOException, WalletException {
+    PendingOrder pending = wallet.pendingOrder();
+    if (pending == null || pending.certificate() != null || wallet.view().thaw() != null) {
+      return false;
+    }
+    Order order = pending.order();
+    if (!(calls.query(wallet.account(), DIAGNOSIS_TIMEOUT_DIVISOR)
+            instanceof QueryOutcome.Answered account)
+        || account.nextSequenceNumber() != order.sequenceNumber()) {
+      return false;
+    }
+    // The second order must not split the votes.
+    boolean isFree =
+        account.pendingOrders().isEmpty()
+            || (calls.committee().requiresEpochs()
+                && calls.conflicts(wallet.account(), order.sequenceNumber())
+                    instanceof ConflictOutcome.Found found
+                && found.hasQuorumWithout(_ -> true));
+    return isFree
+        && available(account, order.token()).signum() > 0
+        && reconciler.replace(order, placeholder(signer, order));
+  }
+
+  /**
+   * Signs a transfer that uses an order's sequence number and moves no money. Every device signs
+   * the same bytes.
+   */
+  private TransferOrder placeholder(Signer signer, Order order) {
+    return TransferOrder.sign(
+        signer,
+        calls.committee().signingContext(),
+        new UUID(0, 0),
+        wallet.account(),
+        order.token(),
+        1,
+        order.sequenceNumber(),
+        0);
+  }
+
+  private PaymentResult signAndSubmit(Signer signer, Draft draft)
+      throws IOException, WalletException {
     wallet.checkLedger(calls.committee());
     if (wallet.view().thaw() != null) {
       return refused(
@@ -211,11 +276,11 @@ final class WalletOperation {
               signer,
               calls.committee(),
               next,
-              orderIds.get(),
+              intent == null ? orderIds.get() : intent.orderId(),
               payment.recipient(),
               payment.token(),
               amount,
-              nowMicros);
+              intent == null ? nowMicros : intent.timestampMicros());
       case Draft.Withdrawal withdrawal ->
           wallet.signWithdrawal(
               signer,
@@ -286,7 +351,12 @@ final class WalletOperation {
     ThawOrder signed = plan.signed();
     ThawOrder thaw =
         signed == null
-            ? ThawOrder.sign(signer, calls.committee().signingContext(), plan.orders())
+            ? ThawOrder.signMerged(
+                signer,
+                calls.committee().signingContext(),
+                plan.orders().isEmpty()
+                    ? List.of(placeholder(signer, plan.cancelled().getFirst()))
+                    : plan.orders())
             : signed;
     return new ThawRunner(wallet, calls, resumeCommand).start(thaw);
   }
@@ -307,6 +377,10 @@ final class WalletOperation {
         return runner.resultFor(pending == null ? null : pending.order(), result);
       }
       // The thaw was dropped, because the account is no longer frozen.
+    }
+    PaymentResult cancelled = dropThawedWithdrawal();
+    if (cancelled != null) {
+      return cancelled;
     }
     if (pending == null) {
       Certificate last = lastUnconfirmed();
@@ -367,6 +441,38 @@ final class WalletOperation {
   /** Returns a warning to show with the result, or null if there is none. */
   @Nullable String notice() {
     return notice == null ? reconciler.notice() : notice;
+  }
+
+  /**
+   * Closes an open withdrawal of an earlier epoch that was never executed, and that a thaw has
+   * cancelled. No gateway can end it.
+   *
+   * @return null if there is no such withdrawal
+   */
+  private @Nullable PaymentResult dropThawedWithdrawal() throws IOException, WalletException {
+    OpenWithdrawal open = wallet.openWithdrawal();
+    if (open == null || open.certificate().epoch() >= calls.committee().epoch()) {
+      return null;
+    }
+    Order order = open.certificate().order();
+    long following = order.sequenceNumber() + 1;
+    if (!(calls.query(wallet.account(), DIAGNOSIS_TIMEOUT_DIVISOR)
+            instanceof QueryOutcome.Answered account)
+        || account.nextSequenceNumber() <= following) {
+      return null;
+    }
+    if (wallet.pendingOrder() == null) {
+      importExecuted(account);
+    }
+    if (!(wallet.evidence().sent(wallet.account(), following) instanceof ThawCertificate)) {
+      return null;
+    }
+    wallet.dropWithdrawal();
+    return refused(
+        "NUMBER_SPENT",
+        "a copy of this wallet has unfrozen the account, which cancelled the withdrawal of "
+            + Wording.payment(calls.committee(), order)
+            + ". The amount is still in the account: repeat the withdrawal if you still want it");
   }
 
   private PaymentResult vote(Order order, boolean isResumed) throws IOException, WalletException {
@@ -565,7 +671,11 @@ final class WalletOperation {
             refused.detail(),
             epochMicros.getAsLong(),
             resumeCommand);
-    return refused(refused.code().name(), why + ". The payment stays pending.");
+    String wayOut =
+        order instanceof WithdrawalOrder
+            ? " To give it up, run: " + Wording.cancelCommand(resumeCommand)
+            : "";
+    return refused(refused.code().name(), why + ". The payment stays pending." + wayOut);
   }
 
   private PaymentResult unreachable(QueryOutcome.NoQuorum none) {

@@ -203,7 +203,7 @@ final class WalletReconciler {
     if (result instanceof UnfreezeResult.Unfrozen) {
       notice =
           "a copy of this wallet has unfrozen the account, which paid "
-              + Wording.payments(calls.committee(), thaw.order().orders())
+              + Wording.payments(calls.committee(), thaw.order().payments())
               + ". Use only one copy";
     }
     return runner.resultFor(order, result);
@@ -320,6 +320,16 @@ final class WalletReconciler {
                   + ". "
                   + staysPending());
     };
+  }
+
+  /**
+   * Has another order certified with the pending one's number. Returns whether that made the
+   * pending one void.
+   */
+  boolean replace(Order pending, Order other) throws IOException, WalletException {
+    return finish(other, pending) instanceof PaymentResult.Refused refused
+        && refused.code().equals("NUMBER_SPENT")
+        && wallet.pendingOrder() == null;
   }
 
   /** The other order's certificate may be a receipt from a thaw that has paid both orders. */

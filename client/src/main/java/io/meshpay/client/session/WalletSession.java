@@ -11,6 +11,7 @@ import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.SignatureVerifier;
 import io.meshpay.protocol.crypto.SignatureVerifiers;
 import io.meshpay.protocol.crypto.Signer;
+import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.order.PayoutDetails;
 import io.meshpay.protocol.value.PublicKey;
 import java.io.IOException;
@@ -94,6 +95,33 @@ public final class WalletSession {
     return begin()
         .requireSequenceNumber(number)
         .pay(signer, new Draft.Transfer(recipient, token, amount));
+  }
+
+  /**
+   * Like {@link #pay(Signer, PublicKey, int, long, long)}, for an order that every device signs
+   * alike.
+   */
+  PaymentResult pay(Signer signer, Draft.Intent intent, long number)
+      throws IOException, WalletException {
+    return begin()
+        .requireSequenceNumber(number)
+        .requireIntent(intent)
+        .pay(signer, intent.transfer());
+  }
+
+  long nowMicros() {
+    return epochMicros.getAsLong();
+  }
+
+  /**
+   * Gives up a pending order that authorities do not vote for, so that the wallet can pay again. A
+   * transfer of one unit to the account itself takes its sequence number.
+   *
+   * @param signer the wallet's key
+   * @return whether the order can now never be paid; otherwise see {@link #resume}
+   */
+  public boolean abandon(Signer signer) throws IOException, WalletException {
+    return begin().abandon(signer);
   }
 
   /**
@@ -274,7 +302,8 @@ public final class WalletSession {
    * {@code number}.
    */
   boolean isOvertaken(PaymentResult result, long number) {
-    return result instanceof PaymentResult.Refused
+    return result instanceof PaymentResult.Refused refused
+        && !refused.code().equals(ErrorCode.ACCOUNTS_FULL.name())
         && wallet.pendingOrder() == null
         && wallet.nextSequenceNumber() > number;
   }

@@ -127,6 +127,12 @@ public final class Wording {
     return resumeCommand.startsWith("MeshPay.") ? "MeshPay.unfreeze" : UNFREEZE_COMMAND;
   }
 
+  /** Derives the command that cancels a withdrawal from the one that resumes it. */
+  static String cancelCommand(String resumeCommand) {
+    Matcher resume = RESUME.matcher(resumeCommand);
+    return resume.find() ? resume.replaceFirst("$1withdraw --cancel") : "MeshPay.cancelWithdrawal";
+  }
+
   /** Explains why a receipt failed verification. */
   public static String invalid(Committee committee, Certificate certificate, ErrorCode code) {
     if (certificate instanceof ThawCertificate) {

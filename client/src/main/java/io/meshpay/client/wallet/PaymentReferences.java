@@ -27,6 +27,8 @@ public final class PaymentReferences {
 
   private final Map<Digest, String> references = new HashMap<>();
 
+  private final Map<Digest, Long> timesMicros = new HashMap<>();
+
   private PaymentReferences() {}
 
   /** Reads the references of a history. */
@@ -37,6 +39,8 @@ public final class PaymentReferences {
           HistoryFormat.redemption(scan.kind(), scan.buffer(), scan.offset(), scan.length());
       if (note != null && !note.sale().isEmpty()) {
         all.references.putIfAbsent(note.order(), note.sale());
+      } else if (note != null) {
+        all.timesMicros.put(note.order(), note.atMicros());
       }
     }
     return all;
@@ -70,6 +74,17 @@ public final class PaymentReferences {
   static ReceiptRedemption note(PayoutDetails details) {
     return new ReceiptRedemption(
         key(details.commitment()), 0, details.code() + " " + details.text());
+  }
+
+  /**
+   * Returns when a sent order was signed: as {@linkplain Wallet#noteTime noted}, or else by its
+   * timestamp.
+   */
+  public long signedMicros(Order order) {
+    return order instanceof TransferOrder transfer
+        ? timesMicros.getOrDefault(
+            key(transfer.orderId(), transfer.recipient()), order.timestampMicros())
+        : order.timestampMicros();
   }
 
   boolean has(Digest key) {

@@ -32,7 +32,9 @@ final class ReceivedPayments {
   }
 
   private static byte[] received(Certificate certificate, long nowMicros) {
-    long atMicros = Math.min(certificate.order().timestampMicros(), nowMicros);
+    long signedMicros = certificate.order().timestampMicros();
+    // The sweep of a voucher has no time.
+    long atMicros = signedMicros == 0 ? nowMicros : Math.min(signedMicros, nowMicros);
     return HistoryFormat.encode(new HistoryEntry.Received(certificate, atMicros));
   }
 

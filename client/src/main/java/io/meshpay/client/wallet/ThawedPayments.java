@@ -3,13 +3,15 @@ package io.meshpay.client.wallet;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.order.ThawOrder;
+import io.meshpay.protocol.order.TransferOrder;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SequencedMap;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -19,7 +21,10 @@ import java.util.function.Predicate;
  * then records it, and it must still count as paid.
  */
 public final class ThawedPayments {
-  private final Set<Order> withoutReceipt = new HashSet<>();
+  /**
+   * Each listed transfer whose payment has no certificate, and the payment that it is merged into.
+   */
+  private final Map<Order, Order> withoutReceipt = new HashMap<>();
 
   private ThawedPayments() {}
 
@@ -28,7 +33,7 @@ public final class ThawedPayments {
     ThawedPayments index = new ThawedPayments();
     forEachSent(history, index::addListed);
     if (!index.withoutReceipt.isEmpty()) {
-      forEachSent(history, sent -> index.withoutReceipt.remove(sent.order()));
+      forEachSent(history, index::removeCertified);
     }
     return index;
   }
@@ -37,7 +42,7 @@ public final class ThawedPayments {
   public static ThawedPayments of(Collection<Certificate> certificates) {
     ThawedPayments index = new ThawedPayments();
     certificates.forEach(index::addListed);
-    certificates.forEach(each -> index.withoutReceipt.remove(each.order()));
+    certificates.forEach(index::removeCertified);
     return index;
   }
 
@@ -48,15 +53,25 @@ public final class ThawedPayments {
   public static SequencedMap<Order, Certificate> sent(History history, Predicate<Order> filter)
       throws IOException, WalletException {
     SequencedMap<Order, Certificate> found = new LinkedHashMap<>();
+    List<ThawOrder> thaws = new ArrayList<>();
     forEachSent(
         history,
         sent -> {
           if (sent.order() instanceof ThawOrder thaw) {
+            thaws.add(thaw);
             thaw.orders().stream().filter(filter).forEach(each -> found.putIfAbsent(each, sent));
           } else if (filter.test(sent.order())) {
             found.put(sent.order(), sent);
           }
         });
+    for (ThawOrder thaw : thaws) {
+      for (TransferOrder listed : thaw.orders()) {
+        TransferOrder payment = thaw.paymentFor(listed);
+        if (!payment.equals(listed) && found.containsKey(payment)) {
+          found.remove(listed);
+        }
+      }
+    }
     return found;
   }
 
@@ -72,14 +87,24 @@ public final class ThawedPayments {
 
   private void addListed(Certificate certificate) {
     if (certificate.order() instanceof ThawOrder thaw) {
-      withoutReceipt.addAll(thaw.orders());
+      thaw.orders().forEach(each -> withoutReceipt.put(each, thaw.paymentFor(each)));
+    }
+  }
+
+  private void removeCertified(Certificate certificate) {
+    Order payment = withoutReceipt.get(certificate.order());
+    if (payment != null) {
+      withoutReceipt.values().removeIf(payment::equals);
     }
   }
 
   /** Returns the certificate's order or, for a thaw, its payments that have no certificate. */
   public List<Order> paidBy(Certificate certificate) {
     return certificate.order() instanceof ThawOrder thaw
-        ? thaw.orders().stream().filter(withoutReceipt::contains).map(Order.class::cast).toList()
+        ? thaw.payments().stream()
+            .filter(withoutReceipt::containsKey)
+            .map(Order.class::cast)
+            .toList()
         : List.of(certificate.order());
   }
 }

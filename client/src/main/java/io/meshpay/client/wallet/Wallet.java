@@ -312,6 +312,11 @@ public final class Wallet implements AutoCloseable {
     sent.endWithdrawal();
   }
 
+  /** Closes the open withdrawal without a receipt, because a thaw has cancelled it. */
+  public void dropWithdrawal() throws IOException {
+    files.replace(files.document().withWithdrawal(null));
+  }
+
   /**
    * Moves the certified pending payment to the history.
    *
@@ -477,6 +482,13 @@ public final class Wallet implements AutoCloseable {
   /** Durably stores payout details. Call it before signing the withdrawal that commits to them. */
   public void notePayoutDetails(PayoutDetails details) throws IOException {
     files.append(List.of(HistoryFormat.encode(PaymentReferences.note(details))), files.document());
+  }
+
+  /** Stores when this wallet signs an order whose timestamp is that of an earlier payment. */
+  public void noteTime(UUID orderId, PublicKey payee, long nowMicros) throws IOException {
+    ReceiptRedemption note =
+        new ReceiptRedemption(PaymentReferences.key(orderId, payee), nowMicros, "");
+    files.append(List.of(HistoryFormat.encode(note)), files.document());
   }
 
   /** Returns the history's certificates, to help lagging authorities catch up. */

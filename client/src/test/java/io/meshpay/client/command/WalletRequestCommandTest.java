@@ -74,6 +74,18 @@ final class WalletRequestCommandTest extends WalletCommandFixture {
   }
 
   @Test
+  void outcomeIsUnknownIfThePaymentMayBeInPrunedHistory() {
+    String text = request("--json").text("request");
+    assertEquals(0, payRequest(text).exitCode());
+    for (int i = 0; i < 4; i++) {
+      server.authority(i).pruneHistory(1);
+    }
+    Result unknown = check(text);
+    assertEquals(3, unknown.exitCode(), unknown.out());
+    assertTrue(unknown.text("message").contains("Do not ask for a second payment"), unknown.out());
+  }
+
+  @Test
   void findsEarlierRequestBehindKnownPayments() {
     String text = request("--json").text("request");
     assertEquals(0, payRequest(text).exitCode());

@@ -16,6 +16,7 @@ import io.meshpay.protocol.sbe.OrderKind;
 import io.meshpay.protocol.sbe.SettlementDecoder;
 import io.meshpay.protocol.sbe.TransferOrderDecoder;
 import io.meshpay.protocol.sbe.WithdrawalOrderDecoder;
+import io.meshpay.protocol.value.Digest;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.state.journal.write.Journal;
 import io.meshpay.state.rules.AccountView;
@@ -142,7 +143,7 @@ public final class RequestApplier {
   }
 
   private void voteForReceipt(Slot slot) {
-    ledger.thaws().voteForReceipt(thawOf(slot), verdict);
+    ledger.thaws().voteForReceipt(thawOf(slot), Digest.read(slot.digest, 0), verdict);
     finishVote(slot);
   }
 

@@ -90,7 +90,7 @@ public final class MessageShape {
   private static final int ROLES_OFFSET =
       HEADER_BYTES + HistoryRequestDecoder.rolesEncodingOffset();
   private static final int SENT = HistoryRoles.SENT.value();
-  private static final int BOTH = HistoryRoles.BOTH.value();
+  private static final int THAWED = HistoryRoles.THAWED.value();
   private static final int POSITION_BYTES =
       HistoryResponseDecoder.CertificatesDecoder.sbeBlockLength();
   private static final int EXECUTION_BYTES =
@@ -279,7 +279,7 @@ public final class MessageShape {
 
   private static boolean areRoles(DirectBuffer buffer, int offset) {
     int roles = buffer.getByte(offset + ROLES_OFFSET) & 0xFF;
-    return roles >= SENT && roles <= BOTH;
+    return roles >= SENT && roles <= THAWED;
   }
 
   private static int accountInfo(DirectBuffer buffer, int offset, int position, int end) {

@@ -29,9 +29,15 @@ import org.agrona.MutableDirectBuffer;
  *
  * @param orders 1 to {@link #ORDERS_MAX} distinct transfers of the payer with number n, in
  *     ascending order of their encodings, compared as unsigned bytes
+ * @param mergesDuplicates whether transfers with one order id, recipient and token are paid once.
+ *     It is the top bit of orderCount, so that versions that would pay them all reject the thaw
  */
 public record ThawOrder(
-    PublicKey payer, long sequenceNumber, List<TransferOrder> orders, Signature signature)
+    PublicKey payer,
+    long sequenceNumber,
+    List<TransferOrder> orders,
+    boolean mergesDuplicates,
+    Signature signature)
     implements Order {
   /** Length in bytes. */
   public static final int BYTES = ThawOrderDecoder.ENCODED_LENGTH;
@@ -47,6 +53,8 @@ public record ThawOrder(
   public static final int ORDER_COUNT_OFFSET = ThawOrderDecoder.orderCountEncodingOffset();
   public static final int ORDERS_OFFSET = ThawOrderDecoder.ordersEncodingOffset();
   public static final int SIGNATURE_OFFSET = ThawOrderDecoder.signatureEncodingOffset();
+
+  private static final int MERGES_DUPLICATES = 0x80;
 
   private static final Comparator<TransferOrder> CANONICAL =
       Comparator.comparing(TransferOrder::toBytes, Arrays::compareUnsigned);
@@ -69,18 +77,44 @@ public record ThawOrder(
     }
   }
 
+  /** Creates a thaw that pays every listed transfer, even duplicates. */
+  public ThawOrder(
+      PublicKey payer, long sequenceNumber, List<TransferOrder> orders, Signature signature) {
+    this(payer, sequenceNumber, orders, false, signature);
+  }
+
   /**
-   * Creates the thaw for conflicting transfers and signs it with the payer's key.
+   * Creates the thaw for conflicting transfers and signs it with the payer's key. It pays even
+   * duplicates of one payment; wallets use {@link #signMerged}.
    *
    * @param orders the transfers, in any order; duplicates are dropped
    */
   public static ThawOrder sign(
       Signer payer, SigningContext context, Collection<TransferOrder> orders) {
+    return sign(payer, context, orders, false);
+  }
+
+  /** Like {@link #sign}, but pays duplicates once. Without duplicates, the bytes are the same. */
+  public static ThawOrder signMerged(
+      Signer payer, SigningContext context, Collection<TransferOrder> orders) {
+    List<TransferOrder> distinct = orders.stream().distinct().toList();
+    return sign(payer, context, distinct, merge(distinct).size() < distinct.size());
+  }
+
+  private static ThawOrder sign(
+      Signer payer,
+      SigningContext context,
+      Collection<TransferOrder> orders,
+      boolean mergesDuplicates) {
     List<TransferOrder> sorted = orders.stream().distinct().sorted(CANONICAL).toList();
     checkCount(sorted.size());
     ThawOrder unsigned =
         new ThawOrder(
-            payer.publicKey(), sorted.getFirst().sequenceNumber() + 1, sorted, OrderSigning.NONE);
+            payer.publicKey(),
+            sorted.getFirst().sequenceNumber() + 1,
+            sorted,
+            mergesDuplicates,
+            OrderSigning.NONE);
     return unsigned.withSignature(OrderSigning.sign(unsigned, payer, context));
   }
 
@@ -93,7 +127,7 @@ public record ThawOrder(
 
   /** Returns the number of transfers that the encoded thaw at {@code offset} lists. */
   public static int orderCount(DirectBuffer buffer, int offset) {
-    return buffer.getByte(offset + ORDER_COUNT_OFFSET) & 0xFF;
+    return buffer.getByte(offset + ORDER_COUNT_OFFSET) & (MERGES_DUPLICATES - 1);
   }
 
   /** Returns the position of a listed transfer in the encoded thaw at {@code offset}. */
@@ -160,17 +194,60 @@ public record ThawOrder(
         PublicKey.read(buffer, offset + PAYER_OFFSET),
         buffer.getLong(offset + SEQUENCE_NUMBER_OFFSET, ByteOrder.LITTLE_ENDIAN),
         List.of(orders),
+        (buffer.getByte(offset + ORDER_COUNT_OFFSET) & MERGES_DUPLICATES) != 0,
         Signature.read(buffer, offset + SIGNATURE_OFFSET));
   }
 
   /** Returns a copy of this order with another signature. */
   public ThawOrder withSignature(Signature other) {
-    return new ThawOrder(payer, sequenceNumber, orders, other);
+    return new ThawOrder(payer, sequenceNumber, orders, mergesDuplicates, other);
   }
 
   /** Returns the sequence number of the listed transfers, one less than the thaw's own. */
   public long thawedSequenceNumber() {
     return sequenceNumber - 1;
+  }
+
+  /** Returns whether two orders are signatures of one payment, perhaps with different amounts. */
+  public static boolean areDuplicates(Order first, Order second) {
+    return first instanceof TransferOrder one
+        && second instanceof TransferOrder other
+        && one.sender().equals(other.sender())
+        && one.sequenceNumber() == other.sequenceNumber()
+        && one.orderId().equals(other.orderId())
+        && one.recipient().equals(other.recipient())
+        && one.token() == other.token();
+  }
+
+  /** Keeps only the largest of any duplicates, which covers whichever of them has a certificate. */
+  public static List<TransferOrder> merge(List<TransferOrder> orders) {
+    return orders.stream().filter(each -> each.equals(largestDuplicate(orders, each))).toList();
+  }
+
+  private static TransferOrder largestDuplicate(List<TransferOrder> orders, TransferOrder order) {
+    return orders.stream()
+        .filter(each -> areDuplicates(each, order))
+        .max(Comparator.comparingLong(TransferOrder::amount).thenComparing(CANONICAL.reversed()))
+        .orElseThrow();
+  }
+
+  /** Returns the listed transfers whose amounts this thaw moves. */
+  public List<TransferOrder> payments() {
+    return mergesDuplicates ? merge(orders) : orders;
+  }
+
+  /** Returns the one of {@link #payments} that pays a listed transfer. */
+  public TransferOrder paymentFor(TransferOrder listed) {
+    return mergesDuplicates ? largestDuplicate(orders, listed) : listed;
+  }
+
+  /**
+   * Returns whether the order shares its payment with another listed transfer. It then gets no
+   * receipt: the other may have a certificate, and a payee would accept both.
+   */
+  public boolean isMerged(Order listed) {
+    return mergesDuplicates
+        && orders.stream().filter(each -> areDuplicates(each, listed)).count() > 1;
   }
 
   /** Returns whether this thaw pays the order. */
@@ -224,7 +301,9 @@ public record ThawOrder(
   public void encode(MutableDirectBuffer buffer, int offset) {
     payer.copyTo(buffer, offset + PAYER_OFFSET);
     buffer.putLong(offset + SEQUENCE_NUMBER_OFFSET, sequenceNumber, ByteOrder.LITTLE_ENDIAN);
-    buffer.putByte(offset + ORDER_COUNT_OFFSET, (byte) orders.size());
+    buffer.putByte(
+        offset + ORDER_COUNT_OFFSET,
+        (byte) (orders.size() | (mergesDuplicates ? MERGES_DUPLICATES : 0)));
     buffer.setMemory(offset + ORDERS_OFFSET, ORDERS_MAX * TransferOrder.BYTES, (byte) 0);
     for (int i = 0; i < orders.size(); i++) {
       orders.get(i).encode(buffer, orderOffset(offset, i));

@@ -12,6 +12,7 @@ import io.meshpay.protocol.message.TransferResponse;
 import io.meshpay.protocol.message.WithdrawalResponse;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.order.ThawOrder;
+import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.sbe.OrderKind;
 import io.meshpay.protocol.sbe.WithdrawalRequestDecoder;
 import io.meshpay.protocol.value.Digest;
@@ -252,6 +253,7 @@ public final class EpochChecker {
           order instanceof ThawOrder thaw
               && thaw.payer().equals(other.payer())
               && thaw.thawedSequenceNumber() == other.sequenceNumber()
+              && other instanceof TransferOrder
               && !thaw.orders().contains(other)
               && !all.certificates(OrderNumber.of(other)).stream()
                   .anyMatch(each -> each.epoch() == committee.epoch());

@@ -15,15 +15,20 @@ import io.meshpay.protocol.message.TransferRequest;
 import io.meshpay.protocol.message.WithdrawalRequest;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.order.ThawOrder;
+import io.meshpay.protocol.order.TransferOrder;
+import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.simulator.engine.SimulatorMessages;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -46,6 +51,9 @@ public final class InvariantChecker {
 
   /** The newest certificate of each order. A thaw that a change has dropped is removed. */
   private final Map<OrderNumber, List<Certificate>> certificates = new LinkedHashMap<>();
+
+  /** The orders that devices have signed for each request. */
+  private final Map<UUID, Set<Order>> intents = new HashMap<>();
 
   private final List<Order> promised = new ArrayList<>();
   private final WithdrawalChecker withdrawals = new WithdrawalChecker(epochs);
@@ -86,6 +94,21 @@ public final class InvariantChecker {
     return thaw != null && thaw.orders().contains(order);
   }
 
+  /** Returns whether a thaw has spent the number of a withdrawal, which is then never made. */
+  private boolean isCancelled(Order order) {
+    return order instanceof WithdrawalOrder && thawOf(OrderNumber.of(order)) != null;
+  }
+
+  /** Forgets the certificate of a carried withdrawal that votes for a thaw have blocked. */
+  public void dropWithdrawal(Order withdrawal) {
+    certificates.remove(OrderNumber.of(withdrawal));
+  }
+
+  /** Records the id of a request that several devices will pay. */
+  public void intended(UUID request) {
+    intents.put(request, new HashSet<>());
+  }
+
   /** Forgets the certificate of a thaw that a change has dropped. */
   void dropThaw(ThawOrder thaw) {
     certificates.remove(OrderNumber.of(thaw));
@@ -112,6 +135,16 @@ public final class InvariantChecker {
   /** Records an order, so that responses that name its digest can be checked. */
   public void signed(Order order) {
     orders.putIfAbsent(order.digest(), order);
+    Set<Order> signatures = order instanceof TransferOrder ? intents.get(order.orderId()) : null;
+    if (signatures != null
+        && signatures.add(order)
+        && signatures.stream()
+                .filter(each -> each.sequenceNumber() == order.sequenceNumber())
+                .count()
+            > 1) {
+      throw Invariant.ONE_INTENT.violation(
+          "another device has signed other bytes for " + SimulatorMessages.describe(order));
+    }
     if (order instanceof ThawOrder thaw) {
       thaw.orders().forEach(this::signed);
     }
@@ -136,7 +169,11 @@ public final class InvariantChecker {
         known.set(i, other.epoch() < certificate.epoch() ? certificate : other);
         return;
       }
-      if (!isThawed(order) || !isThawed(other.order())) {
+      if (ReferenceLedger.isSamePayment(order, other.order())) {
+        throw Invariant.ONE_INTENT.violation(
+            "a payee can get two certificates for " + SimulatorMessages.describe(order));
+      }
+      if (!Stream.of(order, other.order()).allMatch(each -> isThawed(each) || isCancelled(each))) {
         throw Invariant.ONE_CERTIFICATE.violation(
             "conflicting certificates for "
                 + SimulatorMessages.describe(other.order())
@@ -145,7 +182,18 @@ public final class InvariantChecker {
       }
     }
     known.add(certificate);
-    if (certificate instanceof WithdrawalCertificate withdrawal) {
+    if (intents.getOrDefault(order.orderId(), Set.of()).stream()
+            .filter(
+                each ->
+                    certificates(OrderNumber.of(each)).stream()
+                        .anyMatch(made -> made.order().equals(each)))
+            .count()
+        > 1) {
+      throw Invariant.ONE_INTENT.violation(
+          "a request is paid again by " + SimulatorMessages.describe(order));
+    }
+    if (certificate instanceof WithdrawalCertificate withdrawal
+        && !WithdrawalChecker.isAbandoned(order)) {
       withdrawalListener.accept(withdrawal);
     }
   }

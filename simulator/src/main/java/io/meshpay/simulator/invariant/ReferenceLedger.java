@@ -9,6 +9,7 @@ import io.meshpay.protocol.message.Settlement;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.order.TransferOrder;
+import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.protocol.sbe.Outcome;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.simulator.engine.SimulatorMessages;
@@ -17,6 +18,7 @@ import io.meshpay.simulator.replica.SimulatedAuthorityStorage;
 import io.meshpay.state.rules.AccountView;
 import io.meshpay.state.rules.Ledger;
 import io.meshpay.state.store.Int128;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -81,8 +83,7 @@ public final class ReferenceLedger {
       ThawOrder thaw = observed.thawOf(number);
       List<Certificate> certified = observed.certificates(number);
       if (thaw != null && isExecuted.test(OrderNumber.of(thaw))) {
-        thaw.orders().forEach(order -> apply(order, receipts));
-        paid.add(thaw);
+        applyThaw(thaw, certified, receipts);
         next += 2;
       } else if (!certified.isEmpty()) {
         apply(certified.getFirst().order(), receipts);
@@ -92,6 +93,36 @@ public final class ReferenceLedger {
       }
     }
     nextSequenceNumbers.put(payer, next);
+  }
+
+  /** Pays the largest transfer of each payment, and cancels a withdrawal of an earlier epoch. */
+  private void applyThaw(
+      ThawOrder thaw, List<Certificate> certified, Function<Order, @Nullable Settlement> receipts) {
+    List<TransferOrder> largestFirst =
+        thaw.orders().stream().sorted(Comparator.comparingLong(Order::amount).reversed()).toList();
+    for (TransferOrder order : largestFirst) {
+      if (largestFirst.stream()
+          .noneMatch(other -> paid.contains(other) && isSamePayment(order, other))) {
+        apply(order, receipts);
+      }
+      paid.add(order);
+    }
+    paid.add(thaw);
+    long epoch = observed.certificates(OrderNumber.of(thaw)).getFirst().epoch();
+    for (Certificate each : certified) {
+      if (each.order() instanceof WithdrawalOrder && each.epoch() < epoch) {
+        paid.add(each.order());
+      }
+    }
+  }
+
+  /** Returns whether two orders with one payer and sequence number are one payment. */
+  static boolean isSamePayment(Order first, Order second) {
+    return first instanceof TransferOrder one
+        && second instanceof TransferOrder other
+        && one.orderId().equals(other.orderId())
+        && one.recipient().equals(other.recipient())
+        && one.token() == other.token();
   }
 
   private void apply(Order order, Function<Order, @Nullable Settlement> receipts) {

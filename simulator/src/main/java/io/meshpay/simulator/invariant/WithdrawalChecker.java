@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.meshpay.protocol.message.Settlement;
 import io.meshpay.protocol.order.Order;
+import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.protocol.sbe.Outcome;
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.simulator.engine.SimulatorMessages;
@@ -19,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Checks the invariants of withdrawals: their receipts, acknowledgements and payouts. */
 public final class WithdrawalChecker {
+  /** The recipient of withdrawals that their signer never takes to a gateway. */
+  public static final String ABANDONED = "nobody";
+
   /** Everything observed about one withdrawal. */
   private static final class Observed {
     final List<Settlement> receipts = new ArrayList<>();
@@ -52,6 +56,12 @@ public final class WithdrawalChecker {
    */
   public void distrustGateways() {
     areGatewaysReliable = false;
+  }
+
+  /** Returns whether a withdrawal may stay open at the end of the run. */
+  public static boolean isAbandoned(Order order) {
+    return order instanceof WithdrawalOrder withdrawal
+        && withdrawal.externalRecipient().equals(ABANDONED);
   }
 
   private Observed observed(Settlement receipt) {
@@ -188,7 +198,10 @@ public final class WithdrawalChecker {
    * Returns the receipt that decides a withdrawal once every authority has seen all receipts, and
    * checks that the payout matches it.
    */
-  public Settlement decisive(Order order) {
+  public @Nullable Settlement decisive(Order order) {
+    if (isAbandoned(order) && receipts(order).isEmpty()) {
+      return null;
+    }
     Settlement receipt =
         receipts(order).stream()
             .filter(each -> !isRefused(each))

@@ -18,14 +18,18 @@ import io.meshpay.protocol.message.ThawReceiptRequest;
 import io.meshpay.protocol.message.ThawRequest;
 import io.meshpay.protocol.message.TransferRequest;
 import io.meshpay.protocol.message.TransferResponse;
+import io.meshpay.protocol.message.WithdrawalRequest;
+import io.meshpay.protocol.message.WithdrawalResponse;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.order.TransferOrder;
+import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.protocol.value.Signature;
 import io.meshpay.simulator.engine.SeededRandom;
 import io.meshpay.simulator.engine.SimulatorMessages;
+import io.meshpay.simulator.invariant.WithdrawalChecker;
 import io.meshpay.simulator.replica.SimulatedGenesis;
 import io.meshpay.simulator.world.SimulatedNetwork.Node;
 import java.util.ArrayList;
@@ -105,6 +109,22 @@ final class DoubleSpender implements Node {
     }
     if (committee.requiresEpochs() && random.nextInt(4) == 0) {
       sendToMost(new ThawRequest(-1, committee.epoch(), signThaw(order)));
+    } else if (world.has(Fault.WITHDRAWAL_CONFLICT)
+        && !world.has(Fault.FULL_ACCOUNT_MAP)
+        && random.nextInt(3) == 0) {
+      WithdrawalOrder withdrawal =
+          WithdrawalOrder.sign(
+              signer,
+              committee.signingContext(),
+              new UUID(0, number),
+              1,
+              1,
+              number,
+              0,
+              Long.MAX_VALUE,
+              WithdrawalChecker.ABANDONED);
+      orders.put(withdrawal.digest(), withdrawal);
+      sendToMost(new WithdrawalRequest(number, committee.epoch(), withdrawal));
     } else {
       sendToMost(new TransferRequest(number, committee.epoch(), order));
     }
@@ -125,7 +145,8 @@ final class DoubleSpender implements Node {
         listed.add(other);
       }
     }
-    ThawOrder thaw = ThawOrder.sign(signer, world.genesis().committee().signingContext(), listed);
+    ThawOrder thaw =
+        ThawOrder.signMerged(signer, world.genesis().committee().signingContext(), listed);
     orders.put(thaw.digest(), thaw);
     return thaw;
   }
@@ -165,11 +186,17 @@ final class DoubleSpender implements Node {
   private TransferOrder sign() {
     List<SigningKey> victims = world.genesis().wallets();
     PublicKey victim = victims.get(random.nextInt(victims.size())).publicKey();
+    UUID id = new UUID(random.nextLong(), random.nextLong());
+    List<TransferOrder> known = signedOrders();
+    if (world.has(Fault.DUPLICATE_ORDERS) && !known.isEmpty() && random.nextBoolean()) {
+      id = known.getLast().orderId();
+      victim = known.getLast().recipient();
+    }
     TransferOrder order =
         TransferOrder.sign(
             signer,
             world.genesis().committee().signingContext(),
-            new UUID(random.nextLong(), random.nextLong()),
+            id,
             victim,
             1,
             SeededRandom.logUniform(1, 2 * SimulatedGenesis.FUNDS, random),
@@ -188,7 +215,8 @@ final class DoubleSpender implements Node {
   @Override
   public void receive(Node from, byte[] message) {
     switch (SimulatorMessages.decodeOrNull(message)) {
-      case TransferResponse vote -> count(vote);
+      case TransferResponse vote -> count(vote.orderDigest(), vote.vote());
+      case WithdrawalResponse vote -> count(vote.orderDigest(), vote.vote());
       case ConfirmationResponse given
           when orders.get(given.orderDigest()) instanceof ThawOrder thaw ->
           requestReceipts(thaw, given.acknowledgement());
@@ -201,17 +229,21 @@ final class DoubleSpender implements Node {
     }
   }
 
-  private void count(TransferResponse response) {
-    Order order = orders.get(response.orderDigest());
-    Certificate certificate = order == null ? null : votes.add(order, response.vote());
+  private void count(Digest digest, SignedLeaf vote) {
+    Order order = orders.get(digest);
+    Certificate certificate = order == null ? null : votes.add(order, vote);
     if (certificate == null) {
       return;
     }
     world.checker().certified(certificate);
     WalletNode payee = world.payee(certificate);
-    if (payee != null && world.has(Fault.HIDDEN_CERTIFICATES) && random.nextInt(4) != 0) {
+    if (!(order instanceof ThawOrder)
+        && world.has(Fault.HIDDEN_CERTIFICATES)
+        && random.nextInt(4) != 0) {
       hidden.add(certificate);
-      payee.owner().acceptOffline(certificate);
+      if (payee != null) {
+        payee.owner().acceptOffline(certificate);
+      }
       return;
     }
     if (certificate instanceof ThawCertificate thaw) {

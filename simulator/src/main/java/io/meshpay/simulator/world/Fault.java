@@ -382,6 +382,12 @@ public enum Fault {
   },
   /** Link requests are answered with forged, replayed or truncated links. */
   FORGED_LINKS,
+  /** The two devices pay one request or order id, and the double spender signs duplicates. */
+  DUPLICATE_ORDERS,
+
+  /** Withdrawals conflict with other orders, at the shared account and at the double spender's. */
+  WITHDRAWAL_CONFLICT,
+
   /** Two devices pay from one account at the same time, and unfreeze it if the votes split. */
   TWO_DEVICES(Fault.OCCASIONAL) {
     @Override

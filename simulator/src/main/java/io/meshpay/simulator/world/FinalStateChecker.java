@@ -5,13 +5,16 @@ import io.meshpay.client.wallet.WalletException;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.certificate.SignedLeaf;
 import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.message.ConfirmationRequest;
+import io.meshpay.protocol.message.ErrorMessage;
 import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.message.RecertifyRequest;
 import io.meshpay.protocol.message.Settlement;
 import io.meshpay.protocol.message.TransferResponse;
 import io.meshpay.protocol.message.WithdrawalResponse;
 import io.meshpay.protocol.order.Order;
+import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.simulator.engine.SimulatorMessages;
@@ -106,6 +109,11 @@ public final class FinalStateChecker {
       switch (authority.call(new RecertifyRequest(0, old))) {
         case TransferResponse given -> votes.add(given.vote());
         case WithdrawalResponse given -> votes.add(given.vote());
+        case ErrorMessage refusal
+            when order instanceof WithdrawalOrder && refusal.code() == ErrorCode.THAW_PENDING -> {
+          world.checker().dropWithdrawal(order);
+          return;
+        }
         case Message.Response refusal ->
             throw Invariant.CERTIFICATE_PAID.violation(
                 "%s refuses the carried %s: %s"

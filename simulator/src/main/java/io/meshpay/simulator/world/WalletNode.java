@@ -129,7 +129,8 @@ final class WalletNode implements Node {
   }
 
   private UUID orderId() {
-    return new UUID(random.nextLong(), random.nextLong());
+    UUID required = owner.orderId();
+    return required != null ? required : new UUID(random.nextLong(), random.nextLong());
   }
 
   /** Terminates the wallet process. */

@@ -1,7 +1,9 @@
 package io.meshpay.simulator.world;
 
 import io.meshpay.client.flow.SettlementOutcome;
+import io.meshpay.client.request.PaymentRequest;
 import io.meshpay.client.session.PaymentResult;
+import io.meshpay.client.session.RequestPayments;
 import io.meshpay.client.session.UnfreezeResult;
 import io.meshpay.client.session.WalletSession;
 import io.meshpay.client.wallet.Wallet;
@@ -14,6 +16,7 @@ import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.simulator.engine.SimulatorMessages;
 import io.meshpay.simulator.invariant.Invariant;
+import io.meshpay.simulator.invariant.InvariantChecker;
 import io.meshpay.simulator.replica.SimulatedGenesis;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -21,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -53,6 +57,17 @@ final class WalletOwner {
   /** The wallet of a revoked gateway is given up with its pending payment. */
   private boolean isRevoked;
 
+  /** Whether the account may have been frozen by copies of the wallet that are lost. */
+  private boolean mustUnfreeze;
+
+  /** The next payment, if the other device makes it too. */
+  private @Nullable PaymentRequest shared;
+
+  private boolean isSharedRequest;
+
+  /** The id of the next order, if it must not be random. */
+  private @Nullable UUID orderId;
+
   private boolean isCancelling;
   private boolean hasFinished;
   private @Nullable SimulatedThread running;
@@ -83,12 +98,32 @@ final class WalletOwner {
   /** Returns whether all planned operations are complete. */
   boolean hasFinished() {
     return isRevoked
-        || (hasFinished && unpaid.isEmpty() && unconfirmedReceipts.isEmpty() && pocket.isEmpty());
+        || (hasFinished
+            && !mustUnfreeze
+            && unpaid.isEmpty()
+            && unconfirmedReceipts.isEmpty()
+            && pocket.isEmpty());
   }
 
   /** A power cut may undo the wallet's last write, so only the next start can tell what is left. */
   void onWalletStopped() {
     hasFinished = false;
+  }
+
+  /** Pays a request, or else makes a plain payment with its id. */
+  void payNow(PaymentRequest request, boolean isRequest) {
+    shared = request;
+    isSharedRequest = isRequest;
+    payNow(new PlannedPayment(request.payee(), request.token(), request.amount()));
+  }
+
+  @Nullable UUID orderId() {
+    return orderId;
+  }
+
+  void unfreezeNow() {
+    mustUnfreeze = true;
+    wakeAfter(0);
   }
 
   void payNow(PlannedPayment payment) {
@@ -165,6 +200,7 @@ final class WalletOwner {
               && withdrawals.isEmpty()
               && !isWithdrawing
               && !isPending
+              && !mustUnfreeze
               && wallet.unconfirmedFrom() == null;
       if (hasFinished && unconfirmedReceipts.isEmpty() && forgeries.isEmpty()) {
         thread.sleepUntilWoken();
@@ -173,14 +209,15 @@ final class WalletOwner {
       }
       hasFinished &= unpaid.isEmpty();
       boolean hasStartedAll = unpaid.isEmpty() && withdrawals.isEmpty();
-      if (isPending || (hasStartedAll && !hasFinished && !isWithdrawing)) {
+      if (isPending || (hasStartedAll && (!hasFinished || mustUnfreeze) && !isWithdrawing)) {
         PaymentResult result = session.resume();
         onResult("resumes", result);
         isRevoked |=
             result instanceof PaymentResult.Refused refused
                 && refused.code().equals(ErrorCode.UNKNOWN_GATEWAY.name())
                 && isRevokedGateway(session.committee());
-        if (isShared && (wallet.pendingOrder() != null || wallet.view().thaw() != null)) {
+        if (isShared
+            && (mustUnfreeze || wallet.pendingOrder() != null || wallet.view().thaw() != null)) {
           unfreeze(session);
         }
       } else if (!forgeries.isEmpty()) {
@@ -226,7 +263,15 @@ final class WalletOwner {
       unpaid.addFirst(payment);
       return;
     }
-    PaymentResult result = session.pay(signer, payment.payee(), token.id(), payment.amount());
+    PaymentRequest request = shared;
+    shared = null;
+    orderId = request == null ? null : request.orderId();
+    PaymentResult result =
+        request != null && isSharedRequest
+            ? new RequestPayments(wallet, session.committee(), session)
+                .pay(signer, request)
+                .payment()
+            : session.pay(signer, payment.payee(), token.id(), payment.amount());
     onResult("pays " + payment.amount() + " " + token.symbol(), result);
     if (result instanceof PaymentResult.NoQuorum && wallet.pending() == null && !isShared) {
       unpaid.addFirst(payment); // Nothing was signed.
@@ -263,6 +308,11 @@ final class WalletOwner {
         && (plan.isFrozen() || random.nextInt(4) == 0)) {
       result = session.unfreeze(signer, plan);
     }
+    // A crash may have hidden the end of the thaw.
+    mustUnfreeze &=
+        !(result instanceof UnfreezeResult.NotFrozen)
+            || world.checker().thawOf(new InvariantChecker.OrderNumber(signer.publicKey(), 0))
+                == null;
     if (world.trace().isEnabled()) {
       trace(
           "unfreezes: "
@@ -270,6 +320,11 @@ final class WalletOwner {
                   ? SimulatorMessages.describe(reason)
                   : result.getClass().getSimpleName()));
     }
+    long carried =
+        world.epoch().start().carried().stream()
+            .filter(order -> order.payer().equals(signer.publicKey()))
+            .count();
+    mustUnfreeze &= carried > 1 && !(result instanceof UnfreezeResult.Unfrozen);
     if (result instanceof UnfreezeResult.Unfrozen done) {
       done.orders().forEach(world.checker()::promised);
       done.receipts().forEach(this::handToPayee);

@@ -42,7 +42,7 @@ final class HistoryCompactor {
     this.folder = folder;
     this.parts = parts;
     this.executor = executor;
-    sort = new HistoryEntrySorter(memoryEntries);
+    sort = new HistoryEntrySorter(memoryEntries + HistoryMemtable.THAW_ENTRIES_MAX);
     merges = new TieredCompaction(folder);
     spare = new HistoryMemtable(memoryEntries);
   }

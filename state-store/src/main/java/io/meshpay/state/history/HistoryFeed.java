@@ -68,9 +68,7 @@ public final class HistoryFeed {
       case VOTE -> {} // Only executed orders are payments.
       case EXECUTION, SETTLEMENT -> addBlocking(filter, record);
       case CREDIT -> {
-        if (record.hasCertificate()) {
-          addBlocking(filter, record);
-        }
+        addBlocking(filter, record);
       }
     }
   }
@@ -90,6 +88,10 @@ public final class HistoryFeed {
     if (record.kind() == ChangeKind.SETTLEMENT) {
       return addSettlement(index, record);
     }
+    if (record.kind() == ChangeKind.CREDIT && !record.hasCertificate()) {
+      return index.addThawCredit(
+          record.position(), record.offset(), ThawPayees.of(record.postings()));
+    }
     DirectBuffer order = record.order();
     if (record.orderKind() == OrderKind.TRANSFER) {
       return addTransfer(filter, record);
@@ -106,6 +108,10 @@ public final class HistoryFeed {
     DirectBuffer order = record.order();
     long position = record.position();
     long number = number(order, TransferOrder.SEQUENCE_NUMBER_OFFSET);
+    if (record.kind() == ChangeKind.CREDIT && record.postings().amount(0) == 0) {
+      return index.addThawReceipt(
+          position, record.offset(), PublicKey.read(order, TransferOrder.RECIPIENT_OFFSET), number);
+    }
     if (record.kind() == ChangeKind.CREDIT) {
       return index.addSide(
           HistoryRole.RECEIVED,
@@ -187,7 +193,8 @@ public final class HistoryFeed {
               segmentOffset,
               order,
               orderOffset + ThawOrder.PAYER_OFFSET,
-              number(order, orderOffset + ThawOrder.SEQUENCE_NUMBER_OFFSET));
+              number(order, orderOffset + ThawOrder.SEQUENCE_NUMBER_OFFSET),
+              ThawPayees.of(order, orderOffset));
       case DEPOSIT ->
           index.add(
               position,

@@ -4,6 +4,9 @@ import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.state.disk.Disk;
 import io.meshpay.state.journal.format.JournalIdentity;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.concurrent.Executor;
 import org.agrona.DirectBuffer;
@@ -206,7 +209,12 @@ public final class HistoryIndex implements AutoCloseable {
 
   /** Like {@link #add}, for a thaw, which is also recorded for the {@link ThawFilter}. */
   boolean addThaw(
-      long position, long segmentOffset, DirectBuffer payer, int payerOffset, long sequenceNumber) {
+      long position,
+      long segmentOffset,
+      DirectBuffer payer,
+      int payerOffset,
+      long sequenceNumber,
+      List<PublicKey> payeeKeys) {
     if (position <= addedPosition) {
       return true;
     }
@@ -222,6 +230,58 @@ public final class HistoryIndex implements AutoCloseable {
         HistoryRole.SENT,
         position,
         fingerprint,
+        segmentOffset);
+    return addThawCredit(run, position, segmentOffset, payeeKeys);
+  }
+
+  /**
+   * Like {@link #add}, for a credit from another shard that has no certificate; see {@link
+   * ThawPayees}.
+   */
+  boolean addThawCredit(long position, long segmentOffset, List<PublicKey> payeeKeys) {
+    return position <= addedPosition
+        || (ensureCapacity(position)
+            && addThawCredit(parts.view().active(), position, segmentOffset, payeeKeys));
+  }
+
+  private boolean addThawCredit(
+      HistoryMemtable run, long position, long segmentOffset, List<PublicKey> payeeKeys) {
+    for (PublicKey key : new LinkedHashSet<>(payeeKeys)) {
+      // The entry's sequence number holds the number of payments.
+      run.add(
+          HistorySearchKey.account(key),
+          0,
+          HistoryRole.RECEIVED,
+          position,
+          Collections.frequency(payeeKeys, key),
+          segmentOffset);
+    }
+    addedPosition = position;
+    return true;
+  }
+
+  /** Like {@link #add}, for the receipt of a transfer that a thaw in another shard has paid. */
+  boolean addThawReceipt(long position, long segmentOffset, PublicKey payee, long sequenceNumber) {
+    if (position <= addedPosition) {
+      return true;
+    }
+    if (!ensureCapacity(position)) {
+      return false;
+    }
+    HistoryMemtable run = parts.view().active();
+    run.add(
+        HistorySearchKey.account(payee),
+        0,
+        HistoryRole.RECEIVED,
+        position,
+        sequenceNumber,
+        segmentOffset);
+    run.add(
+        HistorySearchKey.account(ThawPayees.creditsTo(payee)),
+        0,
+        HistoryRole.SENT,
+        position,
+        0,
         segmentOffset);
     addedPosition = position;
     return true;
@@ -303,6 +363,9 @@ public final class HistoryIndex implements AutoCloseable {
   public List<HistoryEntry> newest(
       PublicKey account, RoleFilter filter, long beforePosition, int entriesMax)
       throws IOException {
+    if (filter == RoleFilter.THAWED) {
+      return newestThaws(account, beforePosition, entriesMax);
+    }
     HistoryResultPage page = page(entriesMax);
     DirectBuffer key = HistorySearchKey.account(account);
     read(
@@ -329,6 +392,25 @@ public final class HistoryIndex implements AutoCloseable {
   public void close() throws IOException {
     worker.close();
     parts.close();
+  }
+
+  /**
+   * Ends the list with a credit of another shard if one lacks its receipt. That record has no
+   * certificate, so the reader reports the list as incomplete.
+   */
+  private List<HistoryEntry> newestThaws(PublicKey payee, long beforePosition, int entriesMax)
+      throws IOException {
+    List<HistoryEntry> thaws =
+        new ArrayList<>(
+            newest(ThawPayees.thawsTo(payee), RoleFilter.RECEIVED, beforePosition, entriesMax));
+    PublicKey key = ThawPayees.creditsTo(payee);
+    List<HistoryEntry> credits = newest(key, RoleFilter.RECEIVED, Long.MAX_VALUE, PAGE_ENTRIES_MAX);
+    int receipts = newest(key, RoleFilter.SENT, Long.MAX_VALUE, PAGE_ENTRIES_MAX).size();
+    if (thaws.size() < entriesMax
+        && credits.stream().mapToLong(HistoryEntry::sequenceNumber).sum() > receipts) {
+      thaws.add(credits.getFirst());
+    }
+    return thaws;
   }
 
   private void read(HistoryRunSet.Reader reader) throws IOException {

@@ -1,6 +1,7 @@
 package io.meshpay.state.history;
 
 import io.meshpay.protocol.memory.TableMemory;
+import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.value.PublicKey;
 import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicIntegerArray;
@@ -17,6 +18,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  * only complete entries.
  */
 final class HistoryMemtable {
+  /** The entries that a thaw adds for its payees, which may exceed the table's size. */
+  static final int THAW_ENTRIES_MAX = ThawOrder.ORDERS_MAX;
+
   private static final int NONE = -1;
 
   /** From this size on, memory is committed as it fills, a huge page at a time. */
@@ -35,13 +39,13 @@ final class HistoryMemtable {
 
   HistoryMemtable(int entriesMax) {
     this.entriesMax = entriesMax;
-    int bytes = entriesMax * HistoryEntryLayout.BYTES;
+    int bytes = (entriesMax + THAW_ENTRIES_MAX) * HistoryEntryLayout.BYTES;
     entries =
         new UnsafeBuffer(
             bytes < LAZY_BYTES_MIN
                 ? ByteBuffer.allocateDirect(bytes)
                 : TableMemory.allocate(bytes).asByteBuffer());
-    previous = new int[entriesMax];
+    previous = new int[entriesMax + THAW_ENTRIES_MAX];
     heads = new AtomicIntegerArray(Integer.highestOneBit(entriesMax));
     bucketMask = heads.length() - 1;
   }

@@ -6,7 +6,9 @@ public enum RoleFilter {
   RECEIVED,
 
   /** All payments; a self-payment appears once, as sent. */
-  BOTH;
+  BOTH,
+  /** The thaws of other accounts that pay this one. {@link HistoryIndex} keeps them apart. */
+  THAWED;
 
   boolean includes(HistoryRole role) {
     return this == BOTH || (this == SENT) == (role == HistoryRole.SENT);

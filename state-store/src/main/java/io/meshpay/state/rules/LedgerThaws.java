@@ -165,6 +165,7 @@ public final class LedgerThaws {
     DirectBuffer account = key(thaw.payer());
     AccountRecord head = payer.head();
     List<TransferOrder> unpaid = rules.unpaid(thaw, head);
+    List<TransferOrder> due = rules.due(thaw, head);
     changes.begin();
     changes.addAccounts(payer.isKnown() ? 0 : 1);
     while (head.nextSequenceNumber() <= thaw.sequenceNumber()) {
@@ -177,7 +178,7 @@ public final class LedgerThaws {
     ExecutedThawEntry executed = new ExecutedThawEntry(store, account, 0);
     executed.set(thaw.sequenceNumber(), unpaid);
     executed.store(store, account, 0, journalPosition);
-    for (TransferOrder order : unpaid) {
+    for (TransferOrder order : due) {
       credits.pay(account, 0, order.token(), -order.amount(), journalPosition);
       credits.pay(key(order.recipient()), 0, order.token(), order.amount(), journalPosition);
     }
@@ -186,17 +187,21 @@ public final class LedgerThaws {
 
   /**
    * Decides on an ordinary vote for any transfer that a final thaw lists. Changes nothing. Refuses
-   * with MISSING_PREDECESSOR until this authority has executed the thaw.
+   * with MISSING_PREDECESSOR until this authority has executed the thaw, and with
+   * SEQUENCE_ALREADY_USED for a {@linkplain ThawOrder#isMerged merged} transfer.
    *
    * @param thaw acknowledged by a quorum of this epoch, so that no committee change can drop it
    */
-  public void voteForReceipt(ThawOrder thaw, LedgerVerdict verdict) {
+  public void voteForReceipt(ThawOrder thaw, Digest listed, LedgerVerdict verdict) {
     changes.requireIntact();
     if (!rules.allowsOrders(thaw, verdict)) {
       return;
     }
     long next = payerOf(thaw).head().nextSequenceNumber();
-    if (next > thaw.sequenceNumber()) {
+    if (thaw.orders().stream()
+        .anyMatch(each -> each.digest().equals(listed) && thaw.isMerged(each))) {
+      verdict.refuse(ErrorCode.SEQUENCE_ALREADY_USED, next);
+    } else if (next > thaw.sequenceNumber()) {
       verdict.accept(false);
     } else {
       verdict.refuse(ErrorCode.MISSING_PREDECESSOR, next);

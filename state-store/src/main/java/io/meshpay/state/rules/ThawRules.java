@@ -4,11 +4,13 @@ import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.order.TransferOrder;
+import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.state.store.AccountCursor;
 import io.meshpay.state.store.AccountRecord;
 import io.meshpay.state.store.AccountStore;
 import io.meshpay.state.store.Int128;
+import java.util.ArrayList;
 import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -119,7 +121,17 @@ final class ThawRules {
   }
 
   private boolean listsCarried(ThawOrder thaw, AccountRecord head) {
-    return rules.carried().of(key(thaw.payer()), 0, head).stream().allMatch(thaw::lists);
+    return rules.carried().of(key(thaw.payer()), 0, head).stream()
+        .allMatch(order -> thaw.lists(order) || isCancellable(order));
+  }
+
+  /**
+   * A thaw cancels a carried withdrawal that has no vote in this epoch. It is not executed in the
+   * opening, so no quorum has acknowledged a receipt for it, and no gateway has paid it out. Its
+   * old certificate needs new votes, which the voters of the thaw refuse.
+   */
+  private boolean isCancellable(Order carried) {
+    return carried instanceof WithdrawalOrder;
   }
 
   private boolean isExecuted(TransferOrder order, AccountRecord head) {
@@ -132,15 +144,46 @@ final class ThawRules {
     return thaw.orders().stream().filter(order -> !isExecuted(order, head)).toList();
   }
 
-  /** The balances must cover all unpaid orders together. Issuers have the supply limit instead. */
+  /** Returns the payments that remain, each reduced by what an executed duplicate has paid. */
+  List<TransferOrder> due(ThawOrder thaw, AccountRecord head) {
+    List<TransferOrder> executed = new ArrayList<>(thaw.orders());
+    executed.removeAll(unpaid(thaw, head));
+    List<TransferOrder> due = new ArrayList<>();
+    for (TransferOrder payment : thaw.payments()) {
+      long rest = payment.amount();
+      for (TransferOrder order : executed) {
+        rest -= thaw.paymentFor(order).equals(payment) ? order.amount() : 0;
+      }
+      if (rest > 0) {
+        due.add(
+            new TransferOrder(
+                payment.orderId(),
+                payment.sender(),
+                payment.recipient(),
+                payment.token(),
+                rest,
+                payment.sequenceNumber(),
+                payment.timestampMicros(),
+                payment.signature()));
+      }
+    }
+    return due;
+  }
+
+  /**
+   * The balances must cover all payments to other accounts together. Issuers have the supply limit
+   * instead.
+   */
   private boolean allowsFunds(ThawOrder thaw, AccountRecord head, LedgerVerdict verdict) {
     if (rules.issuers().has(key(thaw.payer()), 0)) {
       return true;
     }
-    List<TransferOrder> unpaid = unpaid(thaw, head);
-    for (TransferOrder order : unpaid) {
+    List<TransferOrder> due = due(thaw, head);
+    List<TransferOrder> outgoing = toOthers(due);
+    for (TransferOrder order : due) {
       Int128 balance = balance(thaw.payer(), order.token());
-      if (balance.compareTo(total(unpaid, order.token())) < 0) {
+      if (balance.compareTo(order.amount()) < 0
+          || balance.compareTo(total(outgoing, order.token())) < 0) {
         verdict.refuse(ErrorCode.INSUFFICIENT_BALANCE, balance.clampToLong());
         return false;
       }
@@ -148,13 +191,17 @@ final class ThawRules {
     return true;
   }
 
+  private static List<TransferOrder> toOthers(List<TransferOrder> orders) {
+    return orders.stream().filter(order -> !order.recipient().equals(order.sender())).toList();
+  }
+
   /** Whatever an issuer pays beyond its balance must stay within the supply limit. */
   boolean allowsSupply(
       ThawOrder thaw, AccountRecord head, SupplyLimit supply, LedgerVerdict verdict) {
-    List<TransferOrder> unpaid = unpaid(thaw, head);
-    for (TransferOrder order : unpaid) {
+    List<TransferOrder> due = toOthers(due(thaw, head));
+    for (TransferOrder order : due) {
       Int128 balance = balance(thaw.payer(), order.token());
-      Int128 total = total(unpaid, order.token());
+      Int128 total = total(due, order.token());
       if (balance.compareTo(total) < 0
           && !supply.allows(key(thaw.payer()), 0, order.token(), total)) {
         verdict.refuse(ErrorCode.INSUFFICIENT_BALANCE, balance.clampToLong());

@@ -22,11 +22,13 @@ import org.jspecify.annotations.Nullable;
  * entries.
  *
  * <p>The record in {@link AccountStore#THAW_VOTE_SLOT} holds the thaw's sequence number (offset 0),
- * signature (120) and number of orders (184). The slots below it hold one listed transfer each, in
- * the layout of a head record's pending order.
+ * signature (120), number of orders (184) and whether it merges duplicates (185). The slots below
+ * it hold one listed transfer each, in the layout of a head record's pending order.
  */
 final class ThawVoteStorage {
   private static final int COUNT_OFFSET = AccountRecord.PENDING_TOKEN_OFFSET;
+
+  private static final int MERGES_OFFSET = COUNT_OFFSET + 1;
 
   private ThawVoteStorage() {}
 
@@ -36,6 +38,7 @@ final class ThawVoteStorage {
     record.pendingKind(OrderKind.THAW);
     thaw.signature().copyTo(record.buffer(), AccountRecord.PENDING_SIGNATURE_OFFSET);
     record.buffer().putByte(COUNT_OFFSET, (byte) thaw.orders().size());
+    record.buffer().putByte(MERGES_OFFSET, (byte) (thaw.mergesDuplicates() ? 1 : 0));
     accounts.store(bytes, ThawOrder.PAYER_OFFSET, THAW_VOTE_SLOT, record);
     for (int i = 0; i < thaw.orders().size(); i++) {
       record = newRecord(slotOfOrder(i), thaw.thawedSequenceNumber(), journalPosition);
@@ -63,6 +66,7 @@ final class ThawVoteStorage {
         PublicKey.read(account, offset),
         vote.nextSequenceNumber(),
         orders,
+        vote.buffer().getByte(MERGES_OFFSET) != 0,
         Signature.read(vote.buffer(), AccountRecord.PENDING_SIGNATURE_OFFSET));
   }
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.testing.Seed;
+import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -72,7 +73,8 @@ final class HistoryModelTest {
     long first = random.nextLong(20) * random.nextLong(20);
     long all = index.addedPosition();
     assertEquals(history.sent(account, first, max, all), index.sent(account, first, max));
-    RoleFilter filter = RoleFilter.values()[random.nextInt(RoleFilter.values().length)];
+    RoleFilter filter =
+        List.of(RoleFilter.SENT, RoleFilter.RECEIVED, RoleFilter.BOTH).get(random.nextInt(3));
     long before =
         random.nextBoolean() ? Long.MAX_VALUE : random.nextLong(history.lastPosition() + 3);
     assertEquals(

@@ -172,6 +172,18 @@ final class ShardedJournalTest {
     }
   }
 
+  @Test
+  void payeesShardListsTheCreditOfAThawUntilEveryReceiptHasArrived() throws IOException {
+    try (HistoryIndex payees = indexOf(destination, new SimulatedDisk(random.split()))) {
+      assertEquals(1, payees.newest(PAYEE, RoleFilter.THAWED, Long.MAX_VALUE, 9).size());
+    }
+    assertNull(source.execute(pay(PAYER, PAYEE, 2, 2)));
+    shards.quiesce();
+    try (HistoryIndex payees = indexOf(destination, new SimulatedDisk(random.split()))) {
+      assertEquals(List.of(), payees.newest(PAYEE, RoleFilter.THAWED, Long.MAX_VALUE, 9));
+    }
+  }
+
   private static HistoryIndex indexOf(TestShard shard, SimulatedDisk disk) throws IOException {
     long position = shard.journal().position();
     HistoryIndex index = HistoryIndex.open(disk, shard.identity, position, Runnable::run, 16);

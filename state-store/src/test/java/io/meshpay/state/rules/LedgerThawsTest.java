@@ -73,6 +73,74 @@ final class LedgerThawsTest {
         EpochLedger.funded().executed(AB).export().hash(), restarted.executed(AB).export().hash());
   }
 
+  private static TransferOrder duplicateOfA(long amount) {
+    return new TransferOrder(A.orderId(), ALICE, BOB, A.token(), amount, 0, 1, A.signature());
+  }
+
+  private static ThawOrder merging(TransferOrder... orders) {
+    ThawOrder plain = thaw(orders);
+    return new ThawOrder(ALICE, 1, plain.orders(), true, plain.signature());
+  }
+
+  @Test
+  void paysTheLargestDuplicateOnceWhicheverWasExecuted() {
+    for (long amount : new long[] {10, 30, 80}) {
+      TransferOrder duplicate = duplicateOfA(amount);
+      ThawOrder thaw = merging(A, duplicate, B);
+      EpochLedger voter = EpochLedger.funded();
+      assertNull(voter.vote(thaw));
+      assertEquals(thaw, voter.reopen().ledger.thaws().voted(ALICE));
+      assertEquals(Math.max(30, amount), voter.executed(thaw, duplicate).balance(BOB));
+      assertEquals(80 - Math.max(30, amount), voter.balance(ALICE));
+      for (TransferOrder first : thaw.orders()) {
+        assertEquals(
+            voter.export().hash(), EpochLedger.funded().executed(first, thaw).export().hash());
+      }
+    }
+  }
+
+  @Test
+  void thawOfAReleasedWalletStillPaysEveryDuplicate() {
+    authority.ledger.thaws().restoreExecution(thaw(A, duplicateOfA(30)));
+    assertEquals(60, authority.balance(BOB));
+  }
+
+  @Test
+  void duplicatesGetNoReceipts() {
+    ThawOrder thaw = merging(A, duplicateOfA(10), B);
+    authority.executed(thaw);
+    LedgerVerdict verdict = new LedgerVerdict();
+    for (TransferOrder listed : thaw.orders()) {
+      authority.ledger.thaws().voteForReceipt(thaw, listed.digest(), verdict);
+      assertEquals(listed.equals(B) ? null : ErrorCode.SEQUENCE_ALREADY_USED, verdict.error());
+    }
+  }
+
+  @Test
+  void transfersToThePayerNeedNoCommonCover() {
+    assertEquals(
+        ErrorCode.INSUFFICIENT_BALANCE, authority.vote(thaw(A, pay(ALICE, ALICE, 101, 0))));
+    ThawOrder thaw = thaw(pay(ALICE, BOB, 100, 0), pay(ALICE, ALICE, 1, 0));
+    assertNull(authority.vote(thaw));
+    assertEquals(0, authority.executed(thaw).balance(ALICE));
+  }
+
+  @Test
+  void cancelsACarriedWithdrawalUnlessThatHasTheVote() {
+    WithdrawalOrder withdrawal = withdrawal(ALICE, 100, 0);
+    EpochLedger thawing = authority.change(EpochLedger.REVOKED, A, withdrawal);
+    assertEquals(ErrorCode.THAW_INCOMPLETE, thawing.vote(thaw(B)));
+    assertNull(thawing.vote(thaw(A)));
+    assertEquals(ErrorCode.THAW_PENDING, thawing.recertify(withdrawal));
+    assertEquals(70, thawing.executed(thaw(A)).balance(ALICE));
+    assertEquals(ErrorCode.SEQUENCE_ALREADY_USED, thawing.recertify(withdrawal));
+    assertNull(thawing.ledger.withdrawals().receipt(ALICE, 0));
+
+    EpochLedger withdrawing = authority.change(EpochLedger.REVOKED, A, withdrawal);
+    assertNull(withdrawing.recertify(withdrawal));
+    assertEquals(ErrorCode.THAW_INCOMPLETE, withdrawing.vote(thaw(A)));
+  }
+
   @Test
   void mustListTheVotedOrder() {
     assertNull(authority.vote(C));
