@@ -7,9 +7,11 @@ import io.meshpay.gateway.desk.PayeeList.Payee;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.address.InvalidAddressException;
 import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.message.ExecutedPayment;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.order.ThawOrder;
+import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.sbe.HistoryRoles;
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.protocol.value.PublicKey;
@@ -77,6 +79,7 @@ public final class TakingsQuery {
     PublicKey account = account(payee);
     Map<Digest, Order> all = new HashMap<>();
     Map<Integer, Set<Digest>> known = new LinkedHashMap<>();
+    Set<Digest> merged = new HashSet<>();
     long power = 0;
     for (int queried = HistoryQuestion.ANY;
         queried < committee.members().size() && power <= committee.faultyMax();
@@ -85,12 +88,17 @@ public final class TakingsQuery {
         continue;
       }
       AuthorityHistory history = fetchHistory(account, queried);
+      if (history.isComplete && committee.requiresEpochs()) {
+        fetchThaws(account, history);
+      }
       all.putAll(history.payments);
+      merged.addAll(history.merged);
       if (history.isComplete) {
         known.put(history.authority, history.payments.keySet());
         power += committee.members().get(history.authority).votingPower();
       }
     }
+    all.keySet().removeAll(merged);
     Map<Digest, Order> otherDays = new HashMap<>();
     all.forEach(
         (digest, order) -> {
@@ -128,11 +136,30 @@ public final class TakingsQuery {
   /** The payments according to one authority. */
   private static final class AuthorityHistory {
     final Map<Digest, Order> payments = new HashMap<>();
+
+    /** The orders that a thaw has paid together with a duplicate, which counts for both. */
+    final Set<Digest> merged = new HashSet<>();
+
     int authority;
     boolean isComplete;
 
     AuthorityHistory(int authority) {
       this.authority = authority;
+    }
+
+    void add(PublicKey account, ExecutedPayment payment) {
+      Order order = payment.certificate().order();
+      if (!(order instanceof ThawOrder thaw)) {
+        payments.put(order.digest(), order);
+        return;
+      }
+      for (TransferOrder each : thaw.orders()) {
+        if (!thaw.paymentFor(each).equals(each)) {
+          merged.add(each.digest());
+        } else if (each.sender().equals(account) || each.recipient().equals(account)) {
+          payments.put(each.digest(), each);
+        }
+      }
     }
   }
 
@@ -146,13 +173,7 @@ public final class TakingsQuery {
       switch (outcome) {
         case HistoryOutcome.Answered answered -> {
           history.authority = answered.authority();
-          for (ExecutedPayment payment : answered.payments()) {
-            Order order = payment.certificate().order();
-            // A thaw represents its payments, which may have no certificates of their own.
-            List<? extends Order> paid =
-                order instanceof ThawOrder thaw ? thaw.orders() : List.of(order);
-            paid.forEach(each -> history.payments.put(each.digest(), each));
-          }
+          answered.payments().forEach(each -> history.add(account, each));
           long next = answered.nextBeforePosition();
           history.isComplete = day.isOver() || (next == 0 && !answered.lacksOlder());
           if (!history.isComplete && !answered.lacksOlder() && !answered.payments().isEmpty()) {
@@ -166,6 +187,25 @@ public final class TakingsQuery {
       }
     }
     return history;
+  }
+
+  /** Adds what thaws have paid to the account. Such payments may have no certificates. */
+  private void fetchThaws(PublicKey account, AuthorityHistory history) throws IOException {
+    HistoryQuestion request =
+        new HistoryQuestion(
+            account, HistoryRoles.THAWED, history.authority, 0, HistoryQuestion.PAYMENTS_MAX);
+    switch (histories.query(request, _ -> true)) {
+      case HistoryOutcome.Answered answered ->
+          answered.payments().forEach(each -> history.add(account, each));
+      // Versions without this query respond with MALFORMED.
+      case HistoryOutcome.NoAnswer none ->
+          history.isComplete =
+              none.answers().stream()
+                  .anyMatch(
+                      each ->
+                          each.code() == ErrorCode.MALFORMED
+                              || each.code() == ErrorCode.HISTORY_UNAVAILABLE);
+    }
   }
 
   private static HistoryQuestion request(PublicKey account, int authority, long beforePosition) {

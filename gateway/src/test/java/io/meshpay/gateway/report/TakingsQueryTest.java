@@ -13,8 +13,11 @@ import io.meshpay.gateway.desk.PayeeList.Payee;
 import io.meshpay.gateway.ledger.PeriodClosing;
 import io.meshpay.gateway.ledger.Turnover;
 import io.meshpay.protocol.address.Address;
+import io.meshpay.protocol.certificate.ThawCertificate;
 import io.meshpay.protocol.certificate.TransferCertificate;
 import io.meshpay.protocol.message.ExecutedPayment;
+import io.meshpay.protocol.order.Order;
+import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.testing.TestCommittee;
@@ -26,6 +29,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.function.LongPredicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,6 +46,7 @@ final class TakingsQueryTest implements TakingsQuery.HistorySource {
       TestCommittee.of(1, 1, 1, 1).withGateways(TestCommittee.key(GATEWAY).publicKey());
   private final Map<Integer, List<TransferOrder>> known = new HashMap<>();
   private final List<Integer> asked = new ArrayList<>();
+  private final List<ThawOrder> thaws = new ArrayList<>();
   private boolean lacksOlder;
   private int orders;
 
@@ -77,6 +82,10 @@ final class TakingsQueryTest implements TakingsQuery.HistorySource {
         payments.add(new ExecutedPayment(1, new TransferCertificate(0, order, List.of())));
       }
     }
+    thaws.stream()
+        .filter(request::includes)
+        .forEach(
+            each -> payments.add(new ExecutedPayment(2, new ThawCertificate(0, each, List.of()))));
     return new HistoryOutcome.Answered(authority, payments, 0, lacksOlder);
   }
 
@@ -236,5 +245,38 @@ final class TakingsQueryTest implements TakingsQuery.HistorySource {
     }
     Files.delete(datesFile);
     assertEquals(List.of(1L, 0L), report(1, 2 * DAY_MICROS));
+  }
+
+  @Test
+  void countsWhatAThawPaidOnceEvenWithoutReceipts() throws Exception {
+    UUID sale = UUID.randomUUID();
+    TransferOrder first = conflicting(sale, BAR, 10, DAY_MICROS);
+    TransferOrder duplicate = conflicting(sale, BAR, 10, DAY_MICROS + 1);
+    TransferOrder other = conflicting(UUID.randomUUID(), BAR, 3, DAY_MICROS);
+    TransferOrder elsewhere = conflicting(UUID.randomUUID(), GRILL, 500, DAY_MICROS);
+    thaws.add(
+        ThawOrder.signMerged(
+            TestCommittee.key(GUEST),
+            committee.context(),
+            List.of(first, duplicate, other, elsewhere)));
+    known.putAll(Map.of(0, List.of(first), 1, List.of(duplicate)));
+    PaymentDates dates = PaymentDates.read(datesFile, 2 * DAY_MICROS, Map.of());
+    Takings takings =
+        new TakingsQuery(
+                committee.withEpochs().committee(), this, dates, DAY_MICROS, 2 * DAY_MICROS)
+            .query(new Payee("Bar", Address.format(BAR)));
+    assertEquals(13, takings.payments().values().stream().mapToLong(Order::amount).sum());
+  }
+
+  private TransferOrder conflicting(UUID id, PublicKey payee, long amount, long atMicros) {
+    return TransferOrder.sign(
+        TestCommittee.key(GUEST),
+        committee.context(),
+        id,
+        payee,
+        TestCommittee.USD,
+        amount,
+        0,
+        atMicros);
   }
 }
