@@ -41,6 +41,7 @@ public final class MaintenanceComponent {
   private final OpenedStorage state;
   private final Pipeline pipeline;
   private final Telemetry telemetry;
+  private volatile @Nullable SnapshotScheduler scheduler;
 
   /**
    * @param telemetry exposes the results
@@ -157,10 +158,20 @@ public final class MaintenanceComponent {
             config.name(),
             state.rebuild().journal(),
             state.rebuild().identity(),
-            state.journal().durablePosition(),
+            state.journal()::durablePosition,
+            config.journal().segments().keepsAll(),
             System::nanoTime);
+    check.onDamage(this::cover);
     telemetry.add(check);
     return check;
+  }
+
+  /** Keeps the authority able to restart although a segment that recovery needs is corrupt. */
+  private void cover(long corruptPosition) {
+    SnapshotScheduler snapshots = scheduler;
+    if (snapshots != null) {
+      snapshots.cover(corruptPosition, SnapshotBuilder.copies(pipeline, state.store()));
+    }
   }
 
   /** Creates the snapshot scheduler. The caller starts it. */
@@ -179,6 +190,7 @@ public final class MaintenanceComponent {
     } catch (IOException e) {
       throw StorageComponent.unusable(e);
     }
+    scheduler = snapshots;
     telemetry.add(snapshots);
     return snapshots;
   }

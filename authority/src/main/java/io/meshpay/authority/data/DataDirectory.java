@@ -1,5 +1,6 @@
 package io.meshpay.authority.data;
 
+import io.meshpay.state.journal.write.DurableMark;
 import io.meshpay.node.file.DirectoryLock;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.file.DurableFiles;
@@ -39,6 +40,7 @@ import org.slf4j.LoggerFactory;
  *   <li>{@code archive.toml}: present if old segments are archived, see {@link ArchiveIdentity};
  *   <li>{@code clean-stop.toml}: present after a clean stop, see {@link CleanStop}; while the
  *       authority runs, {@code clean-stop.toml.draft} reserves space for it;
+ *   <li>{@code durable}: present unless the last stop was clean, see {@link DurableMark};
  *   <li>{@code ids}: identifies the data with which the key last voted, see {@link DataLossGuard};
  *       {@code ids.draft} reserves space for the next update;
  *   <li>{@code new}: present until the authority may first vote; the other files can then be
@@ -330,6 +332,7 @@ public final class DataDirectory implements AutoCloseable {
       }
     }
     markers.writeCleanStop(stop);
+    Files.deleteIfExists(folder.resolve(DurableMark.FILE));
   }
 
   /** Returns the journal directory, creating it if necessary. */
@@ -410,6 +413,7 @@ public final class DataDirectory implements AutoCloseable {
       throw new IllegalStateException(folder + " is not new");
     }
     markers.removeCleanStop();
+    FileDisk.existing(folder).delete(DurableMark.FILE);
     deleteMap(accounts());
     for (String subdirectory : List.of(JOURNAL, SNAPSHOTS, HISTORY)) {
       for (Path file : files(Files.createDirectories(folder.resolve(subdirectory)))) {

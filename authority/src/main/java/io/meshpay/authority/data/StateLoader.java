@@ -1,5 +1,6 @@
 package io.meshpay.authority.data;
 
+import io.meshpay.state.journal.write.DurableMark;
 import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.authority.config.AuthorityFiles;
 import io.meshpay.authority.config.OpeningBalances;
@@ -176,8 +177,21 @@ public final class StateLoader {
               .formatted(
                   e.getMessage(),
                   describeRequiredBackup(e.segment()),
-                  DataDirectory.SEE_RECOVERY_DOC));
+                  describeLastResort(e.segment())));
     }
+  }
+
+  /** A segment that a snapshot covers holds only history, so the authority can do without it. */
+  private String describeLastResort(long segment) throws IOException {
+    OptionalLong next = JournalReader.segmentAfter(directory.journal(), segment);
+    SnapshotStore snapshots = new SnapshotStore(directory.snapshots(), identity);
+    long covered =
+        new StartupDataChecks(directory, config.data(), identity, snapshots).newestSnapshot();
+    return next.isPresent() && next.getAsLong() - 1 <= covered
+        ? ("move it and all earlier segments out of %s. The snapshot at position %d covers them, so"
+                + " only their history is lost; see \"A corrupt segment\" in docs/recovery.md")
+            .formatted(directory.journalDirectory(), covered)
+        : DataDirectory.SEE_RECOVERY_DOC;
   }
 
   private OpenedStorage open() throws OperatorException, IOException {
@@ -242,7 +256,7 @@ public final class StateLoader {
     CleanStop cleanStop = directory.markers().cleanStop();
     return cleanStop == null
         ? "taken after the last vote"
-        : "that reaches position " + cleanStop.journalPosition();
+        : "that reaches position " + lastKnownPosition(cleanStop);
   }
 
   /** Rebuilds the state in a scratch directory, leaving the data unchanged. */
@@ -281,6 +295,9 @@ public final class StateLoader {
           if (wasClean) {
             checks.requireReplayable(newestSnapshot, journal.position());
           }
+          if (hasDurableMark()) {
+            maintainDurableMark(journal);
+          }
           directory.markers().removeCleanStop();
           StateRebuilder.RebuiltState built =
               accountMap.load(wasClean ? cleanStop : null, journal, rebuild);
@@ -312,9 +329,34 @@ public final class StateLoader {
     }
   }
 
-  private static JournalExpectation expectation(@Nullable CleanStop cleanStop, long snapshot) {
-    long stoppedAt = cleanStop == null ? 0 : cleanStop.journalPosition();
-    return new JournalExpectation(Math.max(snapshot, stoppedAt), snapshot);
+  private JournalExpectation expectation(@Nullable CleanStop cleanStop, long snapshot)
+      throws IOException {
+    return new JournalExpectation(Math.max(snapshot, lastKnownPosition(cleanStop)), snapshot);
+  }
+
+  /** Returns the position that the journal had reached at the last stop, or 0 if it is unknown. */
+  private long lastKnownPosition(@Nullable CleanStop cleanStop) throws IOException {
+    return Math.max(
+        cleanStop == null ? 0 : cleanStop.journalPosition(),
+        hasDurableMark() ? DurableMark.read(FileDisk.forInspection(directory.folder())) : 0);
+  }
+
+  /** A replica's Raft log covers the end of its journal, and a reader does without that end. */
+  private boolean hasDurableMark() {
+    return dataLossGuard != null && !directory.isReadOnly();
+  }
+
+  private void maintainDurableMark(Journal journal) {
+    try {
+      journal.maintain(DurableMark.open(FileDisk.existing(directory.folder())));
+    } catch (IOException e) {
+      // A full disk must not prevent a start.
+      LOG.warn(
+          "cannot write {}: {}. Until the next start, corruption of the journal's last records"
+              + " would go undetected after a crash. Free some space and restart the authority",
+          directory.folder().resolve(DurableMark.FILE),
+          FailureText.describe(e));
+    }
   }
 
   private JournalEnvironment environment(Disk disk) {

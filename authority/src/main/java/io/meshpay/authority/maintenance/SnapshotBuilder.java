@@ -50,9 +50,19 @@ public final class SnapshotBuilder {
    */
   public static Supplier<CompletableFuture<SnapshotPoint>> points(
       Pipeline pipeline, AccountStore store, SegmentPolicy policy) {
-    return policy.keepsAll() && store instanceof WriteBackAccountStore copyable
+    return policy.keepsAll() ? copies(pipeline, store) : rotations(pipeline);
+  }
+
+  /** Like {@link #points}, but copies the ledger under every policy, so the journal is not read. */
+  public static Supplier<CompletableFuture<SnapshotPoint>> copies(
+      Pipeline pipeline, AccountStore store) {
+    return store instanceof WriteBackAccountStore copyable
         ? () -> PacedCopy.start(pipeline, copyable)
-        : () -> pipeline.rotateJournal().thenApply(position -> new SnapshotPoint(position, null));
+        : rotations(pipeline);
+  }
+
+  private static Supplier<CompletableFuture<SnapshotPoint>> rotations(Pipeline pipeline) {
+    return () -> pipeline.rotateJournal().thenApply(position -> new SnapshotPoint(position, null));
   }
 
   /** Returns the position of the newest snapshot, or 0 if there is none. */

@@ -57,6 +57,9 @@ public final class SnapshotScheduler {
   /** The size of the last snapshot since startup, or 0. */
   private long lastBytes;
 
+  /** Starts the snapshot that {@link #cover} has requested, or null. */
+  private volatile @Nullable Supplier<CompletableFuture<SnapshotPoint>> requested;
+
   private volatile boolean isClosing;
   private volatile long lastPosition;
   private volatile long lastNanos;
@@ -98,6 +101,18 @@ public final class SnapshotScheduler {
 
   public void start() {
     thread.start();
+  }
+
+  /**
+   * Takes a snapshot now, unless the newest one covers a corrupt position. The next start then does
+   * not need that segment, and the journal continues in a new one. Thread-safe.
+   *
+   * @param copyLedger see {@link SnapshotBuilder#copies}
+   */
+  public void cover(long position, Supplier<CompletableFuture<SnapshotPoint>> copyLedger) {
+    if (position > lastPosition) {
+      requested = copyLedger;
+    }
   }
 
   /** Returns the position of the newest snapshot, or 0 if there is none. */
@@ -147,8 +162,12 @@ public final class SnapshotScheduler {
 
   private void trySnapshot() throws InterruptedException {
     try {
-      if (point == null && isDue()) {
-        point = rotate();
+      Supplier<CompletableFuture<SnapshotPoint>> copyLedger = requested;
+      if (copyLedger != null && !journal.isBroken() && (point == null || point.copy() == null)) {
+        point = rotate(copyLedger);
+        requested = null;
+      } else if (point == null && isDue()) {
+        point = rotate(rotateJournal);
       }
       if (point != null && journal.durablePosition() >= point.position()) {
         createSnapshot(point);
@@ -180,8 +199,8 @@ public final class SnapshotScheduler {
     }
   }
 
-  private SnapshotPoint rotate() throws InterruptedException, ExecutionException, TimeoutException {
-    CompletableFuture<SnapshotPoint> rotated = rotateJournal.get();
+  private SnapshotPoint rotate(Supplier<CompletableFuture<SnapshotPoint>> start) throws InterruptedException, ExecutionException, TimeoutException {
+    CompletableFuture<SnapshotPoint> rotated = start.get();
     try {
       return rotated.get(ROTATION_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
     } catch (TimeoutException late) {

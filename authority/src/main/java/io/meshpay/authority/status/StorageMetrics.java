@@ -47,6 +47,9 @@ final class StorageMetrics {
         .description(
             "Position up to which the journal has been checked for corruption since startup.")
         .register(registry);
+    FunctionCounter.builder("meshpay.journal.checks", check, JournalScrubber::passes)
+        .description("Completed checks of the whole journal for corruption.")
+        .register(registry);
     Gauge.builder("meshpay.journal.damaged", check, each -> each.corruption() == null ? 0 : 1)
         .description("1 if the journal is corrupt; /status has the details.")
         .register(registry);

@@ -1,5 +1,15 @@
 package io.meshpay.authority.maintenance;
 
+import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import io.meshpay.authority.config.AuthorityConfig;
+import io.meshpay.authority.config.SegmentPolicy;
+import java.nio.file.StandardOpenOption;
+import java.nio.channels.FileChannel;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import io.meshpay.authority.JournalFiles;
+import org.jspecify.annotations.Nullable;
+import java.util.concurrent.atomic.AtomicLong;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -45,6 +55,8 @@ import org.junit.jupiter.api.io.TempDir;
 final class JournalScrubberTest {
   private static final PublicKey PAYEE = TestCommittee.key(3).publicKey();
   private static final String FIRST_SEGMENT = "00000000000000000001.journal";
+
+  private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   @TempDir Path temporary;
   private AuthorityFixture folder;
@@ -130,6 +142,101 @@ final class JournalScrubberTest {
     check.close(TimeUnit.SECONDS.toMillis(30));
   }
 
+  /** Returns a scrubber of the stopped authority's journal, whose passes the test runs. */
+  private JournalScrubber scrubber(AtomicLong nanos) throws IOException {
+    FileDisk disk = FileDisk.open(folder.config.data().resolve(DataDirectory.JOURNAL));
+    JournalIdentity identity = new AuditFixture(folder).identity();
+    return new JournalScrubber("authority-1", disk, identity, () -> 4, true, nanos::get);
+  }
+
+  private static @Nullable String nextPass(JournalScrubber check, AtomicLong nanos) {
+    long passes = check.passes();
+    nanos.addAndGet(TimeUnit.MINUTES.toNanos(1));
+    check.runIfDue();
+    assertEquals(passes + 1, check.passes());
+    return check.corruption();
+  }
+
+  @Test
+  void laterPassesNoticeDecayAndItsRepair() throws Exception {
+    payAndStop();
+    AtomicLong nanos = new AtomicLong();
+    JournalScrubber check = scrubber(nanos);
+    assertNull(nextPass(check, nanos));
+
+    flipABit();
+    check.runIfDue();
+    assertEquals(1, check.passes(), "the scrubber rests between two passes");
+    String damage = String.valueOf(nextPass(check, nanos));
+    assertTrue(damage.contains(FIRST_SEGMENT + " at byte 4"), damage);
+    flipABit();
+    assertNull(nextPass(check, nanos));
+
+    Path segment = JournalFiles.segments(folder.config.data()).getFirst();
+    byte[] intact = Files.readAllBytes(segment);
+    Files.write(segment, new byte[intact.length]);
+    damage = String.valueOf(nextPass(check, nanos));
+    assertTrue(damage.contains(FIRST_SEGMENT + " at byte 0"), damage);
+    Files.delete(segment);
+    damage = String.valueOf(nextPass(check, nanos));
+    assertTrue(damage.endsWith(FIRST_SEGMENT + " at byte 0: the file was deleted"), damage);
+    Files.write(segment, intact);
+    assertNull(nextPass(check, nanos));
+  }
+
+  /** Waits a minute for the second pass. */
+  @Test
+  @Timeout(180)
+  @EnabledIfSystemProperty(named = "meshpay.long", matches = "true")
+  void decayOfTheOpenSegmentIsCoveredSoThatTheAuthorityCanRestart() throws Exception {
+    SegmentPolicy replayed = new SegmentPolicy("delete", null, 64);
+    AuthorityConfig config = folder.with(folder.config.journal().with(replayed));
+    Authority first = AuthorityFixture.start(config);
+    Path segment = JournalFiles.segments(config.data()).getFirst();
+    try (TestClient client = TestClient.tcp(first);
+        HttpProbe http = new HttpProbe(first.httpPort());
+        FileChannel file = FileChannel.open(segment, StandardOpenOption.WRITE)) {
+      TestPayments payments = new TestPayments(folder, client);
+      payments.confirm(payments.certify(payments.request(PAYEE, 10, 0)));
+      await(http, body -> body.contains("meshpay_history_position 2.0"));
+      assertEquals(8, file.write(ByteBuffer.allocate(8).putLong(0, -1), 4096 + 200));
+
+      await(http, body -> body.contains("meshpay_snapshot_position 2.0"));
+      assertTrue(http.json("/status").getString("journalDamage").contains(FIRST_SEGMENT));
+    }
+    assertTrue(first.stop());
+    Files.delete(segment);
+
+    Authority second = AuthorityFixture.start(config);
+    try (TestClient client = TestClient.tcp(second)) {
+      assertEquals(BigInteger.TEN, new TestPayments(folder, client).balance(PAYEE));
+    }
+    assertTrue(second.stop());
+  }
+
+  @Test
+  void theAdviceForALostSegmentWithoutABackupWorks() throws Exception {
+    payAndStop();
+    Path segment = JournalFiles.segments(folder.config.data()).getFirst();
+    Files.write(segment, new byte[100]);
+    String refusal =
+        String.valueOf(assertThrows(OperatorException.class, folder::start).getMessage());
+    assertTrue(refusal.contains("move it and all earlier segments out of"), refusal);
+
+    Files.move(segment, temporary.resolve(FIRST_SEGMENT));
+
+    Authority authority = folder.start();
+    try (HttpProbe http = new HttpProbe(authority.httpPort());
+        TestClient client = TestClient.tcp(authority)) {
+      TestPayments payments = new TestPayments(folder, client);
+      payments.confirm(payments.certify(payments.request(PAYEE, 5, 2)));
+      assertEquals(BigInteger.valueOf(35), payments.balance(PAYEE));
+      await(http, body -> body.contains("meshpay_journal_checks_total 1.0"));
+      assertFalse(http.json("/status").containsKey("journalDamage"));
+    }
+    assertTrue(authority.stop());
+  }
+
   /** Corrupts the first segment. A second call repairs it. */
   private void flipABit() throws IOException {
     Path segment = folder.config.data().resolve("journal").resolve(FIRST_SEGMENT);
@@ -155,6 +262,7 @@ final class JournalScrubberTest {
   private static String await(HttpProbe http, Predicate<String> isThere) throws Exception {
     String body;
     do {
+      LockSupport.parkNanos(POLL_NANOS);
       body = http.get("/metrics").body();
     } while (!isThere.test(body));
     return body;

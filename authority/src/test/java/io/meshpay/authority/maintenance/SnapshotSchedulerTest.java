@@ -170,6 +170,19 @@ final class SnapshotSchedulerTest {
   }
 
   @Test
+  void coversACorruptSegmentAtOnceAndOnlyOnce() throws Exception {
+    pay();
+    scheduler.cover(1, this::rotate);
+    scheduler.runIfDue();
+    assertEquals(2, scheduler.lastPosition());
+
+    pay();
+    scheduler.cover(1, this::rotate);
+    scheduler.runIfDue();
+    assertEquals(1, scheduler.created());
+  }
+
+  @Test
   void lowestByteLimitWaitsForAFullSegment() throws Exception {
     pay();
     runAfter(1);

@@ -22,12 +22,13 @@ final class DirectIoFile implements ReadableFile {
 
   private final FileChannel channel;
   private final int blockBytes;
-  private final ByteBuffer chunk;
+
+  /** Grows with the reads, so that reading a header does not allocate a whole chunk. */
+  private ByteBuffer chunk = ByteBuffer.allocate(0);
 
   private DirectIoFile(FileChannel channel, int blockBytes) {
     this.channel = channel;
     this.blockBytes = blockBytes;
-    chunk = ByteBuffer.allocateDirect(CHUNK_BYTES + blockBytes).alignedSlice(blockBytes);
   }
 
   /**
@@ -66,7 +67,11 @@ final class DirectIoFile implements ReadableFile {
   public synchronized int read(ByteBuffer into, long offset) throws IOException {
     int before = (int) (offset % blockBytes);
     int wanted = Math.min(CHUNK_BYTES, before + into.remaining());
-    chunk.clear().limit(Math.ceilDiv(wanted, blockBytes) * blockBytes);
+    int aligned = Math.max(1, Math.ceilDiv(wanted, blockBytes)) * blockBytes;
+    if (aligned > chunk.capacity()) {
+      chunk = ByteBuffer.allocateDirect(aligned + blockBytes).alignedSlice(blockBytes);
+    }
+    chunk.clear().limit(aligned);
     int count = Math.min(channel.read(chunk, offset - before), wanted) - before;
     if (count <= 0) {
       return into.hasRemaining() ? -1 : 0;

@@ -31,7 +31,7 @@ public final class JournalReader implements Closeable {
 
   private final ReadableDisk disk;
   private final SegmentList segments;
-  private final SegmentPageCache pages = new SegmentPageCache();
+  private final SegmentPageCache pages;
   private final JournalRecord record;
   private @Nullable RecordCursor cursor;
   private @Nullable ReadableFile file;
@@ -42,7 +42,8 @@ public final class JournalReader implements Closeable {
   /** Whether the open segment may have grown since the last read, making the cached pages stale. */
   private boolean wasWritten;
 
-  private JournalReader(ReadableDisk disk, SegmentList segments, long epoch) {
+  private JournalReader(ReadableDisk disk, SegmentList segments, long epoch, SegmentPageCache pages) {
+    this.pages = pages;
     this.disk = disk;
     this.segments = segments;
     record = new JournalRecord(new CertificateDecompressor(epoch, pages));
@@ -56,7 +57,13 @@ public final class JournalReader implements Closeable {
    * @throws JournalIdentityException if the journal belongs to another authority
    */
   public static JournalReader open(ReadableDisk disk, JournalIdentity identity) throws IOException {
-    return new JournalReader(disk, SegmentList.read(disk, identity), identity.epoch());
+    return open(disk, identity, new SegmentPageCache());
+  }
+
+  /** Opens the journal with the memory of an earlier reader, which must be closed. */
+  public static JournalReader open(
+      ReadableDisk disk, JournalIdentity identity, SegmentPageCache pages) throws IOException {
+    return new JournalReader(disk, SegmentList.read(disk, identity), identity.epoch(), pages);
   }
 
   /**

@@ -54,6 +54,7 @@ public final class Journal implements ChangeSink, Closeable {
   private long lastFsyncNanos;
   private boolean isRotationRequested;
   private volatile long writtenBytes;
+  private volatile @Nullable DurableMark mark;
   private volatile @Nullable Throwable failure;
 
   Journal(
@@ -412,9 +413,23 @@ public final class Journal implements ChangeSink, Closeable {
     try {
       if (isFsyncDue()) {
         segments.force();
+        advanceMark();
       }
     } catch (IOException | RuntimeException e) {
       throw fail(e);
+    }
+  }
+
+  /** Keeps a mark at the durable position from now on, and closes it with the journal. */
+  public void maintain(DurableMark opened) {
+    mark = opened;
+    advanceMark();
+  }
+
+  private void advanceMark() {
+    DurableMark current = mark;
+    if (current != null) {
+      current.advance(segments.durablePosition());
     }
   }
 
@@ -539,7 +554,7 @@ public final class Journal implements ChangeSink, Closeable {
    */
   @Override
   public void close() throws IOException {
-    try {
+    try (DurableMark _ = mark) {
       if (!isBroken()) {
         segments.write(position);
         segments.force();
