@@ -137,7 +137,11 @@ final class ChangeComponent implements ChangeHost, ChangeService.Listener {
           ChangeParticipant.member(
               membership.committee(), key, ledger, ports(security, discovery)));
     } catch (IOException e) {
-      throw StorageComponent.unusable(e);
+      throw OperatorException.refused(
+          ("cannot read %s: %s. Never restore an older copy, because this member could seal two"
+                  + " successors. If the file is damaged, complete the change without this member,"
+                  + " give it the new committee file, and only then delete the file")
+              .formatted(folder(), FailureText.describe(e)));
     }
   }
 

@@ -14,6 +14,7 @@ import io.meshpay.authority.config.JournalConfig;
 import io.meshpay.authority.state.AuthorityState;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.message.ErrorMessage;
+import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.message.TransferRequest;
 import io.meshpay.protocol.message.TransferResponse;
 import io.meshpay.testing.Await;
@@ -25,9 +26,14 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.CancellationException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -59,11 +65,10 @@ final class DamageSweepTest {
   private Machine member;
   private Path image;
 
-  /** Orders for a spent sequence number, for the pending one, and the pending order itself. */
-  private TransferRequest spent;
+  /** Orders whose sequence numbers have another vote. */
+  private final List<TransferRequest> rivals = new ArrayList<>();
 
-  private TransferRequest rival;
-  private TransferRequest pending;
+  private @Nullable TransferRequest pending;
 
   @BeforeEach
   void payOnce() throws Exception {
@@ -82,7 +87,7 @@ final class DamageSweepTest {
 
   /** Pays again, takes a snapshot, and leaves a vote as the journal's last record. */
   private void voteAfterASnapshot() throws Exception {
-    spent = committee.nextOrder(6);
+    rivals.add(committee.nextOrder(6));
     committee.pay(5, member);
     member.stop();
     member.configure(new JournalConfig("commit", false, 1 << 20, 1, 1 << 22), MAP_ENTRIES);
@@ -92,7 +97,7 @@ final class DamageSweepTest {
     member.configure(AuthorityFixture.JOURNAL, MAP_ENTRIES);
     member.start();
     pending = committee.nextOrder(1);
-    rival = committee.nextOrder(2);
+    rivals.add(committee.nextOrder(2));
     assertInstanceOf(TransferResponse.class, member.ask(pending));
     Await.until(() -> Files.exists(currentEpoch().resolve("journal/spare")));
   }
@@ -124,12 +129,44 @@ final class DamageSweepTest {
     corrupt[usedBytes(corrupt) - 1] ^= 1;
     Files.write(segment, corrupt);
 
-    String refusal = String.valueOf(assertThrows(OperatorException.class, member::start).getMessage());
+    String refusal =
+        String.valueOf(assertThrows(OperatorException.class, member::start).getMessage());
     assertTrue(refusal.contains("no valid record 5, but 5 records were durable"), refusal);
 
     Files.write(segment, intact);
     member.start();
     assertKeepsItsVotes(true);
+  }
+
+  @Test
+  void theAdviceForDamagedMarkerFilesWorks() throws Exception {
+    committee.rotate(member);
+    voteAfterASnapshot();
+    member.stop();
+    Path epoch = currentEpoch();
+    Files.delete(epoch.resolve("committee.json"));
+    for (String name : List.of("identity.toml", "ids", "clean-stop.toml")) {
+      Files.writeString(epoch.resolve(name), "damaged");
+    }
+
+    var _ = advice("(copy \\S+committee.json there)");
+    Files.copy(member.config.committee(), epoch.resolve("committee.json"));
+    String lines = advice("three lines to its identity.toml: (.*)");
+    Files.writeString(epoch.resolve("identity.toml"), lines.replace(", ", "\n"));
+    Files.writeString(epoch.resolve("ids"), advice("write the line \"(.*)\" to \\S+ids"));
+    Files.delete(Path.of(advice("(\\S+clean-stop.toml).*Delete the file")));
+
+    member.start();
+    assertKeepsItsVotes(true);
+  }
+
+  /** Returns a part of the refusal to start. */
+  private String advice(String pattern) {
+    String refusal =
+        String.valueOf(assertThrows(OperatorException.class, member::start).getMessage());
+    Matcher found = Pattern.compile(pattern).matcher(refusal);
+    assertTrue(found.find(), refusal);
+    return found.group(1);
   }
 
   @Test
@@ -199,7 +236,8 @@ final class DamageSweepTest {
     } catch (OperatorException refusal) {
       String message = String.valueOf(refusal.getMessage());
       System.out.println(what + ": " + message);
-      assertTrue(message.contains(member.folder.toString()) || message.contains("journal"), message);
+      assertTrue(
+          message.contains(member.folder.toString()) || message.contains("journal"), message);
       assertTrue(message.contains(". ") || message.contains("; "), "no advice: " + message);
     } catch (AssertionError | RuntimeException failure) {
       throw new AssertionError(what + ": " + failure, failure);
@@ -210,13 +248,15 @@ final class DamageSweepTest {
   }
 
   private void assertKeepsItsVotes(boolean mayVote) throws Exception {
-    assertInstanceOf(ErrorMessage.class, member.ask(spent));
-    assertInstanceOf(ErrorMessage.class, member.ask(rival));
+    for (TransferRequest rival : rivals) {
+      assertInstanceOf(ErrorMessage.class, member.ask(rival));
+    }
+    Message repeated = member.ask(Objects.requireNonNull(pending));
     if (mayVote) {
-      assertInstanceOf(TransferResponse.class, member.ask(pending));
+      assertInstanceOf(TransferResponse.class, repeated);
       assertEquals(15, member.balance(ChangingCommittee.PAYEE));
     } else {
-      assertFalse(member.ask(pending) instanceof TransferResponse, "it votes after the stop");
+      assertFalse(repeated instanceof TransferResponse, "it votes after the stop");
       assertEquals(AuthorityState.CHANGING, member.authority().state());
     }
   }
@@ -228,13 +268,11 @@ final class DamageSweepTest {
       return "";
     }
     byte[] bytes = Files.readAllBytes(file);
-    int at = random.nextInt(Math.max(1, usedBytes(bytes)));
+    int[] used = IntStream.range(0, bytes.length).filter(i -> bytes[i] != 0).toArray();
+    int at = used.length == 0 ? 0 : used[random.nextInt(used.length)];
     if (damage == Damage.TRUNCATE) {
       Files.write(file, Arrays.copyOf(bytes, at));
       return "to " + at;
-    }
-    for (int used = usedBytes(bytes); at < used && bytes[at] == 0; ) {
-      at++;
     }
     int bit = random.nextInt(Byte.SIZE);
     bytes[at] ^= (byte) (1 << bit);

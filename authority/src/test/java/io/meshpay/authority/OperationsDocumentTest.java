@@ -138,7 +138,7 @@ final class OperationsDocumentTest {
       assertTrue(said.startsWith(range), setting.getKey() + " is " + range + ", not " + said);
       ranges++;
     }
-    assertEquals(17, ranges);
+    assertEquals(18, ranges);
   }
 
   /** Returns the range reported by the error message for the value −1. */

@@ -1,11 +1,11 @@
 package io.meshpay.authority.data;
 
-import io.meshpay.state.journal.write.DurableMark;
 import io.meshpay.node.file.DirectoryLock;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.file.DurableFiles;
 import io.meshpay.protocol.file.FailureText;
 import io.meshpay.state.disk.FileDisk;
+import io.meshpay.state.journal.write.DurableMark;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
@@ -243,7 +243,13 @@ public final class DataDirectory implements AutoCloseable {
   private void checkIdentity(DataIdentity identity) throws OperatorException, IOException {
     Path file = folder.resolve(IDENTITY);
     if (Files.exists(file)) {
-      DataIdentity found = DataIdentity.read(file);
+      DataIdentity found;
+      try {
+        found = DataIdentity.read(file);
+      } catch (OperatorException corrupt) {
+        throw OperatorException.configuration(
+            corrupt.getMessage() + ". " + identity.restoreAdvice());
+      }
       if (!identity.isSame(found)) {
         throw OperatorException.configuration(
             "cannot use data directory %s: %s. %s"
@@ -252,8 +258,8 @@ public final class DataDirectory implements AutoCloseable {
     } else if (isReadOnly() || !isUninitialised(folder)) {
       throw OperatorException.configuration(
           ("cannot use data directory %s: it has data, but no identity.toml to identify"
-                  + " the owner")
-              .formatted(folder));
+                  + " the owner. %s")
+              .formatted(folder, identity.restoreAdvice()));
     } else {
       markers.markNew();
       DurableFiles.replace(file, identity.toToml());

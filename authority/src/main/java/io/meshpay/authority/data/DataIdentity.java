@@ -2,10 +2,12 @@ package io.meshpay.authority.data;
 
 import io.meshpay.node.config.TomlTable;
 import io.meshpay.node.run.OperatorException;
+import io.meshpay.protocol.text.Spelling;
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.protocol.value.PublicKey;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 
 /**
  * Identifies the authority and committee that own a data directory. It is written at creation and
@@ -48,11 +50,27 @@ public record DataIdentity(Digest committeeId, String name, PublicKey key) {
 
   /** Returns advice for resolving the difference. */
   String remedy(DataIdentity found) {
+    // Different keys and committee ids never share most of their digits.
+    if (isNear(found.key.toHex(), key.toHex())
+        && isNear(found.committeeId.toHex(), committeeId.toHex())) {
+      return "The file identity.toml is corrupt. " + restoreAdvice();
+    }
     return found.key.equals(key)
         ? "The committee file was changed or is corrupt (one wrong digit is enough):"
             + " restore it from any other authority or wallet. A different committee needs a"
             + " different data directory"
         : "Give this authority its own data directory";
+  }
+
+  /** Returns advice for a missing or unreadable file. The journal's headers also name the owner. */
+  String restoreAdvice() {
+    return ("If this is the data of %s, write these three lines to its identity.toml:"
+            + " committee = \"%s\", name = \"%s\", key = \"%s\"")
+        .formatted(name, committeeId.toHex(), name, key.toHex());
+  }
+
+  private static boolean isNear(String found, String expected) {
+    return found.equals(expected) || Spelling.nearest(found, List.of(expected)) != null;
   }
 
   boolean isSame(DataIdentity found) {

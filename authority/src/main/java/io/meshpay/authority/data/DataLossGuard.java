@@ -172,15 +172,32 @@ public final class DataLossGuard implements AutoCloseable {
   /** Rejects existing data unless it is the copy with which the key last voted. */
   public void requireNewest(Path data) throws OperatorException, IOException {
     List<String> ids = DataMarkerFiles.readOnly(data).ids();
-    requireIntactMarker(ids, data);
     String last = lastId();
-    if (last != null && !ids.contains(last)) {
+    boolean isOther = last != null && !ids.contains(last);
+    if (isOther && !ids.stream().allMatch(id -> (" " + id).matches(ID))) {
+      throw OperatorException.configuration(
+          "%s is corrupt. %s. %s"
+              .formatted(data.resolve(IDS), idsAdvice(data), DataDirectory.DATA_LOSS_ADVICE));
+    }
+    requireIntactMarker(ids, data);
+    if (isOther) {
+      // Missing ids and a truncated marker look like an older copy.
+      boolean mayBeDamage = ids.isEmpty() || !effectiveMarker().text().endsWith("\n");
       throw OperatorException.configuration(
           ("data directory %s is an older copy: this key has voted since, according to"
-                  + " %s. %s. %s")
+                  + " %s. %s. %s%s")
               .formatted(
-                  data, effectiveMarker().file(), RESTORE_ADVICE, DataDirectory.DATA_LOSS_ADVICE));
+                  data,
+                  effectiveMarker().file(),
+                  RESTORE_ADVICE,
+                  DataDirectory.DATA_LOSS_ADVICE,
+                  mayBeDamage ? ". Or a file was damaged. " + idsAdvice(data) : ""));
     }
+  }
+
+  private String idsAdvice(Path data) throws OperatorException {
+    return "Only if this data has all votes of the key, write the line \"%s\" to %s"
+        .formatted(lastId(), data.resolve(IDS));
   }
 
   /** Rejects a corrupt or missing marker, so that it is not misreported as outdated data. */

@@ -4,6 +4,7 @@ import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.file.DurableFiles;
 import io.meshpay.protocol.file.FailureText;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -85,7 +86,7 @@ final class DataMarkerFiles {
   /** Returns the data's most recent ids, or an empty list. */
   List<String> ids() throws IOException {
     Path file = folder.resolve(IDS);
-    return Files.exists(file) ? Files.readAllLines(file) : List.of();
+    return Files.exists(file) ? Files.readAllLines(file, StandardCharsets.ISO_8859_1) : List.of();
   }
 
   /** Records the data's new ids, and reserves space for the next update. */
@@ -98,7 +99,12 @@ final class DataMarkerFiles {
   /** Returns the clean-stop marker, or null if there is none. */
   @Nullable CleanStop cleanStop() throws OperatorException, IOException {
     Path file = folder.resolve(DataDirectory.CLEAN_STOP);
-    return Files.exists(file) ? CleanStop.read(file) : null;
+    try {
+      return Files.exists(file) ? CleanStop.read(file) : null;
+    } catch (OperatorException corrupt) {
+      throw OperatorException.configuration(
+          corrupt.getMessage() + ". Delete the file; the next start rebuilds the account map");
+    }
   }
 
   /** Records a clean stop. This succeeds even on a full disk, because space was reserved. */

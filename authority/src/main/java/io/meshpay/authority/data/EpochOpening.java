@@ -13,6 +13,7 @@ import io.meshpay.state.shard.Shard;
 import io.meshpay.state.store.AccountStore;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
@@ -56,6 +57,8 @@ public final class EpochOpening implements StateRebuilder.Genesis {
       return new EpochOpening(folder, committee, opening, shard);
     } catch (InvalidChangeException e) {
       throw corrupt(file, committee);
+    } catch (NoSuchFileException e) {
+      throw missing(file);
     } catch (IOException e) {
       throw CommitteeFiles.unreadable(file, "opening", e);
     }
@@ -91,9 +94,17 @@ public final class EpochOpening implements StateRebuilder.Genesis {
       return state;
     } catch (MalformedStateException e) {
       throw corrupt(file, committee);
+    } catch (NoSuchFileException e) {
+      throw missing(file);
     } catch (IOException e) {
       throw CommitteeFiles.unreadable(file, "state", e);
     }
+  }
+
+  private static OperatorException missing(Path file) {
+    return OperatorException.configuration(
+        "%s file %s does not exist. Copy the file from another member or from a backup"
+            .formatted(file.getFileName(), file));
   }
 
   private static OperatorException corrupt(Path file, Committee committee) {

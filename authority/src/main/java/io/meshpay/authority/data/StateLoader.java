@@ -1,6 +1,5 @@
 package io.meshpay.authority.data;
 
-import io.meshpay.state.journal.write.DurableMark;
 import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.authority.config.AuthorityFiles;
 import io.meshpay.authority.config.OpeningBalances;
@@ -15,6 +14,7 @@ import io.meshpay.state.journal.format.JournalIdentity;
 import io.meshpay.state.journal.format.JournalIdentityException;
 import io.meshpay.state.journal.read.JournalReader;
 import io.meshpay.state.journal.read.SegmentsMissingException;
+import io.meshpay.state.journal.write.DurableMark;
 import io.meshpay.state.journal.write.Journal;
 import io.meshpay.state.journal.write.JournalEnvironment;
 import io.meshpay.state.journal.write.JournalExpectation;

@@ -58,11 +58,18 @@ public final class EpochStore {
    */
   public static EpochStore read(AuthorityConfig config) throws OperatorException {
     Committee configured = CommitteeFiles.readCommittee(config.committee());
-    Path file = storedFile(config.data());
+    Path file = storedFile(config);
     if (file == null) {
       return new EpochStore(config.data(), configured, null);
     }
-    Committee stored = CommitteeFiles.readCommittee(file);
+    Committee stored;
+    try {
+      stored = CommitteeFiles.readCommittee(file);
+    } catch (OperatorException damaged) {
+      throw OperatorException.configuration(
+          "%s. Restore it from a backup, or copy %s there if that file is of the same epoch"
+              .formatted(damaged.getMessage(), config.committee()));
+    }
     try {
       var _ = configured.chain().merge(stored.chain());
     } catch (InvalidLinkException e) {
@@ -76,11 +83,16 @@ public final class EpochStore {
         config.data(), stored.epoch() > configured.epoch() ? stored : configured, stored);
   }
 
-  private static @Nullable Path storedFile(Path data) throws OperatorException {
+  private static @Nullable Path storedFile(AuthorityConfig config) throws OperatorException {
+    Path data = config.data();
     try {
       return EpochDirectories.laterFolders(data).reversed().stream()
+          // An epoch with data was stored, even if its committee file has been lost since.
+          .filter(
+              folder ->
+                  Files.exists(folder.resolve(EpochDirectories.COMMITTEE))
+                      || (config.cluster() == null && !DataDirectory.isUninitialised(folder)))
           .map(folder -> folder.resolve(EpochDirectories.COMMITTEE))
-          .filter(Files::exists)
           .findFirst()
           .orElse(null);
     } catch (IOException e) {

@@ -1,7 +1,7 @@
 package io.meshpay.authority.maintenance;
 
-import io.meshpay.pipeline.metrics.SingleWriterCounter;
 import io.meshpay.node.run.RetrySchedule;
+import io.meshpay.pipeline.metrics.SingleWriterCounter;
 import io.meshpay.protocol.file.FailureText;
 import io.meshpay.state.disk.Disk;
 import io.meshpay.state.disk.ReadableDisk;

@@ -199,7 +199,8 @@ public final class SnapshotScheduler {
     }
   }
 
-  private SnapshotPoint rotate(Supplier<CompletableFuture<SnapshotPoint>> start) throws InterruptedException, ExecutionException, TimeoutException {
+  private SnapshotPoint rotate(Supplier<CompletableFuture<SnapshotPoint>> start)
+      throws InterruptedException, ExecutionException, TimeoutException {
     CompletableFuture<SnapshotPoint> rotated = start.get();
     try {
       return rotated.get(ROTATION_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);

@@ -1,17 +1,8 @@
 package io.meshpay.authority.maintenance;
 
-import java.util.concurrent.locks.LockSupport;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
-import io.meshpay.authority.config.AuthorityConfig;
-import io.meshpay.authority.config.SegmentPolicy;
-import java.nio.file.StandardOpenOption;
-import java.nio.channels.FileChannel;
-import static org.junit.jupiter.api.Assertions.assertNull;
-import io.meshpay.authority.JournalFiles;
-import org.jspecify.annotations.Nullable;
-import java.util.concurrent.atomic.AtomicLong;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -21,9 +12,12 @@ import io.meshpay.authority.AuthorityFixture;
 import io.meshpay.authority.DirectoryContents;
 import io.meshpay.authority.FailingDisk;
 import io.meshpay.authority.HttpProbe;
+import io.meshpay.authority.JournalFiles;
 import io.meshpay.authority.TestClient;
 import io.meshpay.authority.TestPayments;
+import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.authority.config.JournalConfig;
+import io.meshpay.authority.config.SegmentPolicy;
 import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.value.PublicKey;
@@ -35,15 +29,21 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**

@@ -151,7 +151,8 @@ public final class ReplicaPipeline {
             config.name(),
             storage.rebuild().journal(),
             storage.rebuild().identity(),
-            storage.journal().durablePosition(),
+            storage.journal()::durablePosition,
+            config.journal().segments().keepsAll(),
             System::nanoTime);
     steps.add("journal check of shard " + shard, scrubber::close);
     scrubber.start();

@@ -42,7 +42,8 @@ public final class JournalReader implements Closeable {
   /** Whether the open segment may have grown since the last read, making the cached pages stale. */
   private boolean wasWritten;
 
-  private JournalReader(ReadableDisk disk, SegmentList segments, long epoch, SegmentPageCache pages) {
+  private JournalReader(
+      ReadableDisk disk, SegmentList segments, long epoch, SegmentPageCache pages) {
     this.pages = pages;
     this.disk = disk;
     this.segments = segments;

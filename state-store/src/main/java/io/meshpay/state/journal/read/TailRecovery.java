@@ -30,8 +30,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * a record before the fsync, unless a later group confirms that it was durable.
  *
  * <p>Corruption of the last fsynced group is indistinguishable from a torn write. The affected
- * changes are lost silently, unless their positions are at or below {@code knownDurable}, which
- * the journal's {@code DurableMark} provides after a crash.
+ * changes are lost silently, unless their positions are at or below {@code knownDurable}, which the
+ * journal's {@code DurableMark} provides after a crash.
  */
 public final class TailRecovery {
   /** Large enough for any record. */
