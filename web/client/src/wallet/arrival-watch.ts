@@ -74,6 +74,7 @@ export class ArrivalWatch {
     let node = firstNode;
     // From position 1, not 0 ("future payments"), so that nothing slips in before the first request.
     let firstPosition = 1n;
+    let isFetchingBacklog = false;
     while (!epoch.ended()) {
       const cycle = epoch.sleep(CYCLE_MIN_MILLIS);
       const deadline = epoch.child(WAIT_MILLIS + SILENCE_MILLIS);
@@ -87,7 +88,12 @@ export class ArrivalWatch {
       if (response?.type === 'arrivalResponse') {
         this.refusing.delete(node);
         backoff.reset();
-        if (response.position === 0n || (await this.fetchFrom(node, epoch))) {
+        if (response.position !== 0n && firstPosition === 1n && !isFetchingBacklog) {
+          // The backlog may be long, and a new payment must not wait for it.
+          isFetchingBacklog = true;
+          void this.fetchBacklog(node, epoch).then(() => (isFetchingBacklog = false));
+          firstPosition = response.nextPosition;
+        } else if (response.position === 0n || (await this.fetchFrom(node, epoch))) {
           firstPosition = response.nextPosition;
         } else {
           await epoch.sleep(REFUSED_FIRST_MILLIS);
@@ -102,6 +108,12 @@ export class ArrivalWatch {
         if (response !== undefined) await epoch.sleep(backoff.next());
         else await cycle;
       }
+    }
+  }
+
+  private async fetchBacklog(node: number, epoch: Deadline): Promise<void> {
+    while (!epoch.ended() && !this.refusing.has(node) && !(await this.fetchFrom(node, epoch))) {
+      await epoch.sleep(REFUSED_FIRST_MILLIS);
     }
   }
 
