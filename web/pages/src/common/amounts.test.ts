@@ -77,7 +77,7 @@ describe(`random input (MESHPAY_SEED=${seed})`, () => {
       const text = Array.from({ length: next(8) }, () => '001259.,., -e٣'[next(14)]).join('');
       const amount = parseTypedAmount(text, 2);
       if (typeof amount !== 'bigint') continue;
-      expect(Number(amount) / 100, text).toBe(Number(text.replace(',', '.')));
+      expect(Number(amount) / 100, text).toBe(Number(text.replace(',', '.').replaceAll('٣', '3')));
     }
   });
 

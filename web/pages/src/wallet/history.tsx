@@ -127,9 +127,12 @@ export function useOrderTitle(): (order: ListedOrder) => string {
   };
 }
 
-/** The payer's clock sets an order's time, so it is capped by when this phone first saw the order. */
-export function orderMillis({ timestampMicros, recordedMicros }: ListedOrder): number {
+/**
+ * The payer's clock sets an order's time, so it is capped by when this phone first saw the order.
+ * A refund carries the time of the payment that it refunds.
+ */
+export function orderMillis({ timestampMicros, recordedMicros, refundOf }: ListedOrder): number {
   const latest = recordedMicros ?? BigInt(Date.now()) * 1000n;
-  const isPlausible = timestampMicros > 0n && timestampMicros <= latest;
+  const isPlausible = !refundOf && timestampMicros > 0n && timestampMicros <= latest;
   return Number((isPlausible ? timestampMicros : latest) / 1000n);
 }
