@@ -127,6 +127,28 @@ test('no tap, gesture or new tab hides or repeats a cash-out @https', async ({
   await expect(tab.getByRole('listitem')).toContainText(
     new RegExp(`Already paid out · .*\\d:\\d\\d.* · by ${cashier}`),
   );
+  await tab.close();
+
+  await test.step('a top-up is not reported until it is in the wallet', async () => {
+    await page.evaluate(() => {
+      const send = fetch;
+      window.fetch = async (...request) => {
+        const json = (await (await send(...request)).json()) as object;
+        return Response.json({ ...json, arrived: false });
+      };
+      addEventListener('repair', () => (window.fetch = send));
+    });
+    await button(page, 'Scan a visitor’s code').click();
+    await page.getByLabel('Paste a code or link').fill(newAccount().address);
+    await page.keyboard.press('Enter');
+    await button(page, '3').click();
+    await expectFits(page);
+    await page.keyboard.press('Enter');
+    await button(page, 'Confirm top-up').click();
+    await expectScreen(page, 'Not in the wallet yet');
+    await page.evaluate(() => dispatchEvent(new Event('repair')));
+    await expectScreen(page, 'Topped up');
+  });
 });
 
 test('the till fits, keeps a sale through a second tap, and follows Back and Enter @https', async ({

@@ -217,10 +217,10 @@ function EarlierCashOut(props: {
       </Notice>
       <Facts
         rows={[
+          [t.amount, <Money amount={operation.units} token={session.token} />],
+          [t.visitor, <Address address={parseAddress(operation.address)} short />],
           [t.recorded, format.dateTime(completed.atMillis)],
           [t.cashier, <bdi>{session.cashier}</bdi>],
-          [t.visitor, <Address address={parseAddress(operation.address)} short />],
-          [t.amount, <Money amount={operation.units} token={session.token} />],
         ]}
       />
     </Screen>
