@@ -65,6 +65,7 @@ final class ReleasedCommitteeChangeIT {
       assertBalance("0001", "EUR", "110.00", "0.00");
 
       Path config = path("change/gateway-2/gateway.toml");
+      run("gateway restore", "--config", config, "--take-over", "gateway-1");
       run(
           "gateway credit",
           "--config",

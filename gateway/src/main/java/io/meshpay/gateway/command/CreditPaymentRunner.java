@@ -6,9 +6,11 @@ import io.meshpay.client.command.CommandFailure;
 import io.meshpay.client.command.Launcher;
 import io.meshpay.client.wallet.WalletException;
 import io.meshpay.gateway.deposit.DepositProcessor;
+import io.meshpay.gateway.deposit.LedgerGuard;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.OwedCredit;
 import io.meshpay.protocol.console.Progress;
+import io.meshpay.protocol.error.ErrorCode;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,6 +76,15 @@ record CreditPaymentRunner(
   }
 
   private CommandFailure failure(NotPaidException notPaid) {
+    if (notPaid.code().equals(ErrorCode.UNKNOWN_GATEWAY.name())) {
+      return GatewayMeshOptions.revoked(
+          "the committee has revoked this gateway while it was paying, and the change may have"
+              + " completed its last credit. \"meshpay gateway status\" lists which credits were"
+              + " paid and which are owed");
+    }
+    if (notPaid.code().equals(LedgerGuard.LEDGER_BEHIND)) {
+      return CommandFailure.refused(notPaid.code(), notPaid.getMessage() + ". Booked credits are kept");
+    }
     String message =
         notPaid.getMessage()
             + ". Booked credits are kept; pay them with: "

@@ -1,8 +1,10 @@
 package io.meshpay.gateway.command;
 
 import io.meshpay.client.MeshPay;
+import io.meshpay.client.NotPaidException;
 import io.meshpay.client.command.CommandFailure;
 import io.meshpay.client.command.CommitteeOption;
+import io.meshpay.client.command.Connection;
 import io.meshpay.client.command.NetworkOptions;
 import io.meshpay.client.command.PassphraseOption;
 import io.meshpay.client.flow.QueryOutcome;
@@ -12,11 +14,16 @@ import io.meshpay.client.session.ClientCalls;
 import io.meshpay.client.wallet.DiskWalletStorage;
 import io.meshpay.client.wallet.Wallet;
 import io.meshpay.client.wallet.WalletException;
+import io.meshpay.gateway.deposit.MeshAccountReader;
+import io.meshpay.gateway.deposit.StrandedCredits;
+import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.service.RunningGateway;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.protocol.value.PublicKey;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -135,6 +142,18 @@ final class GatewayMeshOptions {
               + (members.gateways().isEmpty()
                   ? "has no gateways because it was created without --gateways"
                   : "has other gateways"));
+    }
+  }
+
+  /** Records what became of the credit that a gateway was paying, if it has been revoked. */
+  void recoverStranded(Committee members, PrimaryLedger ledger, PublicKey gateway, PrintWriter err)
+      throws CommandFailure, IOException, LedgerException, NotPaidException {
+    int index = members.issuers().indexOf(gateway);
+    if (members.isRetired(index)) {
+      try (Connection connection = Connection.open(members, network, err)) {
+        StrandedCredits.recover(
+            ledger, new MeshAccountReader(connection.calls()), members.gateways().get(index));
+      }
     }
   }
 

@@ -32,6 +32,7 @@ import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.protocol.file.DurableFiles;
 import io.meshpay.protocol.text.SavedText;
+import io.meshpay.protocol.value.PublicKey;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -214,7 +215,10 @@ final class GatewayReport extends GatewaySubcommand {
       Output output, Committee committee, PrimaryLedger ledger, LocalDate date)
       throws CommandFailure, IOException, WalletException, LedgerException {
     List<String> problems = new ArrayList<>();
+    PublicKey self = GatewayMeshOptions.account(ledgerOptions.wallet);
     try (MeshPay meshpay = mesh.open(ledgerOptions.wallet, committee)) {
+      mesh.recoverStranded(
+          committee, ledger, self, spec.commandLine().getErr());
       new DepositProcessor(ledger, IssuerAccount.of(meshpay), meshpay::committee).recordRefunds();
       if (date.equals(LocalDate.now(day.zoneOfDay()))) {
         DiscrepancyChecker findings = new DiscrepancyChecker(committee);

@@ -71,6 +71,23 @@ final class GatewayRestore extends GatewaySubcommand {
   List<String> sharedWith = new ArrayList<>();
 
   @Option(
+      names = "--take-over",
+      paramLabel = "GATEWAY",
+      description =
+          "Add the credits and withdrawals of this revoked gateway to the ledger, so that"
+              + " repeating its requests credits nothing twice. Give a backup of its ledger"
+              + " with --from, if you have one that you trust.")
+  List<String> takenOver = new ArrayList<>();
+
+  @Option(
+      names = "--keep-separate",
+      paramLabel = "GATEWAY",
+      description =
+          "Rebuild nothing, and pay credits although the ledger lacks those of this revoked"
+              + " gateway. If you repeat any of its requests here, it is credited twice.")
+  List<String> keptSeparate = new ArrayList<>();
+
+  @Option(
       names = "--payer",
       paramLabel = "ADDRESS",
       description = "Also search this account for withdrawals that the ledger has lost.")
@@ -104,7 +121,11 @@ final class GatewayRestore extends GatewaySubcommand {
       return finish(output);
     }
     Committee committee = mesh.newestCommittee();
-    List<String> gateways = named(committee);
+    if (!keptSeparate.isEmpty()) {
+      return keepSeparate(output, committee);
+    }
+    List<String> gateways = named(committee, sharedWith, false);
+    gateways.addAll(named(committee, takenOver, true));
     PublicKey self = GatewayMeshOptions.gatewayAccount(committee, ledgerOptions.wallet);
     List<PublicKey> payerAccounts = payerAccounts();
     RollbackMarker marker = RollbackMarker.beside(ledgerOptions.wallet);
@@ -132,6 +153,9 @@ final class GatewayRestore extends GatewaySubcommand {
         new DepositProcessor(ledger, IssuerAccount.of(wallet), wallet::committee).recordRefunds();
         report.withdrawals(WithdrawalRebuild.run(ledger, accounts, self, payerAccounts));
         PayoutDetailsLog.beside(ledgerOptions.wallet).restoreTo(ledger.withdrawals());
+        if (!takenOver.isEmpty()) {
+          report.tookOver(takenOver);
+        }
         report.unmatched(recovery.unmatched());
         marker.reset(ledger);
       }
@@ -140,14 +164,18 @@ final class GatewayRestore extends GatewaySubcommand {
     return ExitCode.DONE;
   }
 
-  private List<String> named(Committee committee) throws CommandFailure {
+  private static List<String> named(Committee committee, List<String> names, boolean mustBeRevoked) throws CommandFailure {
     List<String> addresses = new ArrayList<>();
-    for (String name : sharedWith) {
+    for (String name : names) {
       GatewayMember gateway =
           committee.gateways().stream()
               .filter(each -> each.name().equals(name))
               .findFirst()
               .orElseThrow(() -> CommandFailure.usage("the committee has no gateway " + name));
+      if (mustBeRevoked && !committee.isRetired(committee.issuers().indexOf(gateway.key()))) {
+        throw CommandFailure.usage(
+            name + " is not revoked; apply the committee change that revokes it first");
+      }
       addresses.add(Address.format(gateway.key()));
     }
     return addresses;
@@ -180,8 +208,32 @@ final class GatewayRestore extends GatewaySubcommand {
     report.replaced(LedgerBackup.restoreFile(source, file, marker));
   }
 
+  private boolean hasRebuildOptions() {
+    return backup != null || isGapAccepted || !sharedWith.isEmpty() || !takenOver.isEmpty() || !payers.isEmpty();
+  }
+
+  private int keepSeparate(Output output, Committee committee)
+      throws CommandFailure, IOException, LedgerException {
+    if (hasRebuildOptions()) {
+      throw CommandFailure.usage(
+          "--keep-separate rebuilds nothing; do not combine it with other restore options");
+    }
+    List<String> addresses = named(committee, keptSeparate, true);
+    super.requireLedger(output);
+    try (PrimaryLedger ledger = ledgerOptions.open()) {
+      for (String address : addresses) {
+        new RecoveryRepository(ledger).keepSeparate(address);
+      }
+    }
+    output.result(
+        Output.object().put("status", "separate"),
+        "This ledger stays separate from that of %s. Never repeat their lists, ids or bank statements here."
+            .formatted(String.join(", ", keptSeparate)));
+    return ExitCode.DONE;
+  }
+
   private int finish(Output output) throws CommandFailure, IOException, LedgerException {
-    if (backup != null || isGapAccepted || !sharedWith.isEmpty() || !payers.isEmpty()) {
+    if (hasRebuildOptions() || !keptSeparate.isEmpty()) {
       throw CommandFailure.usage(
           "--finish is a separate, final step; do not combine it with other restore options");
     }

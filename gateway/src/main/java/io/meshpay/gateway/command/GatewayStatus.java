@@ -1,5 +1,6 @@
 package io.meshpay.gateway.command;
 
+import io.meshpay.client.NotPaidException;
 import io.meshpay.client.command.CommandFailure;
 import io.meshpay.client.command.Connection;
 import io.meshpay.client.command.Output;
@@ -51,7 +52,7 @@ final class GatewayStatus extends GatewaySubcommand {
   @Mixin GatewayMeshOptions mesh;
 
   @Override
-  int run(Output output) throws CommandFailure, IOException, WalletException, LedgerException {
+  int run(Output output) throws CommandFailure, IOException, WalletException, LedgerException, NotPaidException {
     Committee committee = mesh.newestCommittee();
     PublicKey account = GatewayMeshOptions.gatewayAccount(committee, ledgerOptions.wallet);
     QueryOutcome.Answered known = mesh.queryAccount(committee, account);
@@ -60,8 +61,11 @@ final class GatewayStatus extends GatewaySubcommand {
     ArrayNode tokens = json.putArray("tokens");
     List<String> lines = new ArrayList<>();
     boolean isConsistent = true;
+    int index = committee.issuers().indexOf(account);
+    boolean isRevoked = committee.isRetired(index);
     try (PrimaryLedger ledger = ledgerOptions.openToRead()) {
       RecoveryRepository recovery = new RecoveryRepository(ledger);
+      mesh.recoverStranded(committee, ledger, account, spec.commandLine().getErr());
       long unknown = recovery.countUnknown(Address.format(account), 0, known.nextSequenceNumber());
       boolean isRolledBack = RollbackMarker.beside(ledgerOptions.wallet).isAheadOf(ledger);
       json.put("unknownPayments", unknown).put("rolledBack", isRolledBack);
@@ -122,7 +126,7 @@ final class GatewayStatus extends GatewaySubcommand {
                       + " Run \"meshpay gateway restore\", with --payer if it does not find them.")
                   .formatted(token.symbol(), token.format(lost)));
         }
-        if (owed.signum() > 0) {
+        if (owed.signum() > 0 && !isRevoked) {
           lines.add(
               ("%s: %s is booked but not yet paid; unless another process is paying it,"
                       + " run: %s")
@@ -132,12 +136,15 @@ final class GatewayStatus extends GatewaySubcommand {
                       CreditPaymentRunner.resumeCommand(ledgerOptions, mesh)));
         }
       }
+      if (isRevoked) {
+        lines.addAll(
+            RevokedCreditsReport.of(committee, ledger, Address.format(account), json.putArray("credits")));
+      }
     }
     json.put("status", isConsistent ? "right" : "wrong");
     lines.addFirst(
         isConsistent ? "The ledger and the mesh agree." : "The ledger and the mesh do not agree.");
-    int index = committee.issuers().indexOf(account);
-    if (committee.isRetired(index)) {
+    if (isRevoked) {
       json.put("revoked", true);
       lines.add("Note: " + RunningGateway.revocation(committee, index) + ".");
     }

@@ -19,12 +19,14 @@ import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.RollbackMarker;
 import io.meshpay.gateway.ledger.Withdrawal;
+import io.meshpay.gateway.withdrawal.LedgerSuccession;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.protocol.file.DurableFiles;
 import io.meshpay.protocol.text.SavedText;
+import io.meshpay.protocol.value.PublicKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -103,8 +105,18 @@ final class GatewayWithdrawals extends GatewaySubcommand {
     try (PrimaryLedger ledger = ledgerOptions.open()) {
       // Payouts are often recorded offline, so the network is used only if it is needed.
       List<BookedWithdrawal> unpaid = ledger.withdrawals().unpaid(LISTED_MAX);
+      PublicKey self =
+          Files.exists(ledgerOptions.wallet) ? GatewayMeshOptions.account(ledgerOptions.wallet) : null;
       Committee members =
-          committee.read(holds.network, known -> !holds.isClaiming && hasTokens(known, unpaid));
+          committee.read(
+              holds.network,
+              known ->
+                  !holds.isClaiming
+                      && hasTokens(known, unpaid)
+                      && (self == null || known.issuers().contains(self)));
+      if (self != null && !members.gateways().isEmpty()) {
+        var _ = LedgerSuccession.holdIfCopied(members, self, ledger.withdrawals());
+      }
       if ((paid == null || order.file != null || sheet != null) && !unpaid.isEmpty()) {
         requireComplete(members, ledger);
       }

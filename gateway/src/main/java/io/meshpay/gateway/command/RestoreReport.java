@@ -74,6 +74,12 @@ final class RestoreReport {
     }
   }
 
+  void tookOver(List<String> gateways) {
+    lines.add(
+        "This ledger replaces that of %s. Pay no more withdrawals from the old one."
+            .formatted(String.join(", ", gateways)));
+  }
+
   void unmatched(List<Unmatched> credits) {
     ArrayNode entries = json.putArray("unmatched");
     for (Unmatched each : credits) {

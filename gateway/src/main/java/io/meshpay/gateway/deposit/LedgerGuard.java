@@ -7,7 +7,6 @@ import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.RecoveryRepository;
 import io.meshpay.gateway.ledger.RollbackMarker;
 import io.meshpay.protocol.address.Address;
-import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.GatewayMember;
 import java.io.IOException;
 import java.util.HashMap;
@@ -19,6 +18,9 @@ import java.util.concurrent.TimeUnit;
  * Blocks payments from a gateway ledger that has lost entries, for example after a restore from
  * backup. A gateway records a sequence number before it signs with it, so a complete ledger
  * contains every sequence number that its gateways have used on the mesh.
+ *
+ * <p>The requests that a revoked gateway has paid will be repeated at the remaining ones, so their
+ * ledgers must contain its payments too, unless the operator has decided otherwise.
  */
 public final class LedgerGuard implements DepositProcessor.Guard {
   /** The error code of a ledger that must be restored. */
@@ -92,22 +94,39 @@ public final class LedgerGuard implements DepositProcessor.Guard {
             gateway, Math.max(walletNextNumber, mesh.query(gateway.key()).nextSequenceNumber()));
       } else if (gateways.contains(address)) {
         requireKnown(gateway, usedBelow(mesh.query(gateway.key())));
+      } else if (mesh.isRevoked(gateway) && !isSelfRevoked() && !recovery.isSeparate(address)) {
+        requireUnused(gateway);
       }
     }
     for (GatewayMember gateway : mesh.committee().gateways()) {
-      if (isRevoked(gateway) && gateways.contains(Address.format(gateway.key()))) {
+      if (mesh.isRevoked(gateway) && gateways.contains(Address.format(gateway.key()))) {
         StrandedCredits.recover(ledger, mesh, gateway);
       }
     }
   }
 
-  private boolean isRevoked(GatewayMember gateway) {
-    Committee committee = mesh.committee();
-    return committee.isRetired(committee.issuers().indexOf(gateway.key()));
+  private boolean isSelfRevoked() {
+    return mesh.committee().gateways().stream()
+        .anyMatch(each -> mesh.isRevoked(each) && Address.format(each.key()).equals(self));
+  }
+
+  private void requireUnused(GatewayMember revoked) throws NotPaidException, IOException {
+    if (usedBelow(mesh.query(revoked.key())) > 0) {
+      throw new NotPaidException(
+          LEDGER_BEHIND,
+          ("this ledger lacks the credits of the revoked %1$s, so a repeated list, id or bank"
+                  + " statement would be credited twice. Nothing is paid until you decide. To"
+                  + " continue with its ledger, set books.place in this gateway's gateway.toml to"
+                  + " that ledger. If it is lost or cannot be trusted, stop this gateway and run"
+                  + " \"meshpay gateway restore --take-over %1$s\", with --from if you have a"
+                  + " backup. If none of its requests will ever reach this gateway, run \"meshpay"
+                  + " gateway restore --keep-separate %1$s\"")
+              .formatted(revoked.name()));
+    }
   }
 
   /** Another gateway can finish an order that has votes at any time, so it counts as used. */
-  private static long usedBelow(QueryOutcome.Answered account) {
+  static long usedBelow(QueryOutcome.Answered account) {
     long next = account.nextSequenceNumber();
     return account.pendingOrders().stream().anyMatch(each -> each.sequenceNumber() == next)
         ? next + 1
@@ -130,8 +149,8 @@ public final class LedgerGuard implements DepositProcessor.Guard {
               .formatted(
                   unknown,
                   gateway.name(),
-                  isRevoked(gateway)
-                      ? "That gateway is revoked, so stop this one and run \"meshpay gateway restore\" with its wallet"
+                  mesh.isRevoked(gateway)
+                      ? "That gateway is revoked, so stop this one and run \"meshpay gateway restore\" with this one's wallet"
                       : "Stop that gateway and run \"meshpay gateway restore\" with its wallet"));
     }
     checkedBelow.put(address, end);

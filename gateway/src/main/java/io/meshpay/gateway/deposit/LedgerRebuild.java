@@ -2,6 +2,7 @@ package io.meshpay.gateway.deposit;
 
 import io.meshpay.client.NotPaidException;
 import io.meshpay.client.Payment;
+import io.meshpay.client.flow.QueryOutcome;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.MeshPayment;
 import io.meshpay.gateway.ledger.PrimaryLedger;
@@ -75,7 +76,13 @@ public final class LedgerRebuild {
   private void fetch(GatewayMember gateway, List<Certificate> local)
       throws LedgerException, NotPaidException, IOException {
     String address = Address.format(gateway.key());
-    long end = mesh.query(gateway.key()).nextSequenceNumber();
+    QueryOutcome.Answered account = mesh.query(gateway.key());
+    long end = account.nextSequenceNumber();
+    // Nobody is left to finish a revoked gateway's order that has votes, yet it may be paid later.
+    if (mesh.isRevoked(gateway)
+        && recovery.countUnknown(address, end, LedgerGuard.usedBelow(account)) > 0) {
+      unavailable.add(new OrderNumber(address, end));
+    }
     Map<Long, Certificate> certificates = new HashMap<>();
     for (Certificate each : local) {
       if (each.order().payer().equals(gateway.key())) {

@@ -8,14 +8,15 @@ import io.meshpay.client.flow.QueryOutcome;
 import io.meshpay.client.session.ClientCalls;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.committee.GatewayMember;
 import io.meshpay.protocol.message.ExecutedPayment;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.sbe.HistoryRoles;
-import io.meshpay.protocol.value.Digest;
 import io.meshpay.protocol.value.PublicKey;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -29,6 +30,12 @@ public record MeshAccountReader(ClientCalls calls) {
   /** Returns the newest known committee. It may change during any query. */
   public Committee committee() {
     return calls.committee();
+  }
+
+  /** Returns whether the newest known committee has revoked a gateway. */
+  public boolean isRevoked(GatewayMember gateway) {
+    Committee committee = committee();
+    return committee.isRetired(committee.issuers().indexOf(gateway.key()));
   }
 
   /** Returns the state of an account according to a quorum. */
@@ -83,8 +90,22 @@ public record MeshAccountReader(ClientCalls calls) {
    * @return null unless a quorum has the account's whole history
    */
   public @Nullable BigInteger received(PublicKey account, int token) throws IOException {
+    Set<TransferOrder> transfers = new HashSet<>();
+    return readReceived(account, transfers)
+        ? transfers.stream()
+            .filter(each -> each.token() == token)
+            .map(each -> BigInteger.valueOf(each.amount()))
+            .reduce(BigInteger.ZERO, BigInteger::add)
+        : null;
+  }
+
+  /**
+   * Collects the transfers that an account has received from other accounts.
+   *
+   * @return whether a quorum has the account's whole history
+   */
+  boolean readReceived(PublicKey account, Set<TransferOrder> transfers) throws IOException {
     Committee committee = committee();
-    Map<Digest, Long> amounts = new HashMap<>();
     long completePower = 0;
     for (int authority = 0;
         authority < committee.members().size() && completePower < committee.quorum();
@@ -95,22 +116,18 @@ public record MeshAccountReader(ClientCalls calls) {
               HistoryRoles.RECEIVED,
               authority,
               certificate -> {
-                if (certificate.order() instanceof TransferOrder order && order.token() == token) {
-                  amounts.put(order.digest(), order.amount());
+                if (certificate.order() instanceof TransferOrder order && !order.payer().equals(account)) {
+                  transfers.add(order);
                 }
                 return true;
               });
       if (committee().epoch() != committee.epoch()) {
-        return received(account, token); // The quorum must be one of a single epoch.
+        return readReceived(account, transfers); // The quorum must be one of a single epoch.
       }
       completePower +=
           reading == ReadResult.COMPLETE ? committee.members().get(authority).votingPower() : 0;
     }
-    return completePower < committee.quorum()
-        ? null
-        : amounts.values().stream()
-            .map(BigInteger::valueOf)
-            .reduce(BigInteger.ZERO, BigInteger::add);
+    return completePower >= committee.quorum();
   }
 
   private enum ReadResult {

@@ -21,14 +21,14 @@ import java.util.Set;
  * ledger, and can no longer finish. A credit is released to the other gateways only if it is
  * certain that its order will never be executed.
  */
-final class StrandedCredits {
+public final class StrandedCredits {
   /** A gateway pays one credit at a time, and assigned credits are listed first. */
   private static final int CREDITS_MAX = 16;
 
   private StrandedCredits() {}
 
   /** Records each assigned credit as paid, releases it, or leaves it for a later call. */
-  static void recover(PrimaryLedger ledger, MeshAccountReader mesh, GatewayMember revoked)
+  public static void recover(PrimaryLedger ledger, MeshAccountReader mesh, GatewayMember revoked)
       throws LedgerException, NotPaidException, IOException {
     String address = Address.format(revoked.key());
     RecoveryRepository recovery = new RecoveryRepository(ledger);

@@ -7,6 +7,7 @@ import io.meshpay.gateway.ledger.BookedWithdrawal;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.RecoveryRepository;
+import io.meshpay.gateway.ledger.Refund;
 import io.meshpay.gateway.ledger.Turnover;
 import io.meshpay.gateway.ledger.Withdrawal;
 import io.meshpay.gateway.withdrawal.MeshReceipts;
@@ -15,6 +16,7 @@ import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.address.InvalidAddressException;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.certificate.WithdrawalCertificate;
+import io.meshpay.protocol.committee.GatewayMember;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.value.PublicKey;
@@ -27,6 +29,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -61,12 +64,47 @@ public final class WithdrawalRebuild {
   }
 
   /**
-   * Adopts the lost withdrawals, on hold. The ledger must already have the gateway's payments and
+   * Adopts the lost withdrawals, on hold: those of this gateway, and those of the ledger's revoked
+   * gateways, which no longer run. The ledger must already have their payments, and this gateway's
    * refunds.
    *
    * @param payers accounts to search before those that the ledger knows
    */
   public static Result run(
+      PrimaryLedger ledger, MeshAccountReader mesh, PublicKey self, List<PublicKey> payers)
+      throws LedgerException, NotPaidException, IOException {
+    Result own = runFor(ledger, mesh, self, payers);
+    int adopted = own.adopted();
+    Map<Token, BigInteger> missing = new LinkedHashMap<>(own.missing());
+    List<String> registered = new RecoveryRepository(ledger).gateways();
+    for (GatewayMember gateway : mesh.committee().gateways()) {
+      if (mesh.isRevoked(gateway)
+          && !gateway.key().equals(self)
+          && registered.contains(Address.format(gateway.key()))) {
+        recordRefunds(ledger, mesh, gateway.key());
+        Result other = runFor(ledger, mesh, gateway.key(), payers);
+        adopted += other.adopted();
+        other.missing().forEach((token, amount) -> missing.merge(token, amount, BigInteger::add));
+      }
+    }
+    return new Result(adopted, missing);
+  }
+
+  /** Without its refunds, a gateway's balance would suggest lost withdrawals. */
+  private static void recordRefunds(PrimaryLedger ledger, MeshAccountReader mesh, PublicKey gateway)
+      throws LedgerException, IOException {
+    Set<TransferOrder> transfers = new HashSet<>();
+    var _ = mesh.readReceived(gateway, transfers);
+    List<Refund> refunds = new ArrayList<>();
+    for (TransferOrder each : transfers) {
+      Token token = Objects.requireNonNull(mesh.committee().token(each.token()));
+      refunds.add(
+          new Refund(each.digest().toHex(), Address.format(each.payer()), token.symbol(), each.amount()));
+    }
+    ledger.recordRefunds(Address.format(gateway), refunds);
+  }
+
+  private static Result runFor(
       PrimaryLedger ledger, MeshAccountReader mesh, PublicKey self, List<PublicKey> payers)
       throws LedgerException, NotPaidException, IOException {
     WithdrawalRebuild rebuild = new WithdrawalRebuild(ledger, mesh, self);

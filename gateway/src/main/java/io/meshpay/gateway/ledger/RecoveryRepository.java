@@ -66,6 +66,27 @@ public final class RecoveryRepository {
                     gateway));
   }
 
+  /** Records the operator's decision not to take over a revoked gateway's ledger. */
+  public void keepSeparate(String gateway) throws LedgerException {
+    var _ =
+        transactions.commit(
+            connection ->
+                Sql.update(
+                    connection,
+                    "INSERT INTO separate_gateway (gateway) VALUES (?) ON CONFLICT DO NOTHING",
+                    gateway));
+  }
+
+  /** Whether {@link #keepSeparate} was called for a gateway. */
+  public boolean isSeparate(String gateway) throws LedgerException {
+    return !transactions
+        .read(
+            connection ->
+                Sql.query(
+                    connection, "SELECT 1 FROM separate_gateway WHERE gateway = ?", _ -> true, gateway))
+        .isEmpty();
+  }
+
   /** Counts the sequence numbers in {@code [from, end)} that are not recorded in the ledger. */
   public long countUnknown(String gateway, long from, long end) throws LedgerException {
     String sql = "SELECT COUNT(*) FROM (" + RECORDED.formatted("") + ") AS recorded";

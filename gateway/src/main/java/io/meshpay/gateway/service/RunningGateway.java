@@ -283,9 +283,10 @@ public final class RunningGateway implements AutoCloseable {
   /** Explains that a gateway was revoked, and what its operator can still do. */
   public static String revocation(Committee committee, int gateway) {
     return ("the committee has revoked %s, so it can no longer issue money or end"
-            + " withdrawals. Keep its ledger: pay the withdrawals that \"gateway"
-            + " withdrawals\" still lists. Other gateways end its open withdrawals and,"
-            + " if they share the ledger, pay its booked credits")
+            + " withdrawals. \"meshpay gateway status\" lists which of its credits were paid and"
+            + " which are owed. Give its ledger to its successor, by setting books.place in the"
+            + " successor's gateway.toml: that gateway then pays what is owed, and credits nothing"
+            + " twice")
         .formatted(committee.gateways().get(gateway).name());
   }
 }

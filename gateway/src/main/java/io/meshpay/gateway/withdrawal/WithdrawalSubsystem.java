@@ -21,12 +21,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Assembles the gateway's withdrawal server, service and decider, and accepts withdrawal requests
  * from the mesh until it is closed.
  */
 public final class WithdrawalSubsystem implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(WithdrawalSubsystem.class);
   private static final long CLOSE_SECONDS = 5;
 
   private final MeshVertx mesh;
@@ -34,6 +37,7 @@ public final class WithdrawalSubsystem implements AutoCloseable {
   private final SettlementNotifier notifier;
   private final WithdrawalServer server;
   private final Signer signer;
+  private final WithdrawalRepository withdrawals;
 
   /** Null unless the subsystem listens. */
   private volatile @Nullable MeshNetwork network;
@@ -55,6 +59,7 @@ public final class WithdrawalSubsystem implements AutoCloseable {
       GatewayMetrics metrics) {
     this.mesh = mesh;
     this.signer = signer;
+    this.withdrawals = withdrawals;
     WithdrawalDecider decider =
         new WithdrawalDecider(
             committee,
@@ -109,6 +114,13 @@ public final class WithdrawalSubsystem implements AutoCloseable {
    */
   public int listen(Committee committee, Endpoint endpoint, MeshSecurity security, int node)
       throws OperatorException, InterruptedException, LedgerException {
+    int held = LedgerSuccession.holdIfCopied(committee, signer.publicKey(), withdrawals);
+    if (held > 0) {
+      LOG.warn(
+          "this ledger is a copy of a revoked gateway's, so its {} unpaid withdrawals are now on"
+              + " hold; see \"meshpay gateway withdrawals\"",
+          held);
+    }
     service.start();
     MeshNetwork opened = new MeshNetwork(mesh, 1);
     network = opened;
