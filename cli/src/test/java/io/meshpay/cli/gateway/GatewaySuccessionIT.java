@@ -14,30 +14,38 @@ import io.meshpay.gateway.ledger.Credit;
 import io.meshpay.gateway.ledger.CreditOrderId;
 import io.meshpay.gateway.ledger.LedgerDatabase;
 import io.meshpay.gateway.ledger.PrimaryLedger;
+import io.meshpay.protocol.address.Address;
+import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.testing.Await;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Follows each piece of advice that a revoked gateway and its successors print. */
+/** Follows the advice of a gateway that is revoked, succeeds one, or has credits refused. */
 final class GatewaySuccessionIT {
   private static final String IBAN = "DE02 1203 0000 0000 2020 51, Erika";
 
   @TempDir private Path folder;
   private CommitteeFixture fixture;
-  private String payee;
-  private String list;
+  private String payee = "";
+  private String list = "";
+
+  @BeforeEach
+  void createCommittee() throws Exception {
+    fixture = CommitteeFixture.create(folder.resolve("c"), 1, 1);
+  }
 
   @Test
   void successorsCreditNothingTwiceAndPayNoWithdrawalTwice() throws Exception {
-    fixture = CommitteeFixture.create(folder.resolve("c"), 1, 1);
     try (var _ = EmbeddedAuthorities.start(fixture.members())) {
       Path revoked = fixture.files().gatewayConfig(1);
       work(revoked);
@@ -57,14 +65,53 @@ final class GatewaySuccessionIT {
     }
   }
 
+  @Test
+  void creditThatTheAuthoritiesRefuseBlocksNoOther() throws Exception {
+    Path config = fixture.files().gatewayConfig(1);
+    setAccountsMax(10);
+    try (var _ = EmbeddedAuthorities.start(fixture.members())) {
+      List<String> rows = new ArrayList<>(List.of("address,amount"));
+      for (int i = 0; i < 10; i++) {
+        rows.add(Address.format(SigningKey.generate().publicKey()) + ",1");
+      }
+      try (MeshPay visitor = open(fixture.files().wallet(1, 1))) {
+        rows.add(visitor.address() + ",5");
+      }
+      list = "--file=" + Files.write(folder.resolve("a.csv"), rows);
+      JsonNode refused = gateway(1, config, "credit", list);
+      assertTrue(refused.path("message").asString().contains("accountsMax"), refused.toString());
+      assertEquals(10_005, balance());
+      gateway(0, config, "status");
+    }
+    setAccountsMax(100);
+    try (var _ = EmbeddedAuthorities.start(fixture.members())) {
+      assertTrue(gateway(0, config, "resume").path("paidOut").asInt() > 0);
+      assertEquals("15.00", gateway(0, config, "status").at("/tokens/0/circulating").asString());
+      Files.delete(fixture.files().gatewayLedger(1));
+      assertEquals(11, gateway(0, config, "restore").path("recoveredPayments").asInt());
+    }
+  }
+
+  private void setAccountsMax(int entries) throws Exception {
+    for (LocalAuthority member : fixture.members()) {
+      Files.writeString(
+          member.config(),
+          Files.readString(member.config())
+              .replaceFirst("(?m)^accountsMax = .*", "accountsMax = " + entries));
+    }
+  }
+
   /** Leaves a paid list, a payable withdrawal, a paid but unrecorded credit, and an owed one. */
   private void work(Path config) throws Exception {
     ExecutorService running = Executors.newSingleThreadExecutor();
     try (MeshPay visitor = open(fixture.files().wallet(1, 1))) {
       payee = visitor.address();
-      list = "--file=" + Files.writeString(folder.resolve("a.csv"), "address,amount\n" + payee + ",50\n");
+      list =
+          "--file="
+              + Files.writeString(folder.resolve("a.csv"), "address,amount\n" + payee + ",50\n");
       gateway(0, config, "credit", list);
-      var _ = running.submit(() -> CommandRun.of("gateway", "run", "--config=" + config, "--port=0"));
+      var _ =
+          running.submit(() -> CommandRun.of("gateway", "run", "--config=" + config, "--port=0"));
       Await.until(() -> hasWithdrawn(visitor));
     } finally {
       running.shutdownNow();
@@ -75,9 +122,12 @@ final class GatewaySuccessionIT {
             LedgerDatabase.openFile(fixture.files().gatewayLedger(1), System::currentTimeMillis)) {
       var _ =
           ledger.book(
-              List.of(new Credit("a", payee, "USD", 700, ""), new Credit("b", payee, "USD", 900, "")));
+              List.of(
+                  new Credit("a", payee, "USD", 700, ""), new Credit("b", payee, "USD", 900, "")));
       long number = wallet.nextNumber();
-      assertTrue(ledger.assign(ledger.owed(wallet.address(), 1).getFirst().id(), wallet.address(), number));
+      assertTrue(
+          ledger.assign(
+              ledger.owed(wallet.address(), 1).getFirst().id(), wallet.address(), number));
       var _ = wallet.pay(number, payee, "7", CreditOrderId.of("a"));
     }
   }
@@ -93,7 +143,11 @@ final class GatewaySuccessionIT {
   }
 
   private void copyIsPutOnHold(Path config) {
-    gateway(0, fixture.files().gatewayConfig(1), "backup", "--to=" + config.resolveSibling("gateway.books"));
+    gateway(
+        0,
+        fixture.files().gatewayConfig(1),
+        "backup",
+        "--to=" + config.resolveSibling("gateway.books"));
     JsonNode listed = gateway(0, config, "withdrawals");
     assertEquals(0, listed.path("payable").size());
     assertEquals("held", listed.path("notPayable").path(0).path("status").asString());
@@ -104,11 +158,15 @@ final class GatewaySuccessionIT {
   private void takeOverFromTheMesh(Path config) throws Exception {
     int before = balance();
     JsonNode refused = gateway(1, config, "credit", list);
-    assertTrue(refused.path("message").asString().contains("restore --take-over gateway-1"), refused.toString());
+    assertTrue(
+        refused.path("message").asString().contains("restore --take-over gateway-1"),
+        refused.toString());
     Files.copy(
         fixture.files().gatewayConfig(1).resolveSibling("gateway.payout-details"),
         config.resolveSibling("gateway.payout-details"));
-    assertEquals(0, gateway(0, config, "restore", "--take-over=gateway-1").path("missingWithdrawals").size());
+    assertEquals(
+        0,
+        gateway(0, config, "restore", "--take-over=gateway-1").path("missingWithdrawals").size());
     assertEquals(0, gateway(0, config, "credit", list).path("paidOut").asInt());
     assertEquals(before, balance());
     JsonNode held = gateway(0, config, "withdrawals").path("notPayable").path(0);
@@ -139,12 +197,27 @@ final class GatewaySuccessionIT {
 
   private void revoke() {
     String change = "--dir=" + folder.resolve("change");
-    run(0, "committee", "change", "plan", "--committee=" + fixture.files().committee(), change,
-        "--revoke-gateway=gateway-1", "--add-gateway=gateway-2", "--add-gateway=gateway-3",
-        "--add-gateway=gateway-4", "--add-gateway=gateway-5");
+    run(
+        0,
+        "committee",
+        "change",
+        "plan",
+        "--committee=" + fixture.files().committee(),
+        change,
+        "--revoke-gateway=gateway-1",
+        "--add-gateway=gateway-2",
+        "--add-gateway=gateway-3",
+        "--add-gateway=gateway-4",
+        "--add-gateway=gateway-5");
     for (LocalAuthority member : fixture.members()) {
-      run(0, "committee", "change", "approve", "--plan=" + folder.resolve("change/plan.json"),
-          "--config=" + member.config(), "--yes");
+      run(
+          0,
+          "committee",
+          "change",
+          "approve",
+          "--plan=" + folder.resolve("change/plan.json"),
+          "--config=" + member.config(),
+          "--yes");
     }
     run(0, "committee", "change", "apply", change, "--yes");
   }
@@ -173,8 +246,10 @@ final class GatewaySuccessionIT {
 
   private static JsonNode run(int exitCode, String... command) {
     CommandRun run =
-        CommandRun.of(Stream.concat(Stream.of(command), Stream.of("--json")).toArray(String[]::new));
-    assertEquals(exitCode, run.exitCode(), String.join(" ", command) + ": " + run.err() + run.out());
+        CommandRun.of(
+            Stream.concat(Stream.of(command), Stream.of("--json")).toArray(String[]::new));
+    assertEquals(
+        exitCode, run.exitCode(), String.join(" ", command) + ": " + run.err() + run.out());
     return JsonMapper.shared().readTree(run.out());
   }
 }

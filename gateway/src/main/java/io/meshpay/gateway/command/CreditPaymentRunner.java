@@ -83,7 +83,8 @@ record CreditPaymentRunner(
               + " paid and which are owed");
     }
     if (notPaid.code().equals(LedgerGuard.LEDGER_BEHIND)) {
-      return CommandFailure.refused(notPaid.code(), notPaid.getMessage() + ". Booked credits are kept");
+      return CommandFailure.refused(
+          notPaid.code(), notPaid.getMessage() + ". Booked credits are kept");
     }
     String message =
         notPaid.getMessage()

@@ -217,8 +217,7 @@ final class GatewayReport extends GatewaySubcommand {
     List<String> problems = new ArrayList<>();
     PublicKey self = GatewayMeshOptions.account(ledgerOptions.wallet);
     try (MeshPay meshpay = mesh.open(ledgerOptions.wallet, committee)) {
-      mesh.recoverStranded(
-          committee, ledger, self, spec.commandLine().getErr());
+      mesh.recoverStranded(committee, ledger, self, spec.commandLine().getErr());
       new DepositProcessor(ledger, IssuerAccount.of(meshpay), meshpay::committee).recordRefunds();
       if (date.equals(LocalDate.now(day.zoneOfDay()))) {
         DiscrepancyChecker findings = new DiscrepancyChecker(committee);

@@ -146,7 +146,7 @@ final class GatewayRestore extends GatewaySubcommand {
           recovery.register(gateway);
         }
         if (!committee.isRetired(committee.issuers().indexOf(self))) {
-          var _ = wallet.resume(); // A revoked gateway's pending order gets no more votes.
+          resume(wallet); // A revoked gateway's pending order gets no more votes.
         }
         List<Payment> history = wallet.history(Integer.MAX_VALUE);
         report.payments(LedgerRebuild.run(ledger, accounts, history, isGapAccepted));
@@ -164,7 +164,19 @@ final class GatewayRestore extends GatewaySubcommand {
     return ExitCode.DONE;
   }
 
-  private static List<String> named(Committee committee, List<String> names, boolean mustBeRevoked) throws CommandFailure {
+  /** Completes the wallet's pending payment, or gives it up if the authorities refuse it. */
+  private static void resume(MeshPay wallet) throws NotPaidException, IOException, WalletException {
+    try {
+      var _ = wallet.resume();
+    } catch (NotPaidException e) {
+      if (!DepositProcessor.isRefusalOfOrder(e) || !wallet.abandon()) {
+        throw e;
+      }
+    }
+  }
+
+  private static List<String> named(Committee committee, List<String> names, boolean mustBeRevoked)
+      throws CommandFailure {
     List<String> addresses = new ArrayList<>();
     for (String name : names) {
       GatewayMember gateway =
@@ -209,7 +221,11 @@ final class GatewayRestore extends GatewaySubcommand {
   }
 
   private boolean hasRebuildOptions() {
-    return backup != null || isGapAccepted || !sharedWith.isEmpty() || !takenOver.isEmpty() || !payers.isEmpty();
+    return backup != null
+        || isGapAccepted
+        || !sharedWith.isEmpty()
+        || !takenOver.isEmpty()
+        || !payers.isEmpty();
   }
 
   private int keepSeparate(Output output, Committee committee)

@@ -52,7 +52,8 @@ final class GatewayStatus extends GatewaySubcommand {
   @Mixin GatewayMeshOptions mesh;
 
   @Override
-  int run(Output output) throws CommandFailure, IOException, WalletException, LedgerException, NotPaidException {
+  int run(Output output)
+      throws CommandFailure, IOException, WalletException, LedgerException, NotPaidException {
     Committee committee = mesh.newestCommittee();
     PublicKey account = GatewayMeshOptions.gatewayAccount(committee, ledgerOptions.wallet);
     QueryOutcome.Answered known = mesh.queryAccount(committee, account);
@@ -138,7 +139,8 @@ final class GatewayStatus extends GatewaySubcommand {
       }
       if (isRevoked) {
         lines.addAll(
-            RevokedCreditsReport.of(committee, ledger, Address.format(account), json.putArray("credits")));
+            RevokedCreditsReport.of(
+                committee, ledger, Address.format(account), json.putArray("credits")));
       }
     }
     json.put("status", isConsistent ? "right" : "wrong");

@@ -106,7 +106,9 @@ final class GatewayWithdrawals extends GatewaySubcommand {
       // Payouts are often recorded offline, so the network is used only if it is needed.
       List<BookedWithdrawal> unpaid = ledger.withdrawals().unpaid(LISTED_MAX);
       PublicKey self =
-          Files.exists(ledgerOptions.wallet) ? GatewayMeshOptions.account(ledgerOptions.wallet) : null;
+          Files.exists(ledgerOptions.wallet)
+              ? GatewayMeshOptions.account(ledgerOptions.wallet)
+              : null;
       Committee members =
           committee.read(
               holds.network,

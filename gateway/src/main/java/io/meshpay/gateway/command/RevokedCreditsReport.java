@@ -57,7 +57,8 @@ final class RevokedCreditsReport {
     List<String> lines = new ArrayList<>();
     lines.add(
         "Credits paid: %,d%s"
-            .formatted(paid.size(), paid.size() > PAID_SHOWN_MAX ? "; --json lists all. The last:" : ""));
+            .formatted(
+                paid.size(), paid.size() > PAID_SHOWN_MAX ? "; --json lists all. The last:" : ""));
     lines.addAll(paid.subList(Math.max(0, paid.size() - PAID_SHOWN_MAX), paid.size()));
     lines.add("Credits owed: %,d".formatted(owed.size()));
     lines.addAll(owed);

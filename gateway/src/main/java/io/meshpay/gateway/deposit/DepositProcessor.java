@@ -15,9 +15,13 @@ import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.error.ErrorCode;
 import java.io.IOException;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -27,16 +31,36 @@ import java.util.function.Supplier;
 public final class DepositProcessor {
   private static final int BATCH_CREDITS = 500;
 
+  /** Each refused attempt costs a sequence number, so only one is made in this time. */
+  static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+  private static final Set<String> ORDER_REFUSALS =
+      Set.of(
+          ErrorCode.ACCOUNTS_FULL.name(),
+          ErrorCode.INSUFFICIENT_BALANCE.name(),
+          ErrorCode.INVALID_ACCOUNT_KEY.name());
+
+  /**
+   * Why a credit was refused when it was last tried.
+   *
+   * @param serial increases with each refusal, so that refused credits take turns
+   */
+  private record Deferral(long serial, NotPaidException reason, boolean wasSigned) {}
+
   private final PrimaryLedger ledger;
   private final IssuerAccount issuance;
   private final Supplier<Committee> committee;
   private final Guard guard;
+  private final LongSupplier nanoClock;
 
   /** Whether the wallet may hold refunds that are not in the ledger, as after a failure. */
   private boolean needsFullRefundScan = true;
 
   /** Credits that were refused when they were last tried. They are tried after all others. */
-  private final Set<Long> deferred = new HashSet<>();
+  private final Map<Long, Deferral> deferred = new HashMap<>();
+
+  private long deferrals;
+  private long pausedAtNanos;
 
   /** Receives the result of each credit. */
   @FunctionalInterface
@@ -67,6 +91,16 @@ public final class DepositProcessor {
 
   public DepositProcessor(
       PrimaryLedger ledger, IssuerAccount issuance, Supplier<Committee> committee, Guard guard) {
+    this(ledger, issuance, committee, guard, System::nanoTime);
+  }
+
+  DepositProcessor(
+      PrimaryLedger ledger,
+      IssuerAccount issuance,
+      Supplier<Committee> committee,
+      Guard guard,
+      LongSupplier nanoClock) {
+    this.nanoClock = nanoClock;
     this.ledger = ledger;
     this.issuance = issuance;
     this.committee = committee;
@@ -81,7 +115,14 @@ public final class DepositProcessor {
    */
   public int payOut(Listener listener)
       throws LedgerException, NotPaidException, IOException, WalletException {
-    issuance.resume();
+    try {
+      issuance.resume();
+    } catch (NotPaidException e) {
+      if (!isRefusalOfOrder(e)) {
+        throw e;
+      }
+      abandon(e);
+    }
     guard.check(issuance.nextNumber());
     recordRefunds();
     int paid = 0;
@@ -98,8 +139,13 @@ public final class DepositProcessor {
   private List<OwedCredit> next(Set<Long> tried) throws LedgerException {
     return ledger.owed(issuance.address(), BATCH_CREDITS + deferred.size()).stream()
         .filter(each -> !tried.contains(each.id()))
-        .sorted(Comparator.comparing(each -> each.number() == null && deferred.contains(each.id())))
+        .sorted(Comparator.comparingLong(this::turn))
         .toList();
+  }
+
+  private long turn(OwedCredit credit) {
+    Deferral deferral = deferred.get(credit.id());
+    return credit.number() != null || deferral == null ? 0 : deferral.serial();
   }
 
   /** Records refunds (payments to the gateway's account) in the ledger. */
@@ -117,6 +163,12 @@ public final class DepositProcessor {
   private boolean payOut(OwedCredit owed, Listener listener)
       throws LedgerException, NotPaidException, IOException, WalletException {
     Long number = owed.number();
+    Deferral earlier = deferred.get(owed.id());
+    if (number == null && earlier != null && earlier.wasSigned() && isPaused()) {
+      listener.deferred(owed, earlier.reason());
+      return false;
+    }
+    NotPaidException refusal = null;
     while (true) {
       if (number == null) {
         number = issuance.nextNumber();
@@ -134,12 +186,17 @@ public final class DepositProcessor {
         listener.paid(owed, payment);
         return true;
       } catch (NotPaidException e) {
-        // After any other failure a signed order may hold the number. Signing a second one would
-        // be an equivocation, so the credit keeps its number and the wallet resumes it.
-        boolean isUnsigned =
-            e.code().equals(ErrorCode.INSUFFICIENT_BALANCE.name())
-                || e.code().equals("PAYEE_REVOKED");
-        if (!isUnsigned && !e.code().equals(NotPaidException.NUMBER_SPENT)) {
+        boolean isSigned = issuance.nextNumber() != number;
+        if (refusal == null && isSigned && isRefusalOfOrder(e)) {
+          abandon(e);
+          refusal = e;
+          continue; // The wallet now knows which order has used the number.
+        }
+        // After any other failure a signed order may hold the number, so the credit keeps it and
+        // the wallet resumes the order.
+        boolean isSpent = e.code().equals(NotPaidException.NUMBER_SPENT);
+        boolean isUnsigned = !isSigned && (isRefusalOfOrder(e) || e.code().equals("PAYEE_REVOKED"));
+        if (!isUnsigned && !isSpent) {
           throw e;
         }
         issuance.resume(); // Fails if an order is pending after all.
@@ -147,15 +204,53 @@ public final class DepositProcessor {
           throw e;
         }
         new RecoveryRepository(ledger).release(issuance.address(), number);
-        if (isUnsigned) {
-          deferred.add(owed.id());
-          listener.deferred(owed, e);
+        if (isUnsigned || refusal != null) {
+          defer(owed, refusal == null ? e : refusal, refusal != null, listener);
           return false;
         }
         guard.check(issuance.nextNumber());
         number = null;
       }
     }
+  }
+
+  /**
+   * Whether the authorities, or the wallet for them, have refused one order and not the gateway.
+   */
+  public static boolean isRefusalOfOrder(NotPaidException failure) {
+    return ORDER_REFUSALS.contains(failure.code());
+  }
+
+  /** Frees the wallet from its refused order, or throws the refusal if that is not safe. */
+  private void abandon(NotPaidException refusal)
+      throws LedgerException, NotPaidException, IOException, WalletException {
+    long next = issuance.nextNumber();
+    guard.check(next);
+    // Recorded first, so that a crash leaves no order on the mesh that the ledger does not know.
+    new RecoveryRepository(ledger).recordOtherOrder(issuance.address(), next - 1);
+    if (!issuance.abandon()) {
+      throw refusal;
+    }
+  }
+
+  private void defer(
+      OwedCredit owed, NotPaidException reason, boolean wasSigned, Listener listener) {
+    NotPaidException shown =
+        reason.code().equals(ErrorCode.ACCOUNTS_FULL.name())
+            ? new NotPaidException(
+                reason.code(),
+                "the authorities have no capacity for a new account; have their operators raise"
+                    + " limits.accountsMax")
+            : reason;
+    deferred.put(owed.id(), new Deferral(++deferrals, shown, wasSigned));
+    if (wasSigned) {
+      pausedAtNanos = nanoClock.getAsLong();
+    }
+    listener.deferred(owed, shown);
+  }
+
+  private boolean isPaused() {
+    return nanoClock.getAsLong() - pausedAtNanos < RETRY_NANOS;
   }
 
   private String amount(OwedCredit owed) {

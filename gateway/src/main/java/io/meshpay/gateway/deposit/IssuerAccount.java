@@ -20,6 +20,13 @@ public interface IssuerAccount {
   /** Completes the account's pending payment, regardless of which process started it. */
   void resume() throws NotPaidException, IOException, WalletException;
 
+  /**
+   * Gives up the pending payment, by using its sequence number for a transfer that moves no money.
+   *
+   * @return false if that is not safe, because authorities have voted for the payment
+   */
+  boolean abandon() throws NotPaidException, IOException, WalletException;
+
   /** Returns the sequence number of the account's next payment. */
   long nextNumber();
 

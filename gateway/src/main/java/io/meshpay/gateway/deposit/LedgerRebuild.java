@@ -45,7 +45,7 @@ public final class LedgerRebuild {
   private final RecoveryRepository recovery;
   private final MeshAccountReader mesh;
   private final List<MeshPayment> payments = new ArrayList<>();
-  private final List<OrderNumber> withdrawals = new ArrayList<>();
+  private final List<OrderNumber> otherOrders = new ArrayList<>();
   private final List<OrderNumber> unavailable = new ArrayList<>();
 
   private LedgerRebuild(PrimaryLedger ledger, MeshAccountReader mesh) {
@@ -102,12 +102,17 @@ public final class LedgerRebuild {
               || certificates.get(number + 1) instanceof ThawCertificate;
       if (certificate == null || isThawed) {
         unavailable.add(new OrderNumber(address, number));
-      } else if (certificate.order() instanceof TransferOrder transfer) {
+      } else if (certificate.order() instanceof TransferOrder transfer && isCredit(transfer)) {
         payments.add(payment(mesh.committee(), transfer, certificate));
       } else {
-        withdrawals.add(new OrderNumber(address, number));
+        otherOrders.add(new OrderNumber(address, number));
       }
     }
+  }
+
+  /** A gateway pays itself to use up the sequence number of a refused credit. */
+  static boolean isCredit(TransferOrder transfer) {
+    return !transfer.recipient().equals(transfer.payer());
   }
 
   static MeshPayment payment(Committee committee, TransferOrder transfer, Certificate certificate) {
@@ -133,7 +138,7 @@ public final class LedgerRebuild {
               .formatted(unavailable.size()));
     }
     recovery.adopt(payments);
-    for (OrderNumber each : withdrawals) {
+    for (OrderNumber each : otherOrders) {
       recovery.release(each.gateway(), each.number());
       recovery.recordOtherOrder(each.gateway(), each.number());
     }

@@ -116,7 +116,8 @@ public record MeshAccountReader(ClientCalls calls) {
               HistoryRoles.RECEIVED,
               authority,
               certificate -> {
-                if (certificate.order() instanceof TransferOrder order && !order.payer().equals(account)) {
+                if (certificate.order() instanceof TransferOrder order
+                    && !order.payer().equals(account)) {
                   transfers.add(order);
                 }
                 return true;

@@ -47,7 +47,12 @@ public final class StrandedCredits {
         boolean isCertain =
             sent.size() == numbers.size() && !(sent.get(number + 1) instanceof ThawCertificate);
         if (isCertain && executed != null && executed.order() instanceof TransferOrder transfer) {
-          recovery.adopt(List.of(LedgerRebuild.payment(mesh.committee(), transfer, executed)));
+          if (LedgerRebuild.isCredit(transfer)) {
+            recovery.adopt(List.of(LedgerRebuild.payment(mesh.committee(), transfer, executed)));
+          } else {
+            recovery.recordOtherOrder(address, number);
+            recovery.release(address, number);
+          }
         }
       } else if (account.isAgreed() && account.pendingOrders().isEmpty() && !account.isFrozen()) {
         // Only carried orders of a revoked gateway get votes, and none is left.

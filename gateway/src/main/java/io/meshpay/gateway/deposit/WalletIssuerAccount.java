@@ -34,6 +34,11 @@ final class WalletIssuerAccount implements IssuerAccount {
   }
 
   @Override
+  public boolean abandon() throws NotPaidException, IOException, WalletException {
+    return meshpay.abandon();
+  }
+
+  @Override
   public long nextNumber() {
     return meshpay.nextNumber();
   }

@@ -99,7 +99,8 @@ public final class WithdrawalRebuild {
     for (TransferOrder each : transfers) {
       Token token = Objects.requireNonNull(mesh.committee().token(each.token()));
       refunds.add(
-          new Refund(each.digest().toHex(), Address.format(each.payer()), token.symbol(), each.amount()));
+          new Refund(
+              each.digest().toHex(), Address.format(each.payer()), token.symbol(), each.amount()));
     }
     ledger.recordRefunds(Address.format(gateway), refunds);
   }

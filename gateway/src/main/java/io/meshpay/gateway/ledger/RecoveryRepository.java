@@ -83,7 +83,10 @@ public final class RecoveryRepository {
         .read(
             connection ->
                 Sql.query(
-                    connection, "SELECT 1 FROM separate_gateway WHERE gateway = ?", _ -> true, gateway))
+                    connection,
+                    "SELECT 1 FROM separate_gateway WHERE gateway = ?",
+                    _ -> true,
+                    gateway))
         .isEmpty();
   }
 

@@ -4,11 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.meshpay.client.NotPaidException;
 import io.meshpay.gateway.deposit.FakeIssuerAccount.KilledError;
 import io.meshpay.gateway.ledger.Credit;
 import io.meshpay.gateway.ledger.LedgerDatabase;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
+import io.meshpay.gateway.ledger.RecoveryRepository;
 import io.meshpay.testing.Seed;
 import io.meshpay.testing.TestCommittee;
 import java.math.BigInteger;
@@ -19,6 +21,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -92,6 +95,72 @@ final class DepositProcessorTest {
       assertEquals(1, depositor.payOut((_, _) -> {}));
     }
     assertEquals(wanted().stream().sorted().toList(), issuance.payments.stream().sorted().toList());
+  }
+
+  private static List<String> credited(FakeIssuerAccount issuance) {
+    return issuance.payments.stream().filter(each -> !each.equals("to itself")).sorted().toList();
+  }
+
+  @Test
+  void aCreditThatIsRefusedAfterSigningBlocksNoOtherDespiteCrashes() throws Exception {
+    FakeIssuerAccount issuance = new FakeIssuerAccount(Seed.splittable(), 12);
+    issuance.addressesWithoutCapacity.add("mp1guest0");
+    try (PrimaryLedger ledger = LedgerDatabase.openFile(folder.resolve("desk.books"), () -> 0)) {
+      ledger.book(credits());
+      RecoveryRepository recovery = new RecoveryRepository(ledger);
+      DepositProcessor.Guard complete =
+          next -> assertEquals(0, recovery.countUnknown(issuance.address(), 0, next));
+      for (int owed : new int[] {1, 0}) {
+        while (ledger.owed(issuance.address(), CREDITS).size() > owed) {
+          try {
+            var _ =
+                new DepositProcessor(ledger, issuance, committee::committee, complete)
+                    .payOut((_, _) -> issuance.maybeCrash());
+          } catch (KilledError killed) {
+            // The next process continues.
+          }
+        }
+        assertEquals(CREDITS - owed, credited(issuance).size());
+        issuance.addressesWithoutCapacity.clear();
+      }
+    }
+    assertEquals(wanted().stream().sorted().toList(), credited(issuance));
+  }
+
+  @Test
+  void refusedCreditsAreRetriedInTurnAndAtABoundedRate() throws Exception {
+    FakeIssuerAccount issuance = new FakeIssuerAccount(new SplittableRandom(1), Integer.MAX_VALUE);
+    issuance.addressesWithoutCapacity.addAll(List.of("mp1guest0", "mp1guest1"));
+    AtomicLong nanos = new AtomicLong();
+    try (PrimaryLedger ledger = LedgerDatabase.openFile(folder.resolve("desk.books"), () -> 0)) {
+      ledger.book(credits().subList(0, 3));
+      DepositProcessor depositor =
+          new DepositProcessor(ledger, issuance, committee::committee, _ -> {}, nanos::get);
+      assertEquals(1, depositor.payOut((_, _) -> {}));
+      assertEquals(0, depositor.payOut((_, _) -> {}));
+      assertEquals(3, issuance.payments.size(), "waiting costs no sequence number");
+      issuance.addressesWithoutCapacity.remove("mp1guest1");
+      for (int paid : new int[] {0, 1}) {
+        nanos.addAndGet(DepositProcessor.RETRY_NANOS);
+        assertEquals(paid, depositor.payOut((_, _) -> {}));
+      }
+    }
+  }
+
+  @Test
+  void aRefusedCreditWithVotesKeepsItsNumber() throws Exception {
+    FakeIssuerAccount issuance = new FakeIssuerAccount(new SplittableRandom(1), Integer.MAX_VALUE);
+    issuance.addressesWithoutCapacity.add("mp1guest0");
+    issuance.hasVotes = true;
+    try (PrimaryLedger ledger = LedgerDatabase.openFile(folder.resolve("desk.books"), () -> 0)) {
+      ledger.book(credits());
+      DepositProcessor depositor = new DepositProcessor(ledger, issuance, committee::committee);
+      assertThrows(NotPaidException.class, () -> depositor.payOut((_, _) -> {}));
+      assertEquals(List.of(), issuance.payments);
+      issuance.addressesWithoutCapacity.clear();
+      assertEquals(CREDITS, depositor.payOut((_, _) -> {}));
+    }
+    assertEquals(wanted().stream().sorted().toList(), credited(issuance));
   }
 
   @Test

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An in-memory gateway wallet that can simulate a crash at any write. Like {@link
@@ -28,6 +29,14 @@ public final class FakeIssuerAccount implements IssuerAccount {
   /** Payments to these are refused before anything is signed. */
   final Set<String> refusedAddresses = new HashSet<>();
 
+  /** Payments to these are signed, and then refused by the authorities. */
+  final Set<String> addressesWithoutCapacity = new HashSet<>();
+
+  /** Whether a refused payment has votes, so that it cannot be given up. */
+  boolean hasVotes;
+
+  private @Nullable String pending;
+
   private final SplittableRandom random;
   private final int killOneIn;
   private boolean hasReportedRefund;
@@ -44,8 +53,12 @@ public final class FakeIssuerAccount implements IssuerAccount {
     }
   }
 
-  /** Simulates a manual payment from the wallet. */
+  /** Simulates a manual payment from the wallet, which completes a pending payment first. */
   void payManually() {
+    if (pending != null) {
+      payments.add(pending);
+      pending = null;
+    }
     payments.add("by hand");
   }
 
@@ -55,8 +68,28 @@ public final class FakeIssuerAccount implements IssuerAccount {
   }
 
   @Override
-  public void resume() {
+  public void resume() throws NotPaidException {
     maybeCrash();
+    String signed = pending;
+    if (signed != null) {
+      if (addressesWithoutCapacity.contains(signed.substring(0, signed.indexOf(' ')))) {
+        throw new NotPaidException("ACCOUNTS_FULL", "no capacity");
+      }
+      payments.add(signed);
+      pending = null;
+    }
+  }
+
+  @Override
+  public boolean abandon() {
+    maybeCrash();
+    if (pending == null || hasVotes) {
+      return false;
+    }
+    pending = null;
+    payments.add("to itself");
+    maybeCrash();
+    return true;
   }
 
   @Override
@@ -70,7 +103,7 @@ public final class FakeIssuerAccount implements IssuerAccount {
   @Override
   public long nextNumber() {
     maybeCrash();
-    return payments.size();
+    return payments.size() + (pending == null ? 0L : 1L);
   }
 
   @Override
@@ -81,7 +114,8 @@ public final class FakeIssuerAccount implements IssuerAccount {
       throw new NotPaidException("INSUFFICIENT_BALANCE", "the account has too little available");
     }
     if (number == payments.size()) {
-      payments.add(address + " " + amount);
+      pending = address + " " + amount;
+      resume();
       maybeCrash();
     }
     if (number > payments.size() || !payments.get((int) number).equals(address + " " + amount)) {
