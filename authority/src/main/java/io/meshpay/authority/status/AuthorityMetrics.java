@@ -275,7 +275,7 @@ final class AuthorityMetrics {
     count("votes", "Orders voted for, each counted once.", counters, PipelineCounters::votes);
     count(
         "votes.deferred",
-        "Requests for votes refused with OVERLOADED because the payer was beyond its quota.",
+        "Requests for votes refused because the payer was beyond its quota.",
         counters,
         PipelineCounters::votesDeferred);
     count(

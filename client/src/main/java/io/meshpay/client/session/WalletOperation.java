@@ -98,7 +98,7 @@ final class WalletOperation {
     return isBlocked && abandon(signer)
         ? refused(
             ErrorCode.ACCOUNTS_FULL.name(),
-            "the authorities have no capacity for this order, so it was dropped. No money has moved, and the wallet can make other payments. Ask the committee's operator for more capacity, and then repeat it")
+            "the authorities have no capacity for this order, so it was dropped. No money has moved, and the wallet can make other payments. Ask the committee's operator for more capacity, and then repeat it. If only this account is refused, it is beyond its quota, which a top-up of any amount restores")
         : result;
   }
 

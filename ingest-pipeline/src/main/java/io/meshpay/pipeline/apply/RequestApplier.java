@@ -151,7 +151,9 @@ public final class RequestApplier {
     if (accepted(slot)) {
       counters.countVote(verdict.hasChanged());
       leaves.write(slot);
-    } else if (verdict.error() == ErrorCode.OVERLOADED && verdict.detail() > 0) {
+    } else if (verdict.detail() > 0
+        && (verdict.error() == ErrorCode.OVERLOADED
+            || verdict.error() == ErrorCode.ACCOUNTS_FULL)) {
       counters.countVoteDeferred();
     }
   }

@@ -321,6 +321,11 @@ public final class Ledger {
         || credits.capacity().allows(destination, 1, isFromGateway(order))) {
       return false;
     }
+    int payer = PaymentChange.senderOffset(order);
+    AccountRecord balance = verdict.change().sender().balance();
+    if (limiter().refusesReservation(order.buffer(), payer, balance, verdict)) {
+      return true;
+    }
     TransferOrder refused = TransferOrder.read(order.buffer(), order.offset());
     credits.capacity().refuse(destination, refused, isFromGateway(order), verdict);
     return true;

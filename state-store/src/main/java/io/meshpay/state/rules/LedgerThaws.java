@@ -75,7 +75,7 @@ public final class LedgerThaws {
         && rules.allowsSupply(thaw, payer.head(), supply, verdict)
         && rules.allowsRecipients(thaw, verdict)
         && allowsCapacity(thaw, verdict)
-        && allowsForeignCapacity(thaw, verdict)
+        && allowsForeignCapacity(thaw, payer, verdict)
         && !paymentRules
             .limiter()
             .refusesSpending(key(thaw.payer()), 0, payer.balance(), quotaNeeded(thaw), verdict)) {
@@ -99,7 +99,8 @@ public final class LedgerThaws {
     return entries == 0 || !credits.refusesEntries(hasRoom, verdict);
   }
 
-  private boolean allowsForeignCapacity(ThawOrder thaw, LedgerVerdict verdict) {
+  private boolean allowsForeignCapacity(
+      ThawOrder thaw, AccountCursor payer, LedgerVerdict verdict) {
     Shard shard = paymentRules.shard();
     boolean isFromGateway = paymentRules.issuers().has(key(thaw.payer()), 0);
     for (TransferOrder order : thaw.orders()) {
@@ -108,7 +109,11 @@ public final class LedgerThaws {
       if (destination != Shard.OWN
           && !shard.payees().contains(payee, 0, order.token())
           && !credits.capacity().allows(destination, thaw.orders().size(), isFromGateway)) {
-        credits.capacity().refuse(destination, order, isFromGateway, verdict);
+        if (!paymentRules
+            .limiter()
+            .refusesReservation(key(thaw.payer()), 0, payer.balance(), verdict)) {
+          credits.capacity().refuse(destination, order, isFromGateway, verdict);
+        }
         return false;
       }
     }

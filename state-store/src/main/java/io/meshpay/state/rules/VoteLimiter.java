@@ -4,6 +4,7 @@ import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.state.store.AccountRecord;
 import io.meshpay.state.store.SipHash;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
@@ -19,11 +20,13 @@ import org.jspecify.annotations.Nullable;
  * share. Accounts with and without quota queue in separate <i>lanes</i>, because the queue itself
  * creates more of the latter.
  *
- * <p>The only refusal is OVERLOADED, to which every client responds by resending the same order.
- * Authorities that disagree about a quota therefore never split an account's votes, and the order
- * gets its quorum when its turn has come. Gateways, duplicates, carried orders, executions and
- * replays are never limited. A wrong clock cannot stop the queues, because only the time that has
- * elapsed counts. A restart refills the buckets and forgets the turns.
+ * <p>A refusal is always temporary, and its detail is the milliseconds until the order's turn. It
+ * is OVERLOADED, to which every client responds by resending the same order, so authorities that
+ * disagree about a quota never split an account's votes. Only a long wait for entries is
+ * ACCOUNTS_FULL, so that the wallet can tell its owner and make other payments; the account keeps
+ * its turn. Gateways, duplicates, carried orders, executions and replays are never limited. A wrong
+ * clock cannot stop the queues, because only the time that has elapsed counts. A restart refills
+ * the buckets and forgets the turns.
  *
  * <p>Use only on the ledger's thread. An account within its limits causes no allocation.
  */
@@ -35,6 +38,12 @@ public final class VoteLimiter {
   private static final int BUSY_QUOTA = 2 * EntryQuota.PER_CREDIT;
 
   private static final int BUSY_RATE_FACTOR = 10;
+  private static final long LONG_WAIT_MICROS = TimeUnit.MINUTES.toMicros(10);
+
+  /** An account with quota may ask for a reservation this often, and 16 times at once. */
+  private static final long RESERVATION_MICROS = TimeUnit.HOURS.toMicros(4);
+
+  private static final long RESERVATIONS_BURST_MICROS = 16 * RESERVATION_MICROS;
   private static final int BUCKETS_MIN = 1 << 8;
   private static final int BUCKETS_MAX = 1 << 20;
 
@@ -84,12 +93,33 @@ public final class VoteLimiter {
       AccountRecord balance,
       int sharedEntries,
       LedgerVerdict verdict) {
-    if (enforcement == null || issuers.has(payer, offset)) {
-      return false;
-    }
-    long waitMicros = enforcement.admit(payer, offset, balance.quota(), sharedEntries);
+    return enforcement != null
+        && !issuers.has(payer, offset)
+        && enforcement.refusesVote(payer, offset, balance.quota(), sharedEntries, verdict);
+  }
+
+  /**
+   * Admits or refuses a request to reserve a payee's entry in another shard. No vote need follow a
+   * reservation, so it cannot be paid with quota.
+   */
+  boolean refusesReservation(
+      DirectBuffer payer, int offset, AccountRecord balance, LedgerVerdict verdict) {
+    return enforcement != null
+        && !issuers.has(payer, offset)
+        && enforcement.refusesReservation(payer, offset, balance.quota(), verdict);
+  }
+
+  private static boolean refuseForEntries(long waitMicros, LedgerVerdict verdict) {
+    return refuse(
+        waitMicros > LONG_WAIT_MICROS ? ErrorCode.ACCOUNTS_FULL : ErrorCode.OVERLOADED,
+        waitMicros,
+        verdict);
+  }
+
+  /** Refuses if there is a time to wait; returns whether it did. */
+  private static boolean refuse(ErrorCode code, long waitMicros, LedgerVerdict verdict) {
     if (waitMicros > 0) {
-      verdict.refuse(ErrorCode.OVERLOADED, Math.ceilDiv(waitMicros, 1000));
+      verdict.refuse(code, Math.ceilDiv(waitMicros, 1000));
     }
     return waitMicros > 0;
   }
@@ -113,7 +143,9 @@ public final class VoteLimiter {
      * The time at which each token bucket is full again. Accounts whose hashes collide share a
      * bucket; evicting one would instead refill it.
      */
-    private final long[] fullAtMicros;
+    private final long[] orderBuckets;
+
+    private final long[] reservationBuckets;
 
     private long lastClockMicros;
     private long elapsedMicros;
@@ -126,35 +158,59 @@ public final class VoteLimiter {
       withQuota = new Lane(settings);
       withoutQuota = new Lane(settings);
       int buckets = Math.clamp(accountsMax / 4, BUCKETS_MIN, BUCKETS_MAX);
-      fullAtMicros = new long[BitUtil.findNextPositivePowerOfTwo(buckets)];
+      orderBuckets = new long[BitUtil.findNextPositivePowerOfTwo(buckets)];
+      reservationBuckets = new long[orderBuckets.length];
       lastClockMicros = clockMicros.getAsLong();
     }
 
-    /** Takes what the vote needs and returns 0, or takes nothing and returns the time to wait. */
-    long admit(DirectBuffer payer, int offset, int quota, int sharedEntries) {
+    /** Takes everything that the vote needs, or nothing. */
+    boolean refusesVote(
+        DirectBuffer payer, int offset, int quota, int sharedEntries, LedgerVerdict verdict) {
       long now = now();
       long account = hash.of(payer, offset, PublicKey.BYTES);
       Lane lane = quota > 0 ? withQuota : withoutQuota;
       // A turn for few entries must not serve for more.
       long claimant = account + sharedEntries;
-      long wait = sharedEntries == 0 ? 0 : lane.entries().waitMicros(claimant, sharedEntries, now);
-      if (wait == 0 && (quota == 0 || !takeOwnOrder(account, quota, now))) {
-        wait = lane.orders().waitMicros(account, 1, now);
-        if (wait == 0) {
-          lane.orders().use(account);
-        }
+      if (sharedEntries > 0
+          && refuseForEntries(lane.entries().waitMicros(claimant, sharedEntries, now), verdict)) {
+        return true;
       }
-      if (wait == 0 && sharedEntries > 0) {
+      long orderMicros = settings.ownOrderMicros() / (quota > BUSY_QUOTA ? BUSY_RATE_FACTOR : 1);
+      long burstMicros = settings.ownOrders() * settings.ownOrderMicros();
+      if (quota == 0 || !takeToken(orderBuckets, account, orderMicros, burstMicros, now)) {
+        if (refuse(ErrorCode.OVERLOADED, lane.orders().waitMicros(account, 1, now), verdict)) {
+          return true;
+        }
+        lane.orders().use(account);
+      }
+      if (sharedEntries > 0) {
         lane.entries().use(claimant);
       }
-      return wait;
+      return false;
     }
 
-    private boolean takeOwnOrder(long account, int quota, long now) {
+    boolean refusesReservation(DirectBuffer payer, int offset, int quota, LedgerVerdict verdict) {
+      long now = now();
+      long account = hash.of(payer, offset, PublicKey.BYTES);
+      if (quota > 0
+          && takeToken(
+              reservationBuckets, account, RESERVATION_MICROS, RESERVATIONS_BURST_MICROS, now)) {
+        return false;
+      }
+      TurnQueue entries = (quota > 0 ? withQuota : withoutQuota).entries();
+      long claimant = account + ENTRIES_PER_ACCOUNT;
+      if (refuseForEntries(entries.waitMicros(claimant, ENTRIES_PER_ACCOUNT, now), verdict)) {
+        return true;
+      }
+      entries.use(claimant);
+      return false;
+    }
+
+    private static boolean takeToken(
+        long[] fullAtMicros, long account, long tokenMicros, long burstMicros, long now) {
       int bucket = (int) account & (fullAtMicros.length - 1);
-      long orderMicros = settings.ownOrderMicros() / (quota > BUSY_QUOTA ? BUSY_RATE_FACTOR : 1);
-      long fullAt = Math.max(fullAtMicros[bucket], now) + orderMicros;
-      boolean hasToken = fullAt - now <= settings.ownOrders() * settings.ownOrderMicros();
+      long fullAt = Math.max(fullAtMicros[bucket], now) + tokenMicros;
+      boolean hasToken = fullAt - now <= burstMicros;
       if (hasToken) {
         fullAtMicros[bucket] = fullAt;
       }

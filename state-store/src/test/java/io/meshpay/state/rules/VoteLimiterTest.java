@@ -1,5 +1,6 @@
 package io.meshpay.state.rules;
 
+import static io.meshpay.protocol.error.ErrorCode.ACCOUNTS_FULL;
 import static io.meshpay.protocol.error.ErrorCode.OVERLOADED;
 import static io.meshpay.state.rules.EpochLedger.ALICE;
 import static io.meshpay.state.rules.EpochLedger.BOB;
@@ -30,6 +31,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
@@ -77,7 +79,7 @@ final class VoteLimiterTest {
     TransferOrderDecoder order = decoder(pay(payer, payee, amount, next(payer)));
     site.ledger.vote(order, verdict);
     if (!verdict.isAccepted()) {
-      assertEquals(OVERLOADED, verdict.error());
+      assertEquals(verdict.detail() > 600_000 ? ACCOUNTS_FULL : OVERLOADED, verdict.error());
       assertTrue(verdict.detail() > 0);
       return false;
     }
@@ -88,7 +90,7 @@ final class VoteLimiterTest {
 
   private boolean withdraws(PublicKey payer, long amount, Outcome outcome) {
     Order order = withdrawal(payer, amount, next(payer));
-    if (site.vote(order) == OVERLOADED) {
+    if (site.vote(order) == ACCOUNTS_FULL) {
       return false;
     }
     assertNull(site.executed(order).settle(receipt(order, 0, outcome, 1)));
@@ -298,7 +300,7 @@ final class VoteLimiterTest {
       Order thaw = thaw(pay(payer, fresh(), 1, number), pay(payer, fresh(), 2, number));
       var refusal = site.vote(thaw);
       if (refusal != null) {
-        assertEquals(OVERLOADED, refusal);
+        assertEquals(ACCOUNTS_FULL, refusal);
         break;
       }
       site.executed(thaw);
@@ -335,6 +337,35 @@ final class VoteLimiterTest {
     assertEquals(EntryQuota.PER_CREDIT, quota(shards.of(credited).store(), credited));
     assertEquals(0, quota(shards.of(paid).store(), paid));
     assertEquals(EntryQuota.PER_CREDIT - 1, quota(shards.of(payer).store(), payer));
+  }
+
+  @Test
+  void reservationsInAnotherShardAreLimitedAlthoughNoVoteFollows() throws IOException {
+    List<PublicKey> payers = IntStream.range(0, 9).mapToObj(i -> TestShards.account(0, i)).toList();
+    TestShards shards =
+        new TestShards(TestShards.Epoch.funding(payers, ENTRIES_MAX), 2, new SplittableRandom(1));
+    TestShard source = shards.get(0);
+    source.ledger().limiter().enforce(RATES, 1_000_000, () -> clockMicros, () -> 7);
+    for (PublicKey abandoning : payers.subList(1, payers.size())) {
+      var _ = source.vote(pay(abandoning, TestShards.account(1, accounts++), 1, 0));
+    }
+    PublicKey payer = payers.getFirst();
+    long number = 0;
+    while (source.vote(pay(payer, TestShards.account(1, accounts++), 1, number)) == OVERLOADED) {
+      shards.quiesce();
+      assertNull(source.execute(pay(payer, payer, 1, number++)));
+    }
+
+    assertTrue(number > 0 && number <= 16 + SHARED_ACCOUNTS, number + " reservations");
+    assertTrue(shards.get(1).ledger().usage() < 0.5);
+  }
+
+  @Test
+  void aShortWaitForEntriesLeavesTheOrderPending() {
+    site = limited(empty(), new QuotaSettings(100, 1, 100, 1, 0, 1_000_000));
+    chain(toppedUp(1));
+    assertEquals(OVERLOADED, verdict.error());
+    assertEquals(3000, verdict.detail());
   }
 
   @Test
