@@ -188,7 +188,8 @@ final class GatewaySuccessionIT {
     int before = balance();
     gateway(1, config, "credit", list);
     String place = "place = \"" + fixture.files().gatewayLedger(1) + "\"";
-    Files.writeString(config, Files.readString(config).replaceFirst("(?m)^#? ?place = .*", place));
+    Files.writeString(
+        config, Files.readString(config).replace("[books]\n", "[books]\n" + place + "\n"));
     assertEquals(1, gateway(0, config, "resume").path("paidOut").asInt());
     assertEquals(0, gateway(0, config, "credit", list).path("paidOut").asInt());
     assertEquals(before + 9, balance());
