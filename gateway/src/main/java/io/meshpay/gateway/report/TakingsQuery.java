@@ -175,7 +175,8 @@ public final class TakingsQuery {
           history.authority = answered.authority();
           answered.payments().forEach(each -> history.add(account, each));
           long next = answered.nextBeforePosition();
-          history.isComplete = day.isOver() || (next == 0 && !answered.lacksOlder());
+          // Read to the end: a payment that this report does not date is taken for a new one later.
+          history.isComplete = answered.lacksOlder() ? day.isOver() : next == 0;
           if (!history.isComplete && !answered.lacksOlder() && !answered.payments().isEmpty()) {
             request = request(account, answered.authority(), next);
           }
