@@ -106,6 +106,10 @@ final class HistoryDownload {
 
     private Scope round = new Scope();
     private long next;
+
+    /** The first number that the current round asks for. Earlier certificates are ignored. */
+    private long first;
+
     private long sortMicros;
     private long retryMicros = RETRY_MICROS_MIN;
 
@@ -113,7 +117,8 @@ final class HistoryDownload {
       this.payer = payer;
     }
 
-    void ask(long first) {
+    void ask(long from) {
+      first = from;
       round.cancel();
       round = new Scope();
       pages.clear();
@@ -123,14 +128,14 @@ final class HistoryDownload {
           requests.call(
               round,
               committee.members().get(member),
-              id -> new SyncRequest(id, payer.account(), first, PAGE_CERTIFICATES),
-              response -> onResponse(member, first, response));
+              id -> new SyncRequest(id, payer.account(), from, PAGE_CERTIFICATES),
+              response -> onResponse(member, response));
         }
       }
-      requests.after(round, ROUND_MICROS, () -> onFruitlessRound(first));
+      requests.after(round, ROUND_MICROS, this::onFruitlessRound);
     }
 
-    private boolean onResponse(int member, long first, Message.Response response) {
+    private boolean onResponse(int member, Message.Response response) {
       if (response instanceof SyncResponse page) {
         pages.put(member, page.certificates());
       } else if (response instanceof ErrorMessage error
@@ -151,7 +156,7 @@ final class HistoryDownload {
         retryMicros = RETRY_MICROS_MIN;
         ask(next);
       } else if (pages.size() == committee.members().size() - 1) {
-        onFruitlessRound(first);
+        onFruitlessRound();
       }
       return true;
     }
@@ -164,7 +169,7 @@ final class HistoryDownload {
     }
 
     /** A thaw spends two numbers, and only some members may have executed a transfer before it. */
-    private void onFruitlessRound(long first) {
+    private void onFruitlessRound() {
       if (first == next && offered().anyMatch(this::thawsNext)) {
         ask(next + 1);
         return;
@@ -195,6 +200,7 @@ final class HistoryDownload {
           .filter(
               each ->
                   each.epoch() < openingEpoch
+                      && each.order().sequenceNumber() >= first
                       && each.order().sequenceNumber() < payer.end()
                       && each.order().payer().equals(payer.account()));
     }

@@ -39,6 +39,7 @@ final class HistoryDownloadTest {
 
   private final Queue<ChangeNetwork.Reply> replies = new ArrayDeque<>();
   private final List<Certificate> stored = new ArrayList<>();
+  private int ignoresFirstNumber = -1;
   private long nowMicros;
   private final Requests requests = new Requests(this::serve, () -> nowMicros);
 
@@ -50,11 +51,15 @@ final class HistoryDownloadTest {
   /** Serves pages of one certificate. */
   private void serve(AuthorityMember peer, Message.Request request) {
     SyncRequest sync = (SyncRequest) request;
-    List<Certificate> own = served.get(SECOND.indexOf(peer.key()));
+    int index = SECOND.indexOf(peer.key());
+    List<Certificate> own = served.get(index);
     if (own != null) {
       List<Certificate> page =
           own.stream()
-              .filter(each -> each.order().sequenceNumber() >= sync.firstSequenceNumber())
+              .filter(
+                  each ->
+                      index == ignoresFirstNumber
+                          || each.order().sequenceNumber() >= sync.firstSequenceNumber())
               .limit(1)
               .toList();
       replies.add(
@@ -127,6 +132,9 @@ final class HistoryDownloadTest {
     Certificate after = paid(3, 2);
     served.put(0, List.of(before, thaw, after));
     served.put(1, List.of(thaw, after));
+    // A faulty member keeps offering another order under the thawed number.
+    ignoresFirstNumber = 2;
+    served.put(2, List.of(paid(99, 0)));
 
     runMinutes(start(3), 1);
 
