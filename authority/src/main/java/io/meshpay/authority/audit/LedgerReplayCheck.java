@@ -135,8 +135,12 @@ final class LedgerReplayCheck {
     return isContained[0];
   }
 
-  /** Fingerprints are keyed with a store's own secret, so only their presence can be compared. */
+  /**
+   * Fingerprints are keyed with a store's own secret, so only their presence can be compared.
+   * Quotas are not compared, because they depend on when the authority began to count them.
+   */
   private static boolean isSame(int slot, AccountRecord one, AccountRecord other) {
+    one.copyQuota(other);
     if (slot == AccountStore.HEAD_SLOT && one.fingerprint() != 0 && other.fingerprint() != 0) {
       one.buffer()
           .putLong(AccountRecord.FINGERPRINT_OFFSET, other.fingerprint(), ByteOrder.LITTLE_ENDIAN);

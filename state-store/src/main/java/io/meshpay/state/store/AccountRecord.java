@@ -158,6 +158,11 @@ public final class AccountRecord {
     return stored == 0 ? QUOTA_INITIAL : stored - 1;
   }
 
+  /** Copies the quota exactly as it is stored. */
+  public void copyQuota(AccountRecord other) {
+    buffer.putByte(QUOTA_OFFSET, other.buffer.getByte(QUOTA_OFFSET));
+  }
+
   public void quota(int units) {
     buffer.putByte(QUOTA_OFFSET, (byte) (units + 1));
   }
