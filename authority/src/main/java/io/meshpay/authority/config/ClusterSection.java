@@ -20,6 +20,11 @@ public record ClusterSection(Path file, String machine, Path tls, @Nullable Stri
   public static final String MACHINE_NAME = "[a-z0-9-]{1,32}";
   public static final String MACHINE_NAME_FORM = "1 to 32 characters from a-z, 0-9 and -";
 
+  /** What to do about a machine whose data is lost or damaged. */
+  public static final String REPLACE_ADVICE =
+      "If this machine's data is lost or damaged, do not restore it: stop the machine, move its data"
+          + " directory away, and run `meshpay cluster replace`";
+
   /** Returns null if the section is absent. */
   static @Nullable ClusterSection parse(TomlTable table, Path folder) throws OperatorException {
     if (!table.isPresent()) {

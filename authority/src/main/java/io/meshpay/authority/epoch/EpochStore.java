@@ -3,6 +3,7 @@ package io.meshpay.authority.epoch;
 import io.meshpay.authority.change.member.ChangeParticipant;
 import io.meshpay.authority.change.opening.Opening;
 import io.meshpay.authority.config.AuthorityConfig;
+import io.meshpay.authority.config.ClusterSection;
 import io.meshpay.authority.config.KeyRing;
 import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.authority.data.EpochDirectories;
@@ -67,16 +68,19 @@ public final class EpochStore {
       stored = CommitteeFiles.readCommittee(file);
     } catch (OperatorException damaged) {
       throw OperatorException.configuration(
-          "%s. Restore it from a backup, or copy %s there if that file is of the same epoch"
-              .formatted(damaged.getMessage(), config.committee()));
+          config.cluster() != null
+              ? damaged.getMessage() + ". " + ClusterSection.REPLACE_ADVICE
+              : "%s. Restore it from a backup, or copy %s there if that file is of the same epoch"
+                  .formatted(damaged.getMessage(), config.committee()));
     }
     try {
       var _ = configured.chain().merge(stored.chain());
     } catch (InvalidLinkException e) {
       throw OperatorException.configuration(
           ("committee file %s contradicts %s, which this authority has verified: %s. Restore the"
-                  + " committee file from that copy")
-              .formatted(config.committee(), file, e.getMessage()));
+                      + " committee file from that copy")
+                  .formatted(config.committee(), file, e.getMessage())
+              + (config.cluster() == null ? "" : ". " + ClusterSection.REPLACE_ADVICE));
     }
     // In the same epoch the configured file takes precedence, because operators edit its endpoints.
     return new EpochStore(

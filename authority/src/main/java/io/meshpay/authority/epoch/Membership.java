@@ -4,6 +4,7 @@ import io.meshpay.authority.change.InvalidChangeException;
 import io.meshpay.authority.change.plan.ChangePlan;
 import io.meshpay.authority.change.plan.ChangePlanJson;
 import io.meshpay.authority.config.AuthorityConfig;
+import io.meshpay.authority.config.ClusterSection;
 import io.meshpay.authority.config.KeyRing;
 import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.authority.data.DataLossGuard;
@@ -157,7 +158,14 @@ public record Membership(
                   + " docs/committee-change.md#a-dead-machine")
               .formatted(config.data(), config.key()));
     }
-    new DataLossGuard(config.key(), key).requireDataIfVoted(true, config.data());
+    try {
+      new DataLossGuard(config.key(), key).requireDataIfVoted(true, config.data());
+    } catch (OperatorException lost) {
+      throw config.cluster() == null
+          ? lost
+          : OperatorException.configuration(
+              DataLossGuard.reasonOf(lost) + ". " + ClusterSection.REPLACE_ADVICE);
+    }
   }
 
   /** Returns the layout of the authority's data directory. */

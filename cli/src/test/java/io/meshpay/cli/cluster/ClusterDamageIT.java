@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
@@ -55,25 +56,28 @@ final class ClusterDamageIT {
     cluster.stopAll();
   }
 
-  /** Returns the files of machine 3 after a power cut. */
+  /**
+   * Returns the files of machine 3, whose shard 0 is as after a power cut and shard 1 as after a
+   * clean stop. The records that only check other files come last.
+   */
   private List<Path> voteAndCutThePower() throws Exception {
     cluster.start(1, 3);
     cluster.awaitVoting();
-    List<Path> checkpoints =
-        List.of(shard(0).resolve("checkpoint"), shard(1).resolve("checkpoint"));
-    List<byte[]> earlier =
-        List.of(Files.readAllBytes(checkpoints.get(0)), Files.readAllBytes(checkpoints.get(1)));
+    Path checkpoint = shard(0).resolve("checkpoint");
+    byte[] earlier = Files.readAllBytes(checkpoint);
     assertInstanceOf(TransferResponse.class, cluster.vote(3, 5, 1));
     assertInstanceOf(TransferResponse.class, cluster.vote(3, 6, 1));
     cluster.stopAll();
-    for (int shard = 0; shard < checkpoints.size(); shard++) {
-      Files.write(checkpoints.get(shard), earlier.get(shard));
-      Files.delete(shard(shard).resolve("clean-stop.toml"));
-    }
+    Files.write(checkpoint, earlier);
+    Files.delete(shard(0).resolve("clean-stop.toml"));
     for (int machine : MACHINES) {
       RecordedCluster.copy(cluster.home(machine), saved(machine));
     }
-    return RecordedCluster.walk(cluster.data(3)).stream().filter(Files::isRegularFile).toList();
+    return RecordedCluster.walk(cluster.data(3)).stream()
+        .filter(Files::isRegularFile)
+        .sorted(
+            Comparator.comparing(file -> file.toString().matches(".*(/raft-marks/.*|/checksums)")))
+        .toList();
   }
 
   private Path shard(int shard) {
@@ -98,8 +102,8 @@ final class ClusterDamageIT {
       if (check.exitCode() != ExitCode.DONE || check.out().contains("cluster replace")) {
         assertClear(what, check.out());
         Files.write(file, intact);
-      } else if (check.out().contains("will fetch it")) {
-        Files.write(file, intact); // Until then, the check would look at no other file.
+      } else if (check.out().contains("will fetch it") || file.endsWith("runs")) {
+        Files.write(file, intact); // It would hide the other damage from the check or the run.
       } else {
         accepted.add(what);
       }
@@ -205,7 +209,6 @@ final class ClusterDamageIT {
 
   private static void assertClear(String what, String refusal) {
     assertTrue(
-        refusal.contains("cluster replace") || refusal.contains("committee"),
-        what + ": " + refusal);
+        refusal.contains("cluster replace") && !refusal.contains("backup"), what + ": " + refusal);
   }
 }

@@ -11,6 +11,7 @@ import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.protocol.message.AccountInfoRequest;
 import io.meshpay.protocol.message.ErrorMessage;
 import io.meshpay.protocol.message.TransferResponse;
+import io.meshpay.testing.Await;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -74,12 +75,17 @@ final class ClusterRepairIT {
   }
 
   @Test
-  void aReplacementCopiesFromAnIntactReplica() throws Exception {
+  void aDecayedJournalIsNotCopiedAndDegradesTheCluster() throws Exception {
+    Path config = cluster.home(1).resolve("authority.toml");
+    Files.writeString(
+        config, Files.readString(config).replace("snapshotSeconds = 3600", "snapshotSeconds = 1"));
     cluster.start(1, 2);
     cluster.awaitVoting();
+    Path shard = cluster.epoch(1).resolve("shards/0");
+    Await.until(() -> Files.exists(shard.resolve("snapshots/00000000000000000011.snapshot")));
     assertEquals(ExitCode.DONE, cluster.run(2, "cluster", "handover").exitCode());
     cluster.awaitVoting();
-    Path segment = cluster.epoch(1).resolve("shards/0/journal/00000000000000000001.journal");
+    Path segment = shard.resolve("journal/00000000000000000001.journal");
     try (var file = new RandomAccessFile(segment.toFile(), "rw")) {
       file.seek(4096 + 40);
       file.writeLong(-1);
@@ -91,6 +97,12 @@ final class ClusterRepairIT {
     for (int payer = 1; payer <= 4; payer++) {
       cluster.assertNoSecondVote(3, payer);
     }
+
+    cluster.start(1);
+    cluster.awaitVoting();
+    CommandRun status = cluster.awaitStatus(2, "machine-1: shard 0: its journal is damaged");
+    assertTrue(status.out().contains("run `meshpay cluster replace`"), status::toString);
+    assertEquals(ExitCode.REFUSED, status.exitCode(), status::toString);
   }
 
   @Test

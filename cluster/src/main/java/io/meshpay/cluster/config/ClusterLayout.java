@@ -1,5 +1,6 @@
 package io.meshpay.cluster.config;
 
+import io.meshpay.authority.config.ClusterSection;
 import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.node.config.TomlTable;
 import io.meshpay.node.run.OperatorException;
@@ -26,11 +27,6 @@ import java.nio.file.Path;
  */
 public final class ClusterLayout {
   public static final String SHARDS = "shards";
-
-  /** What to do about a machine whose data is lost or damaged. */
-  public static final String REPLACE_ADVICE =
-      "If this machine's data is lost or damaged, do not restore it: stop the machine, move its data"
-          + " directory away, and run `meshpay cluster replace`";
 
   private ClusterLayout() {}
 
@@ -79,7 +75,8 @@ public final class ClusterLayout {
       return (int)
           TomlTable.read(shardsFile(epochFolder)).number("shards", 1, ShardMap.SHARDS_MAX, null);
     } catch (OperatorException damaged) {
-      throw OperatorException.configuration(damaged.getMessage() + ". " + REPLACE_ADVICE);
+      throw OperatorException.configuration(
+          damaged.getMessage() + ". " + ClusterSection.REPLACE_ADVICE);
     }
   }
 

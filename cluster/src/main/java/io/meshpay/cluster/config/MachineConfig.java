@@ -98,7 +98,7 @@ public record MachineConfig(
       throw OperatorException.configuration(file + " cannot be read: " + FailureText.describe(e));
     } catch (OperatorException damaged) {
       throw OperatorException.configuration(
-          damaged.getMessage() + ". " + ClusterLayout.REPLACE_ADVICE);
+          damaged.getMessage() + ". " + ClusterSection.REPLACE_ADVICE);
     }
     if (!identity.clusterId().equals(cluster.id())) {
       throw OperatorException.configuration(

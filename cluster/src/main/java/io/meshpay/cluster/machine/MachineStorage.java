@@ -3,6 +3,7 @@ package io.meshpay.cluster.machine;
 import io.meshpay.authority.StorageComponent;
 import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.authority.config.AuthorityFiles;
+import io.meshpay.authority.config.ClusterSection;
 import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.authority.data.DataLossGuard;
 import io.meshpay.authority.data.EpochOpening;
@@ -182,7 +183,7 @@ final class MachineStorage {
                       + " cluster file from another machine")
                   .formatted(config.data(), found, wanted, ClusterLayout.shardsFile(config.data()))
               + ". "
-              + ClusterLayout.REPLACE_ADVICE);
+              + ClusterSection.REPLACE_ADVICE);
     }
   }
 
@@ -215,7 +216,7 @@ final class MachineStorage {
   }
 
   private static OperatorException unusable(String reason) {
-    return OperatorException.configuration(reason + ". " + ClusterLayout.REPLACE_ADVICE);
+    return OperatorException.configuration(reason + ". " + ClusterSection.REPLACE_ADVICE);
   }
 
   /** Until its first start, a converted authority has its ids in the replica that it became. */

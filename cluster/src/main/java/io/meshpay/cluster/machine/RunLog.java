@@ -1,8 +1,8 @@
 package io.meshpay.cluster.machine;
 
+import io.meshpay.authority.config.ClusterSection;
 import io.meshpay.cluster.admin.RunClaim;
 import io.meshpay.cluster.admin.RunClaim.Verdict;
-import io.meshpay.cluster.config.ClusterLayout;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.file.DurableFiles;
 import java.io.IOException;
@@ -101,7 +101,7 @@ final class RunLog {
     } else if (line.matches("replaced " + MACHINE)) {
       replaced.add(words[1] + " " + words[2]);
     } else {
-      throw OperatorException.configuration(file + " is corrupt. " + ClusterLayout.REPLACE_ADVICE);
+      throw OperatorException.configuration(file + " is corrupt. " + ClusterSection.REPLACE_ADVICE);
     }
   }
 

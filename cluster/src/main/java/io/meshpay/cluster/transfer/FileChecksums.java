@@ -3,7 +3,7 @@ package io.meshpay.cluster.transfer;
 import io.meshpay.authority.change.InvalidChangeException;
 import io.meshpay.authority.change.codec.FieldReader;
 import io.meshpay.authority.change.codec.FieldWriter;
-import io.meshpay.cluster.config.ClusterLayout;
+import io.meshpay.authority.config.ClusterSection;
 import io.meshpay.cluster.log.ReplicaStateMachine.FileWrite;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.file.DurableFiles;
@@ -54,7 +54,8 @@ public final class FileChecksums {
           || found.checksum.getValue() != stored.checksum()) {
         throw OperatorException.configuration(
             "%s is missing or corrupt. %s"
-                .formatted(directory.files().resolve(stored.name()), ClusterLayout.REPLACE_ADVICE));
+                .formatted(
+                    directory.files().resolve(stored.name()), ClusterSection.REPLACE_ADVICE));
       }
     }
   }

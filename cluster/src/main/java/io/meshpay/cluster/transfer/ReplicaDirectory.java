@@ -1,8 +1,7 @@
 package io.meshpay.cluster.transfer;
 
-import static io.meshpay.cluster.config.ClusterLayout.REPLACE_ADVICE;
-
 import io.meshpay.authority.change.InvalidChangeException;
+import io.meshpay.authority.config.ClusterSection;
 import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.cluster.config.ClusterLayout;
 import io.meshpay.cluster.log.Checkpoint;
@@ -43,7 +42,7 @@ public record ReplicaDirectory(Path epochFolder, int shard) {
   public static String withReplaceAdvice(String damage) {
     return damage.contains("cluster replace")
         ? damage
-        : withoutAdvice(damage) + ". " + REPLACE_ADVICE;
+        : withoutAdvice(damage) + ". " + ClusterSection.REPLACE_ADVICE;
   }
 
   /** Returns a refusal of a replica's data with the advice for a cluster. */
@@ -117,7 +116,8 @@ public record ReplicaDirectory(Path epochFolder, int shard) {
   public @Nullable Checkpoint readCheckpoint() throws OperatorException, IOException {
     if (!Files.exists(checkpointFile())) {
       if (hasStarted()) {
-        throw OperatorException.configuration(checkpointFile() + " is missing. " + REPLACE_ADVICE);
+        throw OperatorException.configuration(
+            checkpointFile() + " is missing. " + ClusterSection.REPLACE_ADVICE);
       }
       return null;
     }
@@ -125,7 +125,8 @@ public record ReplicaDirectory(Path epochFolder, int shard) {
       return CheckpointCodec.decode(Files.readAllBytes(checkpointFile()));
     } catch (InvalidChangeException e) {
       throw OperatorException.configuration(
-          "%s is corrupt: %s. %s".formatted(checkpointFile(), e.getMessage(), REPLACE_ADVICE));
+          "%s is corrupt: %s. %s"
+              .formatted(checkpointFile(), e.getMessage(), ClusterSection.REPLACE_ADVICE));
     }
   }
 
@@ -134,7 +135,7 @@ public record ReplicaDirectory(Path epochFolder, int shard) {
     if (position < checkpoint.position()) {
       throw OperatorException.configuration(
           "the journal in %s ends at position %d, but it had reached %d, so it is an older copy. %s"
-              .formatted(folder(), position, checkpoint.position(), REPLACE_ADVICE));
+              .formatted(folder(), position, checkpoint.position(), ClusterSection.REPLACE_ADVICE));
     }
   }
 
