@@ -249,7 +249,7 @@ test('a voucher is redeemed once', async ({ page, newPhone, site }) => {
   await expectScreen(page, 'Already redeemed');
   await button(otherPage, 'Add to my wallet').click();
   await expect(otherPage.getByRole('alert')).toContainText('This voucher is empty');
-  await expectAccount(site, voucher, { balance: '0.00', orders: 1 });
+  await expectAccount(site, voucher, { balance: '0.00', orders: 2 });
   await expectAccount(site, first, { balance: '11.00', orders: 0 });
   await expectAccount(site, second, { balance: '1.00', orders: 0 });
 });

@@ -26,6 +26,8 @@ const useText = defineText(
     noGateway: 'This site does not offer withdrawals. Ask the staff.',
     withdrawalOpen: 'Another withdrawal is still open. Wait for it, or cancel it.',
     noWithdrawal: 'The withdrawal has already ended.',
+    dropped:
+      'The payment network did not accept this, so it was dropped. You can pay as usual. Ask at the desk before you try it again.',
     voucherEmpty: 'This voucher is empty: it has been redeemed, or was never loaded.',
     busy: 'The wallet is busy with other payments. Try again.',
   },
@@ -54,6 +56,8 @@ const useText = defineText(
     noGateway: 'Hier werden keine Auszahlungen angeboten. Fragen Sie das Personal.',
     withdrawalOpen: 'Eine andere Auszahlung ist noch offen. Warten Sie, oder stornieren Sie sie.',
     noWithdrawal: 'Die Auszahlung ist schon beendet.',
+    dropped:
+      'Das Zahlungsnetz hat den Vorgang nicht angenommen, daher wurde er verworfen. Sie können wie gewohnt zahlen. Fragen Sie vor einem neuen Versuch am Schalter.',
     voucherEmpty: 'Dieser Gutschein ist leer: Er wurde eingelöst oder nie aufgeladen.',
     busy: 'Das Wallet ist mit anderen Zahlungen beschäftigt. Versuchen Sie es erneut.',
   },

@@ -34,7 +34,7 @@ const useText = defineText(
     redeem: 'Add to my wallet',
     redeeming: 'Redeeming…',
     unfinished: 'The voucher has not been fully redeemed yet. Keep it, and try again.',
-    taken: 'Another phone has just redeemed this voucher. Its value went to that phone.',
+    taken: 'This voucher is empty: another phone has just redeemed it and got its value.',
     frozen:
       'Two phones used this code at the same time, and that has blocked it. Its money is not lost. Show it at the desk, and then try again.',
     locked:
@@ -55,7 +55,7 @@ const useText = defineText(
     unfinished:
       'Der Gutschein ist noch nicht ganz eingelöst. Behalten Sie ihn und versuchen Sie es erneut.',
     taken:
-      'Ein anderes Handy hat diesen Gutschein gerade eingelöst. Sein Wert ging an das andere Handy.',
+      'Dieser Gutschein ist leer: Ein anderes Handy hat ihn gerade eingelöst und den Wert erhalten.',
     frozen:
       'Zwei Handys haben diesen Code gleichzeitig verwendet, und das hat ihn gesperrt. Sein Geld ist nicht verloren. Zeigen Sie ihn am Schalter und versuchen Sie es dann erneut.',
     locked:

@@ -58,7 +58,9 @@ final class ThawedArrivals {
             account, HistoryRoles.THAWED, authority, 0, HistoryQuestion.PAYMENTS_MAX);
     return switch (calls.begin().history(question, TIMEOUT_DIVISOR)) {
       case HistoryOutcome.Answered page -> {
-        boolean isComplete = page.nextBeforePosition() == 0 || (page.lacksOlder() && !needsAll);
+        boolean isComplete =
+            page.nextBeforePosition() == 0
+                || (page.lacksOlder() && !needsAll && lacksOldHistory(authority));
         for (ExecutedPayment each : page.payments().reversed()) {
           isComplete &=
               each.certificate() instanceof ThawCertificate thaw && takeIn(thaw, nowMicros);
@@ -67,12 +69,28 @@ final class ThawedArrivals {
       }
       // Versions without this query respond with MALFORMED.
       case HistoryOutcome.NoAnswer none ->
-          none.answers().stream()
-              .anyMatch(
-                  answer ->
-                      answer.code() == ErrorCode.MALFORMED
-                          || (answer.code() == ErrorCode.HISTORY_UNAVAILABLE && !needsAll));
+          hasError(none, ErrorCode.MALFORMED)
+              || (hasError(none, ErrorCode.HISTORY_UNAVAILABLE)
+                  && !needsAll
+                  && lacksOldHistory(authority));
     };
+  }
+
+  /**
+   * Tells a gap at the start of an authority's history from a thaw that a cluster cannot list,
+   * which may be recent.
+   */
+  private boolean lacksOldHistory(int authority) throws IOException {
+    if (authority == HistoryQuestion.ANY) {
+      return false;
+    }
+    HistoryQuestion oldest = new HistoryQuestion(account, HistoryRoles.RECEIVED, authority, 2, 1);
+    return calls.begin().history(oldest, TIMEOUT_DIVISOR) instanceof HistoryOutcome.NoAnswer none
+        && hasError(none, ErrorCode.HISTORY_UNAVAILABLE);
+  }
+
+  private static boolean hasError(HistoryOutcome.NoAnswer none, ErrorCode code) {
+    return none.answers().stream().anyMatch(answer -> answer.code() == code);
   }
 
   private boolean takeIn(ThawCertificate thaw, long nowMicros) throws IOException, WalletException {
