@@ -13,6 +13,7 @@ import io.meshpay.protocol.message.WithdrawalResponse;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.order.TransferOrder;
+import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.protocol.sbe.OrderKind;
 import io.meshpay.protocol.sbe.WithdrawalRequestDecoder;
 import io.meshpay.protocol.value.Digest;
@@ -232,7 +233,10 @@ public final class EpochChecker {
             .computeIfAbsent(order.payer(), _ -> new Acknowledged())
             .votes
             .putIfAbsent(order.sequenceNumber(), digest);
-    if (first != null && !first.equals(digest) && !isPaidByFinalThaw(order)) {
+    if (first != null
+        && !first.equals(digest)
+        && !isPaidByFinalThaw(order)
+        && !isFinalWithdrawal(order)) {
       throw Invariant.ONE_VOTE.violation(
           name(authority)
               + " has voted for "
@@ -266,6 +270,15 @@ public final class EpochChecker {
                     SimulatorMessages.describe(other)));
       }
     }
+  }
+
+  /**
+   * An executed withdrawal gets votes while it is open, whatever the authority voted for before.
+   */
+  private boolean isFinalWithdrawal(Order order) {
+    return order instanceof WithdrawalOrder
+        && all.certificates(OrderNumber.of(order)).stream()
+            .anyMatch(each -> each.order().equals(order));
   }
 
   private boolean isPaidByFinalThaw(Order order) {
