@@ -130,7 +130,7 @@ export function WatchRenewal(props: {
   // The till clears the link, because it is that of its own stall.
   const renew = <Button onClick={() => props.onRenew(code)}>{t.renewConfirm}</Button>;
   return (
-    <Screen title={t.renew} actions={renew}>
+    <Screen title={t.watchQuestion} actions={renew}>
       <Card>
         <Party address={code.address} />
       </Card>
