@@ -5,6 +5,7 @@ import io.meshpay.cli.committee.AuthorityTuning;
 import io.meshpay.cli.committee.CommitteeCreator;
 import io.meshpay.cli.committee.CommitteeLayout;
 import io.meshpay.cli.committee.CommitteePlan;
+import io.meshpay.cli.committee.WebPorts;
 import io.meshpay.mesh.FreePorts;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Endpoint;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
 
 /**
  * Test fixture: the files of a committee of four with funded wallets, and helpers to start its
@@ -66,6 +68,19 @@ public record CommitteeFixture(
   /** Writes the files of a committee with gateways. */
   public static CommitteeFixture create(Path folder, int accounts, int gateways)
       throws IOException {
+    return create(folder, accounts, gateways, UnaryOperator.identity());
+  }
+
+  /** Writes the files of a committee with a gateway and a web node, and without opening balances. */
+  static CommitteeFixture createSite(Path folder) throws IOException {
+    List<Integer> free = freePorts(3);
+    List<WebPorts> web = List.of(new WebPorts(free.get(0), free.get(1)));
+    return create(folder, 0, 1, plan -> plan.withWebNodes(web, free.get(2)));
+  }
+
+  private static CommitteeFixture create(
+      Path folder, int accounts, int gateways, UnaryOperator<CommitteePlan> change)
+      throws IOException {
     LauncherEnvironment.emulate();
     List<Integer> free = freePorts(2 * AUTHORITIES + gateways);
     List<AuthorityPorts> ports = new ArrayList<>();
@@ -86,7 +101,7 @@ public record CommitteeFixture(
     List<Endpoint> endpoints =
         free.stream().skip(2L * AUTHORITIES).map(port -> new Endpoint(HOST, port)).toList();
     Committee committee =
-        new CommitteeCreator(plan.withGateways(endpoints), SILENT).create(folder, null, null);
+        new CommitteeCreator(change.apply(plan.withGateways(endpoints)), SILENT).create(folder, null, null);
     return new CommitteeFixture(committee, files, List.copyOf(members));
   }
 
