@@ -2,6 +2,7 @@ package io.meshpay.web.relay;
 
 import io.meshpay.protocol.buffer.Buffers;
 import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.layout.Layout;
 import io.meshpay.protocol.layout.MalformedMessageException;
 import io.meshpay.protocol.message.ArrivalRequest;
 import io.meshpay.protocol.message.ConfirmationRequest;
@@ -12,12 +13,14 @@ import io.meshpay.protocol.message.MessageCodec;
 import io.meshpay.protocol.message.MessageLimits;
 import io.meshpay.protocol.message.MessageShape;
 import io.meshpay.protocol.order.DepositOrder;
+import io.meshpay.protocol.order.PayoutDetails;
 import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.protocol.relay.ReadMessage;
 import io.meshpay.protocol.relay.ReadMessageCodec;
 import io.meshpay.protocol.sbe.ConfirmationResponseDecoder;
+import io.meshpay.protocol.sbe.PayoutRequestDecoder;
 import io.meshpay.protocol.value.PublicKey;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -124,7 +127,17 @@ final class RelayRouter {
 
   /** Returns the length of the longest WebSocket message that a phone may send. */
   int frameBytesMax() {
-    return RelayFrame.NODE_BYTES + messageBytesMax;
+    return RelayFrame.NODE_BYTES + messageBytesMax + PayoutDetails.SEALED_BYTES;
+  }
+
+  /**
+   * Only gateways accept more than the committee's longest message, and only for payout details.
+   */
+  private boolean isOversized(byte[] frame) {
+    boolean isPayout =
+        Layout.template(Buffers.of(frame), RelayFrame.NODE_BYTES, frame.length)
+            == PayoutRequestDecoder.TEMPLATE_ID;
+    return frame.length > frameBytesMax() - (isPayout ? 0 : PayoutDetails.SEALED_BYTES);
   }
 
   private boolean isAuthority(int node) {
@@ -135,7 +148,7 @@ final class RelayRouter {
   void onRequest(Phone phone, byte[] frame) {
     if (frame.length < RelayFrame.NODE_BYTES) {
       phones.close(phone, CloseReason.MALFORMED);
-    } else if (frame.length > frameBytesMax()) {
+    } else if (isOversized(frame)) {
       phones.close(phone, CloseReason.OVERSIZED);
     } else if (!phone.isClosed) {
       int address = RelayFrame.address(frame);

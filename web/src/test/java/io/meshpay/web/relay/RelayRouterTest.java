@@ -20,7 +20,9 @@ import io.meshpay.protocol.message.ExecutionsRequest;
 import io.meshpay.protocol.message.HistoryRequest;
 import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.message.MessageCodec;
+import io.meshpay.protocol.message.PayoutRequest;
 import io.meshpay.protocol.message.VoidRequest;
+import io.meshpay.protocol.order.PayoutDetails;
 import io.meshpay.protocol.sbe.HistoryRoles;
 import io.meshpay.testing.Seed;
 import io.meshpay.testing.TestCommittee;
@@ -121,6 +123,22 @@ class RelayRouterTest {
     assertEquals(0, rig.forwarded());
     assertEquals(2, rig.count("refused", "reason", "malformed"));
     assertEquals(1, rig.count("closed", "reason", "oversized"));
+  }
+
+  @Test
+  void allowsOnlyAPayoutRequestToExceedTheLongestMessage() {
+    PayoutRequest payout =
+        new PayoutRequest(
+            1,
+            new byte[PayoutDetails.SEALED_BYTES],
+            COMMITTEE.certificate(COMMITTEE.withdrawal(TestCommittee.key(1), 5, 0), 0, 1, 2));
+    int longest = rig.router.frameBytesMax();
+    phone.sendFrame(Arrays.copyOf(RelayFrame.of(GATEWAY, payout), longest));
+    assertEquals(refusal(payout, ErrorCode.MALFORMED), phone.takeOne());
+    assertNull(phone.closedFor);
+    phone.sendFrame(
+        Arrays.copyOf(RelayFrame.of(0, query(7, 1)), longest - PayoutDetails.SEALED_BYTES + 1));
+    assertEquals(CloseReason.OVERSIZED, phone.closedFor);
   }
 
   @Test

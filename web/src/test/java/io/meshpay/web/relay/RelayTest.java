@@ -242,8 +242,8 @@ class RelayTest {
     oversized.socket.sendBinary(ByteBuffer.allocate(4_000), true).join();
     assertEquals(1009, oversized.closeStatus());
     Browser fragmented = new Browser();
-    fragmented.socket.sendBinary(ByteBuffer.allocate(700), false).join();
-    fragmented.socket.sendBinary(ByteBuffer.allocate(700), false).join();
+    fragmented.socket.sendBinary(ByteBuffer.allocate(1_000), false).join();
+    fragmented.socket.sendBinary(ByteBuffer.allocate(1_000), false).join();
     assertEquals(1009, fragmented.closeStatus());
 
     bystander.assertServed(2);
