@@ -71,11 +71,11 @@ public record CommitteeFixture(
     return create(folder, accounts, gateways, UnaryOperator.identity());
   }
 
-  /** Writes the files of a committee with a gateway and a web node, and without opening balances. */
-  static CommitteeFixture createSite(Path folder) throws IOException {
+  /** Writes the files of a committee with a gateway and a web node. */
+  static CommitteeFixture createSite(Path folder, int accounts) throws IOException {
     List<Integer> free = freePorts(3);
     List<WebPorts> web = List.of(new WebPorts(free.get(0), free.get(1)));
-    return create(folder, 0, 1, plan -> plan.withWebNodes(web, free.get(2)));
+    return create(folder, accounts, 1, plan -> plan.withWebNodes(web, free.get(2)));
   }
 
   private static CommitteeFixture create(
@@ -101,7 +101,8 @@ public record CommitteeFixture(
     List<Endpoint> endpoints =
         free.stream().skip(2L * AUTHORITIES).map(port -> new Endpoint(HOST, port)).toList();
     Committee committee =
-        new CommitteeCreator(change.apply(plan.withGateways(endpoints)), SILENT).create(folder, null, null);
+        new CommitteeCreator(change.apply(plan.withGateways(endpoints)), SILENT)
+            .create(folder, null, null);
     return new CommitteeFixture(committee, files, List.copyOf(members));
   }
 

@@ -65,7 +65,7 @@ final class MisbehavingPhoneIT {
   @Test
   @Timeout(value = 10, unit = TimeUnit.MINUTES)
   void othersTopUpPayAndCashOut() throws Exception {
-    CommitteeFixture site = CommitteeFixture.createSite(folder.resolve("c"));
+    CommitteeFixture site = CommitteeFixture.createSite(folder.resolve("c"), 0);
     for (LocalAuthority member : site.members()) {
       set(member.config(), "accountsMax", ACCOUNTS_MAX);
     }
@@ -74,8 +74,14 @@ final class MisbehavingPhoneIT {
     WebConfig config = WebConfig.read(webToml);
     origin = config.origin();
     CommandRun added =
-        CommandRun.of("web", "cashier", "add", "anna", "--limit=1000000", "--json", "--config=" + webToml);
-    login = JsonMapper.shared().readTree(added.out()).path("link").asString().replaceFirst(".*login=", "");
+        CommandRun.of(
+            "web", "cashier", "add", "anna", "--limit=1000000", "--json", "--config=" + webToml);
+    login =
+        JsonMapper.shared()
+            .readTree(added.out())
+            .path("link")
+            .asString()
+            .replaceFirst(".*login=", "");
 
     Path logs = folder.resolve("logs");
     try (EmbeddedAuthorities _ = EmbeddedAuthorities.start(site.members());
@@ -153,7 +159,9 @@ final class MisbehavingPhoneIT {
     ObjectNode pickup = JsonMapper.shared().createObjectNode();
     pickup.put("address", Address.format(visitor.publicKey())).put("secret", secret);
     Await.until(() -> desk("visitor", pickup).contains("\"payable\""));
-    desk("cash-out", operation(visitor, TOP_UP - PRICE).put("sequenceNumber", "1").put("secret", secret));
+    desk(
+        "cash-out",
+        operation(visitor, TOP_UP - PRICE).put("sequenceNumber", "1").put("secret", secret));
   }
 
   private void topUp(SigningKey account, long units) throws Exception {
@@ -180,7 +188,8 @@ final class MisbehavingPhoneIT {
   }
 
   private String send(HttpRequest.Builder request) throws Exception {
-    HttpResponse<String> response = http.send(request.build(), HttpResponse.BodyHandlers.ofString());
+    HttpResponse<String> response =
+        http.send(request.build(), HttpResponse.BodyHandlers.ofString());
     assertEquals(200, response.statusCode(), response.body());
     return response.body();
   }

@@ -57,8 +57,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A phone at a web node, with the payment flow of docs/protocol.md. It repeats each request until it
- * succeeds, on a new WebSocket if necessary. Not thread-safe.
+ * A phone at a web node, with the payment flow of docs/protocol.md. It repeats each request until
+ * it succeeds, on a new WebSocket if necessary. Not thread-safe.
  */
 final class RelayPhone implements AutoCloseable {
   private static final int TOKEN = 1;
@@ -160,14 +160,16 @@ final class RelayPhone implements AutoCloseable {
     return collect(authorities, committee.quorum(), encoded, bytes -> accept.apply(decode(bytes)));
   }
 
-  private <T> T atNode(int node, byte[] request, Class<T> type, Function<byte[], @Nullable Object> decoder)
+  private <T> T atNode(
+      int node, byte[] request, Class<T> type, Function<byte[], @Nullable Object> decoder)
       throws InterruptedException {
     Collection<T> responses =
         collect(
             List.of(node),
             1,
             request,
-            bytes -> type.isInstance(decoder.apply(bytes)) ? type.cast(decoder.apply(bytes)) : null);
+            bytes ->
+                type.isInstance(decoder.apply(bytes)) ? type.cast(decoder.apply(bytes)) : null);
     return responses.iterator().next();
   }
 
@@ -183,13 +185,21 @@ final class RelayPhone implements AutoCloseable {
   byte[] prove(Signer owner) throws InterruptedException {
     byte[] request = ReadMessageCodec.encode(new ChallengeRequest(0));
     while (true) {
-      ChallengeResponse issued = atNode(0, request, ChallengeResponse.class, ReadMessageCodec::decode);
+      ChallengeResponse issued =
+          atNode(0, request, ChallengeResponse.class, ReadMessageCodec::decode);
       int connection = connections;
       byte[] proof =
           ReadMessageCodec.encode(
               ProofRequest.sign(0, owner, committee.signingContext(), issued.challenge(), origin));
       // A new WebSocket has another challenge, so its refusal ends the attempt too.
-      collect(List.of(0), 1, proof, bytes -> ReadMessageCodec.decode(bytes) instanceof ProofResponse || connections > connection ? bytes : null);
+      collect(
+          List.of(0),
+          1,
+          proof,
+          bytes ->
+              ReadMessageCodec.decode(bytes) instanceof ProofResponse || connections > connection
+                  ? bytes
+                  : null);
       if (connections == connection) {
         return proof;
       }
@@ -205,7 +215,8 @@ final class RelayPhone implements AutoCloseable {
             response instanceof AccountInfoResponse account
                     && account.info().balances().stream()
                         .anyMatch(
-                            each -> each.balance().longValue() == units && each.locked().signum() == 0)
+                            each ->
+                                each.balance().longValue() == units && each.locked().signum() == 0)
                 ? account
                 : null);
   }
@@ -239,14 +250,17 @@ final class RelayPhone implements AutoCloseable {
             ? VoidRequest.sign(0, certificate, payer, committee.signingContext())
             : new ConfirmationRequest(0, certificate);
     Settlement receipt =
-        atNode(authorities.size(), MessageCodec.encode(request), SettlementResponse.class, RelayPhone::decode)
+        atNode(
+                authorities.size(),
+                MessageCodec.encode(request),
+                SettlementResponse.class,
+                RelayPhone::decode)
             .receipt();
     acknowledge(receipt);
     return receipt;
   }
 
-  private Certificate execute(Order order, Message request)
-      throws InterruptedException {
+  private Certificate execute(Order order, Message request) throws InterruptedException {
     List<SignedLeaf> votes = new ArrayList<>(atQuorum(request, this::voteIn));
     Certificate certificate = Certificate.of(committee, order, votes, 0);
     acknowledge(new ConfirmationRequest(0, certificate));
@@ -271,25 +285,26 @@ final class RelayPhone implements AutoCloseable {
   }
 
   private final class Responses implements WebSocket.Listener {
-  private final ByteArrayOutputStream received = new ByteArrayOutputStream();
+    private final ByteArrayOutputStream received = new ByteArrayOutputStream();
 
-  @Override
-  public @Nullable CompletionStage<?> onBinary(WebSocket from, ByteBuffer data, boolean isLast) {
-    byte[] part = new byte[data.remaining()];
-    data.get(part);
-    received.writeBytes(part);
-    if (isLast) {
-      byte[] frame = received.toByteArray();
-      received.reset();
-      CompletableFuture<byte[]> response =
-          pending.remove(ByteBuffer.wrap(frame).order(ByteOrder.LITTLE_ENDIAN).getLong(REQUEST_ID));
-      if (response != null) {
-        response.complete(Arrays.copyOfRange(frame, NODE_BYTES, frame.length));
+    @Override
+    public @Nullable CompletionStage<?> onBinary(WebSocket from, ByteBuffer data, boolean isLast) {
+      byte[] part = new byte[data.remaining()];
+      data.get(part);
+      received.writeBytes(part);
+      if (isLast) {
+        byte[] frame = received.toByteArray();
+        received.reset();
+        CompletableFuture<byte[]> response =
+            pending.remove(
+                ByteBuffer.wrap(frame).order(ByteOrder.LITTLE_ENDIAN).getLong(REQUEST_ID));
+        if (response != null) {
+          response.complete(Arrays.copyOfRange(frame, NODE_BYTES, frame.length));
+        }
       }
+      from.request(1);
+      return null;
     }
-    from.request(1);
-    return null;
-  }
   }
 
   @Override

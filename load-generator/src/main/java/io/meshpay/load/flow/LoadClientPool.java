@@ -58,6 +58,7 @@ final class LoadClientPool implements AutoCloseable {
   private final List<Group> groups;
   private final int connections;
   private final long connectedBefore;
+  private final @Nullable WebNodeConnectors phones;
 
   /** The clients of one thread. */
   private static final class Group {
@@ -150,7 +151,12 @@ final class LoadClientPool implements AutoCloseable {
     }
   }
 
-  private LoadClientPool(ClientLoops loops, ClientOptions options, int connections) {
+  private LoadClientPool(
+      ClientLoops loops,
+      ClientOptions options,
+      int connections,
+      @Nullable WebNodeConnectors phones) {
+    this.phones = phones;
     ClientMetrics metrics = options.metrics();
     FlowSettings settings = options.isThrifty() ? AIRTIME_SAVING_SETTINGS : SETTINGS;
     this.loops = loops;
@@ -175,7 +181,10 @@ final class LoadClientPool implements AutoCloseable {
     ClientLoops loops = ClientLoops.open(options, threads);
     LoadClientPool opened =
         new LoadClientPool(
-            loops, options, options.usesDatagrams() ? 0 : clients * committee.members().size());
+            loops,
+            options,
+            options.usesDatagrams() ? 0 : clients * committee.members().size(),
+            phones);
     List<AnswerCheck> checks = new ArrayList<>();
     for (int i = 0; i < clients; i++) {
       if (i < threads) {
@@ -230,6 +239,11 @@ final class LoadClientPool implements AutoCloseable {
             .mapToLong(ClientCounters::connected)
             .sum()
         - connectedBefore;
+  }
+
+  /** Counts WebSockets and not links, because a slow response makes a client ask a gateway too. */
+  boolean hasLostPhone() {
+    return phones != null && phones.hasLostPhone();
   }
 
   /** Returns the total number of connections that the clients need; 0 over UDP. */

@@ -176,7 +176,7 @@ public final class PaymentFlowLoad implements AutoCloseable {
 
   /** Returns whether every client connected at the start, and none has had to reconnect. */
   public boolean haveAllStayedConnected() {
-    return connected == clients.connections() && clients.connected() == connected;
+    return connected >= clients.connections() && !clients.hasLostPhone();
   }
 
   /** Returns the clients' transport, such as {@code io_uring}. */

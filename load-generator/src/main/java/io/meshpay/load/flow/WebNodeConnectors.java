@@ -51,6 +51,7 @@ final class WebNodeConnectors {
   private final URI relay;
   private final int phones;
   private final Map<PublicKey, Signer> keys;
+  private volatile boolean hasLostPhone;
   private @Nullable WebSocketClient client;
 
   WebNodeConnectors(URI relay, int phones, Map<PublicKey, Signer> keys) {
@@ -62,6 +63,11 @@ final class WebNodeConnectors {
   /** Returns the connector of one more phone. */
   LinkConnector newPhone(Committee committee) {
     return new Phone(committee);
+  }
+
+  /** Returns whether a WebSocket has closed while it was in use. */
+  boolean hasLostPhone() {
+    return hasLostPhone;
   }
 
   /** Returns the first two bytes of a frame, little-endian: the node index and the epoch tag. */
@@ -199,6 +205,9 @@ final class WebNodeConnectors {
 
     private void onClosed() {
       List<NodeLink> closed = List.copyOf(links.values());
+      if (!closed.isEmpty()) {
+        hasLostPhone = true;
+      }
       links.clear();
       proven.clear();
       socket = null;
