@@ -47,8 +47,15 @@ final class MisbehavingPhone implements AutoCloseable {
   private static final int FLOOD_FRAMES = 1_500;
 
   private static final String UPGRADE =
-      "GET /relay HTTP/1.1\r\nHost: a\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n"
-          + "Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\n\r\n";
+      """
+      GET /relay HTTP/1.1\r
+      Host: a\r
+      Upgrade: websocket\r
+      Connection: Upgrade\r
+      Sec-WebSocket-Version: 13\r
+      Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r
+      \r
+      """;
   private static final String DESK = "POST /api/desk/top-up HTTP/1.1\r\nHost: a\r\n";
 
   /** What the phone writes on connections that it never reads. */
