@@ -192,6 +192,20 @@ async function startStuckPayment(page: Page, site: Site, frames: FrameLog) {
   return { payer, stall };
 }
 
+test('a payment without votes can be cancelled @https', async ({ page, site }) => {
+  const frames = new FrameLog();
+  await frames.intercept(page.context());
+  const payer = await openFundedWallet(page, site, '5.00');
+  await preparePayment(page, requestFor(site, newAccount(), '1.50'));
+  const loses = ({ message }: Frame): boolean =>
+    message.type === 'transferRequest' && message.order.amount === 150n;
+  await payUntil(page, frames, { loses, lost: 4 });
+  await expectScreen(page, 'Payment pending');
+  await button(page, 'Cancel payment').click();
+  await expectScreen(page, 'Cancelled');
+  await expectAccount(site, payer, { balance: '5.00', orders: 1 });
+});
+
 test('a payment survives the death of an authority and a restart of the web node', async ({
   page,
   site,

@@ -56,6 +56,10 @@ const useText = defineText(
     number: 'Payment number',
     payoutCode: 'Payout code',
     cancel: 'Cancel withdrawal',
+    giveUp: 'Cancel payment',
+    notGivenUp: 'The payment cannot be cancelled at the moment, and may still be made.',
+    dropped: 'Cancelled',
+    droppedHint: 'No money was moved, and you can pay again.',
     done: 'Done',
   },
   {
@@ -93,6 +97,10 @@ const useText = defineText(
     number: 'Zahlungsnummer',
     payoutCode: 'Auszahlungscode',
     cancel: 'Auszahlung stornieren',
+    giveUp: 'Zahlung abbrechen',
+    notGivenUp: 'Die Zahlung lässt sich gerade nicht abbrechen und kann noch ausgeführt werden.',
+    dropped: 'Abgebrochen',
+    droppedHint: 'Es wurde kein Geld bewegt, und Sie können wieder zahlen.',
     done: 'Fertig',
   },
 );
@@ -108,6 +116,7 @@ const ICONS = {
   cash: undefined,
   bank: 'success',
   voided: undefined,
+  dropped: undefined,
   unknown: 'unknown',
 } satisfies Record<string, ComponentProps<typeof Outcome>['kind'] | undefined>;
 
@@ -142,7 +151,8 @@ export function OrderScreen(props: ScreenProps & { orderKey: string; origin: Ord
   const [origin] = useState(order?.certificate ? props.origin : 'placed');
   const [wantsCancel, setWantsCancel] = useState(false);
   const [failure, setFailure] = useState<Failure>();
-  const status = statusOf(order, origin, pending.cancelling || wantsCancel);
+  const [isDropped, setDropped] = useState<boolean>();
+  const status = isDropped ? 'dropped' : statusOf(order, origin, pending.cancelling || wantsCancel);
   const icon = ICONS[status];
   const hints: Partial<Record<`${Status}Hint`, string>> = t;
   const isFrozen = view.state?.frozen === true && orderKey === pending.order?.key;
@@ -152,10 +162,14 @@ export function OrderScreen(props: ScreenProps & { orderKey: string; origin: Ord
     setWantsCancel(true);
     setFailure(undefined);
     const result = await view.run(view.wallet.cancelWithdrawal());
+    if (result?.status === 'refused' && result.code === 'dropped') return setDropped(true);
     if (result === undefined || (result.status === 'refused' && result.code !== 'noWithdrawal')) {
       setWantsCancel(false);
       setFailure(result?.code ?? 'storage');
     }
+  };
+  const giveUp = async (): Promise<void> => {
+    setDropped(await view.wallet.abandon().catch(() => false));
   };
   const money = order && <Money amount={order.amount} token={order.token} size="large" />;
   const close = (): void => navigate(props.origin === 'history' ? { screen: 'history' } : HOME);
@@ -171,10 +185,18 @@ export function OrderScreen(props: ScreenProps & { orderKey: string; origin: Ord
               {t.cancel}
             </Button>
           )}
+          {status === 'pending' && order?.kind === 'sent' && !isFrozen && (
+            <Button kind="secondary" onClick={giveUp}>
+              {t.giveUp}
+            </Button>
+          )}
         </>
       }
     >
       <FailureNotice failure={failure} />
+      {isDropped === false && status === 'pending' && (
+        <Notice kind="warning">{t.notGivenUp}</Notice>
+      )}
       {wantsCancel && order?.withdrawal === 'settled' && (
         <Notice kind="warning">{t.tooLate}</Notice>
       )}
