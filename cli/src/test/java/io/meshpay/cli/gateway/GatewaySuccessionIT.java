@@ -181,6 +181,10 @@ final class GatewaySuccessionIT {
     gateway(2, config, "restore", "--keep-separate=gateway-2");
     gateway(0, config, "restore", "--keep-separate=gateway-1");
     gateway(0, config, credit);
+    Path other = fixture.files().gatewayLedger(1);
+    JsonNode refused = gateway(1, config, "restore", "--take-over=gateway-1", "--from=" + other);
+    assertEquals("LEDGER_IN_USE", refused.path("code").asString());
+    assertEquals(0, gateway(0, config, credit).path("paidOut").asInt());
     assertEquals(before + 1, balance());
   }
 
@@ -188,8 +192,7 @@ final class GatewaySuccessionIT {
     int before = balance();
     gateway(1, config, "credit", list);
     String place = "place = \"" + fixture.files().gatewayLedger(1) + "\"";
-    Files.writeString(
-        config, Files.readString(config).replace("[books]\n", "[books]\n" + place + "\n"));
+    Files.writeString(config, Files.readString(config).replaceFirst("(?m)^place = .*", place));
     assertEquals(1, gateway(0, config, "resume").path("paidOut").asInt());
     assertEquals(0, gateway(0, config, "credit", list).path("paidOut").asInt());
     assertEquals(before + 9, balance());

@@ -25,6 +25,7 @@ import io.meshpay.protocol.committee.GatewayMember;
 import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.protocol.value.PublicKey;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,7 +77,7 @@ final class GatewayRestore extends GatewaySubcommand {
       description =
           "Add the credits and withdrawals of this revoked gateway to the ledger, so that"
               + " repeating its requests credits nothing twice. Give a backup of its ledger"
-              + " with --from, if you have one that you trust.")
+              + " with --from, if you trust it and this ledger is still empty.")
   List<String> takenOver = new ArrayList<>();
 
   @Option(
@@ -217,7 +218,26 @@ final class GatewayRestore extends GatewaySubcommand {
           "--from replaces only a ledger file. Load a PostgreSQL backup into an empty database"
               + " with pg_restore, then run this command without --from");
     }
+    if (!takenOver.isEmpty() && Files.exists(file)) {
+      requireNothingToLose(file);
+    }
     report.replaced(LedgerBackup.restoreFile(source, file, marker));
+  }
+
+  /** The mesh has neither unpaid credits nor payouts, so a replaced ledger would lose them. */
+  private void requireNothingToLose(Path file) throws CommandFailure, IOException, LedgerException {
+    try (PrimaryLedger ledger = ledgerOptions.openToRestore()) {
+      if (!ledger.after(0, 1).isEmpty()
+          || ledger.withdrawals().after(0, Integer.MAX_VALUE).stream()
+              .anyMatch(each -> each.paidMillis() != null)) {
+        throw CommandFailure.refused(
+            "LEDGER_IN_USE",
+            "--from would replace "
+                + file
+                + ", which has credits or payouts of its own. Nothing was changed; run the"
+                + " command without --from");
+      }
+    }
   }
 
   private boolean hasRebuildOptions() {

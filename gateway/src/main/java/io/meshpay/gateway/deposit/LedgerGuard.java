@@ -119,7 +119,7 @@ public final class LedgerGuard implements DepositProcessor.Guard {
                   + " continue with its ledger, set books.place in this gateway's gateway.toml to"
                   + " that ledger. If it is lost or cannot be trusted, stop this gateway and run"
                   + " \"meshpay gateway restore --take-over %1$s\", with --from if you have a"
-                  + " backup. If none of its requests will ever reach this gateway, run \"meshpay"
+                  + " backup and this ledger is empty. If none of its requests will ever reach this gateway, run \"meshpay"
                   + " gateway restore --keep-separate %1$s\"")
               .formatted(revoked.name()));
     }
