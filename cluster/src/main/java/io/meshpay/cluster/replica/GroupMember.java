@@ -63,7 +63,6 @@ final class GroupMember implements ReplicaStateMachine.Observer, ReplicaOwner {
     expected = directory.expectation(stored, position);
     checksums = new FileChecksums(directory);
     FileDisk files = FileDisk.open(directory.files());
-    checksums.update();
     fileWriter =
         Executors.newSingleThreadExecutor(
             Thread.ofPlatform().daemon().name("shard-" + directory.shard() + "-files").factory());
