@@ -88,7 +88,7 @@ final class MessageShapeTest {
     refuses(Layout.BAD_PENDING_ORDER, put("error-conflicting-order", 8 + 8, 14));
     refuses(Layout.UNKNOWN_VALUE, putByte("gossip", 8 + 10 + 4, 3));
     int roles = 8 + 40;
-    for (int value : new int[] {0, 4, 255}) {
+    for (int value : new int[] {0, 5, 255}) {
       refuses(Layout.UNKNOWN_VALUE, putByte("history-request", roles, value));
     }
   }
