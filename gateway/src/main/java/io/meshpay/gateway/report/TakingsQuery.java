@@ -142,6 +142,7 @@ public final class TakingsQuery {
 
     int authority;
     boolean isComplete;
+    boolean isPruned;
 
     AuthorityHistory(int authority) {
       this.authority = authority;
@@ -175,6 +176,7 @@ public final class TakingsQuery {
           history.authority = answered.authority();
           answered.payments().forEach(each -> history.add(account, each));
           long next = answered.nextBeforePosition();
+          history.isPruned = answered.lacksOlder();
           // Read to the end: a payment that this report does not date is taken for a new one later.
           history.isComplete = answered.lacksOlder() ? day.isOver() : next == 0;
           if (!history.isComplete && !answered.lacksOlder() && !answered.payments().isEmpty()) {
@@ -195,18 +197,21 @@ public final class TakingsQuery {
     HistoryQuestion request =
         new HistoryQuestion(
             account, HistoryRoles.THAWED, history.authority, 0, HistoryQuestion.PAYMENTS_MAX);
-    switch (histories.query(request, _ -> true)) {
-      case HistoryOutcome.Answered answered ->
-          answered.payments().forEach(each -> history.add(account, each));
-      // Versions without this query respond with MALFORMED.
-      case HistoryOutcome.NoAnswer none ->
-          history.isComplete =
+    // Unless its old history is pruned, an authority with a gap is a cluster that cannot list a thaw.
+    history.isComplete =
+        switch (histories.query(request, _ -> true)) {
+          case HistoryOutcome.Answered answered -> {
+            answered.payments().forEach(each -> history.add(account, each));
+            yield answered.nextBeforePosition() == 0 || history.isPruned;
+          }
+          // Versions without this query respond with MALFORMED.
+          case HistoryOutcome.NoAnswer none ->
               none.answers().stream()
                   .anyMatch(
                       each ->
                           each.code() == ErrorCode.MALFORMED
-                              || each.code() == ErrorCode.HISTORY_UNAVAILABLE);
-    }
+                              || (each.code() == ErrorCode.HISTORY_UNAVAILABLE && history.isPruned));
+        };
   }
 
   private static HistoryQuestion request(PublicKey account, int authority, long beforePosition) {
