@@ -247,6 +247,7 @@ public final class CommitteeCreator {
             null,
             false,
             new WebConfig.Listener(WebConfig.HOST_DEFAULT, ports.http()),
+            /* trustsForwardedFor= */ false,
             null,
             new WebConfig.Listener(WebConfig.HOST_DEFAULT, ports.status()),
             new WebConfig.Mesh(TransportChoice.AUTO, plan.meshInterface(), null),

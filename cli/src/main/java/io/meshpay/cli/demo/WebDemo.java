@@ -124,6 +124,7 @@ final class WebDemo {
             /* url= */ null,
             /* isDemo= */ true,
             new WebConfig.Listener(host, created.http().port()),
+            /* trustsForwardedFor= */ false,
             /* tls= */ null,
             created.status(),
             created.mesh(),

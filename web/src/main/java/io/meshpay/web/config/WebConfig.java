@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param http the listener for phones
  * @param tls null for plain HTTP
  * @param status the listener for health probes and Prometheus
+ * @param trustsForwardedFor whether a proxy appends each phone's address to X-Forwarded-For
  * @param reads who may read an account through the relay
  * @param desk null if this node serves no cash desk
  */
@@ -35,6 +36,7 @@ public record WebConfig(
     @Nullable URI url,
     boolean isDemo,
     Listener http,
+    boolean trustsForwardedFor,
     @Nullable Tls tls,
     Listener status,
     Mesh mesh,

@@ -34,7 +34,8 @@ final class WebToml {
     Path committee = table.path("committee", directory);
     URI url = origin(table, "url");
     boolean isDemo = table.flag("demo", false);
-    Listener http = listener(table.section("http"), WebConfig.HTTP_PORT_DEFAULT);
+    TomlTable httpTable = table.section("http");
+    Listener http = listener(httpTable, WebConfig.HTTP_PORT_DEFAULT);
     Listener status = listener(table.section("status"), WebConfig.STATUS_PORT_DEFAULT);
     WebConfig config =
         new WebConfig(
@@ -44,6 +45,7 @@ final class WebToml {
             url,
             isDemo,
             http,
+            httpTable.flag("forwardedFor", false),
             tls(table.section("tls"), directory),
             status,
             mesh(table.section("mesh"), directory),
@@ -60,6 +62,10 @@ final class WebToml {
 
   /** Over plain HTTP, anyone who poses as the Wi-Fi can send a page that reads the wallet's key. */
   private static @Nullable String transportProblem(WebConfig config) {
+    if (config.trustsForwardedFor() && !Loopback.includes(config.http().host())) {
+      return "http.forwardedFor requires a loopback http.host, because phones could otherwise"
+          + " choose their own addresses";
+    }
     URI url = config.url();
     if (config.tls() != null) {
       return url != null && url.getScheme().equals("https")
@@ -170,6 +176,7 @@ final class WebToml {
     [http]    # the pages and the relay. For phones, set host = "0.0.0.0", port = 443, url and [tls]
     host = %s
     port = %d
+    forwardedFor = %b    # true only behind a local proxy that appends to X-Forwarded-For
 
     [tls]    # PEM files, reloaded when they change
     %s
@@ -204,6 +211,7 @@ final class WebToml {
             config.isDemo(),
             TomlText.quoted(config.http().host()),
             config.http().port(),
+            config.trustsForwardedFor(),
             line("certificate", tls == null ? null : tls.certificate(), "fullchain.pem", directory),
             line("key", tls == null ? null : tls.key(), "privkey.pem", directory),
             TomlText.quoted(config.status().host()),

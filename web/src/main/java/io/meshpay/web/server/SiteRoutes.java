@@ -54,7 +54,7 @@ final class SiteRoutes {
     NodeHttpServer server =
         new NodeHttpServer(vertx, limits, this::serveFile)
             .route("/relay"::equals, request -> serveApi(request, Outcome.RELAY, relay));
-    if (Loopback.includes(config.http().host())) {
+    if (config.trustsForwardedFor()) {
       server.trustProxy();
     }
     return desk == null

@@ -1,5 +1,6 @@
 package io.meshpay.web.config;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -44,6 +45,7 @@ final class WebConfigTest {
         "",
         EVERYTHING,
         "http.host = '::1'",
+        "http.forwardedFor = true",
         "url = 'https://pay.example.org'",
         "demo = true\nhttp.host = '0.0.0.0'\nurl = 'http://pay.lan'"
       })
@@ -95,5 +97,13 @@ final class WebConfigTest {
         assertTrue(String.valueOf(e.getMessage()).startsWith("web.toml"), e::getMessage);
       }
     }
+  }
+
+  @Test
+  void trustsForwardedAddressesOnlyOnRequestAndOnLoopback() throws Exception {
+    assertFalse(parse(REQUIRED).trustsForwardedFor());
+    String exposed = REQUIRED + "demo = true\nhttp = {host = '0.0.0.0', forwardedFor = true}";
+    String message = assertThrows(OperatorException.class, () -> parse(exposed)).getMessage();
+    assertTrue(String.valueOf(message).contains("requires a loopback http.host"), message);
   }
 }
