@@ -39,7 +39,7 @@ const useText = defineText(
     backup: 'Backup',
     remove: 'Remove from this device',
     uncollected: 'Cash to collect',
-    uncollectedHint: 'This money is waiting for you at the desk. Tap it to show your pickup code.',
+    uncollectedHint: 'If you have not collected this money yet, tap it to show your pickup code at the desk.',
     leaving: 'Withdraw what is left before you leave. The wallet works only on the site’s Wi-Fi.',
   },
   {
@@ -63,7 +63,7 @@ const useText = defineText(
     remove: 'Von diesem Gerät entfernen',
     uncollected: 'Bargeld zum Abholen',
     uncollectedHint:
-      'Dieses Geld wartet am Schalter auf Sie. Tippen Sie darauf, um den Abholcode zu zeigen.',
+      'Wenn Sie dieses Geld noch nicht abgeholt haben, tippen Sie darauf und zeigen Sie den Abholcode am Schalter.',
     leaving:
       'Lassen Sie sich den Rest auszahlen, bevor Sie gehen. Das Wallet funktioniert nur im WLAN vor Ort.',
   },
