@@ -39,7 +39,8 @@ const useText = defineText(
     backup: 'Backup',
     remove: 'Remove from this device',
     uncollected: 'Cash to collect',
-    uncollectedHint: 'If you have not collected this money yet, tap it to show your pickup code at the desk.',
+    uncollectedHint:
+      'If you have not collected this money yet, tap it to show your pickup code at the desk.',
     leaving: 'Withdraw what is left before you leave. The wallet works only on the site’s Wi-Fi.',
   },
   {

@@ -197,7 +197,8 @@ public final class TakingsQuery {
     HistoryQuestion request =
         new HistoryQuestion(
             account, HistoryRoles.THAWED, history.authority, 0, HistoryQuestion.PAYMENTS_MAX);
-    // Unless its old history is pruned, an authority with a gap is a cluster that cannot list a thaw.
+    // Unless its old history is pruned, an authority with a gap is a cluster that cannot list a
+    // thaw.
     history.isComplete =
         switch (histories.query(request, _ -> true)) {
           case HistoryOutcome.Answered answered -> {
@@ -210,7 +211,8 @@ public final class TakingsQuery {
                   .anyMatch(
                       each ->
                           each.code() == ErrorCode.MALFORMED
-                              || (each.code() == ErrorCode.HISTORY_UNAVAILABLE && history.isPruned));
+                              || (each.code() == ErrorCode.HISTORY_UNAVAILABLE
+                                  && history.isPruned));
         };
   }
 

@@ -3,7 +3,6 @@ package io.meshpay.web.server;
 import io.meshpay.node.http.NodeHttpServer;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.CommitteeJson;
-import io.meshpay.web.config.Loopback;
 import io.meshpay.web.config.WebConfig;
 import io.meshpay.web.status.WebMetrics;
 import io.meshpay.web.status.WebMetrics.Outcome;
