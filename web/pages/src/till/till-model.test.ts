@@ -29,3 +29,23 @@ it('shows a payment that was stored between loading and watching', async () => {
   expect([model.completeness, model.ledger.sales[0]?.status]).toEqual(['complete', 'paid']);
   stop();
 });
+
+it('says unknown while a check makes no progress, and complete once it has finished', async () => {
+  const world = new World();
+  const { wallet } = world.device(world.fundedKey());
+  const model = new TillModel(wallet, () => undefined);
+  await world.run(model.load());
+  world.intercept = ({ request, forward }) => {
+    if (request.type !== 'historyRequest') forward();
+  };
+  const stop = model.watch();
+  await world.elapse(14_000);
+  expect(model.completeness).toBe('checking');
+  await world.elapse(2_000);
+  expect(model.completeness).toBe('unknown');
+
+  world.intercept = ({ forward }) => forward();
+  await world.elapse(60_000);
+  expect(model.completeness).toBe('complete');
+  stop();
+});

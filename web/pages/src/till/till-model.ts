@@ -15,6 +15,8 @@ import { SaleStore } from './sale-store.js';
 /** More open sales than this cannot be told apart at a counter. */
 export const OPEN_SALES_MAX = 50;
 
+/** A check can wait for several timeouts in a row, and the seller should not. */
+const CHECKING_MAX_MILLIS = 15_000;
 const CHECK_RECORD_INTERVAL_MILLIS = 60_000;
 /** Rebuilding the ledger for each payment of a backlog would take quadratic time. */
 const BACKLOG_REDRAW_MILLIS = 500;
@@ -102,7 +104,18 @@ export class TillModel {
 
   /** Follows the stall's account until the returned function is called. */
   watch(): () => void {
-    const stop = this.account.watch((event) => this.apply(event));
+    const giveUp = (): void => {
+      if (this.completeness !== 'checking') return;
+      this.completeness = 'unknown';
+      this.onChange();
+    };
+    let timer = setTimeout(giveUp, CHECKING_MAX_MILLIS);
+    const stop = this.account.watch((event) => {
+      // A backlog that keeps arriving is progress.
+      clearTimeout(timer);
+      timer = setTimeout(giveUp, CHECKING_MAX_MILLIS);
+      this.apply(event);
+    });
     // A poll outlives its watch, and nobody announces what it stored before this one began.
     this.account.history().then(
       (history) => {
@@ -113,6 +126,7 @@ export class TillModel {
     );
     return () => {
       stop();
+      clearTimeout(timer);
       this.completeness = 'checking';
     };
   }
