@@ -70,7 +70,7 @@ final class FrameRoutingTableTest {
         }
       }
     }
-    assertEquals(42, kinds.size(), () -> "messages of the protocol: " + kinds);
+    assertEquals(43, kinds.size(), () -> "messages of the protocol: " + kinds);
   }
 
   private static FrameDestination destination(Message message) {
