@@ -246,7 +246,7 @@ final class NewestHistoryTest {
       String state = state(http);
       byte[] request = MessageCodec.encode(new HistoryRequest(9, payer, HistoryRoles.BOTH, 0, 1));
       request[MessageHeaderDecoder.ENCODED_LENGTH + HistoryRequestDecoder.rolesEncodingOffset()] =
-          4;
+          5;
       client.send(request);
       ErrorMessage error = (ErrorMessage) client.receive();
       assertEquals(ErrorCode.MALFORMED, error.code());
