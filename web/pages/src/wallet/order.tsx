@@ -44,7 +44,7 @@ const useText = defineText(
     pickupCode: 'Pickup code',
     collected: 'I have received the cash',
     bank: 'Withdrawal accepted',
-    bankHint: 'The organizer will transfer the money to your account. This can take a few days.',
+    bankHint: 'The organiser will transfer the money to your account. This can take a few days.',
     voided: 'Withdrawal cancelled',
     voidedHint: 'The money is back in your balance.',
     tooLate: 'It was too late to cancel: the withdrawal had already been accepted.',

@@ -46,7 +46,7 @@ const useText = defineText(
     tooLow: (amount: string) => `Your balance is only ${amount}.`,
     topUp: 'Top up',
     unverified:
-      'The organizer has not verified this payee. At a stall, the code may have been swapped: ask the staff before you pay. You cannot undo a payment.',
+      'The organiser has not verified this payee. At a stall, the code may have been swapped: ask the staff before you pay. You cannot undo a payment.',
     repetition: (time: string) => `You paid this payee the same amount at ${time}.`,
   },
   {

@@ -103,7 +103,7 @@ public final class Wording {
         + (areKnown ? " (" + payments(committee, rivals) + ")" : "")
         + ", and the authorities' votes are split between these payments, so none"
         + " can complete. The account keeps its balance and still receives"
-        + " payments, but cannot pay until it is unfrozen, which pays all of them. "
+        + " payments, but cannot pay until it is unfrozen, which pays each distinct payment and cancels any withdrawal among them. "
         + (committee.requiresEpochs() ? "Run: " : "However, " + UNFREEZE_DISABLED + " with: ")
         + unfreezeCommand;
   }

@@ -149,8 +149,9 @@ final class GatewayStatus extends GatewaySubcommand {
     if (isRevoked) {
       json.put("revoked", true);
       lines.add("Note: " + RunningGateway.revocation(committee, index) + ".");
+    } else {
+      lines.add("This gateway's address, for refunds: " + Address.format(account));
     }
-    lines.add("This gateway's address, for refunds: " + Address.format(account));
     output.result(json, lines.toArray(String[]::new));
     return isConsistent ? ExitCode.DONE : ExitCode.REFUSED;
   }

@@ -58,7 +58,7 @@ final class RestoreReport {
     json.put("recoveredWithdrawals", result.adopted());
     if (result.adopted() > 0) {
       lines.add(
-          "Recovered %s from the mesh, on hold. Check each against the bank before you release it."
+          "Recovered %s from the mesh, on hold. They have new numbers, so identify them by recipient and amount. Check each against the bank before you release it."
               .formatted(count(result.adopted(), "withdrawal")));
     }
     ArrayNode missing = json.putArray("missingWithdrawals");
