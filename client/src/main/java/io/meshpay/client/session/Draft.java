@@ -42,7 +42,7 @@ sealed interface Draft {
    * @param recipient the payout destination, in the gateway's format
    * @param validMicros the time until the withdrawal expires
    * @param details what the order commits to; null to put the recipient into the order
-   * @param known the details of earlier withdrawals
+   * @param known the details of earlier withdrawals; null if there are none
    */
   record Withdrawal(
       String recipient,
@@ -50,12 +50,17 @@ sealed interface Draft {
       long amount,
       long validMicros,
       @Nullable PayoutDetails details,
-      PaymentReferences known)
+      @Nullable PaymentReferences known)
       implements Draft {
+    /** Creates a withdrawal whose order contains the recipient. */
+    public Withdrawal(String recipient, int token, long amount, long validMicros) {
+      this(recipient, token, amount, validMicros, null, null);
+    }
+
     @Override
     public boolean isSame(Order signed) {
       return signed instanceof WithdrawalOrder order
-          && known.recipient(order).equals(recipient)
+          && (known == null ? order.externalRecipient() : known.recipient(order)).equals(recipient)
           && order.token() == token
           && (amount == EVERYTHING || order.amount() == amount);
     }
