@@ -13,6 +13,7 @@ import io.meshpay.authority.change.member.OpeningBlobs;
 import io.meshpay.authority.change.opening.Opening;
 import io.meshpay.authority.change.plan.ChangePlan;
 import io.meshpay.authority.config.AuthorityConfig;
+import io.meshpay.authority.config.ClusterSection;
 import io.meshpay.authority.config.JournalConfig;
 import io.meshpay.authority.config.KeyRing;
 import io.meshpay.authority.data.EpochDirectories;
@@ -88,7 +89,13 @@ final class EpochSyncTest {
               new AuthorityConfig.Mesh("127.0.0.1", null, 0, "auto", 1400, 100, 120, 50),
               new AuthorityConfig.Http("127.0.0.1", 0),
               new JournalConfig("commit", false, 1 << 20, 3_600, 1 << 22),
-              new AuthorityConfig.Limits(1000, 64, 300_000, 256, 1, 10_000));
+              new AuthorityConfig.Limits(1000, 64, 300_000, 256, 1, 10_000),
+              AuthorityConfig.Verifier.DEFAULT,
+              new ClusterSection(
+                  home.resolve("cluster.toml"),
+                  NAMES.get(index),
+                  home.resolve("cluster.tls"),
+                  null));
       Files.writeString(config.committee(), CommitteeJson.write(genesis));
       Files.writeString(config.key(), KeyDocument.write(members.memberKey(0)));
       Files.setPosixFilePermissions(config.key(), PosixFilePermissions.fromString("rw-------"));
