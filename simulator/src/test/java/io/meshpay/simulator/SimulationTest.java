@@ -110,6 +110,16 @@ final class SimulationTest {
     assertTrue(run(Scenario.ALL, -2278496732027512797L).payments() > 0);
   }
 
+  /**
+   * With the first seed, only a revoked gateway's key signs a receipt for an abandoned withdrawal.
+   * With the second, the faults stop just before a carried withdrawal is shown.
+   */
+  @Test
+  void finalCheckHandlesTheDoubleSpendersWithdrawals() {
+    assertTrue(run(Scenario.ALL, 13700).payments() > 0);
+    assertTrue(run(Scenario.ALL, 25671).payments() > 0);
+  }
+
   @Test
   void sameSeedProducesSameEvents() {
     long seed = Seed.printed();

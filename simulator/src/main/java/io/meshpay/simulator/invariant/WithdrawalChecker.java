@@ -199,7 +199,7 @@ public final class WithdrawalChecker {
    * checks that the payout matches it.
    */
   public @Nullable Settlement decisive(Order order) {
-    if (isAbandoned(order) && receipts(order).isEmpty()) {
+    if (isAbandoned(order) && receipts(order).stream().allMatch(this::isRefused)) {
       return null;
     }
     Settlement receipt =

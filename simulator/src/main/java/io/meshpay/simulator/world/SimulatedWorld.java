@@ -3,6 +3,7 @@ package io.meshpay.simulator.world;
 import io.meshpay.authority.peer.sync.PeerSettings;
 import io.meshpay.client.wallet.WalletException;
 import io.meshpay.protocol.certificate.Certificate;
+import io.meshpay.protocol.certificate.WithdrawalCertificate;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.Signer;
 import io.meshpay.protocol.order.TransferOrder;
@@ -280,7 +281,23 @@ public final class SimulatedWorld {
         && changes.areComplete()
         && epoch().isReady()
         && gateways.stream().allMatch(GatewayNode::isIdle)
-        && areInSync();
+        && areInSync()
+        && admitsCarriedWithdrawals();
+  }
+
+  /**
+   * The final check shows hidden certificates of carried withdrawals, which authorities refuse
+   * until they hear a quorum again.
+   */
+  private boolean admitsCarriedWithdrawals() {
+    return honestAuthorities().stream().noneMatch(node -> node.isPartitionedSince(Long.MAX_VALUE))
+        || checker.certificates().stream()
+            .noneMatch(
+                each ->
+                    each instanceof WithdrawalCertificate
+                        && each.epoch() < epoch().committee().epoch()
+                        && epoch().start().carried().contains(each.order())
+                        && checker.thawOf(InvariantChecker.OrderNumber.of(each.order())) == null);
   }
 
   /** Returns whether all honest authorities have the same state digest. */
