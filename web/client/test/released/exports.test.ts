@@ -38,6 +38,7 @@ function describeExports(): Set<string> {
     }
     if (depth === 0) return;
     for (const signature of [...type.getCallSignatures(), ...type.getConstructSignatures()]) {
+      if (signature.declaration && isHidden(signature.declaration)) continue;
       const parameters = signature.declaration?.parameters.filter(ts.isParameter) ?? [];
       const required = parameters.filter((each) => !checker.isOptionalParameter(each)).length;
       for (let count = required; count <= parameters.length; count++) {
@@ -83,8 +84,13 @@ function isPublic(member: ts.Symbol): boolean {
     !declaration.getSourceFile().fileName.includes('node_modules') &&
     !member.name.startsWith('#') &&
     !member.getJsDocTags().some(({ name }) => name === 'internal') &&
-    !(ts.getCombinedModifierFlags(declaration) & ts.ModifierFlags.NonPublicAccessibilityModifier)
+    !isHidden(declaration)
   );
+}
+
+function isHidden(declaration: ts.Declaration): boolean {
+  const flags = ts.getCombinedModifierFlags(declaration);
+  return (flags & ts.ModifierFlags.NonPublicAccessibilityModifier) !== 0;
 }
 
 test('everything that a released client exported is still there', () => {
