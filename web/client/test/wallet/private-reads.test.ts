@@ -102,7 +102,11 @@ test('a watch-only account needs the read key from a link', async () => {
 test('an interrupted sweep resumes without the voucher', async () => {
   const world = new World();
   let isCut = true;
-  const restart = makePrivate(world, ({ type }) => isCut && type === 'transferRequest');
+  // The claim of one unit passes, and the sweep itself is lost.
+  const restart = makePrivate(
+    world,
+    (request) => isCut && request.type === 'transferRequest' && request.order.amount === 20n,
+  );
   const store = new p.MemoryStore();
   const first = world.device(payee, store);
   expect((await world.run(first.wallet.sweep(world.fundedKey(20n)))).status).toBe('pending');
