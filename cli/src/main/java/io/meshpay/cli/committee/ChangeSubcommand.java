@@ -2,7 +2,6 @@ package io.meshpay.cli.committee;
 
 import io.meshpay.authority.change.InvalidChangeException;
 import io.meshpay.authority.change.plan.ChangePlan;
-import io.meshpay.authority.change.plan.FaultTolerance;
 import io.meshpay.client.command.CommandFailure;
 import io.meshpay.client.command.Output;
 import io.meshpay.node.run.OperatorException;
@@ -64,10 +63,8 @@ abstract class ChangeSubcommand extends OperatorCommand {
         "Plan %s changes epoch %d to epoch %d:"
             .formatted(plan.digest().toHex(), plan.epoch(), plan.epoch() + 1));
     plan.describe(base).forEach(line -> lines.add("  " + line));
-    FaultTolerance before = FaultTolerance.of(base);
-    FaultTolerance after = FaultTolerance.of(plan);
-    lines.add(after.describeAfter(before));
-    after.warningsAfter(before).forEach(text -> lines.add("warning: " + text));
+    lines.add(plan.describeTolerance(base));
+    plan.toleranceWarnings(base).forEach(text -> lines.add("warning: " + text));
     return lines;
   }
 
@@ -76,10 +73,9 @@ abstract class ChangeSubcommand extends OperatorCommand {
     ObjectNode json = Output.object().put("status", status).put("plan", plan.digest().toHex());
     json.put("epoch", Long.toString(plan.epoch() + 1));
     plan.describe(base).forEach(json.putArray("changes")::add);
-    FaultTolerance before = FaultTolerance.of(base);
-    FaultTolerance after = FaultTolerance.of(plan);
-    json.put("faultsToleratedBefore", before.faults()).put("faultsToleratedAfter", after.faults());
-    after.warningsAfter(before).forEach(json.putArray("warnings")::add);
+    json.put("faultsToleratedBefore", plan.faultsToleratedBefore(base))
+        .put("faultsToleratedAfter", plan.faultsToleratedAfter());
+    plan.toleranceWarnings(base).forEach(json.putArray("warnings")::add);
     return json;
   }
 

@@ -225,4 +225,24 @@ public record ChangePlan(
     out.text(gateway.name()).fixed(gateway.key());
     out.optional(gateway.endpoint(), (endpoint, to) -> to.text(endpoint.toString()));
   }
+
+  /** Returns how many members of the current committee may fail. */
+  public int faultsToleratedBefore(Committee base) {
+    return FaultTolerance.of(base).faults();
+  }
+
+  /** Returns how many members of the planned committee may fail. */
+  public int faultsToleratedAfter() {
+    return FaultTolerance.of(this).faults();
+  }
+
+  /** States the fault tolerance before and after the change. */
+  public String describeTolerance(Committee base) {
+    return FaultTolerance.of(this).describeAfter(FaultTolerance.of(base));
+  }
+
+  /** Returns a warning for each way in which the change endangers the committee. */
+  public List<String> toleranceWarnings(Committee base) {
+    return FaultTolerance.of(this).warningsAfter(FaultTolerance.of(base));
+  }
 }
