@@ -1,5 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { Account, MemoryStore, ReadKey, SigningKey, formatLink } from '../client/src/index.js';
+import { writeCameraFile } from './fake-camera.js';
 import { type Site, expect, expectAccessible } from './site.js';
 import { charge, heading, test } from './till-page.js';
 import { button } from './wallet-page.js';
@@ -17,6 +18,8 @@ test('a terminal from a public site gets a read key when the site turns private 
   site,
   customers,
 }) => {
+  // The camera would otherwise show the code that an earlier test left.
+  writeCameraFile(site.cameraFile, undefined);
   const { committee, relay } = customers;
   const codeOf = (key: SigningKey): string =>
     formatLink('', { kind: 'watch', address: key.publicKey, readKey: ReadKey.of(committee, key) });

@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { useVisible } from '../visibility.js';
 import { useText } from '../text.js';
 import { Button } from './Button.js';
@@ -70,12 +70,18 @@ function Camera({ onScan, onFailure }: { onScan: OnScan; onFailure: () => void }
 }
 
 /** Reads a code from the camera, from a photo or from pasted text. */
-export function Scanner({ onScan, pasteLabel }: { onScan: OnScan; pasteLabel?: string }): VNode {
+export function Scanner(props: { onScan: OnScan; pasteLabel?: string }): VNode {
+  const { pasteLabel } = props;
   const t = useText();
   const visible = useVisible();
   const [cameraFailed, setCameraFailed] = useState(false);
   const [photo, setPhoto] = useState<'reading' | 'photoUnreadable' | 'readerFailed'>();
   const [pasted, setPasted] = useState('');
+
+  // A frame or photo can be decoded after the screen has changed, and must not replace the next one.
+  const isShown = useRef(true);
+  useLayoutEffect(() => () => void (isShown.current = false), []);
+  const onScan: OnScan = (text) => isShown.current && props.onScan(text);
 
   async function readPhoto(input: HTMLInputElement): Promise<void> {
     const file = input.files?.[0];
