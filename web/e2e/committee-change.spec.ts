@@ -102,10 +102,10 @@ test('an open wallet and till go on paying after an authority is replaced @https
   const pinned = await page.evaluate(() => localStorage.getItem('meshpay.site') ?? '');
   expect(Committee.parse((JSON.parse(pinned) as { committee: unknown }).committee).epoch).toBe(2n);
 
-  // A restored wallet finds the payments of both epochs.
+  // A restored wallet finds the payments of both epochs. It dates a sale by when the till began it.
   const restored = await newPhone();
   await openWallet(restored, formatLink(site.url, { kind: 'restore', seed: visitor.key.seed }));
   await button(restored, 'History').click();
   await expectScreen(restored, 'History');
-  await expect(restored.getByRole('listitem')).toHaveText([/7\.00/, /1\.00/, /5\.00/, /50\.00/]);
+  await expect(restored.getByRole('listitem')).toHaveText([/1\.00/, /7\.00/, /5\.00/, /50\.00/]);
 });

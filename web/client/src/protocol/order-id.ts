@@ -28,6 +28,11 @@ export function requestOrderId(): string {
   return versionedOrderId(bytes, 8);
 }
 
+/** Whether the id is a {@link requestOrderId}. */
+export function hasRequestTime(id: string): boolean {
+  return REQUEST_ID.test(id);
+}
+
 /**
  * Returns the timestamp of an order whose id several devices may pay. An id without a time gets the
  * payer's, rounded down so that devices usually agree, because its payee dates the sale by it.

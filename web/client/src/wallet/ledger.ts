@@ -22,6 +22,7 @@ import {
   utf8ToBytes,
   verifyCertificate,
 } from '../protocol/index.js';
+import { hasRequestTime } from '../protocol/order-id.js';
 import type { CommitteeFollower } from './committee-follower.js';
 import type { Table, WalletStore } from './store.js';
 import type { HistoryEntry, OrderSummary } from './types.js';
@@ -341,8 +342,14 @@ export class Ledger {
 
   /** A payer's clock may be ahead, and a restored wallet records old payments late. */
   private newestFirst(): Payment[] {
-    const timeOf = ({ order, recordedMicros }: PaymentRecord): bigint =>
-      order.timestampMicros < recordedMicros ? order.timestampMicros : recordedMicros;
+    const timeOf = ({ order, recordedMicros }: PaymentRecord): bigint => {
+      // A sweep has no time, and a refund has that of its payment.
+      const isRefund = this.refundable.has(withoutRefundNumber(order.id));
+      if (order.timestampMicros === 0n || isRefund) return recordedMicros;
+      // The time in a request's id is rounded down to a second.
+      const latest = order.timestampMicros + (hasRequestTime(order.id) ? 999_999n : 0n);
+      return latest < recordedMicros ? latest : recordedMicros;
+    };
     return [...this.records.values()].sort(
       (a, b) => Number(timeOf(b) - timeOf(a)) || b.serial - a.serial,
     );
