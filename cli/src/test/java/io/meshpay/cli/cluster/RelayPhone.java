@@ -268,9 +268,7 @@ final class RelayPhone implements AutoCloseable {
   }
 
   private @Nullable SignedLeaf voteIn(Message response) {
-    if (response instanceof ErrorMessage error
-        && error.code() == ErrorCode.OVERLOADED
-        && error.detail() != 0) {
+    if (response instanceof ErrorMessage error && isDeferral(error)) {
       deferrals.incrementAndGet();
     }
     return switch (response) {
@@ -278,6 +276,12 @@ final class RelayPhone implements AutoCloseable {
       case WithdrawalResponse withdrawal -> withdrawal.vote();
       default -> null;
     };
+  }
+
+  /** A long wait for quota is reported as ACCOUNTS_FULL ("Account quotas" in docs/limits.md). */
+  private static boolean isDeferral(ErrorMessage error) {
+    return error.code() == ErrorCode.ACCOUNTS_FULL
+        || (error.code() == ErrorCode.OVERLOADED && error.detail() != 0);
   }
 
   private void acknowledge(Message request) throws InterruptedException {
