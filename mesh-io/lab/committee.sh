@@ -23,8 +23,9 @@ start_committee() {
 start_authority() {
   local config=$2/authority-$1/authority.toml
   # The lab has too little memory for four maps of a million accounts, and benchmarking the SIMD verifier is pointless without the
-  # optimising compiler.
-  sed -i -e 's/^accountsMax = [0-9]*/accountsMax = 10000/' -e 's/^name = "fastest"/name = "accp"/' "$config"
+  # optimising compiler. Account quotas would throttle the load tests, which pay from few wallets.
+  sed -i -e 's/^accountsMax = [0-9]*/accountsMax = 10000/' -e 's/^name = "fastest"/name = "accp"/' \
+    -e 's/^accountQuotas = true/accountQuotas = false/' "$config"
   meshpay "$1" authority run --config "$config" >>"/run/lab/authority-$1.log" 2>&1 &
 }
 
