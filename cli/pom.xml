@@ -15,6 +15,7 @@
 
   <properties>
     <tests.jvm>@${root.dir}/.mvn/short-tests.jvmargs</tests.jvm>
+    <browser.tests.skip>${skipTests}</browser.tests.skip>
   </properties>
 
   <dependencies>
@@ -160,7 +161,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <skip>${skipTests}</skip>
+              <skip>${browser.tests.skip}</skip>
               <executable>${root.dir}/web/build.sh</executable>
               <arguments>
                 <argument>browser-tests</argument>
@@ -211,6 +212,18 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- -Dit.test=NAME runs only the named integration tests, without the browser tests. -->
+      <id>named-integration-tests</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
+      <properties>
+        <browser.tests.skip>true</browser.tests.skip>
+      </properties>
+    </profile>
     <profile>
       <!-- Builds packages with a bundled Java runtime in target/packages: mvn -Ppackages package -DskipTests
            They target the build machine's platform, which must be Linux with dpkg-deb. Unlike jdeb, which needs every file mode
