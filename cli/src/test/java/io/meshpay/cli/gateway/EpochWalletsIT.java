@@ -1,5 +1,6 @@
 package io.meshpay.cli.gateway;
 
+import static io.meshpay.cli.CommandRun.runJson;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -45,7 +46,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Takes wallets with unfinished work, a frozen account and a running gateway through two changes of
@@ -93,7 +93,7 @@ final class EpochWalletsIT {
       Future<CommandRun> revoked = runGateway(first, ledger);
 
       apply(plan("one", "--add-token=EUR:2"));
-      run(
+      runJson(
           0,
           "gateway",
           "credit",
@@ -122,8 +122,8 @@ final class EpochWalletsIT {
       assertFalse(added.isDone());
       assertEquals(
           "GATEWAY_REVOKED",
-          run(2, "gateway", "resume", "--config=" + first).path("code").asString());
-      run(
+          runJson(2, "gateway", "resume", "--config=" + first).path("code").asString());
+      runJson(
           0,
           "gateway",
           "credit",
@@ -135,10 +135,14 @@ final class EpochWalletsIT {
       for (Path config : List.of(first, second)) {
         assertEquals(
             "right",
-            run(0, "gateway", "status", "--config=" + config, ledger).path("status").asString());
+            runJson(0, "gateway", "status", "--config=" + config, ledger)
+                .path("status")
+                .asString());
         assertEquals(
             2,
-            run(0, "gateway", "withdrawals", "--config=" + config, ledger).path("payable").size());
+            runJson(0, "gateway", "withdrawals", "--config=" + config, ledger)
+                .path("payable")
+                .size());
       }
       checkPayee();
       gateways.shutdownNow();
@@ -186,7 +190,7 @@ final class EpochWalletsIT {
     assertEquals("gateway-2", withdrawal.path("gateway").asString());
 
     JsonNode later =
-        run(
+        runJson(
             0,
             "wallet",
             "verify",
@@ -194,7 +198,7 @@ final class EpochWalletsIT {
             "--receipt=" + folder.resolve("later"));
     assertFalse(later.has("needsOnlineCheck"));
     JsonNode early =
-        run(
+        runJson(
             0,
             "wallet",
             "verify",
@@ -266,7 +270,7 @@ final class EpochWalletsIT {
   }
 
   private JsonNode wallet(int exitCode, Path wallet, String... command) throws IOException {
-    return run(
+    return runJson(
         exitCode,
         Stream.of(
                 Stream.of("wallet"),
@@ -276,15 +280,6 @@ final class EpochWalletsIT {
             .toArray(String[]::new));
   }
 
-  private static JsonNode run(int exitCode, String... command) {
-    CommandRun run =
-        CommandRun.of(
-            Stream.concat(Stream.of(command), Stream.of("--json")).toArray(String[]::new));
-    assertEquals(
-        exitCode, run.exitCode(), String.join(" ", command) + ": " + run.err() + run.out());
-    return JsonMapper.shared().readTree(run.out());
-  }
-
   private Future<CommandRun> runGateway(Path config, String ledger) {
     return gateways.submit(
         () -> CommandRun.of("gateway", "run", "--config=" + config, ledger, "--port=0"));
@@ -292,7 +287,7 @@ final class EpochWalletsIT {
 
   private Path plan(String name, String... options) throws IOException {
     Path change = folder.resolve(name);
-    run(
+    runJson(
         0,
         Stream.concat(
                 Stream.of(
@@ -304,7 +299,7 @@ final class EpochWalletsIT {
 
   private void apply(Path change) {
     for (LocalAuthority member : fixture.members()) {
-      run(
+      runJson(
           0,
           "committee",
           "change",
@@ -313,7 +308,7 @@ final class EpochWalletsIT {
           "--config=" + member.config(),
           "--yes");
     }
-    run(0, "committee", "change", "apply", "--dir=" + change, "--yes");
+    runJson(0, "committee", "change", "apply", "--dir=" + change, "--yes");
   }
 
   /** Leaves a signed payment in a wallet, as an interrupted command would. */

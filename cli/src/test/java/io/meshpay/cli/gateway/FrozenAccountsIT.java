@@ -1,10 +1,10 @@
 package io.meshpay.cli.gateway;
 
+import static io.meshpay.cli.CommandRun.runJson;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.meshpay.cli.CommandRun;
 import io.meshpay.cli.cluster.CommitteeFixture;
 import io.meshpay.cli.cluster.EmbeddedAuthorities;
 import io.meshpay.cli.cluster.LocalAuthority;
@@ -50,7 +50,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Splits the votes of a real committee in several ways, and follows the wallets' advice. */
 final class FrozenAccountsIT {
@@ -212,7 +211,7 @@ final class FrozenAccountsIT {
 
   private void changeCommittee() throws Exception {
     Path change = folder.resolve("change");
-    run(
+    runJson(
         0,
         "committee",
         "change",
@@ -220,7 +219,7 @@ final class FrozenAccountsIT {
         "--committee=" + fixture.files().committee(),
         "--dir=" + change);
     for (LocalAuthority member : fixture.members()) {
-      run(
+      runJson(
           0,
           "committee",
           "change",
@@ -229,7 +228,7 @@ final class FrozenAccountsIT {
           "--config=" + member.config(),
           "--yes");
     }
-    run(0, "committee", "change", "apply", "--dir=" + change, "--yes");
+    runJson(0, "committee", "change", "apply", "--dir=" + change, "--yes");
     committee = CommitteeFile.read(change.resolve("committee.json"));
   }
 
@@ -238,19 +237,10 @@ final class FrozenAccountsIT {
         Stream.of(
             "--wallet=" + fixture.files().wallet(account, ACCOUNTS),
             "--committee=" + fixture.files().committee());
-    return run(
+    return runJson(
         exitCode,
         Stream.of(Stream.of("wallet"), Stream.of(command), files)
             .flatMap(each -> each)
             .toArray(String[]::new));
-  }
-
-  private static JsonNode run(int exitCode, String... command) {
-    CommandRun run =
-        CommandRun.of(
-            Stream.concat(Stream.of(command), Stream.of("--json")).toArray(String[]::new));
-    assertEquals(
-        exitCode, run.exitCode(), String.join(" ", command) + ": " + run.err() + run.out());
-    return JsonMapper.shared().readTree(run.out());
   }
 }

@@ -1,5 +1,6 @@
 package io.meshpay.cli.gateway;
 
+import static io.meshpay.cli.CommandRun.runJson;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -28,7 +29,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Follows the advice of a gateway that is revoked, succeeds one, or has credits refused. */
 final class GatewaySuccessionIT {
@@ -201,7 +201,7 @@ final class GatewaySuccessionIT {
 
   private void revoke() {
     String change = "--dir=" + folder.resolve("change");
-    run(
+    runJson(
         0,
         "committee",
         "change",
@@ -214,7 +214,7 @@ final class GatewaySuccessionIT {
         "--add-gateway=gateway-4",
         "--add-gateway=gateway-5");
     for (LocalAuthority member : fixture.members()) {
-      run(
+      runJson(
           0,
           "committee",
           "change",
@@ -223,7 +223,7 @@ final class GatewaySuccessionIT {
           "--config=" + member.config(),
           "--yes");
     }
-    run(0, "committee", "change", "apply", change, "--yes");
+    runJson(0, "committee", "change", "apply", change, "--yes");
   }
 
   private Path successor(int number) {
@@ -241,19 +241,10 @@ final class GatewaySuccessionIT {
   }
 
   private static JsonNode gateway(int exitCode, Path config, String... command) {
-    return run(
+    return runJson(
         exitCode,
         Stream.of(Stream.of("gateway"), Stream.of(command), Stream.of("--config=" + config))
             .flatMap(each -> each)
             .toArray(String[]::new));
-  }
-
-  private static JsonNode run(int exitCode, String... command) {
-    CommandRun run =
-        CommandRun.of(
-            Stream.concat(Stream.of(command), Stream.of("--json")).toArray(String[]::new));
-    assertEquals(
-        exitCode, run.exitCode(), String.join(" ", command) + ": " + run.err() + run.out());
-    return JsonMapper.shared().readTree(run.out());
   }
 }
