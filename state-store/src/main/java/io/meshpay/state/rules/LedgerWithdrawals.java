@@ -313,10 +313,12 @@ public final class LedgerWithdrawals {
     if (number >= next) {
       verdict.refuse(ErrorCode.MISSING_PREDECESSOR, next);
     } else if (entry.exists() && (!entry.isCertified() || number < entry.sequenceNumber())) {
-      // The withdrawal ended in a pruned segment, under a version that stored no receipts. Its
-      // payer cannot withdraw again without an acknowledgement, and no gateway pays on an
-      // acknowledgement alone.
-      verdict.accept(false);
+      // The withdrawal may have ended in a pruned segment, under a version that stored no
+      // receipts. Its payer cannot withdraw again without an acknowledgement. A thaw may also have
+      // cancelled it, which is safe because no gateway pays on an acknowledgement alone.
+      if (!refusesRetired(given, verdict)) {
+        verdict.accept(false);
+      }
     } else if (!entry.isCertified()
         || number != entry.sequenceNumber()
         || !entry.isOf(buffer, orderDigestOffset(receipt))) {

@@ -154,6 +154,16 @@ final class CarriedOrdersTest {
   }
 
   @Test
+  void retiredGatewayGetsNoAcknowledgementForAWithdrawalThatWasNeverExecuted() {
+    EpochLedger next = old.executed(A).change(NEXT);
+    assertNull(next.vote(withdrawal(ALICE, 1, 1)));
+    LedgerState before = next.state();
+
+    assertEquals(ErrorCode.UNKNOWN_GATEWAY, next.settle(receipt(W, 0, Outcome.SETTLED, 1)));
+    assertEquals(before, next.state());
+  }
+
+  @Test
   void recordedReceiptOfARetiredGatewayIsStillAcknowledged() {
     Settlement settled = receipt(W, 0, Outcome.SETTLED, 1);
     assertNull(old.executed(W).settle(settled));
