@@ -104,8 +104,11 @@ final class Simulation {
             throw world.unfinished();
           }
         }
+        // An authority rejects a proof until it has caught up, and the pauses between repeats
+        // double. The next repeat is therefore due within the time that the run has taken so far.
+        long detectedMicrosMax = finishMicrosMax + world.scheduler().nowMicros();
         while (!EquivocationChecker.areAllDetected(world)) {
-          if (!world.scheduler().next() || world.microsSinceFaultPhase() > finishMicrosMax) {
+          if (!world.scheduler().next() || world.microsSinceFaultPhase() > detectedMicrosMax) {
             throw Invariant.FOUND_OUT.violation(EquivocationChecker.describeUndetected(world));
           }
         }
