@@ -21,6 +21,7 @@
     <module>protocol</module>
     <module>state-store</module>
     <module>ingest-pipeline</module>
+    <module>authority-core</module>
     <module>mesh-io</module>
     <module>node</module>
     <module>authority</module>
@@ -144,6 +145,11 @@
       <dependency>
         <groupId>io.meshpay</groupId>
         <artifactId>ingest-pipeline</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.meshpay</groupId>
+        <artifactId>authority-core</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -32,6 +32,10 @@
     </dependency>
     <dependency>
       <groupId>io.meshpay</groupId>
+      <artifactId>authority-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.meshpay</groupId>
       <artifactId>mesh-io</artifactId>
     </dependency>
     <dependency>

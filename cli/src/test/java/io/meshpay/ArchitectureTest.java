@@ -39,6 +39,8 @@ final class ArchitectureTest {
           .definedBy("io.meshpay.state..")
           .layer("ingest-pipeline")
           .definedBy("io.meshpay.pipeline..")
+          .layer("authority-core")
+          .definedBy("io.meshpay.core..")
           .layer("mesh-io")
           .definedBy("io.meshpay.mesh..")
           .layer("node")
@@ -65,12 +67,15 @@ final class ArchitectureTest {
           .mayOnlyAccessLayers("protocol")
           .whereLayer("ingest-pipeline")
           .mayOnlyAccessLayers("protocol", "state-store")
+          .whereLayer("authority-core")
+          .mayOnlyAccessLayers("protocol", "state-store", "ingest-pipeline")
           .whereLayer("mesh-io")
           .mayOnlyAccessLayers("protocol")
           .whereLayer("node")
           .mayOnlyAccessLayers("protocol", "mesh-io")
           .whereLayer("authority")
-          .mayOnlyAccessLayers("protocol", "state-store", "ingest-pipeline", "mesh-io", "node")
+          .mayOnlyAccessLayers(
+              "protocol", "state-store", "ingest-pipeline", "authority-core", "mesh-io", "node")
           .whereLayer("client")
           .mayOnlyAccessLayers("protocol", "mesh-io")
           .whereLayer("gateway")
@@ -79,12 +84,19 @@ final class ArchitectureTest {
           .mayOnlyAccessLayers("protocol", "mesh-io", "node", "client")
           .whereLayer("cluster")
           .mayOnlyAccessLayers(
-              "protocol", "state-store", "ingest-pipeline", "mesh-io", "node", "authority")
+              "protocol",
+              "state-store",
+              "ingest-pipeline",
+              "authority-core",
+              "mesh-io",
+              "node",
+              "authority")
           .whereLayer("simulator")
           .mayOnlyAccessLayers(
               "protocol",
               "state-store",
               "ingest-pipeline",
+              "authority-core",
               "mesh-io",
               "node",
               "authority",
@@ -104,7 +116,8 @@ final class ArchitectureTest {
               "web",
               "cluster",
               "simulator",
-              "load-generator");
+              "load-generator",
+              "authority-core");
 
   @ArchTest
   static final ArchRule packagesHaveNoCycles =
@@ -126,6 +139,7 @@ final class ArchitectureTest {
               "io.meshpay.protocol..",
               "io.meshpay.authority.peer..",
               "io.meshpay.authority.change..",
+              "io.meshpay.core.change..",
               "io.meshpay.client.flow..",
               "io.meshpay.state.rules..",
               "io.meshpay.pipeline.request..",
@@ -285,10 +299,10 @@ final class ArchitectureTest {
    * The operator's side of a committee change, on which {@code meshpay committee change} builds.
    */
   private static final DescribedPredicate<JavaClass> COORDINATOR_API =
-      resideInAPackage("io.meshpay.authority..")
+      resideInAnyPackage("io.meshpay.authority..", "io.meshpay.core..")
           .and(
               nameMatching(
-                  "io\\.meshpay\\.authority\\.(change\\.(InvalidChangeException|plan\\.ChangePlan(Json)?"
+                  "io\\.meshpay\\.(authority|core)\\.(change\\.(InvalidChangeException|plan\\.ChangePlan(Json)?"
                       + "|coordinator\\.(Change(Coordinator|FailedException|Listener|Outcome|Step)|CommitteeStatus|Preflight)"
                       + "|message\\.Member(Phase|Status)|net\\.ChangeNetwork|opening\\.Opening)"
                       + "|command\\.(ChangeApproval|ConfigOption|PassphraseOption)|epoch\\.ChangeLinks)(\\$.*)?"));
@@ -298,6 +312,7 @@ final class ArchitectureTest {
       noClasses()
           .that()
           .resideOutsideOfPackages(
+              "io.meshpay.core..",
               "io.meshpay.authority..",
               "io.meshpay.cluster..",
               "io.meshpay.simulator..",
@@ -315,10 +330,13 @@ final class ArchitectureTest {
       noClasses()
           .that()
           .resideOutsideOfPackages(
-              "io.meshpay.authority..", "io.meshpay.cluster..", "io.meshpay.simulator..")
+              "io.meshpay.core..",
+              "io.meshpay.authority..",
+              "io.meshpay.cluster..",
+              "io.meshpay.simulator..")
           .should()
           .dependOnClassesThat(
-              resideInAPackage("io.meshpay.authority..")
+              resideInAnyPackage("io.meshpay.authority..", "io.meshpay.core..")
                   .and(not(COORDINATOR_API))
                   .and(
                       not(

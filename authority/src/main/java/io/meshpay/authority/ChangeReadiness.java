@@ -1,13 +1,13 @@
 package io.meshpay.authority;
 
-import io.meshpay.authority.change.message.MemberHealth;
-import io.meshpay.authority.change.message.MemberHealth.Sync;
-import io.meshpay.authority.change.message.MemberPhase;
 import io.meshpay.authority.data.LedgerStats;
 import io.meshpay.authority.peer.sync.CommitteeView;
 import io.meshpay.authority.peer.sync.ContactState;
 import io.meshpay.authority.state.AuthorityState;
 import io.meshpay.authority.state.ChangeProgress;
+import io.meshpay.core.change.message.MemberHealth;
+import io.meshpay.core.change.message.MemberHealth.Sync;
+import io.meshpay.core.change.message.MemberPhase;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 

@@ -1,7 +1,7 @@
 package io.meshpay.authority;
 
-import io.meshpay.authority.change.message.MemberHealth;
 import io.meshpay.authority.maintenance.LedgerStatsCache;
+import io.meshpay.core.change.message.MemberHealth;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.pipeline.Pipeline;
 

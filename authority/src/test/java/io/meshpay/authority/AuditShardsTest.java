@@ -22,9 +22,9 @@ import io.meshpay.state.journal.write.Journal;
 import io.meshpay.state.journal.write.JournalEnvironment;
 import io.meshpay.state.journal.write.JournalSettings;
 import io.meshpay.state.journal.write.JournalSync;
-import io.meshpay.state.shard.Credit;
-import io.meshpay.state.shard.Postings;
 import io.meshpay.state.shard.Shard;
+import io.meshpay.state.shard.ShardCredit;
+import io.meshpay.state.shard.ShardPostings;
 import io.meshpay.testing.TestCommittee;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -56,7 +56,7 @@ final class AuditShardsTest {
   private PublicKey payee;
 
   /** A payer's vote and execution, which are positions 2n + 1 and 2n + 2 of the source. */
-  private record Payment(TransferOrder order, DirectBuffer certificate, Postings postings) {
+  private record Payment(TransferOrder order, DirectBuffer certificate, ShardPostings postings) {
     long position() {
       return 2 * order.sequenceNumber() + 2;
     }
@@ -83,23 +83,23 @@ final class AuditShardsTest {
 
   private Payment payment(long number, long amount, long posted) {
     TransferOrder order = folder.members.order(folder.payer, payee, amount, number);
-    Postings postings = new Postings();
+    ShardPostings postings = new ShardPostings();
     postings.add(
         destination, 2 * number, new UnsafeBuffer(payee.toBytes()), 0, TestCommittee.USD, posted);
     return new Payment(
         order, new UnsafeBuffer(folder.members.certificate(order, 0).toBytes()), postings);
   }
 
-  private Credit creditOf(Payment payment) {
+  private ShardCredit creditOf(Payment payment) {
     return credit(payment.position(), payment.postings(), payment.certificate());
   }
 
-  private Credit credit(long position, Postings postings, DirectBuffer certificate) {
+  private ShardCredit credit(long position, ShardPostings postings, DirectBuffer certificate) {
     ExpandableArrayBuffer bytes = new ExpandableArrayBuffer();
     int length =
-        Credit.write(
+        ShardCredit.write(
             source, position, destination, postings, certificate, certificate.capacity(), bytes, 0);
-    return new Credit().wrap(bytes, 0, length);
+    return new ShardCredit().wrap(bytes, 0, length);
   }
 
   /** Writes a replica with payments or credits, without checking any rule. */
@@ -123,7 +123,7 @@ final class AuditShardsTest {
               new UnsafeBuffer(payment.order().digest().toBytes()),
               payment.postings());
         } else {
-          journal.appendCredit((Credit) change);
+          journal.appendCredit((ShardCredit) change);
         }
         journal.commit();
       }

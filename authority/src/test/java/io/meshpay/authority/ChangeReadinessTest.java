@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.authority.ChangingCommittee.Machine;
-import io.meshpay.authority.change.message.Answer;
-import io.meshpay.authority.change.message.Command;
-import io.meshpay.authority.change.message.MemberStatus;
-import io.meshpay.authority.change.message.Query;
-import io.meshpay.authority.change.plan.ChangePlan;
+import io.meshpay.core.change.message.Answer;
+import io.meshpay.core.change.message.Command;
+import io.meshpay.core.change.message.MemberStatus;
+import io.meshpay.core.change.message.Query;
+import io.meshpay.core.change.plan.ChangePlan;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.message.ChangeRequest;
 import io.meshpay.protocol.message.ChangeResponse;

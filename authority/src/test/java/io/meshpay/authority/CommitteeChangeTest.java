@@ -16,12 +16,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.authority.ChangingCommittee.Machine;
 import io.meshpay.authority.change.coordinator.ChangeStep;
-import io.meshpay.authority.change.plan.ChangePlan;
 import io.meshpay.authority.config.JournalConfig;
 import io.meshpay.authority.config.SegmentPolicy;
 import io.meshpay.authority.data.DataBackup;
 import io.meshpay.authority.data.EpochDirectories;
 import io.meshpay.authority.state.AuthorityState;
+import io.meshpay.core.change.plan.ChangePlan;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.error.ErrorCode;

@@ -17,9 +17,9 @@ import io.meshpay.pipeline.response.RecentRecipients;
 import io.meshpay.pipeline.response.ResponseBatch;
 import io.meshpay.pipeline.response.ResponseWriter;
 import io.meshpay.pipeline.signature.CertificatePrechecker;
-import io.meshpay.pipeline.signature.EvidenceChecker;
 import io.meshpay.pipeline.signature.ExpectedSigners;
 import io.meshpay.pipeline.signature.OwnVoteRoots;
+import io.meshpay.pipeline.signature.QuorumProofVerifier;
 import io.meshpay.pipeline.signature.SignatureBatcher;
 import io.meshpay.pipeline.signature.VerifyStage;
 import io.meshpay.protocol.committee.Committee;
@@ -80,7 +80,7 @@ final class PipelineStages implements AutoCloseable {
         committee,
         new SignatureBatcher(committee, verifier, counters, limits.slots(), ownRoots),
         new CertificatePrechecker(committee),
-        new EvidenceChecker(committee, verifier, counters),
+        new QuorumProofVerifier(committee, verifier, counters),
         timings);
   }
 

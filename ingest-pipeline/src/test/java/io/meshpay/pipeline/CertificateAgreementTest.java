@@ -10,7 +10,7 @@ import io.meshpay.pipeline.request.FrameRoutingTable;
 import io.meshpay.pipeline.request.RequestKind;
 import io.meshpay.pipeline.request.Slot;
 import io.meshpay.pipeline.signature.CertificatePrechecker;
-import io.meshpay.pipeline.signature.EvidenceChecker;
+import io.meshpay.pipeline.signature.QuorumProofVerifier;
 import io.meshpay.pipeline.signature.SignatureBatcher;
 import io.meshpay.pipeline.signature.VerifyStage;
 import io.meshpay.protocol.certificate.Certificate;
@@ -80,7 +80,7 @@ final class CertificateAgreementTest {
               committee.committee(),
               new SignatureBatcher(committee.committee(), verifier, new PipelineCounters()),
               new CertificatePrechecker(committee.committee()),
-              new EvidenceChecker(committee.committee(), verifier, new PipelineCounters()),
+              new QuorumProofVerifier(committee.committee(), verifier, new PipelineCounters()),
               new PipelineTimings(() -> 0, false));
     }
 

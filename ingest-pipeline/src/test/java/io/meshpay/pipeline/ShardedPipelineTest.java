@@ -21,9 +21,9 @@ import io.meshpay.protocol.transport.Link;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.state.epoch.EpochState;
 import io.meshpay.state.journal.read.JournalReader;
-import io.meshpay.state.shard.Credit;
 import io.meshpay.state.shard.CreditResult;
 import io.meshpay.state.shard.Shard;
+import io.meshpay.state.shard.ShardCredit;
 import io.meshpay.testing.TestCommittee;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -94,7 +94,7 @@ final class ShardedPipelineTest {
     CompletableFuture<Long> watermark =
         destination.pipeline.change(
             (ledger, changes) -> {
-              Credit credit = new Credit();
+              ShardCredit credit = new ShardCredit();
               for (int at = 0; at < length[0]; at += credit.length()) {
                 assertEquals(
                     CreditResult.APPLIED,

@@ -1,7 +1,7 @@
 package io.meshpay.simulator;
 
 import io.meshpay.node.run.OperatorException;
-import io.meshpay.protocol.console.Progress;
+import io.meshpay.protocol.console.ProgressReporter;
 import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.protocol.file.FailureText;
 import io.meshpay.simulator.SimulationRunner.FailedRun;
@@ -139,7 +139,7 @@ public final class SimulateCommand implements Callable<Integer> {
       printTrace(scenario, first, trace);
     }
     long startedNanos = System.nanoTime();
-    Progress progress = Progress.on(spec.commandLine().getErr());
+    ProgressReporter progress = ProgressReporter.on(spec.commandLine().getErr());
     SimulationRunner done = new SimulationRunner(scenario, progress);
     done.run(from(first), count, Runtime.getRuntime().availableProcessors());
     double seconds = (double) (System.nanoTime() - startedNanos) / TimeUnit.SECONDS.toNanos(1);
@@ -152,7 +152,7 @@ public final class SimulateCommand implements Callable<Integer> {
   }
 
   /** Simulated clients switch contexts fast only with another virtual thread. */
-  private static List<FailedRun> shrinkFirst(List<FailedRun> failed, Progress progress) {
+  private static List<FailedRun> shrinkFirst(List<FailedRun> failed, ProgressReporter progress) {
     if (failed.isEmpty()) {
       return List.of();
     }

@@ -1,6 +1,6 @@
 package io.meshpay.simulator;
 
-import io.meshpay.protocol.console.Progress;
+import io.meshpay.protocol.console.ProgressReporter;
 import io.meshpay.simulator.invariant.Invariant;
 import io.meshpay.simulator.world.ChangeCounts;
 import io.meshpay.simulator.world.EventTrace;
@@ -24,7 +24,7 @@ final class SimulationRunner {
   }
 
   private final Scenario scenario;
-  private final Progress progress;
+  private final ProgressReporter progress;
   private final List<FailedRun> failedRuns = new ArrayList<>();
   private final AtomicLong startedRuns = new AtomicLong();
   private long runs;
@@ -32,7 +32,7 @@ final class SimulationRunner {
   private long payments;
   private ChangeCounts changes = ChangeCounts.NONE;
 
-  SimulationRunner(Scenario scenario, Progress progress) {
+  SimulationRunner(Scenario scenario, ProgressReporter progress) {
     this.scenario = scenario;
     this.progress = progress;
   }

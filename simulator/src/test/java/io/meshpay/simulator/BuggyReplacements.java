@@ -5,7 +5,7 @@ import io.meshpay.client.session.PaymentResult;
 import io.meshpay.gateway.ledger.BookedWithdrawal;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.SimulatedWithdrawalRepository;
-import io.meshpay.gateway.ledger.Withdrawal;
+import io.meshpay.gateway.ledger.WithdrawalRecord;
 import io.meshpay.gateway.ledger.WithdrawalRepository;
 import io.meshpay.gateway.withdrawal.MeshReceipts;
 import io.meshpay.mesh.fair.FairQueue;
@@ -16,11 +16,11 @@ import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.sbe.TransferOrderDecoder;
+import io.meshpay.state.rules.CrossShardCredits;
 import io.meshpay.state.rules.Ledger;
-import io.meshpay.state.rules.LedgerCredits;
 import io.meshpay.state.rules.LedgerVerdict;
 import io.meshpay.state.shard.CreditResult;
-import io.meshpay.state.shard.Postings;
+import io.meshpay.state.shard.ShardPostings;
 import io.meshpay.state.store.EntryReservations;
 import io.meshpay.state.store.Int128;
 import java.io.IOException;
@@ -61,10 +61,10 @@ public final class BuggyReplacements {
 
   /** Takes a repetition of the latest credit for a new one. */
   public static CreditResult applyAgain(
-      LedgerCredits credits, int source, long position, Postings postings)
+      CrossShardCredits credits, int source, long position, ShardPostings postings)
       throws ReflectiveOperationException {
     if (position == credits.watermark(source)) {
-      Field field = LedgerCredits.class.getDeclaredField("entries");
+      Field field = CrossShardCredits.class.getDeclaredField("entries");
       field.setAccessible(true);
       Method receive =
           field
@@ -74,7 +74,8 @@ public final class BuggyReplacements {
       receive.invoke(field.get(credits), source, postings.previous(0), 0, 0L);
     }
     Method apply =
-        LedgerCredits.class.getDeclaredMethod("apply", int.class, long.class, Postings.class);
+        CrossShardCredits.class.getDeclaredMethod(
+            "apply", int.class, long.class, ShardPostings.class);
     apply.setAccessible(true);
     return (CreditResult) apply.invoke(credits, source, position, postings);
   }
@@ -208,17 +209,17 @@ public final class BuggyReplacements {
     return sum.add(amount).add(amount);
   }
 
-  public static BookedWithdrawal unbooked(WithdrawalRepository books, Withdrawal withdrawal) {
+  public static BookedWithdrawal unbooked(WithdrawalRepository books, WithdrawalRecord withdrawal) {
     return new BookedWithdrawal(1, withdrawal, 0, null, "");
   }
 
-  public static BookedWithdrawal unbookedIfVoided(WithdrawalRepository books, Withdrawal withdrawal)
-      throws LedgerException {
+  public static BookedWithdrawal unbookedIfVoided(
+      WithdrawalRepository books, WithdrawalRecord withdrawal) throws LedgerException {
     return withdrawal.isVoided() ? unbooked(books, withdrawal) : books.recordOutcome(withdrawal);
   }
 
   /** Continues even though the ledger transaction was interrupted. */
-  public static BookedWithdrawal unkept(WithdrawalRepository books, Withdrawal withdrawal)
+  public static BookedWithdrawal unkept(WithdrawalRepository books, WithdrawalRecord withdrawal)
       throws LedgerException {
     try {
       return books.recordOutcome(withdrawal);

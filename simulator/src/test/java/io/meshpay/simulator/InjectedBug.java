@@ -1,9 +1,5 @@
 package io.meshpay.simulator;
 
-import io.meshpay.authority.change.ballot.SealingState;
-import io.meshpay.authority.change.member.ChangeLedger;
-import io.meshpay.authority.change.opening.CarryRule;
-import io.meshpay.authority.change.opening.ReportQuorum;
 import io.meshpay.authority.history.HistoryQueue;
 import io.meshpay.authority.maintenance.PruneGuard;
 import io.meshpay.authority.peer.PeerInbox;
@@ -11,6 +7,10 @@ import io.meshpay.client.flow.AnswerCheck;
 import io.meshpay.client.wallet.WalletStorage;
 import io.meshpay.cluster.log.Checkpoint;
 import io.meshpay.cluster.log.ReplicaStateMachine;
+import io.meshpay.core.change.ballot.SealingState;
+import io.meshpay.core.change.member.ChangeLedger;
+import io.meshpay.core.change.opening.CarryRule;
+import io.meshpay.core.change.opening.ReportQuorum;
 import io.meshpay.gateway.ledger.WithdrawalRepository;
 import io.meshpay.gateway.withdrawal.MeshReceipts;
 import io.meshpay.mesh.fair.FairQueue;
@@ -22,8 +22,8 @@ import io.meshpay.protocol.crypto.SignatureVerifier;
 import io.meshpay.protocol.message.Settlement;
 import io.meshpay.state.disk.ReadableDisk;
 import io.meshpay.state.journal.write.Journal;
+import io.meshpay.state.rules.CrossShardCredits;
 import io.meshpay.state.rules.Ledger;
-import io.meshpay.state.rules.LedgerCredits;
 import io.meshpay.state.rules.LedgerImport;
 import io.meshpay.state.rules.LedgerVerdict;
 import io.meshpay.state.rules.LedgerWithdrawals;
@@ -151,10 +151,7 @@ enum InjectedBug {
   A_RESTART_FORGETS_THE_STOP(
       "committee-change,kill,power-cut,coordinator-kill",
       new Patch(
-          "io.meshpay.authority.change.member.ChangeParticipant",
-          ReadableDisk.class,
-          "exists",
-          "no")),
+          "io.meshpay.core.change.member.ChangeParticipant", ReadableDisk.class, "exists", "no")),
   THE_CARRY_RULE_IGNORES_ABSENT_MEMBERS(
       "committee-change,hidden-certificates,faulty-authorities,loss",
       new Patch("", CarryRule.class, "absentPower", "zero")),
@@ -236,7 +233,7 @@ enum InjectedBug {
       new Patch("", "io.meshpay.cluster.log.LogEntry$FileChange", "fencingToken", "zero")),
   A_REPEATED_CREDIT_IS_APPLIED_AGAIN(
       InjectedBugSearch.CLUSTER,
-      new Patch(LedgerCredits.class.getName(), LedgerCredits.class, "apply", "applyAgain")),
+      new Patch(CrossShardCredits.class.getName(), CrossShardCredits.class, "apply", "applyAgain")),
   AN_ACKNOWLEDGEMENT_PRECEDES_ITS_CREDIT(
       InjectedBugSearch.CLUSTER,
       new Patch(

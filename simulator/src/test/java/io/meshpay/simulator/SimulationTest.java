@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.meshpay.protocol.console.Progress;
+import io.meshpay.protocol.console.ProgressReporter;
 import io.meshpay.simulator.engine.SignatureMode;
 import io.meshpay.simulator.world.ChangeCounts;
 import io.meshpay.simulator.world.EventTrace;
@@ -39,7 +39,8 @@ final class SimulationTest {
 
   private static SimulationRunner holds(Scenario scenario, int count) throws InterruptedException {
     SplittableRandom seeds = Seed.splittable();
-    Progress silent = new Progress(new PrintWriter(Writer.nullWriter()), false, () -> 0);
+    ProgressReporter silent =
+        new ProgressReporter(new PrintWriter(Writer.nullWriter()), false, () -> 0);
     SimulationRunner runs = new SimulationRunner(scenario, silent);
     runs.run(seeds::nextLong, count, 2);
     List<String> broken =

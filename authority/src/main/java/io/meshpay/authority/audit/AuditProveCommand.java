@@ -1,8 +1,8 @@
 package io.meshpay.authority.audit;
 
-import io.meshpay.authority.change.member.ShardHeads;
 import io.meshpay.authority.data.JournalCopy;
 import io.meshpay.authority.data.OfflineDataDirectory;
+import io.meshpay.core.change.member.ShardHeads;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.error.ExitCode;

@@ -5,7 +5,7 @@ import io.meshpay.node.config.CommitteeFiles;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Genesis;
-import io.meshpay.protocol.console.Progress;
+import io.meshpay.protocol.console.ProgressReporter;
 import io.meshpay.protocol.error.ExitCode;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -84,7 +84,7 @@ public final class AuditVerifyCommand implements Callable<Integer> {
     for (AuditedEpoch epoch : epochs) {
       long number = epoch.committee().epoch();
       List<SavedTreeHead> ofEpoch = saved.stream().filter(h -> h.epoch() == number).toList();
-      Progress line = Progress.on(spec.commandLine().getErr());
+      ProgressReporter line = ProgressReporter.on(spec.commandLine().getErr());
       reports.add(new EpochAudit(epoch, balances, ofEpoch, line).run());
     }
     JsonObject result = reports.getLast().toJson();

@@ -1,10 +1,10 @@
 package io.meshpay.authority.audit;
 
-import io.meshpay.authority.change.member.EpochEnd;
-import io.meshpay.authority.change.member.ShardHeads;
 import io.meshpay.authority.data.EpochDirectories;
 import io.meshpay.authority.data.JournalCopy;
 import io.meshpay.authority.data.OfflineDataDirectory;
+import io.meshpay.core.change.member.EpochEnd;
+import io.meshpay.core.change.member.ShardHeads;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.treehead.TreeHead;
@@ -90,12 +90,12 @@ record AuditedEpoch(
   }
 
   /** Returns this epoch's opening, or null in the genesis epoch. */
-  @Nullable SealedOpening readOpening() throws IOException {
-    return isGenesis() ? null : SealedOpening.read(folders.getFirst(), committee);
+  @Nullable VerifiedEpochGenesis readOpening() throws IOException {
+    return isGenesis() ? null : VerifiedEpochGenesis.read(folders.getFirst(), committee);
   }
 
   /** Returns the following epoch's opening, or null if that is not available. */
-  @Nullable SealedOpening readNextOpening() throws IOException {
-    return next == null || nextFolder == null ? null : SealedOpening.read(nextFolder, next);
+  @Nullable VerifiedEpochGenesis readNextOpening() throws IOException {
+    return next == null || nextFolder == null ? null : VerifiedEpochGenesis.read(nextFolder, next);
   }
 }

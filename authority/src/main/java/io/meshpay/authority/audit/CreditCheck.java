@@ -6,8 +6,8 @@ import io.meshpay.node.run.OperatorException;
 import io.meshpay.state.journal.format.ChangeKind;
 import io.meshpay.state.journal.read.JournalReader;
 import io.meshpay.state.journal.read.JournalRecord;
-import io.meshpay.state.shard.Credit;
-import io.meshpay.state.shard.Postings;
+import io.meshpay.state.shard.ShardCredit;
+import io.meshpay.state.shard.ShardPostings;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.HashMap;
@@ -39,9 +39,9 @@ final class CreditCheck {
     private final Map<Integer, BigInteger> amounts = new HashMap<>();
     private long credits;
 
-    private void add(Credit credit) {
+    private void add(ShardCredit credit) {
       credits++;
-      Postings postings = credit.postings();
+      ShardPostings postings = credit.postings();
       for (int i = 0; i < postings.count(); i++) {
         amounts.merge(postings.token(i), BigInteger.valueOf(postings.amount(i)), BigInteger::add);
       }
@@ -60,7 +60,7 @@ final class CreditCheck {
   final Tally inFlight = new Tally();
   final Tally unmatched = new Tally();
   private final ExpandableArrayBuffer debitBytes = new ExpandableArrayBuffer();
-  private final Credit debit = new Credit();
+  private final ShardCredit debit = new ShardCredit();
 
   /**
    * Checks all pairs of these shards. It reads each journal once per shard.
@@ -113,7 +113,7 @@ final class CreditCheck {
     }
 
     void match(JournalRecord record) throws IOException {
-      Credit credit = record.credit();
+      ShardCredit credit = record.credit();
       reader.forEach(
           credit.position(),
           credit.position(),
@@ -149,7 +149,7 @@ final class CreditCheck {
     }
   }
 
-  private static DirectBuffer bytesOf(Credit credit) {
+  private static DirectBuffer bytesOf(ShardCredit credit) {
     return new UnsafeBuffer(credit.buffer(), credit.offset(), credit.length());
   }
 }

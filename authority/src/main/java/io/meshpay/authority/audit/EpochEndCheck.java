@@ -1,8 +1,8 @@
 package io.meshpay.authority.audit;
 
-import io.meshpay.authority.change.member.ShardHeads;
 import io.meshpay.authority.data.EpochDirectories;
 import io.meshpay.authority.data.JournalCopy;
+import io.meshpay.core.change.member.ShardHeads;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.sbe.OrderKind;
 import io.meshpay.state.epoch.EpochState;
@@ -48,7 +48,7 @@ final class EpochEndCheck {
   }
 
   private final AuditedEpoch epoch;
-  private final @Nullable SealedOpening next;
+  private final @Nullable VerifiedEpochGenesis next;
   private final Set<Order> carried;
   private final @Nullable SavedTreeHead reported;
   private final Map<Integer, SavedTreeHead> reportedHeads = new HashMap<>();

@@ -99,7 +99,7 @@ final class JournalAudit {
     this.progress = progress;
     committee = epoch.committee();
     Shard shard = Shard.of(ShardMap.of(committee, copy.shards()), copy.shard());
-    SealedOpening opening = epoch.readOpening();
+    VerifiedEpochGenesis opening = epoch.readOpening();
     carried = opening == null ? List.of() : opening.opening().carried();
     rules =
         opening == null
@@ -121,7 +121,7 @@ final class JournalAudit {
   }
 
   private static LedgerReplayCheck atOpening(
-      Committee committee, SealedOpening opening, Shard shard) throws ViolationException {
+      Committee committee, VerifiedEpochGenesis opening, Shard shard) throws ViolationException {
     String defect =
         opening.defect(Objects.requireNonNull(committee.chain().of(committee.epoch() - 1)));
     if (defect != null) {

@@ -19,8 +19,8 @@ import io.meshpay.state.journal.read.JournalRecord;
 import io.meshpay.state.recovery.StateRebuilder;
 import io.meshpay.state.rules.Ledger;
 import io.meshpay.state.rules.LedgerVerdict;
-import io.meshpay.state.shard.Postings;
 import io.meshpay.state.shard.Shard;
+import io.meshpay.state.shard.ShardPostings;
 import io.meshpay.state.snapshot.Snapshot;
 import io.meshpay.state.snapshot.SnapshotCorruptException;
 import io.meshpay.state.snapshot.SnapshotStore;
@@ -91,7 +91,8 @@ final class LedgerReplayCheck {
   }
 
   /** Starts a later epoch from its opening. */
-  static LedgerReplayCheck atOpening(Committee committee, SealedOpening sealed, Shard shard) {
+  static LedgerReplayCheck atOpening(
+      Committee committee, VerifiedEpochGenesis sealed, Shard shard) {
     AccountStore store = new HeapAccountStore(Integer.MAX_VALUE);
     sealed.state().importInto(store, committee, sealed.opening().carried(), shard);
     return new LedgerReplayCheck(committee, sealed.opening().carried(), store, shard);
@@ -155,7 +156,7 @@ final class LedgerReplayCheck {
       return broken;
     }
     boolean isCredit = record.kind() == ChangeKind.CREDIT;
-    Postings postings = record.postings();
+    ShardPostings postings = record.postings();
     if (!isCredit && !ledger.credits().outgoing().matches(postings)) {
       return subject(record) + ": its postings for other shards do not follow from it";
     }

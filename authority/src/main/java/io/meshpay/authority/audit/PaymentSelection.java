@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * ahead of the next opening is carried, and executed again in the next epoch.
  */
 final class PaymentSelection {
-  private final @Nullable SealedOpening next;
+  private final @Nullable VerifiedEpochGenesis next;
 
   /** The transfers that a thaw of this epoch lists, and whether each has been selected. */
   private final Map<Order, Boolean> thawed = new HashMap<>();

@@ -1,6 +1,6 @@
 package io.meshpay.authority.audit;
 
-import io.meshpay.authority.change.member.ShardHeads;
+import io.meshpay.core.change.member.ShardHeads;
 import io.meshpay.protocol.committee.ShardMap;
 import io.meshpay.protocol.json.StrictJson;
 import io.meshpay.protocol.order.Order;

@@ -1,10 +1,10 @@
 package io.meshpay.authority.audit;
 
-import io.meshpay.authority.change.InvalidChangeException;
-import io.meshpay.authority.change.member.ShardHeads;
-import io.meshpay.authority.change.opening.Opening;
 import io.meshpay.authority.data.JournalCopy;
 import io.meshpay.authority.data.OfflineDataDirectory;
+import io.meshpay.core.change.InvalidChangeException;
+import io.meshpay.core.change.member.ShardHeads;
+import io.meshpay.core.change.opening.Opening;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.AuthorityMember;
 import io.meshpay.protocol.committee.Committee;

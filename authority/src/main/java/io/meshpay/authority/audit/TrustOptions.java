@@ -1,6 +1,6 @@
 package io.meshpay.authority.audit;
 
-import io.meshpay.authority.change.member.ShardHeads;
+import io.meshpay.core.change.member.ShardHeads;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.value.Digest;

@@ -1,15 +1,15 @@
 package io.meshpay.authority.command;
 
-import io.meshpay.authority.change.InvalidChangeException;
-import io.meshpay.authority.change.member.ApprovalFiles;
-import io.meshpay.authority.change.plan.Approval;
-import io.meshpay.authority.change.plan.ChangePlan;
 import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.authority.config.AuthorityFiles;
 import io.meshpay.authority.config.KeyRing;
 import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.authority.data.EpochDirectories;
 import io.meshpay.authority.epoch.Membership;
+import io.meshpay.core.change.InvalidChangeException;
+import io.meshpay.core.change.member.ApprovalFiles;
+import io.meshpay.core.change.plan.Approval;
+import io.meshpay.core.change.plan.ChangePlan;
 import io.meshpay.node.file.FileOwnership;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Committee;

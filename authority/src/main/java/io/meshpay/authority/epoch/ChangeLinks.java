@@ -1,6 +1,6 @@
 package io.meshpay.authority.epoch;
 
-import io.meshpay.authority.change.net.RequestSender;
+import io.meshpay.core.change.net.AuthoritySender;
 import io.meshpay.mesh.MeshLimits;
 import io.meshpay.mesh.MeshNetwork;
 import io.meshpay.mesh.discovery.MeshDiscovery;
@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * change to members of any epoch. A connection is opened by the first request and dropped when it
  * fails or is idle; the sender repeats lost requests. Thread-safe.
  */
-public final class ChangeLinks implements RequestSender {
+public final class ChangeLinks implements AuthoritySender {
   /** Requests to one peer that may wait for its connection. */
   private static final int WAITING_MAX = 128;
 

@@ -1,8 +1,8 @@
 package io.meshpay.authority.epoch;
 
-import io.meshpay.authority.change.member.ChangeParticipant;
-import io.meshpay.authority.change.message.MemberPhase;
-import io.meshpay.authority.change.message.Query;
+import io.meshpay.core.change.member.ChangeParticipant;
+import io.meshpay.core.change.message.MemberPhase;
+import io.meshpay.core.change.message.Query;
 import io.meshpay.mesh.fair.FairQueue;
 import io.meshpay.mesh.fair.Sender;
 import io.meshpay.node.run.OperatorException;

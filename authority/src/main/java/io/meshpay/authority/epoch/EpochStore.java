@@ -1,12 +1,12 @@
 package io.meshpay.authority.epoch;
 
-import io.meshpay.authority.change.member.ChangeParticipant;
-import io.meshpay.authority.change.opening.Opening;
 import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.authority.config.ClusterSection;
 import io.meshpay.authority.config.KeyRing;
 import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.authority.data.EpochDirectories;
+import io.meshpay.core.change.member.ChangeParticipant;
+import io.meshpay.core.change.opening.Opening;
 import io.meshpay.node.config.CommitteeFiles;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Committee;

@@ -1,14 +1,14 @@
 package io.meshpay.authority.epoch;
 
-import io.meshpay.authority.change.InvalidChangeException;
-import io.meshpay.authority.change.plan.ChangePlan;
-import io.meshpay.authority.change.plan.ChangePlanJson;
 import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.authority.config.ClusterSection;
 import io.meshpay.authority.config.KeyRing;
 import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.authority.data.DataLossGuard;
 import io.meshpay.authority.data.EpochDirectories;
+import io.meshpay.core.change.InvalidChangeException;
+import io.meshpay.core.change.plan.ChangePlan;
+import io.meshpay.core.change.plan.ChangePlanJson;
 import io.meshpay.node.config.CommitteeFiles;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.AuthorityMember;

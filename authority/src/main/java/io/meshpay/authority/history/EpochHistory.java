@@ -87,7 +87,7 @@ final class EpochHistory implements Closeable {
   }
 
   /** As {@link HistoryReader#newest}, with positions as on the wire. */
-  HistoryPage newest(
+  PaymentPage newest(
       HistoryReader current,
       PublicKey account,
       RoleFilter filter,
@@ -96,27 +96,27 @@ final class EpochHistory implements Closeable {
       int bytesMax)
       throws IOException {
     if (beforePosition <= 1) {
-      return new HistoryPage(List.of(), 0);
+      return new PaymentPage(List.of(), 0);
     }
     long index = Math.min(earlier.count(), (beforePosition - 1) >> POSITION_BITS);
     long before = beforePosition - base(index);
     while (true) {
       HistoryReader reader =
           index == earlier.count() ? current : reader(index, account, base(index + 1));
-      HistoryPage page =
+      PaymentPage page =
           page(reader, base(index), account, filter, before, certificatesMax, bytesMax);
       if (page.nextBeforePosition() != 0 || !existedBefore(index, account)) {
         return page;
       }
       if (!page.payments().isEmpty()) {
-        return new HistoryPage(page.payments(), base(index));
+        return new PaymentPage(page.payments(), base(index));
       }
       index--;
       before = Long.MAX_VALUE;
     }
   }
 
-  private static HistoryPage page(
+  private static PaymentPage page(
       HistoryReader reader,
       long base,
       PublicKey account,
@@ -126,8 +126,8 @@ final class EpochHistory implements Closeable {
       int bytesMax)
       throws IOException {
     try {
-      HistoryPage page = reader.newest(account, filter, before, certificatesMax, bytesMax);
-      return new HistoryPage(
+      PaymentPage page = reader.newest(account, filter, before, certificatesMax, bytesMax);
+      return new PaymentPage(
           page.payments().stream()
               .map(each -> new ExecutedPayment(base + each.position(), each.certificate()))
               .toList(),

@@ -1,13 +1,13 @@
 package io.meshpay.authority.history;
 
-import io.meshpay.authority.change.InvalidChangeException;
-import io.meshpay.authority.change.codec.BlobId;
-import io.meshpay.authority.change.net.ChangeNetwork;
-import io.meshpay.authority.change.net.RequestSender;
-import io.meshpay.authority.change.net.Requests;
-import io.meshpay.authority.change.opening.Opening;
 import io.meshpay.authority.data.DataLossGuard;
 import io.meshpay.authority.data.EpochDirectories;
+import io.meshpay.core.change.InvalidChangeException;
+import io.meshpay.core.change.codec.BlobId;
+import io.meshpay.core.change.net.AuthoritySender;
+import io.meshpay.core.change.net.ChangeNetwork;
+import io.meshpay.core.change.net.Requests;
+import io.meshpay.core.change.opening.Opening;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.certificate.CertificateCheck;
 import io.meshpay.protocol.committee.AuthorityMember;
@@ -98,7 +98,7 @@ public final class HistoryBackfill {
   }
 
   /** Runs until the history is complete, or the thread is interrupted. */
-  public void run(RequestSender sender) {
+  public void run(AuthoritySender sender) {
     try {
       while (true) {
         try {

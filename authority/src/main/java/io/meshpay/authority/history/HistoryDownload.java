@@ -1,8 +1,8 @@
 package io.meshpay.authority.history;
 
-import io.meshpay.authority.change.codec.VotingPower;
-import io.meshpay.authority.change.net.Requests;
-import io.meshpay.authority.change.net.Scope;
+import io.meshpay.core.change.codec.VotingPower;
+import io.meshpay.core.change.net.Requests;
+import io.meshpay.core.change.net.Scope;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.certificate.CertificateCheck;
 import io.meshpay.protocol.committee.Committee;

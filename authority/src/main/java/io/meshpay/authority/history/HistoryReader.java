@@ -14,9 +14,9 @@ import io.meshpay.protocol.sbe.TransferCertificateDecoder;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.state.disk.Disk;
 import io.meshpay.state.disk.ReadableDisk;
-import io.meshpay.state.history.HistoryEntry;
 import io.meshpay.state.history.HistoryFeed;
 import io.meshpay.state.history.HistoryIndex;
+import io.meshpay.state.history.IndexEntry;
 import io.meshpay.state.history.RoleFilter;
 import io.meshpay.state.journal.format.JournalIdentity;
 import io.meshpay.state.journal.read.JournalRecord;
@@ -247,9 +247,9 @@ public final class HistoryReader implements Closeable {
     List<Certificate> certificates = new ArrayList<>();
     int bytesLeft = bytesMax;
     int entriesMax = entriesMax(certificatesMax, bytesMax);
-    List<HistoryEntry> entries = index.sent(account, firstSequenceNumber, entriesMax);
+    List<IndexEntry> entries = index.sent(account, firstSequenceNumber, entriesMax);
     long expected = Math.max(0, firstSequenceNumber);
-    for (HistoryEntry entry : entries) {
+    for (IndexEntry entry : entries) {
       if (entry.sequenceNumber() < expected) {
         continue; // A transfer that was executed after its thaw.
       }
@@ -293,17 +293,17 @@ public final class HistoryReader implements Closeable {
    * @param bytesMax as for {@link #sent}, plus 8 bytes for each position
    * @throws HistoryUnavailableException with a position, if the first payment is unavailable
    */
-  HistoryPage newest(
+  PaymentPage newest(
       PublicKey account, RoleFilter filter, long beforePosition, int certificatesMax, int bytesMax)
       throws IOException {
     List<ExecutedPayment> payments = new ArrayList<>();
     int bytesLeft = bytesMax;
     // Look up one extra entry to find out whether another page follows.
     int paymentsMax = entriesMax(certificatesMax, bytesMax);
-    for (HistoryEntry entry : index.newest(account, filter, beforePosition, paymentsMax + 1)) {
+    for (IndexEntry entry : index.newest(account, filter, beforePosition, paymentsMax + 1)) {
       long stillBefore = entry.position() + 1;
       if (payments.size() == paymentsMax) {
-        return new HistoryPage(payments, stillBefore);
+        return new PaymentPage(payments, stillBefore);
       }
       DirectBuffer certificate;
       try {
@@ -312,11 +312,11 @@ public final class HistoryReader implements Closeable {
         if (payments.isEmpty()) {
           throw e;
         }
-        return new HistoryPage(payments, stillBefore);
+        return new PaymentPage(payments, stillBefore);
       }
       bytesLeft -= Long.BYTES + Short.BYTES + certificate.capacity();
       if (bytesLeft < 0 && !payments.isEmpty()) {
-        return new HistoryPage(payments, stillBefore);
+        return new PaymentPage(payments, stillBefore);
       }
       payments.add(new ExecutedPayment(entry.position(), decode(certificate)));
     }
@@ -324,21 +324,21 @@ public final class HistoryReader implements Closeable {
   }
 
   /** Builds the last page. It ends the history only if the index starts at position 1. */
-  private HistoryPage lastPage(List<ExecutedPayment> payments, long beforePosition)
+  private PaymentPage lastPage(List<ExecutedPayment> payments, long beforePosition)
       throws HistoryUnavailableException {
     long begin = index.firstPosition();
     if (begin == 1 || beforePosition <= 1) {
-      return new HistoryPage(payments, 0);
+      return new PaymentPage(payments, 0);
     }
     if (payments.isEmpty() && beforePosition <= begin) {
       throw new HistoryUnavailableException(begin, null);
     }
-    return new HistoryPage(payments, begin);
+    return new PaymentPage(payments, begin);
   }
 
   /** Returns the position of the newest indexed payment to an account, or 0 if there is none. */
   long lastReceived(PublicKey account) throws IOException {
-    List<HistoryEntry> newest = index.newest(account, RoleFilter.RECEIVED, Long.MAX_VALUE, 1);
+    List<IndexEntry> newest = index.newest(account, RoleFilter.RECEIVED, Long.MAX_VALUE, 1);
     return newest.isEmpty() ? 0 : newest.getFirst().position();
   }
 
@@ -360,7 +360,7 @@ public final class HistoryReader implements Closeable {
    * @throws HistoryUnavailableException with a position, if the receipt is unavailable
    */
   @Nullable Settlement settlement(PublicKey account, long sequenceNumber) throws IOException {
-    List<HistoryEntry> found = index.sent(HistoryFeed.receiptsOf(account), sequenceNumber, 1);
+    List<IndexEntry> found = index.sent(HistoryFeed.receiptsOf(account), sequenceNumber, 1);
     if (found.isEmpty() || found.getFirst().sequenceNumber() != sequenceNumber) {
       if (index.firstPosition() > 1) {
         throw new HistoryUnavailableException(index.firstPosition(), null);
@@ -372,7 +372,7 @@ public final class HistoryReader implements Closeable {
   }
 
   /** Returns an entry's certificate. The buffer is valid until the next read. */
-  private DirectBuffer certificate(HistoryEntry entry) throws IOException {
+  private DirectBuffer certificate(IndexEntry entry) throws IOException {
     JournalRecord record = source.read(entry.position(), entry.offset());
     if (!record.hasCertificate()) {
       // The request named a pseudo-account; see HistoryFeed.receiptsOf.
@@ -386,14 +386,13 @@ public final class HistoryReader implements Closeable {
    * there is none or the position is 0. Sequence numbers increase with positions, so a binary
    * search needs about 60 lookups.
    */
-  private long firstSentFrom(PublicKey account, HistoryEntry before, long begin)
-      throws IOException {
+  private long firstSentFrom(PublicKey account, IndexEntry before, long begin) throws IOException {
     long low = before.sequenceNumber();
     long high = Long.MAX_VALUE;
     long found = 0;
     while (begin > 0 && low < high) {
       long middle = low + (high - low) / 2;
-      List<HistoryEntry> there = index.sent(account, middle, 1);
+      List<IndexEntry> there = index.sent(account, middle, 1);
       if (there.isEmpty()) {
         high = middle;
       } else if (there.getFirst().position() < begin) {

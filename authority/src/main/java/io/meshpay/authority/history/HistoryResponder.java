@@ -173,7 +173,7 @@ final class HistoryResponder {
   }
 
   private HistoryResponse newest(HistoryRequest request, int bytesMax) throws IOException {
-    HistoryPage page =
+    PaymentPage page =
         epochs.newest(
             history,
             request.account(),

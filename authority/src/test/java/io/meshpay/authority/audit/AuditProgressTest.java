@@ -2,7 +2,7 @@ package io.meshpay.authority.audit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.meshpay.protocol.console.Progress;
+import io.meshpay.protocol.console.ProgressReporter;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.concurrent.TimeUnit;
@@ -19,7 +19,8 @@ final class AuditProgressTest {
   @Test
   void estimatesNothingBeforeThereIsARate() {
     AuditProgress progress =
-        new AuditProgress(new Progress(new PrintWriter(text), false, () -> nanos), () -> nanos);
+        new AuditProgress(
+            new ProgressReporter(new PrintWriter(text), false, () -> nanos), () -> nanos);
     progress.verified(128, 18_261);
     passSeconds(2);
     progress.verified(128, 18_261);
@@ -29,7 +30,8 @@ final class AuditProgressTest {
   @Test
   void reportsPositionRateAndRemainingTime() {
     AuditProgress progress =
-        new AuditProgress(new Progress(new PrintWriter(text), false, () -> nanos), () -> nanos);
+        new AuditProgress(
+            new ProgressReporter(new PrintWriter(text), false, () -> nanos), () -> nanos);
     long begin = 1_000_000;
     progress.verified(begin, begin + 90_000);
     passSeconds(2);

@@ -2,7 +2,7 @@ package io.meshpay.authority.audit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.meshpay.authority.change.member.ShardHeads;
+import io.meshpay.core.change.member.ShardHeads;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.treehead.TreeHead;
 import io.meshpay.protocol.value.Digest;

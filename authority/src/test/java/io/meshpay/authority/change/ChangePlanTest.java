@@ -4,8 +4,9 @@ import static io.meshpay.authority.change.TestNetwork.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.meshpay.authority.change.plan.ChangePlan;
-import io.meshpay.authority.change.plan.ChangePlanJson;
+import io.meshpay.core.change.InvalidChangeException;
+import io.meshpay.core.change.plan.ChangePlan;
+import io.meshpay.core.change.plan.ChangePlanJson;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Endpoint;
 import io.meshpay.protocol.committee.GatewayMember;

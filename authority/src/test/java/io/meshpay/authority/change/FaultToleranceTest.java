@@ -4,7 +4,7 @@ import static io.meshpay.authority.change.TestNetwork.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-import io.meshpay.authority.change.plan.FaultTolerance;
+import io.meshpay.core.change.plan.FaultTolerance;
 import io.meshpay.testing.TestCommittee;
 import org.junit.jupiter.api.Test;
 

@@ -5,11 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.authority.change.coordinator.ChangeCoordinator;
 import io.meshpay.authority.change.coordinator.ChangeOutcome;
-import io.meshpay.authority.change.member.ApprovalFiles;
-import io.meshpay.authority.change.net.ChangeNetwork;
-import io.meshpay.authority.change.plan.Approval;
-import io.meshpay.authority.change.plan.ChangePlan;
-import io.meshpay.authority.change.plan.Mandate;
+import io.meshpay.core.change.InvalidChangeException;
+import io.meshpay.core.change.member.ApprovalFiles;
+import io.meshpay.core.change.net.ChangeNetwork;
+import io.meshpay.core.change.plan.Approval;
+import io.meshpay.core.change.plan.ChangePlan;
+import io.meshpay.core.change.plan.Mandate;
 import io.meshpay.protocol.buffer.Buffers;
 import io.meshpay.protocol.committee.AuthorityMember;
 import io.meshpay.protocol.committee.Committee;

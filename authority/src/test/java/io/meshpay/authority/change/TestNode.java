@@ -1,14 +1,15 @@
 package io.meshpay.authority.change;
 
-import io.meshpay.authority.change.member.ChangeHost;
-import io.meshpay.authority.change.member.ChangeLedger;
-import io.meshpay.authority.change.member.ChangeParticipant;
-import io.meshpay.authority.change.member.ChangePorts;
-import io.meshpay.authority.change.message.Answer;
-import io.meshpay.authority.change.message.MemberHealth;
-import io.meshpay.authority.change.message.MemberHealth.Sync;
-import io.meshpay.authority.change.message.Query;
-import io.meshpay.authority.change.opening.Opening;
+import io.meshpay.core.change.InvalidChangeException;
+import io.meshpay.core.change.member.ChangeHost;
+import io.meshpay.core.change.member.ChangeLedger;
+import io.meshpay.core.change.member.ChangeParticipant;
+import io.meshpay.core.change.member.ChangePorts;
+import io.meshpay.core.change.message.Answer;
+import io.meshpay.core.change.message.MemberHealth;
+import io.meshpay.core.change.message.MemberHealth.Sync;
+import io.meshpay.core.change.message.Query;
+import io.meshpay.core.change.opening.Opening;
 import io.meshpay.protocol.buffer.Buffers;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.committee.AuthorityMember;

@@ -166,14 +166,14 @@ final class EpochHistoryTest {
         .toList();
   }
 
-  private HistoryPage page(PublicKey account, long before, int certificatesMax) throws IOException {
+  private PaymentPage page(PublicKey account, long before, int certificatesMax) throws IOException {
     return history.newest(current, account, RoleFilter.BOTH, before, certificatesMax, BYTES_MAX);
   }
 
   private List<ExecutedPayment> all(PublicKey account, int pageSize) throws IOException {
     List<ExecutedPayment> payments = new ArrayList<>();
     for (long before = Long.MAX_VALUE; before != 0; ) {
-      HistoryPage page = page(account, before, pageSize);
+      PaymentPage page = page(account, before, pageSize);
       assertTrue(page.nextBeforePosition() < before);
       payments.addAll(page.payments());
       before = page.nextBeforePosition();
@@ -216,7 +216,7 @@ final class EpochHistoryTest {
     execute(order(1, 2));
     incomplete.add(1L);
 
-    HistoryPage first = page(PAYEE, Long.MAX_VALUE, 10);
+    PaymentPage first = page(PAYEE, Long.MAX_VALUE, 10);
     assertEquals(1, first.payments().size());
     assertEquals(
         2 * EPOCH_POSITIONS,

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.meshpay.authority.change.net.ChangeNetwork;
-import io.meshpay.authority.change.net.Requests;
+import io.meshpay.core.change.net.ChangeNetwork;
+import io.meshpay.core.change.net.Requests;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.certificate.CertificateCheck;
 import io.meshpay.protocol.certificate.ThawCertificate;

@@ -42,9 +42,9 @@ import io.meshpay.state.journal.write.JournalSettings;
 import io.meshpay.state.journal.write.JournalSync;
 import io.meshpay.state.rules.Ledger;
 import io.meshpay.state.rules.LedgerVerdict;
-import io.meshpay.state.shard.Credit;
-import io.meshpay.state.shard.Postings;
 import io.meshpay.state.shard.Shard;
+import io.meshpay.state.shard.ShardCredit;
+import io.meshpay.state.shard.ShardPostings;
 import io.meshpay.testing.Await;
 import io.meshpay.testing.TestCommittee;
 import java.io.IOException;
@@ -407,9 +407,9 @@ final class HistoryServiceTest {
     return new HistoryRequest(9, account, HistoryRoles.BOTH, 0, 10);
   }
 
-  private static Credit credit(int source, int destination, TransferCertificate certificate) {
+  private static ShardCredit credit(int source, int destination, TransferCertificate certificate) {
     TransferOrder order = certificate.order();
-    Postings postings = new Postings();
+    ShardPostings postings = new ShardPostings();
     postings.add(
         destination,
         0,
@@ -420,8 +420,9 @@ final class HistoryServiceTest {
     UnsafeBuffer document = new UnsafeBuffer(certificate.toBytes());
     ExpandableArrayBuffer bytes = new ExpandableArrayBuffer();
     int length =
-        Credit.write(source, 2, destination, postings, document, document.capacity(), bytes, 0);
-    return new Credit().wrap(bytes, 0, length);
+        ShardCredit.write(
+            source, 2, destination, postings, document, document.capacity(), bytes, 0);
+    return new ShardCredit().wrap(bytes, 0, length);
   }
 
   private final class Keeping implements Link {

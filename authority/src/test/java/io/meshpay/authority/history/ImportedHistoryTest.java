@@ -79,7 +79,7 @@ final class ImportedHistoryTest {
 
     try (HistoryReader reader = Objects.requireNonNull(open())) {
       assertEquals(
-          new HistoryPage(List.of(), 0),
+          new PaymentPage(List.of(), 0),
           reader.newest(PAYEE, RoleFilter.BOTH, Long.MAX_VALUE, 10, 1 << 16));
     }
   }

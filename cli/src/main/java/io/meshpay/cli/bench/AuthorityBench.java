@@ -23,7 +23,7 @@ import io.meshpay.load.target.LoadThreads;
 import io.meshpay.load.target.LoadTransport;
 import io.meshpay.load.target.SampledSignatureVerifier;
 import io.meshpay.load.target.ThrowawayCommittee;
-import io.meshpay.protocol.console.Progress;
+import io.meshpay.protocol.console.ProgressReporter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,12 +49,12 @@ final class AuthorityBench {
 
   private final AuthorityBenchPlan plan;
   private final LoadStatistics statistics;
-  private final Progress progress;
+  private final ProgressReporter progress;
 
   /**
    * @param statistics live statistics, updated during the run
    */
-  AuthorityBench(AuthorityBenchPlan plan, LoadStatistics statistics, Progress progress) {
+  AuthorityBench(AuthorityBenchPlan plan, LoadStatistics statistics, ProgressReporter progress) {
     this.plan = plan;
     this.statistics = statistics;
     this.progress = progress;

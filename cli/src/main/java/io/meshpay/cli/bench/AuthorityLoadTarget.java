@@ -17,7 +17,7 @@ import io.meshpay.load.report.AttackTotals;
 import io.meshpay.load.target.AccountProgress;
 import io.meshpay.load.target.LoadThreads;
 import io.meshpay.load.target.SideTraffic;
-import io.meshpay.protocol.console.Progress;
+import io.meshpay.protocol.console.ProgressReporter;
 import io.meshpay.protocol.value.PublicKey;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -42,7 +42,7 @@ final class AuthorityLoadTarget implements LoadTarget {
   private final BenchDiskSpace disk;
   private final LoadThreads threads;
   private final VerificationSpeed verification;
-  private final Progress progress;
+  private final ProgressReporter progress;
   private final AccountProgress accountProgress;
   private final AttackCounters attackCounts = new AttackCounters();
 
@@ -53,7 +53,7 @@ final class AuthorityLoadTarget implements LoadTarget {
       BenchDiskSpace disk,
       LoadThreads threads,
       VerificationSpeed verification,
-      Progress progress) {
+      ProgressReporter progress) {
     this.plan = plan;
     this.target = target;
     this.orders = orders;

@@ -11,10 +11,10 @@ import io.meshpay.load.metrics.LoadStatistics;
 import io.meshpay.load.metrics.MetricsServer;
 import io.meshpay.load.report.LoadJson;
 import io.meshpay.load.report.LoadResult;
-import io.meshpay.load.report.LoadText;
+import io.meshpay.load.report.TerminalSummary;
 import io.meshpay.load.target.LoadOutcomeCodes;
 import io.meshpay.node.run.OperatorException;
-import io.meshpay.protocol.console.Progress;
+import io.meshpay.protocol.console.ProgressReporter;
 import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.web.config.WebConfig;
 import java.io.IOException;
@@ -85,7 +85,7 @@ public final class BenchCommand implements Callable<Integer> {
     authority
   }
 
-  private final Progress progress;
+  private final ProgressReporter progress;
 
   private CommandSpec spec = CommandSpec.create();
 
@@ -112,10 +112,10 @@ public final class BenchCommand implements Callable<Integer> {
   @Mixin private ResultOptions results = new ResultOptions();
 
   public BenchCommand() {
-    this(Progress.onStderr());
+    this(ProgressReporter.onStderr());
   }
 
-  BenchCommand(Progress progress) {
+  BenchCommand(ProgressReporter progress) {
     this.progress = progress;
   }
 
@@ -155,7 +155,7 @@ public final class BenchCommand implements Callable<Integer> {
     load.writeFiles(result);
     String json = LoadJson.write(result, results.note(InstantSource.system()));
     PrintWriter out = spec.commandLine().getOut();
-    out.print(results.write(json, LoadText.write(result)));
+    out.print(results.write(json, TerminalSummary.write(result)));
     out.flush();
     return exitCode(result);
   }

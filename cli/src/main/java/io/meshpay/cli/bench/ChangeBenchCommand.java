@@ -13,7 +13,7 @@ import io.meshpay.load.flow.LoadFlowException;
 import io.meshpay.load.flow.NoQuorumException;
 import io.meshpay.load.flow.PaymentFlowLoad;
 import io.meshpay.load.machine.MachineInfo;
-import io.meshpay.protocol.console.Progress;
+import io.meshpay.protocol.console.ProgressReporter;
 import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.protocol.file.FailureText;
 import java.io.IOException;
@@ -94,7 +94,7 @@ final class ChangeBenchCommand implements Callable<Integer> {
           "--accounts must be %d to %d, --rate at least 1, and --rounds 1 to %d"
               .formatted(PAYERS, ACCOUNTS_MAX, AUTHORITIES));
     }
-    Progress progress = Progress.on(spec.commandLine().getErr());
+    ProgressReporter progress = ProgressReporter.on(spec.commandLine().getErr());
     try (TemporaryDirectory folder = TemporaryDirectory.create("meshpay-change-", false);
         LocalCommittee first =
             LocalCommittee.startWithIdleAccounts(

@@ -23,7 +23,7 @@ import io.meshpay.load.report.LoadResult;
 import io.meshpay.load.target.LoadOutcomeCodes;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Token;
-import io.meshpay.protocol.console.Progress;
+import io.meshpay.protocol.console.ProgressReporter;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -52,7 +52,7 @@ public final class CommitteeBench {
   private final boolean measuresOpenSsl;
   private final LoadStatistics statistics;
   private final ClientMetrics clients;
-  private final Progress progress;
+  private final ProgressReporter progress;
 
   /**
    * @param statistics live statistics, updated during the run
@@ -61,7 +61,7 @@ public final class CommitteeBench {
       CommitteeBenchPlan plan,
       boolean measuresOpenSsl,
       LoadStatistics statistics,
-      Progress progress) {
+      ProgressReporter progress) {
     this.plan = plan;
     this.measuresOpenSsl = measuresOpenSsl;
     this.statistics = statistics;
@@ -75,7 +75,7 @@ public final class CommitteeBench {
       double durationSeconds,
       double warmupSeconds,
       LoadStatistics statistics,
-      Progress progress) {
+      ProgressReporter progress) {
     LoadPlan load =
         new LoadPlan(
             new LoadSpec.Closed(inFlight),

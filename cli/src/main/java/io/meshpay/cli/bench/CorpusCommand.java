@@ -6,7 +6,7 @@ import io.meshpay.load.corpus.CorpusWriter;
 import io.meshpay.load.corpus.SeededKeys;
 import io.meshpay.load.corpus.TestAccountKeys;
 import io.meshpay.load.target.ThrowawayCommittee;
-import io.meshpay.protocol.console.Progress;
+import io.meshpay.protocol.console.ProgressReporter;
 import io.meshpay.protocol.error.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -54,7 +54,7 @@ final class CorpusCommand implements Callable<Integer> {
   public Integer call() throws IOException {
     int accounts = size.accounts(TemporaryCommitteeOptions.DEFAULT_AUTHORITY_ACCOUNTS);
     CorpusPlan plan = plan(accounts);
-    Progress progress = Progress.onStderr();
+    ProgressReporter progress = ProgressReporter.onStderr();
     PrintWriter text = spec.commandLine().getOut();
     SeededKeys keys = new SeededKeys(picks.seed());
     TestAccountKeys book = TestAccountKeys.of(keys, accounts, progress);
@@ -75,8 +75,8 @@ final class CorpusCommand implements Callable<Integer> {
     }
   }
 
-  private CorpusWriter writer(ThrowawayCommittee committee, CorpusPlan plan, Progress progress)
-      throws IOException {
+  private CorpusWriter writer(
+      ThrowawayCommittee committee, CorpusPlan plan, ProgressReporter progress) throws IOException {
     return CorpusWriter.create(
         out,
         committee.committee(1),

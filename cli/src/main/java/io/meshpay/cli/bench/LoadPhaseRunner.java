@@ -13,7 +13,7 @@ import io.meshpay.load.report.LoadCost;
 import io.meshpay.load.report.LoadResult;
 import io.meshpay.load.report.PerSecondSample;
 import io.meshpay.load.target.LoadOutcomeCodes;
-import io.meshpay.protocol.console.Progress;
+import io.meshpay.protocol.console.ProgressReporter;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -68,14 +68,15 @@ final class LoadPhaseRunner {
   private final LoadPlan plan;
   private final LoadTarget target;
   private final LoadStatistics statistics;
-  private final Progress progress;
+  private final ProgressReporter progress;
   private final HostileConnectionCounters connections = new HostileConnectionCounters();
   private @Nullable IntervalLog log;
 
   /**
    * @param statistics live statistics, updated during the run
    */
-  LoadPhaseRunner(LoadPlan plan, LoadTarget target, LoadStatistics statistics, Progress progress) {
+  LoadPhaseRunner(
+      LoadPlan plan, LoadTarget target, LoadStatistics statistics, ProgressReporter progress) {
     this.plan = plan;
     this.target = target;
     this.statistics = statistics;

@@ -10,7 +10,7 @@ import io.meshpay.load.report.IntervalLog;
 import io.meshpay.load.report.LoadCounts;
 import io.meshpay.load.report.PerSecondSample;
 import io.meshpay.load.target.LoadOutcomeCodes;
-import io.meshpay.protocol.console.Progress;
+import io.meshpay.protocol.console.ProgressReporter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -32,7 +32,7 @@ final class LoadSampler implements LoadSampleListener {
   private final List<TargetProcess> targets;
   private final @Nullable IntervalLog log;
   private final Context subject;
-  private final Progress progress;
+  private final ProgressReporter progress;
   private final LongSupplier nanoClock;
   private final List<PerSecondSample> points = new ArrayList<>();
   private final long beginNanos;
@@ -66,7 +66,7 @@ final class LoadSampler implements LoadSampleListener {
       List<TargetProcess> targets,
       @Nullable IntervalLog log,
       Context subject,
-      Progress progress,
+      ProgressReporter progress,
       LongSupplier nanoClock) {
     this.log = log;
     this.phaseLabel = phaseLabel;

@@ -13,7 +13,7 @@ import io.meshpay.load.flow.LoadFlowException;
 import io.meshpay.load.flow.NoQuorumException;
 import io.meshpay.load.flow.PaymentFlowLoad;
 import io.meshpay.load.machine.MachineInfo;
-import io.meshpay.protocol.console.Progress;
+import io.meshpay.protocol.console.ProgressReporter;
 import io.meshpay.protocol.error.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -116,7 +116,7 @@ final class RecoveryBenchCommand implements Callable<Integer> {
     if (rate < 1 || rounds < 1) {
       throw new ParameterException(spec.commandLine(), "--rate and --rounds must be at least 1");
     }
-    Progress progress = Progress.on(spec.commandLine().getErr());
+    ProgressReporter progress = ProgressReporter.on(spec.commandLine().getErr());
     int accounts = Math.clamp(rate, ACCOUNTS_MIN, ACCOUNTS_MAX);
     LocalCommittee.Size size =
         new LocalCommittee.Size(
@@ -147,7 +147,7 @@ final class RecoveryBenchCommand implements Callable<Integer> {
     }
   }
 
-  static PaymentFlowLoad payers(LocalCommittee committee, Progress progress)
+  static PaymentFlowLoad payers(LocalCommittee committee, ProgressReporter progress)
       throws IOException,
           NoTransportException,
           NoQuorumException,

@@ -9,7 +9,7 @@ import io.meshpay.cli.console.TemporaryDirectory;
 import io.meshpay.load.machine.MachineInfo;
 import io.meshpay.load.machine.ProcessUsage;
 import io.meshpay.node.run.OperatorException;
-import io.meshpay.protocol.console.Progress;
+import io.meshpay.protocol.console.ProgressReporter;
 import io.meshpay.protocol.error.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -72,7 +72,7 @@ final class RestartBenchCommand implements Callable<Integer> {
     if (rounds < 1) {
       throw new ParameterException(spec.commandLine(), "--rounds must be at least 1");
     }
-    Progress progress = Progress.onStderr();
+    ProgressReporter progress = ProgressReporter.onStderr();
     try (TemporaryDirectory logs = TemporaryDirectory.create("meshpay-restarts-", false)) {
       LocalAuthority authority = authority();
       List<Start> clean = new ArrayList<>();
@@ -106,7 +106,7 @@ final class RestartBenchCommand implements Callable<Integer> {
     }
   }
 
-  private void kill(LocalAuthority authority, Path logs, Progress progress)
+  private void kill(LocalAuthority authority, Path logs, ProgressReporter progress)
       throws IOException, ClusterException, InterruptedException {
     try (LocalCluster running = start(authority, logs, progress, new ArrayList<>())) {
       running.authorities().getFirst().kill();
@@ -114,7 +114,7 @@ final class RestartBenchCommand implements Callable<Integer> {
   }
 
   private LocalCluster start(
-      LocalAuthority authority, Path logs, Progress progress, List<Start> starts)
+      LocalAuthority authority, Path logs, ProgressReporter progress, List<Start> starts)
       throws IOException, ClusterException, InterruptedException {
     long startedNanos = System.nanoTime();
     LocalCluster running =

@@ -13,7 +13,7 @@ import io.meshpay.load.corpus.TestAccountKeys;
 import io.meshpay.load.target.ThrowawayCommittee;
 import io.meshpay.mesh.FreePorts;
 import io.meshpay.protocol.committee.Committee;
-import io.meshpay.protocol.console.Progress;
+import io.meshpay.protocol.console.ProgressReporter;
 import io.meshpay.protocol.file.CommitteeReader;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -63,7 +63,8 @@ public final class TargetAuthority implements AutoCloseable {
   }
 
   /** Derives the temporary committee from the settings. */
-  public static ThrowawayCommittee createCommittee(TargetSettings settings, Progress progress) {
+  public static ThrowawayCommittee createCommittee(
+      TargetSettings settings, ProgressReporter progress) {
     SeededKeys keys = new SeededKeys(settings.seed());
     return new ThrowawayCommittee(
         keys,
@@ -79,7 +80,7 @@ public final class TargetAuthority implements AutoCloseable {
    * @throws java.nio.file.FileAlreadyExistsException if the directory is not empty
    */
   public static TargetAuthority start(
-      ThrowawayCommittee throwaway, TargetSettings settings, Path folder, Progress progress)
+      ThrowawayCommittee throwaway, TargetSettings settings, Path folder, ProgressReporter progress)
       throws IOException, ClusterException, InterruptedException {
     StagedDirectory.requireFree(folder); // A retry deletes the directory's contents.
     for (int attempt = 1; ; attempt++) {
@@ -96,7 +97,7 @@ public final class TargetAuthority implements AutoCloseable {
   }
 
   private static TargetAuthority startOnce(
-      ThrowawayCommittee throwaway, TargetSettings settings, Path folder, Progress progress)
+      ThrowawayCommittee throwaway, TargetSettings settings, Path folder, ProgressReporter progress)
       throws IOException, ClusterException, InterruptedException {
     List<Integer> free = FreePorts.onLoopback(2);
     AuthorityPorts ports = new AuthorityPorts(free.get(0), free.get(1));

@@ -2,7 +2,7 @@ package io.meshpay.cli.cluster;
 
 import io.meshpay.cli.committee.AuthorityTuning;
 import io.meshpay.cli.committee.StagedDirectory;
-import io.meshpay.protocol.console.Progress;
+import io.meshpay.protocol.console.ProgressReporter;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -89,7 +89,8 @@ public final class ClassArchive {
     options.add(jvmOption);
     LocalCommittee.Size size =
         new LocalCommittee.Size(1, 2, BALANCE, AuthorityTuning.DEFAULT, options);
-    Progress silent = new Progress(new PrintWriter(Writer.nullWriter()), false, () -> 0);
+    ProgressReporter silent =
+        new ProgressReporter(new PrintWriter(Writer.nullWriter()), false, () -> 0);
     Path folder = Files.createTempDirectory("meshpay-archive-");
     try (LocalCommittee committee = LocalCommittee.start(folder, size, silent)) {
       use.of(committee);

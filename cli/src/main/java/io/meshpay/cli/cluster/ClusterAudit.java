@@ -4,7 +4,7 @@ import io.meshpay.protocol.committee.AuthorityMember;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Genesis;
 import io.meshpay.protocol.committee.OpeningBalance;
-import io.meshpay.protocol.console.Progress;
+import io.meshpay.protocol.console.ProgressReporter;
 import io.meshpay.protocol.message.Balance;
 import io.meshpay.protocol.value.PublicKey;
 import java.io.IOException;
@@ -106,7 +106,7 @@ public record ClusterAudit(List<Finding> authorities, List<String> ended, BigInt
       Collection<PublicKey> others,
       int token,
       List<AuthorityProcess> processes,
-      Progress progress)
+      ProgressReporter progress)
       throws IOException, InterruptedException {
     awaitEqualDigests(processes, progress);
     List<PublicKey> accounts =
@@ -153,7 +153,11 @@ public record ClusterAudit(List<Finding> authorities, List<String> ended, BigInt
   }
 
   private static Holdings read(
-      Committee committee, int authority, List<PublicKey> accounts, int token, Progress progress)
+      Committee committee,
+      int authority,
+      List<PublicKey> accounts,
+      int token,
+      ProgressReporter progress)
       throws IOException {
     Holdings held = new Holdings();
     int done = 0;
@@ -189,7 +193,7 @@ public record ClusterAudit(List<Finding> authorities, List<String> ended, BigInt
     }
   }
 
-  private static void awaitEqualDigests(List<AuthorityProcess> processes, Progress progress)
+  private static void awaitEqualDigests(List<AuthorityProcess> processes, ProgressReporter progress)
       throws IOException, InterruptedException {
     long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(CONVERGENCE_TIMEOUT_MILLIS);
     progress.start();

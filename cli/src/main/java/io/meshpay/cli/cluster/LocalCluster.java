@@ -1,6 +1,6 @@
 package io.meshpay.cli.cluster;
 
-import io.meshpay.protocol.console.Progress;
+import io.meshpay.protocol.console.ProgressReporter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,13 +36,14 @@ public final class LocalCluster implements AutoCloseable {
    * @param logs the directory for their log files; created if missing
    * @throws ClusterException if one exits or is not ready within a minute; all are then stopped
    */
-  public static LocalCluster start(List<LocalAuthority> members, Path logs, Progress progress)
+  public static LocalCluster start(
+      List<LocalAuthority> members, Path logs, ProgressReporter progress)
       throws IOException, ClusterException, InterruptedException {
     return start(members, logs, JavaCommand.SMALL_PROCESS, READY_TIMEOUT_MILLIS, progress);
   }
 
   /**
-   * Like {@link #start(List, Path, Progress)}, with custom JVM options and timeout.
+   * Like {@link #start(List, Path, ProgressReporter)}, with custom JVM options and timeout.
    *
    * @param jvmOptions the JVM options of each authority
    * @param readyTimeoutMillis how long to wait until all are ready
@@ -52,7 +53,7 @@ public final class LocalCluster implements AutoCloseable {
       Path logs,
       List<String> jvmOptions,
       long readyTimeoutMillis,
-      Progress progress)
+      ProgressReporter progress)
       throws IOException, ClusterException, InterruptedException {
     Files.createDirectories(logs);
     LocalCluster cluster = new LocalCluster();
@@ -105,7 +106,7 @@ public final class LocalCluster implements AutoCloseable {
     return restarted;
   }
 
-  private void awaitReady(long timeoutMillis, Progress progress)
+  private void awaitReady(long timeoutMillis, ProgressReporter progress)
       throws ClusterException, InterruptedException {
     long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
     List<AuthorityProcess> waiting = new ArrayList<>(authorities);

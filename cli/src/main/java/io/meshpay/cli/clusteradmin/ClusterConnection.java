@@ -1,6 +1,5 @@
 package io.meshpay.cli.clusteradmin;
 
-import io.meshpay.authority.change.InvalidChangeException;
 import io.meshpay.cli.committee.CommandVertx;
 import io.meshpay.client.command.CommandFailure;
 import io.meshpay.cluster.admin.AdminRequest;
@@ -12,7 +11,8 @@ import io.meshpay.cluster.net.MachineCallException;
 import io.meshpay.cluster.net.MachineCalls;
 import io.meshpay.cluster.net.MachineNetwork;
 import io.meshpay.cluster.tls.ClusterTls;
-import io.meshpay.protocol.console.Progress;
+import io.meshpay.core.change.InvalidChangeException;
+import io.meshpay.protocol.console.ProgressReporter;
 import io.meshpay.protocol.text.SavedText;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -78,7 +78,7 @@ final class ClusterConnection implements AutoCloseable {
   }
 
   /** Repeats the survey until the condition holds or the time is up, and returns the last one. */
-  ClusterView await(Predicate<ClusterView> condition, long seconds, Progress progress)
+  ClusterView await(Predicate<ClusterView> condition, long seconds, ProgressReporter progress)
       throws InterruptedException {
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
     progress.start();

@@ -35,7 +35,7 @@ final class ClusterStatusCommand extends ClusterSubcommand {
       ClusterView view =
           connection.await(
               each -> each.health() == ClusterView.Health.HEALTHY, waitSeconds, progress());
-      StatusReport report = new StatusReport(view);
+      ClusterStatusReport report = new ClusterStatusReport(view);
       output.result(report.json(), report.lines());
       return view.health().exitCode;
     }

@@ -4,7 +4,7 @@ import io.meshpay.cli.committee.OperatorCommand;
 import io.meshpay.client.command.CommandFailure;
 import io.meshpay.client.command.Output;
 import io.meshpay.node.run.OperatorException;
-import io.meshpay.protocol.console.Progress;
+import io.meshpay.protocol.console.ProgressReporter;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -30,8 +30,8 @@ abstract class ClusterSubcommand extends OperatorCommand {
         : CommandFailure.refused("REFUSED", message);
   }
 
-  final Progress progress() {
-    return Progress.on(spec.commandLine().getErr());
+  final ProgressReporter progress() {
+    return ProgressReporter.on(spec.commandLine().getErr());
   }
 
   static void requireRange(String option, long value, long low, long high) throws CommandFailure {

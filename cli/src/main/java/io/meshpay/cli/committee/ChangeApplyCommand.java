@@ -1,15 +1,15 @@
 package io.meshpay.cli.committee;
 
-import io.meshpay.authority.change.InvalidChangeException;
 import io.meshpay.authority.change.coordinator.ChangeCoordinator;
 import io.meshpay.authority.change.coordinator.ChangeFailedException;
 import io.meshpay.authority.change.coordinator.ChangeListener;
 import io.meshpay.authority.change.coordinator.ChangeOutcome;
 import io.meshpay.authority.change.coordinator.Preflight;
-import io.meshpay.authority.change.plan.ChangePlan;
 import io.meshpay.client.command.CommandFailure;
 import io.meshpay.client.command.Launcher;
 import io.meshpay.client.command.Output;
+import io.meshpay.core.change.InvalidChangeException;
+import io.meshpay.core.change.plan.ChangePlan;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.InvalidLinkException;

@@ -1,7 +1,5 @@
 package io.meshpay.cli.committee;
 
-import io.meshpay.authority.change.InvalidChangeException;
-import io.meshpay.authority.change.plan.ChangePlan;
 import io.meshpay.authority.command.ChangeApproval;
 import io.meshpay.authority.command.ConfigOption;
 import io.meshpay.authority.command.PassphraseOption;
@@ -9,6 +7,8 @@ import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.client.command.CommandFailure;
 import io.meshpay.client.command.Output;
 import io.meshpay.cluster.change.ClusterApproval;
+import io.meshpay.core.change.InvalidChangeException;
+import io.meshpay.core.change.plan.ChangePlan;
 import io.meshpay.node.config.CommitteeFiles;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Committee;

@@ -1,9 +1,9 @@
 package io.meshpay.cli.committee;
 
-import io.meshpay.authority.change.InvalidChangeException;
-import io.meshpay.authority.change.plan.ChangePlan;
-import io.meshpay.authority.change.plan.ChangePlanJson;
 import io.meshpay.client.command.CommandFailure;
+import io.meshpay.core.change.InvalidChangeException;
+import io.meshpay.core.change.plan.ChangePlan;
+import io.meshpay.core.change.plan.ChangePlanJson;
 import io.meshpay.node.config.CommitteeFiles;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Committee;

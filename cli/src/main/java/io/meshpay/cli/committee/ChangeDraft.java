@@ -1,7 +1,7 @@
 package io.meshpay.cli.committee;
 
-import io.meshpay.authority.change.InvalidChangeException;
-import io.meshpay.authority.change.plan.ChangePlan;
+import io.meshpay.core.change.InvalidChangeException;
+import io.meshpay.core.change.plan.ChangePlan;
 import io.meshpay.protocol.committee.AuthorityMember;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Endpoint;

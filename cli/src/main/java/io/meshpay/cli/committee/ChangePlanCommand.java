@@ -1,14 +1,14 @@
 package io.meshpay.cli.committee;
 
-import io.meshpay.authority.change.InvalidChangeException;
 import io.meshpay.authority.change.coordinator.ChangeCoordinator;
 import io.meshpay.authority.change.coordinator.CommitteeStatus;
-import io.meshpay.authority.change.plan.ChangePlan;
 import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.client.command.CommandFailure;
 import io.meshpay.client.command.CommitteeOption;
 import io.meshpay.client.command.Launcher;
 import io.meshpay.client.command.Output;
+import io.meshpay.core.change.InvalidChangeException;
+import io.meshpay.core.change.plan.ChangePlan;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.AuthorityMember;
 import io.meshpay.protocol.committee.Committee;

@@ -1,9 +1,9 @@
 package io.meshpay.cli.committee;
 
-import io.meshpay.authority.change.InvalidChangeException;
-import io.meshpay.authority.change.plan.ChangePlan;
 import io.meshpay.client.command.CommandFailure;
 import io.meshpay.client.command.Output;
+import io.meshpay.core.change.InvalidChangeException;
+import io.meshpay.core.change.plan.ChangePlan;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.file.FailureText;

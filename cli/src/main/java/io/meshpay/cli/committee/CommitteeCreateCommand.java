@@ -5,7 +5,7 @@ import io.meshpay.client.command.Output;
 import io.meshpay.client.command.PassphraseOption;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Token;
-import io.meshpay.protocol.console.Progress;
+import io.meshpay.protocol.console.ProgressReporter;
 import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.protocol.file.FilePermissions;
 import java.io.IOException;
@@ -195,7 +195,7 @@ public final class CommitteeCreateCommand implements Callable<Integer> {
     char @Nullable [] keyPassphrase = passphrase(passphraseFile);
     char @Nullable [] walletPassphrase = passphrase(walletPassphraseFile());
     try {
-      return new CommitteeCreator(plan, Progress.onStderr())
+      return new CommitteeCreator(plan, ProgressReporter.onStderr())
           .withUnfreezing(isUnfreezingWanted || (webNodes > 0 && !isUnfreezingDeclined))
           .create(folder, keyPassphrase, walletPassphrase);
     } finally {

@@ -14,7 +14,7 @@ import io.meshpay.protocol.committee.GatewayMember;
 import io.meshpay.protocol.committee.Genesis;
 import io.meshpay.protocol.committee.GenesisJson;
 import io.meshpay.protocol.committee.OpeningBalance;
-import io.meshpay.protocol.console.Progress;
+import io.meshpay.protocol.console.ProgressReporter;
 import io.meshpay.protocol.crypto.AccountKeys;
 import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.protocol.value.PublicKey;
@@ -47,11 +47,11 @@ public final class CommitteeCreator {
   private static final int API_TOKEN_BYTES = 32;
 
   private final CommitteePlan plan;
-  private final Progress progress;
+  private final ProgressReporter progress;
   private boolean allowsUnfreezing;
   private int idleAccounts;
 
-  public CommitteeCreator(CommitteePlan plan, Progress progress) {
+  public CommitteeCreator(CommitteePlan plan, ProgressReporter progress) {
     this.plan = plan;
     this.progress = progress;
     allowsUnfreezing = !plan.webNodes().isEmpty();

@@ -1,8 +1,8 @@
 package io.meshpay.cli.committee;
 
-import io.meshpay.authority.change.plan.ChangePlan;
-import io.meshpay.authority.change.plan.ChangePlanJson;
 import io.meshpay.authority.config.AuthorityConfig;
+import io.meshpay.core.change.plan.ChangePlan;
+import io.meshpay.core.change.plan.ChangePlanJson;
 import io.meshpay.gateway.config.GatewayConfig;
 import io.meshpay.mesh.security.MeshKeyFile;
 import io.meshpay.node.run.OperatorException;

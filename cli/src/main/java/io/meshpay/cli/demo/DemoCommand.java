@@ -15,7 +15,7 @@ import io.meshpay.load.flow.NoQuorumException;
 import io.meshpay.load.metrics.LoadStatistics;
 import io.meshpay.load.report.LoadResult;
 import io.meshpay.node.run.OperatorException;
-import io.meshpay.protocol.console.Progress;
+import io.meshpay.protocol.console.ProgressReporter;
 import io.meshpay.protocol.error.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -175,7 +175,7 @@ public final class DemoCommand implements Callable<Integer> {
           NoQuorumException,
           NoTransportException,
           InterruptedException {
-    Progress progress = Progress.onStderr();
+    ProgressReporter progress = ProgressReporter.onStderr();
     LocalCommittee.Size size = SIZE.withCluster(isCluster ? ClusterShape.DEMO : null);
     out.printf(
         "Starting %d authorities on this machine%s ...%n%n",

@@ -9,7 +9,7 @@ import io.meshpay.client.request.QrCode;
 import io.meshpay.gateway.command.GatewayCommand;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.address.Address;
-import io.meshpay.protocol.console.Progress;
+import io.meshpay.protocol.console.ProgressReporter;
 import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.web.command.WebCommand;
 import io.meshpay.web.config.Loopback;
@@ -75,7 +75,7 @@ final class WebDemo {
         SIZE.authorities());
     out.flush();
     try (LocalCommittee demo =
-        LocalCommittee.startWithWebNode(directory, SIZE, Progress.onStderr())) {
+        LocalCommittee.startWithWebNode(directory, SIZE, ProgressReporter.onStderr())) {
       CommitteeLayout files = demo.files();
       String origin = configure(files.webConfig(1));
       WebNodeProcess web = demo.startWebNode();

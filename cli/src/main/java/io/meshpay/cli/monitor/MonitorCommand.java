@@ -12,7 +12,7 @@ import io.meshpay.load.flow.NoQuorumException;
 import io.meshpay.load.metrics.LoadStatistics;
 import io.meshpay.load.metrics.MetricsServer;
 import io.meshpay.node.run.OperatorException;
-import io.meshpay.protocol.console.Progress;
+import io.meshpay.protocol.console.ProgressReporter;
 import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.protocol.file.FailureText;
 import java.io.IOException;
@@ -160,7 +160,7 @@ public final class MonitorCommand implements Callable<Integer> {
           NoQuorumException,
           NoTransportException,
           InterruptedException {
-    Progress progress = Progress.onStderr();
+    ProgressReporter progress = ProgressReporter.onStderr();
     LoadStatistics statistics = new LoadStatistics();
     try (MetricsServer generator =
             MetricsServer.open(InetAddress.getLoopbackAddress(), ANY_PORT, statistics);

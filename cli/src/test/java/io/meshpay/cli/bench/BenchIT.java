@@ -11,7 +11,7 @@ import io.meshpay.cli.cluster.AuthorityProcess;
 import io.meshpay.cli.cluster.CommitteeFixture;
 import io.meshpay.cli.cluster.JavaCommand;
 import io.meshpay.cli.cluster.LocalCluster;
-import io.meshpay.protocol.console.Progress;
+import io.meshpay.protocol.console.ProgressReporter;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -253,7 +253,7 @@ final class BenchIT {
     ByteArrayOutputStream terminal = new ByteArrayOutputStream();
     PrintWriter err = new PrintWriter(terminal, true, StandardCharsets.UTF_8);
     CommandLine bench =
-        new CommandLine(new BenchCommand(new Progress(err, true, System::nanoTime)));
+        new CommandLine(new BenchCommand(new ProgressReporter(err, true, System::nanoTime)));
     bench.setErr(err);
     assertEquals(3, bench.execute(arguments().stream().skip(1).toArray(String[]::new)));
     String said = terminal.toString(StandardCharsets.UTF_8);

@@ -10,7 +10,7 @@ import io.meshpay.cli.cluster.LocalChange;
 import io.meshpay.cli.cluster.LocalCommittee;
 import io.meshpay.cli.committee.CommitteeLayout;
 import io.meshpay.load.flow.PaymentFlowLoad;
-import io.meshpay.protocol.console.Progress;
+import io.meshpay.protocol.console.ProgressReporter;
 import io.meshpay.testing.Await;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -37,7 +37,8 @@ final class CommitteeChangeIT {
   @Test
   void paymentsContinueAfterAReplacementAndASecondFailure() throws Exception {
     LauncherEnvironment.emulate();
-    Progress quiet = new Progress(new PrintWriter(Writer.nullWriter()), false, System::nanoTime);
+    ProgressReporter quiet =
+        new ProgressReporter(new PrintWriter(Writer.nullWriter()), false, System::nanoTime);
     try (LocalCommittee first =
             LocalCommittee.start(
                 folder.resolve("c"), new LocalCommittee.Size(4, PAYERS, BALANCE), quiet);

@@ -14,7 +14,7 @@ import io.meshpay.load.hostile.HostileConnectionPlan;
 import io.meshpay.load.metrics.LoadStatistics;
 import io.meshpay.load.report.AttackTotals;
 import io.meshpay.load.target.LoadOutcomeCodes;
-import io.meshpay.protocol.console.Progress;
+import io.meshpay.protocol.console.ProgressReporter;
 import io.meshpay.protocol.value.PublicKey;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -36,7 +36,8 @@ final class LoadPhaseRunnerTest {
     LoadPlan plan =
         new LoadPlan(
             new LoadSpec.Closed(8), SECONDS, 10, 1, HostileConnectionPlan.NONE, null, null);
-    Progress progress = new Progress(new PrintWriter(notes, true), false, System::nanoTime);
+    ProgressReporter progress =
+        new ProgressReporter(new PrintWriter(notes, true), false, System::nanoTime);
     return new LoadPhaseRunner(plan, target, new LoadStatistics(), progress).run().stretch();
   }
 

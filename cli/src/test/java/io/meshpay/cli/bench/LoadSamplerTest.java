@@ -10,7 +10,7 @@ import io.meshpay.load.metrics.LoadPhase;
 import io.meshpay.load.metrics.LoadStatistics;
 import io.meshpay.load.report.PerSecondSample;
 import io.meshpay.load.target.LoadOutcomeCodes;
-import io.meshpay.protocol.console.Progress;
+import io.meshpay.protocol.console.ProgressReporter;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.testing.Await;
 import java.io.PrintWriter;
@@ -26,7 +26,8 @@ final class LoadSamplerTest {
 
   private final AtomicLong clock = new AtomicLong(5);
   private final StringWriter shown = new StringWriter();
-  private final Progress progress = new Progress(new PrintWriter(shown, true), false, clock::get);
+  private final ProgressReporter progress =
+      new ProgressReporter(new PrintWriter(shown, true), false, clock::get);
   private final LoadRecorder recorder = new LoadRecorder(1);
   private final LoadAggregator reading = new LoadAggregator(List.of(recorder), 1);
 

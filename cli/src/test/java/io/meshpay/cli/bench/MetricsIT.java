@@ -19,7 +19,7 @@ import io.meshpay.load.metrics.ScrapeAssertions;
 import io.meshpay.load.report.LoadJson;
 import io.meshpay.load.report.LoadResult;
 import io.meshpay.load.report.RunMetadata;
-import io.meshpay.protocol.console.Progress;
+import io.meshpay.protocol.console.ProgressReporter;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.net.InetAddress;
@@ -65,7 +65,8 @@ final class MetricsIT {
   @Test
   void metricsMatchReport() throws Exception {
     LoadStatistics statistics = new LoadStatistics();
-    Progress silent = new Progress(new PrintWriter(Writer.nullWriter()), false, System::nanoTime);
+    ProgressReporter silent =
+        new ProgressReporter(new PrintWriter(Writer.nullWriter()), false, System::nanoTime);
     try (MetricsServer server =
             MetricsServer.open(InetAddress.getLoopbackAddress(), 0, statistics);
         AuthorityHttpClient http =

@@ -10,7 +10,7 @@ import io.meshpay.cli.cluster.LauncherEnvironment;
 import io.meshpay.cli.cluster.LocalCommittee;
 import io.meshpay.load.metrics.LoadStatistics;
 import io.meshpay.load.report.LoadResult;
-import io.meshpay.protocol.console.Progress;
+import io.meshpay.protocol.console.ProgressReporter;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Files;
@@ -102,7 +102,8 @@ final class TemporaryCommitteeBenchIT {
 
   @Test
   void paymentsContinueAfterAuthorityDiesAndReportNamesIt() throws Exception {
-    Progress silent = new Progress(new PrintWriter(Writer.nullWriter()), false, () -> 0);
+    ProgressReporter silent =
+        new ProgressReporter(new PrintWriter(Writer.nullWriter()), false, () -> 0);
     LocalCommittee.Size size =
         new LocalCommittee.Size(
             4, 8, 1_000_000, CommitteeFixture.TUNING, JavaCommand.SMALL_PROCESS);

@@ -11,7 +11,7 @@ import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Endpoint;
 import io.meshpay.protocol.committee.GatewayMember;
 import io.meshpay.protocol.committee.Token;
-import io.meshpay.protocol.console.Progress;
+import io.meshpay.protocol.console.ProgressReporter;
 import io.meshpay.protocol.crypto.SignatureVerifiers;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -32,8 +32,8 @@ import java.util.function.UnaryOperator;
  */
 public record CommitteeFixture(
     Committee committee, CommitteeLayout files, List<LocalAuthority> members) {
-  public static final Progress SILENT =
-      new Progress(new PrintWriter(Writer.nullWriter()), false, () -> 0);
+  public static final ProgressReporter SILENT =
+      new ProgressReporter(new PrintWriter(Writer.nullWriter()), false, () -> 0);
 
   /**
    * Selects the best signature verifier up front; otherwise each authority would benchmark all

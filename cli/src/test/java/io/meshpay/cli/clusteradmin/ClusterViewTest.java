@@ -123,16 +123,16 @@ final class ClusterViewTest {
     assertEquals(
         "Unavailable: no machine of authority-1 is both reachable and in service. Check the problems"
             + " above and the machines' logs.",
-        List.of(new StatusReport(view(DOWN, DOWN, DOWN)).lines()).getLast());
+        List.of(new ClusterStatusReport(view(DOWN, DOWN, DOWN)).lines()).getLast());
     assertEquals(
         "Unavailable: these shards of authority-1 have no leader or no majority: 0. Start or"
             + " reconnect their machines; if data is lost, see docs/cluster.md#two-of-three-lost.",
-        List.of(new StatusReport(view(DOWN, DOWN, C)).lines()).getLast());
+        List.of(new ClusterStatusReport(view(DOWN, DOWN, C)).lines()).getLast());
   }
 
   @Test
   void reportsTablesAndJson() {
-    StatusReport report = new StatusReport(view(A, B, DOWN));
+    ClusterStatusReport report = new ClusterStatusReport(view(A, B, DOWN));
     assertEquals(
         """
         machine  address  state        version

@@ -6,16 +6,16 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.authority.Authority;
-import io.meshpay.authority.change.plan.ChangePlan;
 import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.cli.CommandRun;
+import io.meshpay.core.change.plan.ChangePlan;
 import io.meshpay.mesh.FreePorts;
 import io.meshpay.protocol.committee.AuthorityMember;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.CommitteeJson;
 import io.meshpay.protocol.committee.Endpoint;
 import io.meshpay.protocol.committee.Token;
-import io.meshpay.protocol.console.Progress;
+import io.meshpay.protocol.console.ProgressReporter;
 import io.meshpay.protocol.file.CommitteeReader;
 import io.meshpay.protocol.value.PublicKey;
 import java.io.IOException;
@@ -45,7 +45,7 @@ final class ChangeCommandTest {
         Stream.of(0, 2, 4, 6).map(i -> new AuthorityPorts(free.get(i), free.get(i + 1))).toList();
     CommitteePlan plan =
         new CommitteePlan("127.0.0.1", ports, List.of(new Token(1, "USD", 2)), 1, List.of(100L));
-    new CommitteeCreator(plan, Progress.onStderr()).create(folder.resolve("c"), null, null);
+    new CommitteeCreator(plan, ProgressReporter.onStderr()).create(folder.resolve("c"), null, null);
     committee = folder.resolve("c/committee.json");
     change = new ChangeDirectory(folder.resolve("change"));
   }

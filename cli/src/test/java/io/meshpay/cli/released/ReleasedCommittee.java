@@ -12,7 +12,7 @@ import io.meshpay.mesh.FreePorts;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Endpoint;
-import io.meshpay.protocol.console.Progress;
+import io.meshpay.protocol.console.ProgressReporter;
 import io.meshpay.web.config.WebConfig;
 import java.io.IOException;
 import java.io.InputStream;
@@ -169,7 +169,7 @@ final class ReleasedCommittee {
       members.add(
           new LocalAuthority(config.name(), config(i), config.http().host(), config.http().port()));
     }
-    return LocalCluster.start(members, file("logs"), Progress.onStderr());
+    return LocalCluster.start(members, file("logs"), ProgressReporter.onStderr());
   }
 
   /** Starts all four authorities in this process. */

@@ -7,7 +7,7 @@ import io.meshpay.client.session.ClientCalls;
 import io.meshpay.client.session.WalletSession;
 import io.meshpay.client.wallet.Wallet;
 import io.meshpay.protocol.committee.Committee;
-import io.meshpay.protocol.console.Progress;
+import io.meshpay.protocol.console.ProgressReporter;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -38,7 +38,7 @@ public final class Connection implements AutoCloseable {
             client,
             network.flowSettings(),
             options.microClock(),
-            new TerminalProgressDisplay(Progress.on(err)));
+            new TerminalProgressDisplay(ProgressReporter.on(err)));
     return new Connection(client, calls, err);
   }
 

@@ -4,7 +4,7 @@ import io.meshpay.client.flow.Progress;
 import io.meshpay.client.session.ClientCalls;
 
 /** Shows the progress of a committee request on the terminal's status line. */
-record TerminalProgressDisplay(io.meshpay.protocol.console.Progress line)
+record TerminalProgressDisplay(io.meshpay.protocol.console.ProgressReporter line)
     implements ClientCalls.ProgressDisplay {
   @Override
   public void show(Progress progress) {

@@ -1,8 +1,8 @@
 package io.meshpay.cluster.admin;
 
-import io.meshpay.authority.change.InvalidChangeException;
-import io.meshpay.authority.change.codec.FieldReader;
-import io.meshpay.authority.change.codec.FieldWriter;
+import io.meshpay.core.change.InvalidChangeException;
+import io.meshpay.core.change.codec.FieldReader;
+import io.meshpay.core.change.codec.FieldWriter;
 
 /**
  * A request to the ADMIN service. The response is one sentence in UTF-8 that says what was done. A

@@ -1,9 +1,9 @@
 package io.meshpay.cluster.change;
 
-import io.meshpay.authority.change.codec.FieldWriter;
-import io.meshpay.authority.change.member.ChangeLedger;
-import io.meshpay.authority.change.member.PipelineLedger;
 import io.meshpay.cluster.log.ReplicatedFiles;
+import io.meshpay.core.change.codec.FieldWriter;
+import io.meshpay.core.change.member.ChangeLedger;
+import io.meshpay.core.change.member.PipelineLedger;
 import io.meshpay.pipeline.Pipeline;
 import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.order.Order;

@@ -1,13 +1,13 @@
 package io.meshpay.cluster.change;
 
-import io.meshpay.authority.change.member.ChangeStorage;
-import io.meshpay.authority.change.plan.Approval;
-import io.meshpay.authority.change.plan.ChangePlan;
 import io.meshpay.authority.command.ChangeApproval;
 import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.cluster.config.ClusterLayout;
 import io.meshpay.cluster.config.ShardCapacity;
+import io.meshpay.core.change.member.ChangeStorage;
+import io.meshpay.core.change.plan.Approval;
+import io.meshpay.core.change.plan.ChangePlan;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.ShardMap;

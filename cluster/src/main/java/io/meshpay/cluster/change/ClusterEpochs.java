@@ -1,6 +1,5 @@
 package io.meshpay.cluster.change;
 
-import io.meshpay.authority.change.member.EpochEnd;
 import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.authority.data.EpochDirectories;
@@ -9,6 +8,7 @@ import io.meshpay.authority.history.EarlierEpochs;
 import io.meshpay.authority.history.HistoryReader;
 import io.meshpay.authority.history.StoredEpochs;
 import io.meshpay.cluster.config.ClusterLayout;
+import io.meshpay.core.change.member.EpochEnd;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.ShardMap;

@@ -1,13 +1,13 @@
 package io.meshpay.cluster.change;
 
-import io.meshpay.authority.change.InvalidChangeException;
-import io.meshpay.authority.change.codec.FieldReader;
-import io.meshpay.authority.change.member.ChangeLedger;
-import io.meshpay.authority.change.member.ChangeStorage;
-import io.meshpay.authority.change.member.ShardHeads;
 import io.meshpay.cluster.change.ShardRequest.Kind;
 import io.meshpay.cluster.net.MachineCalls;
 import io.meshpay.cluster.shard.Shards;
+import io.meshpay.core.change.InvalidChangeException;
+import io.meshpay.core.change.codec.FieldReader;
+import io.meshpay.core.change.member.ChangeLedger;
+import io.meshpay.core.change.member.ChangeStorage;
+import io.meshpay.core.change.member.ShardHeads;
 import io.meshpay.protocol.message.ConfirmationRequest;
 import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.message.Settlement;

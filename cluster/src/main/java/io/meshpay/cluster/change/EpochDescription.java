@@ -1,8 +1,8 @@
 package io.meshpay.cluster.change;
 
-import io.meshpay.authority.change.codec.FieldReader;
-import io.meshpay.authority.change.codec.FieldWriter;
-import io.meshpay.authority.change.member.EpochEnd;
+import io.meshpay.core.change.codec.FieldReader;
+import io.meshpay.core.change.codec.FieldWriter;
+import io.meshpay.core.change.member.EpochEnd;
 import io.meshpay.protocol.committee.ShardMap;
 import io.meshpay.state.epoch.EpochState;
 import java.nio.charset.StandardCharsets;

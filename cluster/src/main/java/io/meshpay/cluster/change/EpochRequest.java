@@ -1,7 +1,7 @@
 package io.meshpay.cluster.change;
 
-import io.meshpay.authority.change.codec.FieldReader;
-import io.meshpay.authority.change.codec.FieldWriter;
+import io.meshpay.core.change.codec.FieldReader;
+import io.meshpay.core.change.codec.FieldWriter;
 import io.meshpay.protocol.value.Digest;
 import org.jspecify.annotations.Nullable;
 

@@ -2,15 +2,15 @@ package io.meshpay.cluster.change;
 
 import io.meshpay.authority.EpochContext;
 import io.meshpay.authority.StorageComponent;
-import io.meshpay.authority.change.member.ApprovalFiles;
-import io.meshpay.authority.change.member.ChangeStorage;
-import io.meshpay.authority.change.plan.Approval;
 import io.meshpay.authority.epoch.Membership;
 import io.meshpay.cluster.change.EpochRequest.Kind;
 import io.meshpay.cluster.config.Machine;
 import io.meshpay.cluster.config.MachineConfig;
 import io.meshpay.cluster.config.Placement;
 import io.meshpay.cluster.net.MachineCalls;
+import io.meshpay.core.change.member.ApprovalFiles;
+import io.meshpay.core.change.member.ChangeStorage;
+import io.meshpay.core.change.plan.Approval;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.file.FailureText;
 import io.meshpay.protocol.value.Digest;

@@ -1,9 +1,5 @@
 package io.meshpay.cluster.change;
 
-import io.meshpay.authority.change.member.ChangeStorage;
-import io.meshpay.authority.change.member.EpochEnd;
-import io.meshpay.authority.change.member.OpeningBlobs;
-import io.meshpay.authority.change.opening.Opening;
 import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.authority.config.KeyRing;
 import io.meshpay.authority.data.DataDirectory;
@@ -12,6 +8,10 @@ import io.meshpay.authority.epoch.EpochStore;
 import io.meshpay.authority.epoch.Membership;
 import io.meshpay.cluster.config.ClusterLayout;
 import io.meshpay.cluster.shard.Shards;
+import io.meshpay.core.change.member.ChangeStorage;
+import io.meshpay.core.change.member.EpochEnd;
+import io.meshpay.core.change.member.OpeningBlobs;
+import io.meshpay.core.change.opening.Opening;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.ShardMap;

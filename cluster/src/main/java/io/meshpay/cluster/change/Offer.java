@@ -1,9 +1,9 @@
 package io.meshpay.cluster.change;
 
-import io.meshpay.authority.change.codec.FieldReader;
-import io.meshpay.authority.change.codec.FieldWriter;
-import io.meshpay.authority.change.plan.Approval;
-import io.meshpay.authority.change.plan.ChangePlan;
+import io.meshpay.core.change.codec.FieldReader;
+import io.meshpay.core.change.codec.FieldWriter;
+import io.meshpay.core.change.plan.Approval;
+import io.meshpay.core.change.plan.ChangePlan;
 import io.meshpay.protocol.committee.ShardMap;
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.protocol.value.PublicKey;

@@ -1,12 +1,12 @@
 package io.meshpay.cluster.change;
 
-import io.meshpay.authority.change.codec.FieldWriter;
-import io.meshpay.authority.change.member.ApprovalFiles;
-import io.meshpay.authority.change.member.ChangeFiles;
-import io.meshpay.authority.change.member.ChangeStorage;
-import io.meshpay.authority.change.plan.Approval;
-import io.meshpay.authority.change.plan.ChangePlan;
 import io.meshpay.authority.config.KeyRing;
+import io.meshpay.core.change.codec.FieldWriter;
+import io.meshpay.core.change.member.ApprovalFiles;
+import io.meshpay.core.change.member.ChangeFiles;
+import io.meshpay.core.change.member.ChangeStorage;
+import io.meshpay.core.change.plan.Approval;
+import io.meshpay.core.change.plan.ChangePlan;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.value.PublicKey;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.meshpay.cluster.change;
 
-import io.meshpay.authority.change.InvalidChangeException;
-import io.meshpay.authority.change.codec.FieldReader;
+import io.meshpay.core.change.InvalidChangeException;
+import io.meshpay.core.change.codec.FieldReader;
 import java.io.IOException;
 import java.util.function.Function;
 

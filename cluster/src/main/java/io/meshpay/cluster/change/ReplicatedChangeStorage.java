@@ -1,8 +1,8 @@
 package io.meshpay.cluster.change;
 
-import io.meshpay.authority.change.member.ChangeFiles;
-import io.meshpay.authority.change.member.ChangeStorage;
 import io.meshpay.cluster.log.ReplicatedFiles;
+import io.meshpay.core.change.member.ChangeFiles;
+import io.meshpay.core.change.member.ChangeStorage;
 import io.meshpay.state.disk.ReadableDisk;
 import io.meshpay.state.disk.ReadableFile;
 import java.io.IOException;

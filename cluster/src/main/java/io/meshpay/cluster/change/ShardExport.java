@@ -1,11 +1,11 @@
 package io.meshpay.cluster.change;
 
-import io.meshpay.authority.change.InvalidChangeException;
-import io.meshpay.authority.change.codec.FieldReader;
-import io.meshpay.authority.change.codec.FieldWriter;
-import io.meshpay.authority.change.member.ChangeLedger;
-import io.meshpay.authority.change.member.ShardHeads;
-import io.meshpay.authority.change.opening.PendingList;
+import io.meshpay.core.change.InvalidChangeException;
+import io.meshpay.core.change.codec.FieldReader;
+import io.meshpay.core.change.codec.FieldWriter;
+import io.meshpay.core.change.member.ChangeLedger;
+import io.meshpay.core.change.member.ShardHeads;
+import io.meshpay.core.change.opening.PendingList;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.treehead.TreeHead;
 import io.meshpay.state.epoch.EpochState;

@@ -1,8 +1,8 @@
 package io.meshpay.cluster.change;
 
-import io.meshpay.authority.change.InvalidChangeException;
-import io.meshpay.authority.change.codec.FieldReader;
-import io.meshpay.authority.change.codec.FieldWriter;
+import io.meshpay.core.change.InvalidChangeException;
+import io.meshpay.core.change.codec.FieldReader;
+import io.meshpay.core.change.codec.FieldWriter;
 import io.meshpay.protocol.message.ConfirmationRequest;
 import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.message.MessageCodec;

@@ -1,7 +1,7 @@
 package io.meshpay.cluster.credit;
 
 import io.meshpay.state.journal.read.JournalRecord;
-import io.meshpay.state.shard.Credit;
+import io.meshpay.state.shard.ShardCredit;
 import java.io.IOException;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
@@ -38,7 +38,7 @@ final class CreditQueue {
 
   /** Returns the source position of the oldest credit. The queue must not be empty. */
   long firstPosition() {
-    return Credit.positionAt(buffer, 0);
+    return ShardCredit.positionAt(buffer, 0);
   }
 
   /** Returns as many credits as fit, but at least one unless the queue is empty. */
@@ -46,9 +46,9 @@ final class CreditQueue {
     int end = 0;
     int count = 0;
     long lastPosition = 0;
-    while (end < bytes && (end + Credit.lengthAt(buffer, end) <= bytesMax || count == 0)) {
-      lastPosition = Credit.positionAt(buffer, end);
-      end += Credit.lengthAt(buffer, end);
+    while (end < bytes && (end + ShardCredit.lengthAt(buffer, end) <= bytesMax || count == 0)) {
+      lastPosition = ShardCredit.positionAt(buffer, end);
+      end += ShardCredit.lengthAt(buffer, end);
       count++;
     }
     return new Batch(buffer, end, count, lastPosition);
@@ -57,8 +57,8 @@ final class CreditQueue {
   /** Removes the credits up to a source position. */
   void removeThrough(long position) {
     int end = 0;
-    while (end < bytes && Credit.positionAt(buffer, end) <= position) {
-      end += Credit.lengthAt(buffer, end);
+    while (end < bytes && ShardCredit.positionAt(buffer, end) <= position) {
+      end += ShardCredit.lengthAt(buffer, end);
     }
     bytes -= end;
     System.arraycopy(buffer.byteArray(), end, buffer.byteArray(), 0, bytes);

@@ -78,7 +78,7 @@ final class CreditRelay {
   private final int shard;
   private final Start start;
   private final JournalTail journal;
-  private final CreditLimits limits;
+  private final CreditRelayLimits limits;
   private final Effects effects;
   private final Destination[] destinations;
   private final JournalVisitor enqueue = this::enqueue;
@@ -91,7 +91,8 @@ final class CreditRelay {
   private long creditsSent;
   private long retries;
 
-  CreditRelay(int shard, Start start, JournalTail journal, CreditLimits limits, Effects effects) {
+  CreditRelay(
+      int shard, Start start, JournalTail journal, CreditRelayLimits limits, Effects effects) {
     this.shard = shard;
     this.start = start;
     this.journal = journal;

@@ -1,6 +1,6 @@
 package io.meshpay.cluster.credit;
 
-import io.meshpay.state.shard.Credit;
+import io.meshpay.state.shard.ShardCredit;
 import java.nio.ByteOrder;
 import java.util.function.Predicate;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -88,8 +88,8 @@ public final class CreditRequest {
   }
 
   /** Visits the credits in order, until the visitor returns false. */
-  void forEachWhile(Predicate<Credit> visitor) {
-    Credit credit = new Credit();
+  void forEachWhile(Predicate<ShardCredit> visitor) {
+    ShardCredit credit = new ShardCredit();
     for (int at = QUERY_OFFSET + queryBytes; at < buffer.capacity(); at += credit.length()) {
       credit.wrap(buffer, at, buffer.capacity());
       if (!visitor.test(credit)) {

@@ -149,7 +149,7 @@ public final class CreditService implements LeaderService {
               leader.pipeline(),
               leader.storage().ledger(),
               leader.storage().journal(),
-              CreditLimits.forShards(leading.length()),
+              CreditRelayLimits.forShards(leading.length()),
               new ShardCredits.Ports(
                   () -> journals.open(shard),
                   leader.files(),

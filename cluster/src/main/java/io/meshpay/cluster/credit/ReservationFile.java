@@ -3,7 +3,7 @@ package io.meshpay.cluster.credit;
 import io.meshpay.cluster.log.ReplicatedFiles;
 import io.meshpay.state.disk.ReadableDisk;
 import io.meshpay.state.disk.ReadableFile;
-import io.meshpay.state.rules.LedgerCredits;
+import io.meshpay.state.rules.CrossShardCredits;
 import io.meshpay.state.shard.ReservationLog;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -23,7 +23,7 @@ final class ReservationFile implements ReservationLog {
   }
 
   /** Gives a ledger the reservations of earlier leaders, and the log for its own. */
-  static void attach(ReplicatedFiles files, LedgerCredits credits) {
+  static void attach(ReplicatedFiles files, CrossShardCredits credits) {
     byte[] records = read(files.disk());
     credits.lead(records, new ReservationFile(files, records.length));
   }

@@ -7,9 +7,9 @@ import io.meshpay.protocol.transport.FrameReceiver;
 import io.meshpay.state.journal.read.JournalReader;
 import io.meshpay.state.journal.write.Journal;
 import io.meshpay.state.replication.ChangeBatch;
+import io.meshpay.state.rules.CrossShardCredits;
 import io.meshpay.state.rules.Ledger;
-import io.meshpay.state.rules.LedgerCredits;
-import io.meshpay.state.shard.Credit;
+import io.meshpay.state.shard.ShardCredit;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -62,8 +62,8 @@ public final class ShardCredits implements Closeable {
   private final int shard;
   private final Pipeline pipeline;
   private final Journal written;
-  private final LedgerCredits capacity;
-  private final CreditLimits limits;
+  private final CrossShardCredits capacity;
+  private final CreditRelayLimits limits;
   private final Ports ports;
   private final JournalTail journal;
   private final AcknowledgementGate gate;
@@ -94,7 +94,7 @@ public final class ShardCredits implements Closeable {
       Pipeline pipeline,
       Ledger ledger,
       Journal written,
-      CreditLimits limits,
+      CreditRelayLimits limits,
       Ports ports,
       long nowNanos) {
     map = ledger.shard().map();
@@ -128,7 +128,7 @@ public final class ShardCredits implements Closeable {
   /** Defers the exception for an invalid request, which would otherwise stop the pipeline. */
   private Supplier<CompletableFuture<byte[]>> apply(
       CreditRequest request, Ledger ledger, ChangeBatch changes) {
-    LedgerCredits credits = ledger.credits();
+    CrossShardCredits credits = ledger.credits();
     changes.reserve(request.credits(), request.bytes());
     try {
       request.forEachWhile(
@@ -142,7 +142,7 @@ public final class ShardCredits implements Closeable {
     }
   }
 
-  private static boolean apply(Credit credit, LedgerCredits credits, ChangeBatch changes) {
+  private static boolean apply(ShardCredit credit, CrossShardCredits credits, ChangeBatch changes) {
     return switch (credits.apply(credit)) {
       case APPLIED -> {
         changes.appendCredit(credit);

@@ -1,6 +1,5 @@
 package io.meshpay.cluster.machine;
 
-import io.meshpay.authority.change.InvalidChangeException;
 import io.meshpay.authority.state.AuthorityState;
 import io.meshpay.cluster.admin.AdminRequest;
 import io.meshpay.cluster.admin.AdminRequest.Handover;
@@ -11,8 +10,9 @@ import io.meshpay.cluster.admin.ReplicaStatus;
 import io.meshpay.cluster.config.ClusterFile;
 import io.meshpay.cluster.net.MachineCalls;
 import io.meshpay.cluster.ratis.Peer;
-import io.meshpay.cluster.ratis.ReplicaStatus.PeerStatus;
+import io.meshpay.cluster.ratis.RaftStatus.PeerStatus;
 import io.meshpay.cluster.replica.Replica;
+import io.meshpay.core.change.InvalidChangeException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -1,11 +1,11 @@
 package io.meshpay.cluster.machine;
 
-import io.meshpay.authority.change.InvalidChangeException;
 import io.meshpay.cluster.admin.MachineSummary;
 import io.meshpay.cluster.config.ClusterFile;
 import io.meshpay.cluster.net.MachineCalls;
 import io.meshpay.cluster.net.MachineCalls.Service;
 import io.meshpay.cluster.replica.Replica;
+import io.meshpay.core.change.InvalidChangeException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

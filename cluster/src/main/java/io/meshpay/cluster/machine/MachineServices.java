@@ -7,8 +7,8 @@ import io.meshpay.cluster.credit.CreditStatistics;
 import io.meshpay.cluster.member.MemberServices;
 import io.meshpay.cluster.net.MachineStreams;
 import io.meshpay.cluster.replica.Replica;
+import io.meshpay.cluster.route.MemberWideService;
 import io.meshpay.cluster.route.Registration;
-import io.meshpay.cluster.route.RoutedService;
 import io.meshpay.cluster.route.ShardReceivers;
 import io.meshpay.cluster.route.ShardRouter;
 import io.meshpay.cluster.shard.LeaderService;
@@ -64,7 +64,7 @@ final class MachineServices {
             context,
             new ChangeSources(
                 member::view, member::hasHeardOfLaterEpoch, ledger::read, this::delivered));
-    var _ = router.serve(RoutedService.LINKS, change.links());
+    var _ = router.serve(MemberWideService.LINKS, change.links());
   }
 
   private JournalReader openJournal(int shard) throws IOException {
@@ -98,7 +98,9 @@ final class MachineServices {
                 gated(shard, leader.pipeline().catchUpReceiver()),
                 gated(shard, leader.pipeline().coordinatorReceiver())));
     Registration changes =
-        shard == Shards.PRIMARY ? router.serve(RoutedService.CHANGE, change.requests()) : () -> {};
+        shard == Shards.PRIMARY
+            ? router.serve(MemberWideService.CHANGE, change.requests())
+            : () -> {};
     return () -> {
       changes.close();
       frames.close();

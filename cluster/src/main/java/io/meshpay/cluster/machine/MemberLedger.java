@@ -1,14 +1,14 @@
 package io.meshpay.cluster.machine;
 
-import io.meshpay.authority.change.InvalidChangeException;
-import io.meshpay.authority.change.codec.FieldReader;
-import io.meshpay.authority.change.codec.FieldWriter;
 import io.meshpay.authority.data.LedgerStats;
 import io.meshpay.cluster.net.MachineCalls;
 import io.meshpay.cluster.net.MachineCalls.Service;
 import io.meshpay.cluster.replica.Replica;
 import io.meshpay.cluster.replica.ReplicaPipeline;
 import io.meshpay.cluster.shard.Shards;
+import io.meshpay.core.change.InvalidChangeException;
+import io.meshpay.core.change.codec.FieldReader;
+import io.meshpay.core.change.codec.FieldWriter;
 import io.meshpay.state.rules.StateDigest;
 import java.io.IOException;
 import java.util.List;

@@ -1,6 +1,5 @@
 package io.meshpay.cluster.machine;
 
-import io.meshpay.authority.change.InvalidChangeException;
 import io.meshpay.cluster.admin.MachineStatus;
 import io.meshpay.cluster.admin.ReplicaRole;
 import io.meshpay.cluster.admin.ReplicaStatus;
@@ -10,6 +9,7 @@ import io.meshpay.cluster.net.MachineCallException;
 import io.meshpay.cluster.net.MachineCalls;
 import io.meshpay.cluster.net.MachineCalls.Service;
 import io.meshpay.cluster.shard.Shards;
+import io.meshpay.core.change.InvalidChangeException;
 import io.meshpay.protocol.committee.Committee;
 import java.nio.ByteBuffer;
 import java.util.Arrays;

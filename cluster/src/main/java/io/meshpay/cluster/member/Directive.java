@@ -1,9 +1,9 @@
 package io.meshpay.cluster.member;
 
-import io.meshpay.authority.change.codec.FieldReader;
-import io.meshpay.authority.change.codec.FieldWriter;
 import io.meshpay.authority.peer.sync.CommitteeView;
 import io.meshpay.authority.peer.sync.ContactState;
+import io.meshpay.core.change.codec.FieldReader;
+import io.meshpay.core.change.codec.FieldWriter;
 import io.meshpay.protocol.committee.ShardMap;
 import io.meshpay.protocol.order.TransferOrder;
 import java.util.List;

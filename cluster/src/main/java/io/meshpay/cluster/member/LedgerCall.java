@@ -1,12 +1,12 @@
 package io.meshpay.cluster.member;
 
-import io.meshpay.authority.change.InvalidChangeException;
-import io.meshpay.authority.change.codec.FieldReader;
-import io.meshpay.authority.change.codec.FieldWriter;
 import io.meshpay.authority.peer.equivocation.Equivocation;
 import io.meshpay.authority.peer.equivocation.LocalVotes.Scan;
 import io.meshpay.authority.peer.sync.LocalState.AccountProgress;
 import io.meshpay.authority.peer.sync.LocalState.StateSummary;
+import io.meshpay.core.change.InvalidChangeException;
+import io.meshpay.core.change.codec.FieldReader;
+import io.meshpay.core.change.codec.FieldWriter;
 import io.meshpay.protocol.message.ExecutionsResponse.Execution;
 import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.message.MessageCodec;

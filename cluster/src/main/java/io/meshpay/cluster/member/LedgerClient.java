@@ -1,8 +1,8 @@
 package io.meshpay.cluster.member;
 
-import io.meshpay.authority.change.InvalidChangeException;
 import io.meshpay.cluster.net.MachineCalls;
 import io.meshpay.cluster.shard.Shards;
+import io.meshpay.core.change.InvalidChangeException;
 import io.meshpay.protocol.committee.ShardMap;
 import io.meshpay.protocol.value.PublicKey;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.meshpay.cluster.member;
 
-import io.meshpay.authority.change.InvalidChangeException;
-import io.meshpay.authority.change.codec.FieldReader;
 import io.meshpay.cluster.net.MachineCalls;
+import io.meshpay.core.change.InvalidChangeException;
+import io.meshpay.core.change.codec.FieldReader;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;

@@ -3,8 +3,8 @@ package io.meshpay.cluster.member;
 import io.meshpay.authority.PeerComponent;
 import io.meshpay.authority.peer.sync.CommitteeView;
 import io.meshpay.cluster.config.ClusterLayout;
+import io.meshpay.cluster.route.MemberWideService;
 import io.meshpay.cluster.route.Registration;
-import io.meshpay.cluster.route.RoutedService;
 import io.meshpay.cluster.route.ShardRouter;
 import io.meshpay.cluster.shard.MachineContext;
 import io.meshpay.cluster.shard.ShardLeader;
@@ -77,10 +77,10 @@ final class Primary implements AutoCloseable {
                 context.messageBytesMax());
     peers.start(context.config().mesh().port());
     routes.add(router.recognizeMembers(peers.inbox()::memberOf));
-    routes.add(router.serve(RoutedService.PEERS, peers.messages()));
-    routes.add(router.serve(RoutedService.CHAINS, peers.chainMessages()));
+    routes.add(router.serve(MemberWideService.PEERS, peers.messages()));
+    routes.add(router.serve(MemberWideService.CHAINS, peers.chainMessages()));
     if (executions != null) { // Otherwise, the router asks the only shard.
-      routes.add(router.serve(RoutedService.EXECUTIONS, executions));
+      routes.add(router.serve(MemberWideService.EXECUTIONS, executions));
     }
   }
 

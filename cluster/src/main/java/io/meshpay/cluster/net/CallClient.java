@@ -103,7 +103,7 @@ final class CallClient implements Dialer.User, Receiver {
   }
 
   @Override
-  public Receiver onConnected(Connection connection, Handshake remote) {
+  public Receiver onConnected(MachineConnection connection, Handshake remote) {
     String mismatch = self.epochMismatch(remote);
     if (mismatch != null) {
       // A machine has no epoch for a moment at every start.

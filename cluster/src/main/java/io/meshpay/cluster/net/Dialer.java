@@ -9,14 +9,14 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /** Keeps one outgoing connection to a machine open. Event loop only. */
-final class Dialer implements Connection.Owner {
+final class Dialer implements MachineConnection.Owner {
   /** The pause before the next attempt after a mismatch, which only an operator can correct. */
   private static final int MISMATCH_PAUSE_TICKS = 8;
 
   /** The user of the connection. */
   interface User {
     /** Starts using a connection whose remote side is the expected machine of this cluster. */
-    Receiver onConnected(Connection connection, Handshake remote) throws ProtocolException;
+    Receiver onConnected(MachineConnection connection, Handshake remote) throws ProtocolException;
 
     /** Reports a failed attempt or a lost connection. */
     void onFailure(Kind kind, String reason);
@@ -31,7 +31,7 @@ final class Dialer implements Connection.Owner {
   private int pauseTicks;
 
   /**
-   * @param open starts a {@link Connection} that this dialer owns
+   * @param open starts a {@link MachineConnection} that this dialer owns
    */
   Dialer(
       int machine,
@@ -63,12 +63,14 @@ final class Dialer implements Connection.Owner {
       connect
           .get()
           .onSuccess(socket -> open.accept(socket, this))
-          .onFailure(failure -> failed(Connection.kindOf(failure), Connection.describe(failure)));
+          .onFailure(
+              failure ->
+                  failed(MachineConnection.kindOf(failure), MachineConnection.describe(failure)));
     }
   }
 
   @Override
-  public Receiver onHello(Connection opened, Hello remote) throws ProtocolException {
+  public Receiver onHello(MachineConnection opened, Hello remote) throws ProtocolException {
     String mismatch = local.handshake().clusterMismatch(remote.handshake());
     if (mismatch != null) {
       throw new ProtocolException(mismatch);
@@ -84,7 +86,7 @@ final class Dialer implements Connection.Owner {
   }
 
   @Override
-  public void onClosed(Connection closed, Kind kind, String reason) {
+  public void onClosed(MachineConnection closed, Kind kind, String reason) {
     failed(kind, reason);
   }
 

@@ -65,7 +65,7 @@ public final class MachineNetwork implements MachineCalls, MachineStreams, AutoC
 
   // Event loop only.
   private final Map<Route, Dialer> dialers = new HashMap<>();
-  private final Set<Connection> connections = new HashSet<>();
+  private final Set<MachineConnection> connections = new HashSet<>();
   private @Nullable NetClient client;
   private @Nullable NetServer server;
   private long ticker = -1;
@@ -195,19 +195,20 @@ public final class MachineNetwork implements MachineCalls, MachineStreams, AutoC
     return client;
   }
 
-  private void open(NetSocket socket, Hello hello, Connection.Owner owner) {
-    Connection connection =
-        new Connection(
+  private void open(NetSocket socket, Hello hello, MachineConnection.Owner owner) {
+    MachineConnection connection =
+        new MachineConnection(
             socket,
             loop,
-            new Connection.Owner() {
+            new MachineConnection.Owner() {
               @Override
-              public Receiver onHello(Connection opened, Hello remote) throws ProtocolException {
+              public Receiver onHello(MachineConnection opened, Hello remote)
+                  throws ProtocolException {
                 return owner.onHello(opened, remote);
               }
 
               @Override
-              public void onClosed(Connection closed, Kind kind, String reason) {
+              public void onClosed(MachineConnection closed, Kind kind, String reason) {
                 connections.remove(closed);
                 if (!isClosed) {
                   owner.onClosed(closed, kind, reason);
@@ -225,7 +226,7 @@ public final class MachineNetwork implements MachineCalls, MachineStreams, AutoC
 
   private void startTicker() {
     if (ticker < 0) {
-      ticker = vertx.setTimer(Connection.TICK_MILLIS, _ -> tick());
+      ticker = vertx.setTimer(MachineConnection.TICK_MILLIS, _ -> tick());
     }
   }
 
@@ -234,7 +235,7 @@ public final class MachineNetwork implements MachineCalls, MachineStreams, AutoC
     ticker = -1;
     startTicker();
     List.copyOf(dialers.values()).forEach(Dialer::tick);
-    List.copyOf(connections).forEach(Connection::tick);
+    List.copyOf(connections).forEach(MachineConnection::tick);
   }
 
   /** Closes the port and all connections, and fails all calls. */
@@ -295,7 +296,8 @@ public final class MachineNetwork implements MachineCalls, MachineStreams, AutoC
     }
 
     @Override
-    public Receiver onConnected(Connection connection, Handshake remote) throws ProtocolException {
+    public Receiver onConnected(MachineConnection connection, Handshake remote)
+        throws ProtocolException {
       return streamListener(remote).onConnected(machine, connection);
     }
 
@@ -307,9 +309,9 @@ public final class MachineNetwork implements MachineCalls, MachineStreams, AutoC
   }
 
   /** Checks an incoming connection. The connecting side reports a mismatch to its operator. */
-  private final class Acceptor implements Connection.Owner {
+  private final class Acceptor implements MachineConnection.Owner {
     @Override
-    public Receiver onHello(Connection connection, Hello hello) throws ProtocolException {
+    public Receiver onHello(MachineConnection connection, Hello hello) throws ProtocolException {
       Handshake remote = hello.handshake();
       String mismatch = self.clusterMismatch(remote);
       if (mismatch != null) {
@@ -329,7 +331,7 @@ public final class MachineNetwork implements MachineCalls, MachineStreams, AutoC
     }
 
     @Override
-    public void onClosed(Connection connection, Kind kind, String reason) {
+    public void onClosed(MachineConnection connection, Kind kind, String reason) {
       LOG.debug("closed an incoming connection: {}", reason);
     }
   }

@@ -1,7 +1,7 @@
 package io.meshpay.cluster.ratis;
 
-import io.meshpay.cluster.ratis.ReplicaStatus.PeerStatus;
-import io.meshpay.cluster.ratis.ReplicaStatus.Role;
+import io.meshpay.cluster.ratis.RaftStatus.PeerStatus;
+import io.meshpay.cluster.ratis.RaftStatus.Role;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -21,7 +21,7 @@ import org.apache.ratis.server.RaftServer;
 final class GroupInspector {
   private GroupInspector() {}
 
-  static ReplicaStatus status(RaftServer.Division division, long logBytes) {
+  static RaftStatus status(RaftServer.Division division, long logBytes) {
     DivisionInfo info = division.getInfo();
     long commitIndex = division.getRaftLog().getLastCommittedIndex();
     Map<String, Long> progress = new HashMap<>();
@@ -54,7 +54,7 @@ final class GroupInspector {
     }
     peers.sort(Comparator.comparing(PeerStatus::id));
     RaftPeerId leader = info.getLeaderId();
-    return new ReplicaStatus(
+    return new RaftStatus(
         role(division),
         leader == null ? null : leader.toString(),
         info.getCurrentTerm(),

@@ -1,6 +1,6 @@
 package io.meshpay.cluster.ratis;
 
-import io.meshpay.cluster.ratis.ReplicaStatus.PeerStatus;
+import io.meshpay.cluster.ratis.RaftStatus.PeerStatus;
 import io.meshpay.cluster.tls.ClusterTls;
 import io.meshpay.protocol.file.DurableFiles;
 import java.io.IOException;
@@ -253,9 +253,9 @@ public final class RaftNode implements AutoCloseable {
     Set<String> followers = new HashSet<>();
     try {
       for (RaftReplica replica : replicas.values()) {
-        ReplicaStatus status = replica.status();
+        RaftStatus status = replica.status();
         for (PeerStatus peer : status.peers()) {
-          (status.role() == ReplicaStatus.Role.LEADER ? followers : idle).add(peer.id());
+          (status.role() == RaftStatus.Role.LEADER ? followers : idle).add(peer.id());
         }
       }
     } catch (RuntimeException e) {
@@ -287,8 +287,8 @@ public final class RaftNode implements AutoCloseable {
     try {
       Map<String, Long> silence = new HashMap<>();
       for (RaftReplica replica : replicas.values()) {
-        ReplicaStatus status = replica.status();
-        if (status.role() == ReplicaStatus.Role.LEADER) {
+        RaftStatus status = replica.status();
+        if (status.role() == RaftStatus.Role.LEADER) {
           for (PeerStatus peer : status.peers()) {
             silence.merge(peer.id(), peer.silentMillis(), Math::min);
           }

@@ -2,7 +2,7 @@ package io.meshpay.cluster.ratis;
 
 import io.meshpay.cluster.log.LogExpectation;
 import io.meshpay.cluster.log.ReplicatedLog;
-import io.meshpay.cluster.ratis.ReplicaStatus.PeerStatus;
+import io.meshpay.cluster.ratis.RaftStatus.PeerStatus;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -145,10 +145,10 @@ public final class RaftReplica implements ReplicatedLog {
   }
 
   /** Returns this replica's view of the group. */
-  public ReplicaStatus status() {
+  public RaftStatus status() {
     Run current = run;
     return current == null
-        ? ReplicaStatus.STOPPED
+        ? RaftStatus.STOPPED
         : GroupInspector.status(current.division(), logBytes);
   }
 
@@ -259,7 +259,7 @@ public final class RaftReplica implements ReplicatedLog {
     division.getRaftLog().updateSnapshotIndex(checkpointIndex);
     List<LogRetention.Segment> closed = LogRetention.closedSegments(files.current());
     logBytes = closed.stream().mapToLong(LogRetention.Segment::bytes).sum();
-    ReplicaStatus status = status();
+    RaftStatus status = status();
     long lagEntries = status.peers().stream().mapToLong(PeerStatus::lagEntries).max().orElse(0);
     long index = retention.purgeIndex(closed, checkpointIndex, status.commitIndex() - lagEntries);
     if (index >= 0 && System.nanoTime() - retainedUntilNanos.get() >= 0) {

@@ -7,8 +7,8 @@ import io.meshpay.cluster.admin.ReplicaStatus;
 import io.meshpay.cluster.log.Checkpoint;
 import io.meshpay.cluster.log.ReplicatedFiles;
 import io.meshpay.cluster.ratis.RaftReplica;
-import io.meshpay.cluster.ratis.ReplicaStatus.PeerStatus;
-import io.meshpay.cluster.ratis.ReplicaStatus.Role;
+import io.meshpay.cluster.ratis.RaftStatus.PeerStatus;
+import io.meshpay.cluster.ratis.RaftStatus.Role;
 import io.meshpay.cluster.shard.MachineContext;
 import io.meshpay.cluster.shard.ShardLeader;
 import io.meshpay.cluster.shard.Shards;
@@ -439,7 +439,7 @@ public final class Replica implements TransferService.Source {
   }
 
   public ReplicaStatus status() {
-    io.meshpay.cluster.ratis.ReplicaStatus inGroup = raft.status();
+    io.meshpay.cluster.ratis.RaftStatus inGroup = raft.status();
     ReplicaRole role = phase;
     if (role == ReplicaRole.FOLLOWER && inGroup.role() == Role.STOPPED) {
       role = ReplicaRole.STARTING;

@@ -48,7 +48,7 @@ public final class ShardRouter implements FrameReceiver {
   private final int messageBytesMax;
   private final AtomicReferenceArray<@Nullable ShardReceivers> leaders;
   private final AtomicReferenceArray<@Nullable MessageHandler> services =
-      new AtomicReferenceArray<>(RoutedService.values().length);
+      new AtomicReferenceArray<>(MemberWideService.values().length);
   private final AtomicReferenceArray<@Nullable Forwarder> forwarders =
       new AtomicReferenceArray<>(Committee.MACHINES_MAX);
   private final MemberLinks members = new MemberLinks();
@@ -83,7 +83,7 @@ public final class ShardRouter implements FrameReceiver {
   }
 
   /** Delivers a service's messages locally, instead of forwarding them to the primary. */
-  public Registration serve(RoutedService service, MessageHandler handler) {
+  public Registration serve(MemberWideService service, MessageHandler handler) {
     services.set(service.ordinal(), handler);
     return () -> services.compareAndSet(service.ordinal(), handler, null);
   }
@@ -226,18 +226,18 @@ public final class ShardRouter implements FrameReceiver {
     return true;
   }
 
-  private static RoutedService routed(AuxiliaryService service) {
+  private static MemberWideService routed(AuxiliaryService service) {
     return switch (service) {
-      case HISTORY -> RoutedService.EXECUTIONS; // All other history requests have an account.
-      case PEERS -> RoutedService.PEERS;
-      case CHAINS -> RoutedService.CHAINS;
-      case LINKS -> RoutedService.LINKS;
-      case CHANGE -> RoutedService.CHANGE;
+      case HISTORY -> MemberWideService.EXECUTIONS; // All other history requests have an account.
+      case PEERS -> MemberWideService.PEERS;
+      case CHAINS -> MemberWideService.CHAINS;
+      case LINKS -> MemberWideService.LINKS;
+      case CHANGE -> MemberWideService.CHANGE;
     };
   }
 
   private boolean serveLocally(
-      RoutedService service,
+      MemberWideService service,
       Link link,
       RequestOrigin origin,
       DirectBuffer buffer,
@@ -245,18 +245,18 @@ public final class ShardRouter implements FrameReceiver {
       int length) {
     MessageHandler handler = services.get(service.ordinal());
     if (handler != null) {
-      if (service == RoutedService.PEERS) {
+      if (service == MemberWideService.PEERS) {
         members.onPeerMessage(link);
       }
       handler.onMessage(link, buffer, offset, length);
       return true;
     }
-    if (service == RoutedService.LINKS) {
+    if (service == MemberWideService.LINKS) {
       Refusals.refuse(link, buffer, offset, length, Refusals.RETRY, 0);
       return true;
     }
     // The journal of the only shard is the member's journal.
-    return service == RoutedService.EXECUTIONS
+    return service == MemberWideService.EXECUTIONS
         && leaders.length() == 1
         && deliver(Shards.PRIMARY, link, origin, buffer, offset, length);
   }

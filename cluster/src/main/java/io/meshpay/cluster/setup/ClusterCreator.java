@@ -23,7 +23,7 @@ import io.meshpay.protocol.committee.AuthorityMember;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.CommitteeJson;
 import io.meshpay.protocol.committee.Endpoint;
-import io.meshpay.protocol.console.Progress;
+import io.meshpay.protocol.console.ProgressReporter;
 import io.meshpay.protocol.file.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -48,7 +48,7 @@ public final class ClusterCreator {
   private static final String RECORD = "converted.toml";
 
   private final AuthorityConfig config;
-  private final Progress progress;
+  private final ProgressReporter progress;
 
   /**
    * What was created.
@@ -65,7 +65,7 @@ public final class ClusterCreator {
   /**
    * @param config the configuration of the authority, which must not be running
    */
-  public ClusterCreator(AuthorityConfig config, Progress progress) {
+  public ClusterCreator(AuthorityConfig config, ProgressReporter progress) {
     this.config = config;
     this.progress = progress;
   }

@@ -1,9 +1,9 @@
 package io.meshpay.cluster.transfer;
 
-import io.meshpay.authority.change.InvalidChangeException;
-import io.meshpay.authority.change.codec.FieldReader;
-import io.meshpay.authority.change.codec.FieldWriter;
 import io.meshpay.cluster.log.Checkpoint;
+import io.meshpay.core.change.InvalidChangeException;
+import io.meshpay.core.change.codec.FieldReader;
+import io.meshpay.core.change.codec.FieldWriter;
 import java.util.zip.CRC32C;
 
 /** Encodes a checkpoint as three 64-bit numbers and their CRC-32C, on disk and on the wire. */

@@ -1,10 +1,10 @@
 package io.meshpay.cluster.transfer;
 
-import io.meshpay.authority.change.InvalidChangeException;
-import io.meshpay.authority.change.codec.FieldReader;
-import io.meshpay.authority.change.codec.FieldWriter;
 import io.meshpay.authority.config.ClusterSection;
 import io.meshpay.cluster.log.ReplicaStateMachine.FileWrite;
+import io.meshpay.core.change.InvalidChangeException;
+import io.meshpay.core.change.codec.FieldReader;
+import io.meshpay.core.change.codec.FieldWriter;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.file.DurableFiles;
 import io.meshpay.state.disk.FileDisk;

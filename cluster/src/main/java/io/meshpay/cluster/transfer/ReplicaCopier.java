@@ -1,12 +1,12 @@
 package io.meshpay.cluster.transfer;
 
-import io.meshpay.authority.change.InvalidChangeException;
-import io.meshpay.authority.change.codec.FieldReader;
 import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.authority.data.DataIdentity;
 import io.meshpay.cluster.log.Checkpoint;
-import io.meshpay.cluster.transfer.TransferRequest.Area;
-import io.meshpay.cluster.transfer.TransferRequest.Kind;
+import io.meshpay.cluster.transfer.ReplicaFileRequest.Area;
+import io.meshpay.cluster.transfer.ReplicaFileRequest.Kind;
+import io.meshpay.core.change.InvalidChangeException;
+import io.meshpay.core.change.codec.FieldReader;
 import io.meshpay.protocol.file.DurableFiles;
 import io.meshpay.state.disk.DiskFile;
 import io.meshpay.state.disk.FileDisk;
@@ -59,7 +59,7 @@ public final class ReplicaCopier {
   public Checkpoint copy(long indexMin) throws IOException, InterruptedException {
     try {
       Manifest manifest =
-          Manifest.parse(source.call(TransferRequest.manifest(directory.shard()).toBytes()));
+          Manifest.parse(source.call(ReplicaFileRequest.manifest(directory.shard()).toBytes()));
       if (manifest.checkpoint().index() < indexMin) {
         throw new IOException("the source is behind this replica");
       }
@@ -110,14 +110,14 @@ public final class ReplicaCopier {
     while (offset < bytesMax) {
       byte[] chunk =
           source.call(
-              new TransferRequest(Kind.CHUNK, directory.shard(), area, name, offset).toBytes());
+              new ReplicaFileRequest(Kind.CHUNK, directory.shard(), area, name, offset).toBytes());
       if (chunk.length == 0 || chunk[0] == 0) {
         return false;
       }
       int length = (int) Math.min(chunk.length - 1, bytesMax - offset);
       to.writeFully(ByteBuffer.wrap(chunk, 1, length), offset);
       offset += length;
-      if (length < TransferRequest.CHUNK_BYTES) {
+      if (length < ReplicaFileRequest.CHUNK_BYTES) {
         break;
       }
     }
@@ -156,8 +156,8 @@ public final class ReplicaCopier {
    */
   private long copySegment(FileDisk to, String name, long next)
       throws IOException, InterruptedException, InvalidChangeException {
-    TransferRequest request =
-        new TransferRequest(Kind.SEGMENT_END, directory.shard(), Area.JOURNAL, name, 0);
+    ReplicaFileRequest request =
+        new ReplicaFileRequest(Kind.SEGMENT_END, directory.shard(), Area.JOURNAL, name, 0);
     SegmentEnd end =
         FieldReader.parse(
             source.call(request.toBytes()),

@@ -1,11 +1,11 @@
 package io.meshpay.cluster.transfer;
 
-import io.meshpay.authority.change.InvalidChangeException;
 import io.meshpay.authority.config.ClusterSection;
 import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.cluster.config.ClusterLayout;
 import io.meshpay.cluster.log.Checkpoint;
 import io.meshpay.cluster.log.LogExpectation;
+import io.meshpay.core.change.InvalidChangeException;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.file.DurableFiles;
 import java.io.IOException;

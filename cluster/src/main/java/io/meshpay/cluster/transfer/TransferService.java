@@ -1,10 +1,10 @@
 package io.meshpay.cluster.transfer;
 
-import io.meshpay.authority.change.InvalidChangeException;
-import io.meshpay.authority.change.codec.FieldWriter;
 import io.meshpay.cluster.log.Checkpoint;
 import io.meshpay.cluster.net.MachineCalls;
-import io.meshpay.cluster.transfer.TransferRequest.Area;
+import io.meshpay.cluster.transfer.ReplicaFileRequest.Area;
+import io.meshpay.core.change.InvalidChangeException;
+import io.meshpay.core.change.codec.FieldWriter;
 import io.meshpay.state.disk.FileDisk;
 import io.meshpay.state.disk.ReadableFile;
 import io.meshpay.state.journal.format.JournalIdentity;
@@ -69,7 +69,7 @@ public final class TransferService implements MachineCalls.Handler, AutoCloseabl
       reader.execute(
           () -> {
             try {
-              response.complete(respond(TransferRequest.parse(request)));
+              response.complete(respond(ReplicaFileRequest.parse(request)));
             } catch (IOException | InvalidChangeException | RuntimeException failure) {
               response.completeExceptionally(failure);
             }
@@ -80,7 +80,7 @@ public final class TransferService implements MachineCalls.Handler, AutoCloseabl
     return response;
   }
 
-  private byte[] respond(TransferRequest request) throws IOException {
+  private byte[] respond(ReplicaFileRequest request) throws IOException {
     Source source = sources.apply(request.shard());
     Checkpoint checkpoint = source == null ? null : source.durableCheckpoint();
     if (source == null || checkpoint == null) {
@@ -129,7 +129,7 @@ public final class TransferService implements MachineCalls.Handler, AutoCloseabl
 
   private static byte[] chunk(FileDisk disk, String name, long offset) throws IOException {
     try (ReadableFile file = disk.openToRead(name)) {
-      ByteBuffer chunk = ByteBuffer.allocate(1 + TransferRequest.CHUNK_BYTES).put((byte) 1);
+      ByteBuffer chunk = ByteBuffer.allocate(1 + ReplicaFileRequest.CHUNK_BYTES).put((byte) 1);
       file.readFully(chunk, offset);
       return Arrays.copyOf(chunk.array(), chunk.position());
     } catch (NoSuchFileException deleted) {

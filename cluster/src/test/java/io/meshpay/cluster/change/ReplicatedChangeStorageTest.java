@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.meshpay.authority.change.member.ChangeFiles;
-import io.meshpay.authority.change.member.ChangeStorage;
+import io.meshpay.core.change.member.ChangeFiles;
+import io.meshpay.core.change.member.ChangeStorage;
 import io.meshpay.testing.Seed;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;

@@ -2,9 +2,9 @@ package io.meshpay.cluster.change;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.meshpay.authority.change.member.ChangeFiles;
-import io.meshpay.authority.change.member.ChangeStorage;
 import io.meshpay.cluster.log.ReplicatedFiles;
+import io.meshpay.core.change.member.ChangeFiles;
+import io.meshpay.core.change.member.ChangeStorage;
 import io.meshpay.state.disk.ReadableDisk;
 import io.meshpay.state.disk.SimulatedDisk;
 import java.io.IOException;

@@ -13,8 +13,8 @@ import io.meshpay.state.journal.write.Journal;
 import io.meshpay.state.journal.write.JournalEnvironment;
 import io.meshpay.state.journal.write.JournalSettings;
 import io.meshpay.state.journal.write.JournalSync;
-import io.meshpay.state.shard.Postings;
 import io.meshpay.state.shard.Shard;
+import io.meshpay.state.shard.ShardPostings;
 import io.meshpay.testing.Seed;
 import io.meshpay.testing.TestCommittee;
 import java.io.IOException;
@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The relay of shard 0 over a real journal. The simulator tests it together with the ledger. */
 final class CreditRelayTest implements CreditRelay.Effects {
-  private static final CreditLimits LIMITS = new CreditLimits(1500, 2000, 1, 4);
+  private static final CreditRelayLimits LIMITS = new CreditRelayLimits(1500, 2000, 1, 4);
   private static final JournalIdentity IDENTITY =
       new JournalIdentity(
               1, Accounts.COMMITTEE.committee().id(), Accounts.COMMITTEE.memberKey(0).publicKey())
@@ -90,7 +90,7 @@ final class CreditRelayTest implements CreditRelay.Effects {
   private void pay(int... destinations) {
     for (int to : destinations) {
       TransferCertificate paid = Accounts.payment(0, to);
-      Postings postings = new Postings();
+      ShardPostings postings = new ShardPostings();
       UnsafeBuffer payee = new UnsafeBuffer(paid.order().recipient().toBytes());
       postings.add(to, lastCredits[to], payee, 0, TestCommittee.USD, 1);
       byte[] bytes = paid.toBytes();

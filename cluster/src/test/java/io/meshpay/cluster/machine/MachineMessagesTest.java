@@ -3,7 +3,6 @@ package io.meshpay.cluster.machine;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.meshpay.authority.change.InvalidChangeException;
 import io.meshpay.authority.data.LedgerStats;
 import io.meshpay.cluster.admin.AdminRequest;
 import io.meshpay.cluster.admin.JournalRoots;
@@ -12,6 +11,7 @@ import io.meshpay.cluster.admin.MachineSummary;
 import io.meshpay.cluster.admin.ReplicaRole;
 import io.meshpay.cluster.admin.ReplicaStatus;
 import io.meshpay.cluster.admin.RunClaim;
+import io.meshpay.core.change.InvalidChangeException;
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.testing.Seed;
 import java.util.Arrays;

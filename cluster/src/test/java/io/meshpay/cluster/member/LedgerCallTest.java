@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.meshpay.authority.change.InvalidChangeException;
 import io.meshpay.authority.peer.equivocation.Equivocation;
 import io.meshpay.authority.peer.equivocation.LocalVotes.Scan;
 import io.meshpay.authority.peer.sync.CommitteeView;
@@ -13,6 +12,7 @@ import io.meshpay.authority.peer.sync.ContactState;
 import io.meshpay.authority.peer.sync.LocalState.AccountProgress;
 import io.meshpay.authority.peer.sync.LocalState.StateSummary;
 import io.meshpay.cluster.member.LedgerCall.Empty;
+import io.meshpay.core.change.InvalidChangeException;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.message.ConfirmationRequest;
 import io.meshpay.protocol.message.ErrorMessage;

@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.meshpay.cluster.ratis.ReplicaStatus.PeerStatus;
-import io.meshpay.cluster.ratis.ReplicaStatus.Role;
+import io.meshpay.cluster.ratis.RaftStatus.PeerStatus;
+import io.meshpay.cluster.ratis.RaftStatus.Role;
 import io.meshpay.cluster.tls.ClusterTls;
 import io.meshpay.testing.Await;
 import java.io.IOException;

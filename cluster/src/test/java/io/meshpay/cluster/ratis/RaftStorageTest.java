@@ -242,7 +242,7 @@ final class RaftStorageTest {
   private void assertRefused(String reason) {
     String message = String.valueOf(assertThrows(IOException.class, machine::start).getMessage());
     assertTrue(message.contains(reason), message);
-    assertEquals(ReplicaStatus.STOPPED, machine.replica.status());
+    assertEquals(RaftStatus.STOPPED, machine.replica.status());
     assertEquals(List.of(), machine.listener.numbers());
   }
 }

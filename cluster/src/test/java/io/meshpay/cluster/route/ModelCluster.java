@@ -83,7 +83,7 @@ final class ModelCluster {
                   new Recorder("CLIENT"), new Recorder("CATCH_UP"), new Recorder("COORDINATOR")));
     }
 
-    Registration serve(RoutedService service) {
+    Registration serve(MemberWideService service) {
       return router.serve(service, new Recorder(service.name()));
     }
 

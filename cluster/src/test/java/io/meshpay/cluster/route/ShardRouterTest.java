@@ -244,8 +244,8 @@ final class ShardRouterTest {
     client.request(entry.router, HEARTBEAT);
     cluster.deliver();
     assertEquals(0, client.inFlight);
-    Arrays.stream(RoutedService.values()).forEach(primary::serve);
-    entry.serve(RoutedService.LINKS);
+    Arrays.stream(MemberWideService.values()).forEach(primary::serve);
+    entry.serve(MemberWideService.LINKS);
     assertEquals("PEERS", forward(HEARTBEAT, primary).by());
     assertEquals("EXECUTIONS", forward(new ExecutionsRequest(1, 1), primary).by());
     assertEquals("CHANGE", forward(new ChangeRequest(2, new byte[1]), primary).by());
@@ -278,7 +278,7 @@ final class ShardRouterTest {
 
   @Test
   void peersAreRecognizedInEveryShardAndHaveReservedCapacity() throws ProtocolException {
-    primary.serve(RoutedService.PEERS);
+    primary.serve(MemberWideService.PEERS);
     Link peer = forward(HEARTBEAT, primary).link();
     Registration recognition = primary.router.recognizeMembers(link -> link.equals(peer) ? 3 : -1);
     primary.router.tick();

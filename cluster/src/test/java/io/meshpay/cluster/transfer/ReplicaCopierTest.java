@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.meshpay.authority.change.InvalidChangeException;
 import io.meshpay.authority.data.DataIdentity;
 import io.meshpay.cluster.log.Checkpoint;
-import io.meshpay.cluster.transfer.TransferRequest.Area;
-import io.meshpay.cluster.transfer.TransferRequest.Kind;
+import io.meshpay.cluster.transfer.ReplicaFileRequest.Area;
+import io.meshpay.cluster.transfer.ReplicaFileRequest.Kind;
+import io.meshpay.core.change.InvalidChangeException;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.buffer.Buffers;
 import io.meshpay.protocol.sbe.OrderKind;
@@ -71,7 +71,7 @@ final class ReplicaCopierTest implements TransferService.Source {
 
   @Test
   void copiesFilesSnapshotAndAJournalThatRotatesMeanwhile() throws Exception {
-    byte[] large = new byte[2 * TransferRequest.CHUNK_BYTES];
+    byte[] large = new byte[2 * ReplicaFileRequest.CHUNK_BYTES];
     random.nextBytes(large);
     Files.write(directory().files().resolve("cuts"), large);
     Path deleted = Files.writeString(directory().files().resolve("deleted"), "soon");
@@ -113,7 +113,7 @@ final class ReplicaCopierTest implements TransferService.Source {
     List<Long> downloaded = new ArrayList<>();
     copier(
             request -> {
-              TransferRequest parsed = parse(request);
+              ReplicaFileRequest parsed = parse(request);
               if (parsed.kind() == Kind.SEGMENT_END) {
                 downloaded.add(SegmentName.firstPosition(parsed.name()));
               }
@@ -188,10 +188,10 @@ final class ReplicaCopierTest implements TransferService.Source {
 
   @Test
   void servesNothingOutsideItsReplicas() {
-    for (TransferRequest request :
+    for (ReplicaFileRequest request :
         List.of(
-            TransferRequest.manifest(1),
-            new TransferRequest(Kind.CHUNK, 0, Area.FILES, "../checkpoint", 0))) {
+            ReplicaFileRequest.manifest(1),
+            new ReplicaFileRequest(Kind.CHUNK, 0, Area.FILES, "../checkpoint", 0))) {
       assertThrows(IOException.class, () -> call(request.toBytes()));
     }
   }
@@ -200,9 +200,9 @@ final class ReplicaCopierTest implements TransferService.Source {
   void parsersAcceptOrRejectMutatedMessages() throws Exception {
     Manifest manifest =
         new Manifest(durableCheckpoint(), List.of("a"), List.of("b"), List.of(1L, 9L));
-    TransferRequest request = new TransferRequest(Kind.CHUNK, 1, Area.JOURNAL, "c", 2);
+    ReplicaFileRequest request = new ReplicaFileRequest(Kind.CHUNK, 1, Area.JOURNAL, "c", 2);
     assertEquals(manifest, Manifest.parse(manifest.toBytes()));
-    assertEquals(request, TransferRequest.parse(request.toBytes()));
+    assertEquals(request, ReplicaFileRequest.parse(request.toBytes()));
     int rejected = 0;
     for (int i = 0; i < 2_000 * Seed.ROUNDS; i++) {
       byte[] bytes = i % 2 == 0 ? manifest.toBytes() : request.toBytes();
@@ -211,7 +211,7 @@ final class ReplicaCopierTest implements TransferService.Source {
           Arrays.copyOf(
               bytes, random.nextBoolean() ? bytes.length : random.nextInt(bytes.length + 8));
       try {
-        var _ = i % 2 == 0 ? Manifest.parse(bytes) : TransferRequest.parse(bytes);
+        var _ = i % 2 == 0 ? Manifest.parse(bytes) : ReplicaFileRequest.parse(bytes);
       } catch (InvalidChangeException e) {
         rejected++;
       }
@@ -244,9 +244,9 @@ final class ReplicaCopierTest implements TransferService.Source {
     }
   }
 
-  private static TransferRequest parse(byte[] request) throws IOException {
+  private static ReplicaFileRequest parse(byte[] request) throws IOException {
     try {
-      return TransferRequest.parse(request);
+      return ReplicaFileRequest.parse(request);
     } catch (InvalidChangeException e) {
       throw new IOException(e);
     }

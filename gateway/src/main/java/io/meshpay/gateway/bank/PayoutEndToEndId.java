@@ -2,7 +2,7 @@ package io.meshpay.gateway.bank;
 
 import io.meshpay.gateway.desk.ShortHash;
 import io.meshpay.gateway.ledger.BookedWithdrawal;
-import io.meshpay.gateway.ledger.Withdrawal;
+import io.meshpay.gateway.ledger.WithdrawalRecord;
 import io.meshpay.protocol.text.SavedText;
 import java.util.List;
 import java.util.Locale;
@@ -30,7 +30,7 @@ public final class PayoutEndToEndId {
   }
 
   /** The current hash, and the hash of the certificate, which earlier versions put into orders. */
-  static List<String> hashes(Withdrawal of) {
+  static List<String> hashes(WithdrawalRecord of) {
     String signed =
         String.join(
             "\n",

@@ -7,7 +7,7 @@ import io.meshpay.gateway.ledger.BankLine.Kind;
 import io.meshpay.gateway.ledger.BookedWithdrawal;
 import io.meshpay.gateway.ledger.Credit;
 import io.meshpay.gateway.ledger.LedgerException;
-import io.meshpay.gateway.ledger.Withdrawal;
+import io.meshpay.gateway.ledger.WithdrawalRecord;
 import io.meshpay.gateway.ledger.WithdrawalRepository;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Token;
@@ -115,7 +115,7 @@ final class PayoutMatcher {
               + ": treated as a duplicate of an entry that another format reported with a"
               + " different date.");
     } else {
-      Withdrawal withdrawal = found.getFirst().withdrawal();
+      WithdrawalRecord withdrawal = found.getFirst().withdrawal();
       Token token = committee.tokenBySymbol(withdrawal.token());
       result.problem(
           "%s: withdrawal %d is for %s %s, so %s"

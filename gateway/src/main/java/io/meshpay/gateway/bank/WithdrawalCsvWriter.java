@@ -2,7 +2,7 @@ package io.meshpay.gateway.bank;
 
 import io.meshpay.gateway.document.CsvFormulaEscaper;
 import io.meshpay.gateway.ledger.BookedWithdrawal;
-import io.meshpay.gateway.ledger.Withdrawal;
+import io.meshpay.gateway.ledger.WithdrawalRecord;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.text.SavedText;
@@ -31,7 +31,7 @@ public final class WithdrawalCsvWriter {
     StringBuilder text = new StringBuilder().append(SavedText.MARK);
     text.append("number,amount,token,to,iban,address,ended_at,order\r\n");
     for (BookedWithdrawal each : withdrawals) {
-      Withdrawal withdrawal = each.withdrawal();
+      WithdrawalRecord withdrawal = each.withdrawal();
       Token token = committee.tokenBySymbol(withdrawal.token());
       BankRecipient bank = BankRecipient.find(withdrawal.recipient());
       String recipient = CsvFormulaEscaper.of(withdrawal.visibleRecipient());

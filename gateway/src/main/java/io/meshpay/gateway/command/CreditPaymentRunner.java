@@ -9,7 +9,7 @@ import io.meshpay.gateway.deposit.DepositProcessor;
 import io.meshpay.gateway.deposit.LedgerGuard;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.OwedCredit;
-import io.meshpay.protocol.console.Progress;
+import io.meshpay.protocol.console.ProgressReporter;
 import io.meshpay.protocol.error.ErrorCode;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -21,7 +21,7 @@ import java.util.function.Predicate;
  * user how to resume after a failure.
  */
 record CreditPaymentRunner(
-    LedgerOptions ledgerOptions, GatewayMeshOptions mesh, Progress progress) {
+    LedgerOptions ledgerOptions, GatewayMeshOptions mesh, ProgressReporter progress) {
   /**
    * Returns how many credits were paid out.
    *

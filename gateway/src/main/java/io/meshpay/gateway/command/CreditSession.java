@@ -16,7 +16,7 @@ import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.RollbackMarker;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.committee.Committee;
-import io.meshpay.protocol.console.Progress;
+import io.meshpay.protocol.console.ProgressReporter;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.PrintWriter;
@@ -41,7 +41,7 @@ final class CreditSession implements AutoCloseable {
   private final LedgerOptions ledgerOptions;
   private final GatewayMeshOptions mesh;
   private final Committee committee;
-  private final Progress progress;
+  private final ProgressReporter progress;
   private final String address;
   private final PrimaryLedger ledger;
   private final Connection connection;
@@ -59,7 +59,7 @@ final class CreditSession implements AutoCloseable {
     this.mesh = mesh;
     this.committee = committee;
     this.wallet = wallet;
-    progress = Progress.on(err);
+    progress = ProgressReporter.on(err);
     address =
         wallet == null
             ? Address.format(GatewayMeshOptions.gatewayAccount(committee, ledgerOptions.wallet))

@@ -18,7 +18,7 @@ import io.meshpay.gateway.ledger.Credit;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.RollbackMarker;
-import io.meshpay.gateway.ledger.Withdrawal;
+import io.meshpay.gateway.ledger.WithdrawalRecord;
 import io.meshpay.gateway.withdrawal.LedgerSuccession;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.committee.Committee;
@@ -201,7 +201,7 @@ final class GatewayWithdrawals extends GatewaySubcommand {
     List<String> atDesk = new ArrayList<>();
     BookedWithdrawal first = null;
     for (BookedWithdrawal each : payable) {
-      Withdrawal withdrawal = each.withdrawal();
+      WithdrawalRecord withdrawal = each.withdrawal();
       Token token = members.tokenBySymbol(withdrawal.token());
       String amount = amount(withdrawal, members);
       String obstacle = Payment.obstacle(each, token);
@@ -267,7 +267,7 @@ final class GatewayWithdrawals extends GatewaySubcommand {
       lines.add("Do not pay these:");
     }
     for (BookedWithdrawal each : blocked) {
-      Withdrawal withdrawal = each.withdrawal();
+      WithdrawalRecord withdrawal = each.withdrawal();
       add(json, each, members).put("status", each.state().text());
       lines.add(
           "%d  %s %s to %s: %s"
@@ -293,7 +293,7 @@ final class GatewayWithdrawals extends GatewaySubcommand {
   }
 
   private static ObjectNode add(ArrayNode list, BookedWithdrawal booked, Committee members) {
-    Withdrawal withdrawal = booked.withdrawal();
+    WithdrawalRecord withdrawal = booked.withdrawal();
     return list.addObject()
         .put("number", Long.toString(booked.id()))
         .put("to", withdrawal.visibleRecipient())
@@ -302,7 +302,7 @@ final class GatewayWithdrawals extends GatewaySubcommand {
         .put("address", withdrawal.account());
   }
 
-  private static String amount(Withdrawal withdrawal, Committee members) {
+  private static String amount(WithdrawalRecord withdrawal, Committee members) {
     Token token = members.tokenBySymbol(withdrawal.token());
     return token == null ? "?" : token.format(withdrawal.amount());
   }

@@ -9,7 +9,7 @@ import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.RecoveryRepository;
 import io.meshpay.gateway.ledger.Refund;
 import io.meshpay.gateway.ledger.Turnover;
-import io.meshpay.gateway.ledger.Withdrawal;
+import io.meshpay.gateway.ledger.WithdrawalRecord;
 import io.meshpay.gateway.withdrawal.MeshReceipts;
 import io.meshpay.gateway.withdrawal.WithdrawalReconciler;
 import io.meshpay.protocol.address.Address;
@@ -177,7 +177,7 @@ public final class WithdrawalRebuild {
       // These are not in the turnover yet, but their payers have usually delivered the receipts to
       // the authorities.
       for (BookedWithdrawal each : untold) {
-        Withdrawal withdrawal = each.withdrawal();
+        WithdrawalRecord withdrawal = each.withdrawal();
         if (!withdrawal.isVoided()
             && withdrawal.gateway().equals(address)
             && withdrawal.token().equals(token.symbol())) {

@@ -4,7 +4,7 @@ import io.meshpay.gateway.ledger.BookedWithdrawal;
 import io.meshpay.gateway.ledger.BookedWithdrawal.State;
 import io.meshpay.gateway.ledger.Credit;
 import io.meshpay.gateway.ledger.LedgerException;
-import io.meshpay.gateway.ledger.Withdrawal;
+import io.meshpay.gateway.ledger.WithdrawalRecord;
 import io.meshpay.gateway.ledger.WithdrawalRepository;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Token;
@@ -153,7 +153,7 @@ final class WithdrawalResource implements LedgerResource {
   }
 
   private ObjectNode write(BookedWithdrawal booked) {
-    Withdrawal withdrawal = booked.withdrawal();
+    WithdrawalRecord withdrawal = booked.withdrawal();
     Token token = committee.get().tokenBySymbol(withdrawal.token());
     ObjectNode json = ApiResponse.object();
     json.put("number", Long.toString(booked.id()));

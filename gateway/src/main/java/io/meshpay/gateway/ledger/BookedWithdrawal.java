@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record BookedWithdrawal(
     long id,
-    Withdrawal withdrawal,
+    WithdrawalRecord withdrawal,
     long endedMillis,
     @Nullable Long paidMillis,
     String reference,
@@ -48,7 +48,7 @@ public record BookedWithdrawal(
   /** An acknowledged withdrawal without a hold. */
   public BookedWithdrawal(
       long id,
-      Withdrawal withdrawal,
+      WithdrawalRecord withdrawal,
       long endedMillis,
       @Nullable Long paidMillis,
       String reference) {

@@ -35,16 +35,17 @@ final class JdbcWithdrawalRepository implements WithdrawalRepository {
   }
 
   @Override
-  public BookedWithdrawal recordOutcome(Withdrawal requested) throws LedgerException {
+  public BookedWithdrawal recordOutcome(WithdrawalRecord requested) throws LedgerException {
     return add(requested, false);
   }
 
   @Override
-  public BookedWithdrawal adopt(Withdrawal found) throws LedgerException {
+  public BookedWithdrawal adopt(WithdrawalRecord found) throws LedgerException {
     return add(found, true);
   }
 
-  private BookedWithdrawal add(Withdrawal requested, boolean isAdopted) throws LedgerException {
+  private BookedWithdrawal add(WithdrawalRecord requested, boolean isAdopted)
+      throws LedgerException {
     long nowMillis = clockMillis.getAsLong();
     return transactions.commit(
         connection -> {
@@ -67,7 +68,7 @@ final class JdbcWithdrawalRepository implements WithdrawalRepository {
   }
 
   private static void storeMeshReceipt(
-      Connection connection, long id, Withdrawal found, long nowMillis) throws SQLException {
+      Connection connection, long id, WithdrawalRecord found, long nowMillis) throws SQLException {
     update(
         connection,
         "outcome = ?, gateway = ?, receipt = ?, told_millis = ?, hold = ?, held_millis = ?",
@@ -81,13 +82,13 @@ final class JdbcWithdrawalRepository implements WithdrawalRepository {
         id);
   }
 
-  private static String outcome(Withdrawal withdrawal) {
+  private static String outcome(WithdrawalRecord withdrawal) {
     return withdrawal.isVoided() ? VOIDED : "settled";
   }
 
   /** Inserts a withdrawal and returns its id, or null if it already exists. */
-  private static @Nullable Long insert(Connection connection, Withdrawal requested, long nowMillis)
-      throws SQLException {
+  private static @Nullable Long insert(
+      Connection connection, WithdrawalRecord requested, long nowMillis) throws SQLException {
     try (PreparedStatement insert =
         connection.prepareStatement(
             """
@@ -182,7 +183,7 @@ final class JdbcWithdrawalRepository implements WithdrawalRepository {
     String reference = row.getString("reference");
     return new BookedWithdrawal(
         row.getLong("id"),
-        new Withdrawal(
+        new WithdrawalRecord(
             row.getString("account"),
             row.getLong("number"),
             row.getString("token"),
@@ -224,7 +225,7 @@ final class JdbcWithdrawalRepository implements WithdrawalRepository {
               == 0) {
             return false;
           }
-          Withdrawal paid = row(connection, id).withdrawal();
+          WithdrawalRecord paid = row(connection, id).withdrawal();
           post(connection, id, paid, Postings.PAYABLE, Postings.RECEIVED, nowMillis);
           return true;
         });
@@ -326,7 +327,7 @@ final class JdbcWithdrawalRepository implements WithdrawalRepository {
   }
 
   @Override
-  public boolean resolve(long id, Withdrawal prevailing) throws LedgerException {
+  public boolean resolve(long id, WithdrawalRecord prevailing) throws LedgerException {
     long nowMillis = clockMillis.getAsLong();
     return transactions.commit(
         connection -> {
@@ -349,7 +350,7 @@ final class JdbcWithdrawalRepository implements WithdrawalRepository {
   }
 
   @Override
-  public boolean replaceUnacknowledged(BookedWithdrawal booked, Withdrawal replacement)
+  public boolean replaceUnacknowledged(BookedWithdrawal booked, WithdrawalRecord replacement)
       throws LedgerException {
     return change(
             "gateway = ?, receipt = ?",
@@ -381,7 +382,12 @@ final class JdbcWithdrawalRepository implements WithdrawalRepository {
   }
 
   private void post(
-      Connection connection, long id, Withdrawal of, String debit, String credit, long atMillis)
+      Connection connection,
+      long id,
+      WithdrawalRecord of,
+      String debit,
+      String credit,
+      long atMillis)
       throws SQLException {
     postings.add(connection, id, debit, credit, of.token(), of.amount(), atMillis);
   }

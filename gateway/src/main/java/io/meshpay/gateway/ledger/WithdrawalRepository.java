@@ -13,7 +13,7 @@ public interface WithdrawalRepository {
    *
    * @return the stored withdrawal
    */
-  BookedWithdrawal recordOutcome(Withdrawal withdrawal) throws LedgerException;
+  BookedWithdrawal recordOutcome(WithdrawalRecord withdrawal) throws LedgerException;
 
   /**
    * Returns the stored withdrawal with this account and sequence number; null if it has no outcome
@@ -96,7 +96,7 @@ public interface WithdrawalRepository {
    *
    * @return the stored withdrawal
    */
-  BookedWithdrawal adopt(Withdrawal withdrawal) throws LedgerException;
+  BookedWithdrawal adopt(WithdrawalRecord withdrawal) throws LedgerException;
 
   /**
    * Replaces the hash of a settled withdrawal's payout details with the verified details.
@@ -132,14 +132,14 @@ public interface WithdrawalRepository {
    *
    * @return false if the withdrawal is not contradicted
    */
-  boolean resolve(long id, Withdrawal prevailing) throws LedgerException;
+  boolean resolve(long id, WithdrawalRecord prevailing) throws LedgerException;
 
   /**
    * Replaces a receipt that can never be acknowledged with another gateway's for the same outcome.
    *
    * @return false if the booked receipt was acknowledged, contradicted or replaced meanwhile
    */
-  boolean replaceUnacknowledged(BookedWithdrawal booked, Withdrawal replacement)
+  boolean replaceUnacknowledged(BookedWithdrawal booked, WithdrawalRecord replacement)
       throws LedgerException;
 
   /**

@@ -2,7 +2,7 @@ package io.meshpay.gateway.status;
 
 import io.meshpay.gateway.ledger.Credit;
 import io.meshpay.gateway.ledger.LedgerBacklog;
-import io.meshpay.gateway.ledger.Withdrawal;
+import io.meshpay.gateway.ledger.WithdrawalRecord;
 import io.meshpay.node.run.BuildVersion;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Token;
@@ -204,7 +204,7 @@ public final class GatewayMetrics {
   }
 
   /** Counts a withdrawal that this gateway settled or voided. */
-  public void withdrawalEnded(Withdrawal withdrawal) {
+  public void withdrawalEnded(WithdrawalRecord withdrawal) {
     (withdrawal.isVoided() ? voided : settled).increment();
     AmountCounters token = money.get(withdrawal.token());
     if (token != null && !withdrawal.isVoided()) {

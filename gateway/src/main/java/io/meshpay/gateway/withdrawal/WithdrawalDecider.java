@@ -3,7 +3,7 @@ package io.meshpay.gateway.withdrawal;
 import io.meshpay.gateway.ledger.BookedWithdrawal;
 import io.meshpay.gateway.ledger.BookedWithdrawal.Hold;
 import io.meshpay.gateway.ledger.LedgerException;
-import io.meshpay.gateway.ledger.Withdrawal;
+import io.meshpay.gateway.ledger.WithdrawalRecord;
 import io.meshpay.gateway.ledger.WithdrawalRepository;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.certificate.Certificate;
@@ -55,7 +55,7 @@ public final class WithdrawalDecider {
   private final SignatureVerifier verifier;
   private final WithdrawalRepository withdrawals;
   private final LongSupplier epochMicros;
-  private final Consumer<Withdrawal> onOutcome;
+  private final Consumer<WithdrawalRecord> onOutcome;
   private final @Nullable PayoutDetailsLog detailsLog;
   private final DetailsGracePeriod grace = new DetailsGracePeriod();
 
@@ -85,7 +85,7 @@ public final class WithdrawalDecider {
       SignatureVerifier verifier,
       WithdrawalRepository withdrawals,
       LongSupplier epochMicros,
-      Consumer<Withdrawal> onOutcome) {
+      Consumer<WithdrawalRecord> onOutcome) {
     this(committees, signer, verifier, withdrawals, epochMicros, onOutcome, null);
   }
 
@@ -102,7 +102,7 @@ public final class WithdrawalDecider {
       SignatureVerifier verifier,
       WithdrawalRepository withdrawals,
       LongSupplier epochMicros,
-      Consumer<Withdrawal> onOutcome,
+      Consumer<WithdrawalRecord> onOutcome,
       @Nullable PayoutDetailsLog detailsLog) {
     this.onOutcome = onOutcome;
     this.detailsLog = detailsLog;
@@ -284,7 +284,7 @@ public final class WithdrawalDecider {
     Settlement receipt =
         Settlement.sign(
             signer, committee.signingContext(), gateway, outcome, certificate, nowMicros);
-    Withdrawal proposed = WithdrawalEntryMapper.of(committee, certificate, receipt);
+    WithdrawalRecord proposed = WithdrawalEntryMapper.of(committee, certificate, receipt);
     if (details != null) {
       if (detailsLog != null) {
         detailsLog.append(details);

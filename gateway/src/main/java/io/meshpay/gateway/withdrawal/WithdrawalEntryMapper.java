@@ -1,7 +1,7 @@
 package io.meshpay.gateway.withdrawal;
 
 import io.meshpay.gateway.ledger.BookedWithdrawal;
-import io.meshpay.gateway.ledger.Withdrawal;
+import io.meshpay.gateway.ledger.WithdrawalRecord;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.buffer.Buffers;
 import io.meshpay.protocol.certificate.Receipt;
@@ -24,11 +24,11 @@ public final class WithdrawalEntryMapper {
   private WithdrawalEntryMapper() {}
 
   /** The entry for a verified certificate and its verified receipt. */
-  public static Withdrawal of(
+  public static WithdrawalRecord of(
       Committee committee, WithdrawalCertificate certificate, Settlement receipt) {
     WithdrawalOrder order = certificate.order();
     Token token = Objects.requireNonNull(committee.token(order.token()), "the token was verified");
-    return new Withdrawal(
+    return new WithdrawalRecord(
         Address.format(order.sender()),
         order.sequenceNumber(),
         token.symbol(),

@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.meshpay.gateway.bank.CreditTransfer.Debtor;
 import io.meshpay.gateway.bank.CreditTransfer.Payment;
 import io.meshpay.gateway.ledger.BookedWithdrawal;
-import io.meshpay.gateway.ledger.Withdrawal;
+import io.meshpay.gateway.ledger.WithdrawalRecord;
 import io.meshpay.protocol.committee.Token;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
@@ -31,7 +31,7 @@ final class CreditTransferTest {
   private static BookedWithdrawal withdrawal(long id, Token token, long amount, String to) {
     return new BookedWithdrawal(
         id,
-        new Withdrawal(
+        new WithdrawalRecord(
             "mp1anna", id, token.symbol(), amount, to, false, "mp1gate", "certificate " + id, ""),
         0,
         null,

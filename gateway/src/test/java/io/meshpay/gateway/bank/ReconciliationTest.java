@@ -21,7 +21,7 @@ import io.meshpay.gateway.ledger.CreditOrderId;
 import io.meshpay.gateway.ledger.LedgerDatabase;
 import io.meshpay.gateway.ledger.MeshPayment;
 import io.meshpay.gateway.ledger.RecoveryRepository;
-import io.meshpay.gateway.ledger.Withdrawal;
+import io.meshpay.gateway.ledger.WithdrawalRecord;
 import io.meshpay.gateway.ledger.WithdrawalRepository;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -251,7 +251,7 @@ final class ReconciliationTest {
   private BookedWithdrawal withdraw() throws Exception {
     BookedWithdrawal ended =
         withdrawals.recordOutcome(
-            new Withdrawal(ANNA, 0, "USD", 2_500, "IBAN", false, BEN, "signed", "r"));
+            new WithdrawalRecord(ANNA, 0, "USD", 2_500, "IBAN", false, BEN, "signed", "r"));
     withdrawals.markAcknowledged(ended.id());
     return ended;
   }
@@ -308,7 +308,8 @@ final class ReconciliationTest {
     String earlier = endToEndId("MP-1-" + ShortHash.of("signed", 12));
     assertEquals(
         1, importer.read(file(53, debit(10, 25, "A", transaction("", earlier)))).paid().size());
-    Withdrawal otherVotes = new Withdrawal(ANNA, 0, "USD", 2_500, "IBAN", false, BEN, "other", "r");
+    WithdrawalRecord otherVotes =
+        new WithdrawalRecord(ANNA, 0, "USD", 2_500, "IBAN", false, BEN, "other", "r");
     String lost =
         endToEndId(PayoutEndToEndId.of(new BookedWithdrawal(77, otherVotes, 0, null, "")));
     Reconciliation result =

@@ -3,7 +3,7 @@ package io.meshpay.gateway.bank;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.meshpay.gateway.ledger.BookedWithdrawal;
-import io.meshpay.gateway.ledger.Withdrawal;
+import io.meshpay.gateway.ledger.WithdrawalRecord;
 import io.meshpay.testing.TestCommittee;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -12,7 +12,8 @@ final class WithdrawalCsvWriterTest {
   @Test
   void showsInvisibleCharactersAndOffersNoIbanBesideThem() throws Exception {
     String recipient = "Zoë \u202eDE02120300000000202051\u200b\udb40\udc41";
-    Withdrawal withdrawal = new Withdrawal("mp1a", 0, "USD", 500, recipient, false, "mp1g", "", "");
+    WithdrawalRecord withdrawal =
+        new WithdrawalRecord("mp1a", 0, "USD", 500, recipient, false, "mp1g", "", "");
     BookedWithdrawal booked =
         new BookedWithdrawal(1, withdrawal, 0, null, "", true, BookedWithdrawal.Hold.NONE);
     String csv =

@@ -8,7 +8,7 @@ import io.meshpay.gateway.bank.PayoutEndToEndId;
 import io.meshpay.gateway.ledger.BookedWithdrawal;
 import io.meshpay.gateway.ledger.LedgerDatabase;
 import io.meshpay.gateway.ledger.PrimaryLedger;
-import io.meshpay.gateway.ledger.Withdrawal;
+import io.meshpay.gateway.ledger.WithdrawalRecord;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.committee.CommitteeJson;
 import io.meshpay.testing.TestCommittee;
@@ -52,7 +52,7 @@ final class BankFilesTest {
           ledger
               .withdrawals()
               .recordOutcome(
-                  new Withdrawal(
+                  new WithdrawalRecord(
                       "mp1anna",
                       number,
                       "USD",

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.gateway.ledger.LedgerDatabase;
 import io.meshpay.gateway.ledger.PrimaryLedger;
-import io.meshpay.gateway.ledger.Withdrawal;
+import io.meshpay.gateway.ledger.WithdrawalRecord;
 import io.meshpay.gateway.ledger.WithdrawalRepository;
 import io.meshpay.gateway.withdrawal.PayoutDetailsLog;
 import io.meshpay.protocol.committee.CommitteeJson;
@@ -57,8 +57,8 @@ final class GatewayWithdrawalsTest {
     }
   }
 
-  private static Withdrawal withdrawal(long number) {
-    return new Withdrawal(
+  private static WithdrawalRecord withdrawal(long number) {
+    return new WithdrawalRecord(
         "mp1anna", number, "USD", 500, IBAN + " Anna", false, "mp1gate", "c" + number, "r");
   }
 
@@ -99,8 +99,8 @@ final class GatewayWithdrawalsTest {
     Path file = folder.resolve("gateway.books");
     try (PrimaryLedger ledger = LedgerDatabase.openFile(file, () -> FUTURE_MILLIS)) {
       for (long number = 3; number < 5; number++) {
-        Withdrawal cash =
-            new Withdrawal(
+        WithdrawalRecord cash =
+            new WithdrawalRecord(
                 "mp1anna", number, "USD", 500, "cash:00", false, "mp1gate", "c" + number, "r");
         ledger.withdrawals().markAcknowledged(ledger.withdrawals().recordOutcome(cash).id());
       }

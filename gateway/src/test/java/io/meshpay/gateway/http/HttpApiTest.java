@@ -10,7 +10,7 @@ import io.meshpay.gateway.deposit.FakeIssuerAccount;
 import io.meshpay.gateway.deposit.LedgerGuard;
 import io.meshpay.gateway.ledger.LedgerDatabase;
 import io.meshpay.gateway.ledger.PrimaryLedger;
-import io.meshpay.gateway.ledger.Withdrawal;
+import io.meshpay.gateway.ledger.WithdrawalRecord;
 import io.meshpay.gateway.status.GatewayHealthMonitor;
 import io.meshpay.gateway.status.GatewayMetrics;
 import io.meshpay.gateway.status.GatewayState;
@@ -270,8 +270,8 @@ final class HttpApiTest {
         .statusCode();
   }
 
-  private static Withdrawal withdrawal(long number, boolean isVoided) {
-    return new Withdrawal(
+  private static WithdrawalRecord withdrawal(long number, boolean isVoided) {
+    return new WithdrawalRecord(
         ANNA, number, "USD", 2_000, "bank", isVoided, ANNA, "certificate", "receipt");
   }
 

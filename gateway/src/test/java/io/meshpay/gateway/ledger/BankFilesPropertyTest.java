@@ -59,8 +59,9 @@ final class BankFilesPropertyTest {
   private final class Bank {
     final List<String> files = new ArrayList<>();
     final long[] received = new long[PEOPLE.size()];
-    final Withdrawal withdrawal =
-        new Withdrawal(PEOPLE.getFirst(), 0, "USD", 700, "IBAN", false, "gateway", "signed", "r");
+    final WithdrawalRecord withdrawal =
+        new WithdrawalRecord(
+            PEOPLE.getFirst(), 0, "USD", 700, "IBAN", false, "gateway", "signed", "r");
     private final int[] styles = random.ints(3, 0, 4).toArray();
     boolean isPaid;
 

@@ -104,8 +104,9 @@ final class DatabaseOutageTest {
   }
 
   private static String refusal(PrimaryLedger ledger) {
-    Withdrawal withdrawal =
-        new Withdrawal("mp1anna", 0, "USD", 1, "bank", false, "mp1desk", "certificate", "receipt");
+    WithdrawalRecord withdrawal =
+        new WithdrawalRecord(
+            "mp1anna", 0, "USD", 1, "bank", false, "mp1desk", "certificate", "receipt");
     return String.valueOf(
         assertThrows(LedgerException.class, () -> ledger.withdrawals().recordOutcome(withdrawal))
             .getMessage());

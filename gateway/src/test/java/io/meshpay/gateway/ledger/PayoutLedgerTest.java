@@ -117,7 +117,7 @@ final class PayoutLedgerTest {
     assertEquals(1, ledger.backlog().contradicted().count());
     assertTrue(
         books.resolve(
-            1, new Withdrawal("mp1anna", 0, "USD", 700, "bank", true, "mp1two", "c", "v")));
+            1, new WithdrawalRecord("mp1anna", 0, "USD", 700, "bank", true, "mp1two", "c", "v")));
     assertBalances(ledger, 0, 700, -700);
     assertEquals(LedgerBacklog.NONE, ledger.backlog());
     for (PeriodClosing each : ledger.closings(0, 10)) {

@@ -119,8 +119,8 @@ abstract class PrimaryLedgerContract implements WithdrawalRepositoryContract, Re
     assertEquals(LedgerBacklog.NONE, ledger.backlog());
   }
 
-  private static Withdrawal withdrawal(long number, boolean isVoided) {
-    return new Withdrawal(
+  private static WithdrawalRecord withdrawal(long number, boolean isVoided) {
+    return new WithdrawalRecord(
         "mp1anna", number, "USD", 100, "bank", isVoided, DESK, "certificate", "receipt");
   }
 
@@ -175,10 +175,11 @@ abstract class PrimaryLedgerContract implements WithdrawalRepositoryContract, Re
 
   @Test
   void turnoverIncludesWithdrawals() throws Exception {
-    Withdrawal settled =
-        new Withdrawal("mp1anna", 0, "USD", 700, "bank", false, DESK, "certificate", "receipt");
-    Withdrawal voided =
-        new Withdrawal("mp1anna", 1, "USD", 90, "bank", true, DESK, "certificate", "receipt");
+    WithdrawalRecord settled =
+        new WithdrawalRecord(
+            "mp1anna", 0, "USD", 700, "bank", false, DESK, "certificate", "receipt");
+    WithdrawalRecord voided =
+        new WithdrawalRecord("mp1anna", 1, "USD", 90, "bank", true, DESK, "certificate", "receipt");
     long id = ledger.withdrawals().recordOutcome(settled).id();
     ledger.withdrawals().recordOutcome(voided);
     Turnover sum = ledger.turnover(0, Long.MAX_VALUE).getFirst();
@@ -205,7 +206,7 @@ abstract class PrimaryLedgerContract implements WithdrawalRepositoryContract, Re
     ledger
         .withdrawals()
         .recordOutcome(
-            new Withdrawal("mp1ben", 0, "USD", 400, "bank", false, DESK, "certificate", "r"));
+            new WithdrawalRecord("mp1ben", 0, "USD", 400, "bank", false, DESK, "certificate", "r"));
     long thirdMillis = nowMillis.addAndGet(1_000);
 
     PeriodClosing first = ledger.closings(firstMillis, secondMillis).getFirst();

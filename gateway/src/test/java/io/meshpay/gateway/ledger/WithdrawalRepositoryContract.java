@@ -25,8 +25,8 @@ interface WithdrawalRepositoryContract {
   /** Returns the repository of the current test. */
   WithdrawalRepository withdrawals() throws Exception;
 
-  private static Withdrawal withdrawal(long number, boolean isVoided, String gateway) {
-    return new Withdrawal(
+  private static WithdrawalRecord withdrawal(long number, boolean isVoided, String gateway) {
+    return new WithdrawalRecord(
         "mp1anna",
         number,
         "USD",
@@ -246,7 +246,7 @@ interface WithdrawalRepositoryContract {
         long number = round;
         List<Future<BookedWithdrawal>> asked = new ArrayList<>();
         for (int i = 0; i < 4; i++) {
-          Withdrawal wanted = withdrawal(number, i % 2 == 0, "mp1gateway" + i);
+          WithdrawalRecord wanted = withdrawal(number, i % 2 == 0, "mp1gateway" + i);
           asked.add(gateways.submit(() -> repository.recordOutcome(wanted)));
         }
         Set<BookedWithdrawal> ends = new HashSet<>();

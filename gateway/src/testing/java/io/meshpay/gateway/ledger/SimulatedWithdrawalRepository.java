@@ -32,14 +32,14 @@ public final class SimulatedWithdrawalRepository implements WithdrawalRepository
     final long id;
     final long endedMillis;
     final List<BankEntry> entries = new ArrayList<>();
-    Withdrawal withdrawal;
+    WithdrawalRecord withdrawal;
     @Nullable Long paidMillis;
     String reference = "";
     boolean isAcknowledged;
     Hold hold = Hold.NONE;
     long heldMillis;
 
-    Row(long id, Withdrawal withdrawal, long endedMillis) {
+    Row(long id, WithdrawalRecord withdrawal, long endedMillis) {
       this.id = id;
       this.withdrawal = withdrawal;
       this.endedMillis = endedMillis;
@@ -57,7 +57,7 @@ public final class SimulatedWithdrawalRepository implements WithdrawalRepository
       hold = state.hold();
     }
 
-    void takeFromMesh(Withdrawal found, long nowMillis) {
+    void takeFromMesh(WithdrawalRecord found, long nowMillis) {
       withdrawal = found;
       paidMillis = found.isVoided() ? null : paidMillis;
       isAcknowledged = true;
@@ -109,7 +109,7 @@ public final class SimulatedWithdrawalRepository implements WithdrawalRepository
   }
 
   @Override
-  public synchronized BookedWithdrawal recordOutcome(Withdrawal withdrawal) {
+  public synchronized BookedWithdrawal recordOutcome(WithdrawalRecord withdrawal) {
     step();
     Row row =
         rows.computeIfAbsent(
@@ -227,7 +227,7 @@ public final class SimulatedWithdrawalRepository implements WithdrawalRepository
   }
 
   @Override
-  public synchronized BookedWithdrawal adopt(Withdrawal withdrawal) {
+  public synchronized BookedWithdrawal adopt(WithdrawalRecord withdrawal) {
     step();
     Row row =
         rows.computeIfAbsent(
@@ -275,7 +275,7 @@ public final class SimulatedWithdrawalRepository implements WithdrawalRepository
   }
 
   @Override
-  public boolean resolve(long id, Withdrawal prevailing) {
+  public boolean resolve(long id, WithdrawalRecord prevailing) {
     Row row = row(id);
     if (row == null || row.hold != Hold.CONTRADICTED) {
       return false;
@@ -286,7 +286,7 @@ public final class SimulatedWithdrawalRepository implements WithdrawalRepository
 
   @Override
   public synchronized boolean replaceUnacknowledged(
-      BookedWithdrawal booked, Withdrawal replacement) {
+      BookedWithdrawal booked, WithdrawalRecord replacement) {
     Row row = row(booked.id());
     if (row == null
         || row.isAcknowledged

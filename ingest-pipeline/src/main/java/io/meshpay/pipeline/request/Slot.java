@@ -6,7 +6,7 @@ import io.meshpay.protocol.sbe.MessageHeaderDecoder;
 import io.meshpay.protocol.sbe.OrderKind;
 import io.meshpay.protocol.transport.Link;
 import io.meshpay.protocol.value.Digest;
-import io.meshpay.state.shard.Postings;
+import io.meshpay.state.shard.ShardPostings;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -91,7 +91,7 @@ public final class Slot {
   public byte @Nullable [] unsignedResponse;
 
   /** Allocated on first use, so that an unsharded authority has none. */
-  private @Nullable Postings postings;
+  private @Nullable ShardPostings postings;
 
   public Slot(UnsafeBuffer message) {
     this.message = message;
@@ -103,13 +103,13 @@ public final class Slot {
   }
 
   /** Returns the postings of the slot's change for other shards; set by the apply stage. */
-  public Postings postings() {
-    return postings == null ? Postings.NONE : postings;
+  public ShardPostings postings() {
+    return postings == null ? ShardPostings.NONE : postings;
   }
 
-  public void copyPostings(Postings from) {
+  public void copyPostings(ShardPostings from) {
     if (postings == null) {
-      postings = new Postings();
+      postings = new ShardPostings();
     }
     postings.copy(from);
   }

@@ -33,7 +33,7 @@ public final class VerifyStage implements BatchHandler {
 
   private final SignatureBatcher checks;
   private final CertificatePrechecker certificates;
-  private final EvidenceChecker evidence;
+  private final QuorumProofVerifier evidence;
   private final boolean requiresEpochs;
   private final OrderDigest orderDigest = new OrderDigest();
   private final SettlementDigest settlementDigest = new SettlementDigest();
@@ -47,7 +47,7 @@ public final class VerifyStage implements BatchHandler {
       Committee committee,
       SignatureBatcher checks,
       CertificatePrechecker certificates,
-      EvidenceChecker evidence,
+      QuorumProofVerifier evidence,
       PipelineTimings timings) {
     epoch = committee.epoch();
     genesisEpoch = committee.genesisEpoch();

@@ -1,7 +1,7 @@
 package io.meshpay.load.corpus;
 
 import io.meshpay.protocol.committee.Committee;
-import io.meshpay.protocol.console.Progress;
+import io.meshpay.protocol.console.ProgressReporter;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
@@ -74,7 +74,7 @@ public final class Corpus implements AutoCloseable {
    *
    * @throws CorpusException naming the first corrupt orders
    */
-  public void verify(Path file, Progress progress) throws CorpusException {
+  public void verify(Path file, ProgressReporter progress) throws CorpusException {
     progress.start();
     long corrupt =
         LongStream.range(0, header.blocks())

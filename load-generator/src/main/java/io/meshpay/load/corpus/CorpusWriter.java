@@ -1,7 +1,7 @@
 package io.meshpay.load.corpus;
 
 import io.meshpay.protocol.committee.Committee;
-import io.meshpay.protocol.console.Progress;
+import io.meshpay.protocol.console.ProgressReporter;
 import io.meshpay.protocol.crypto.Signer;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -27,7 +27,7 @@ public final class CorpusWriter implements AutoCloseable {
   private final Path file;
   private final FileChannel channel;
   private final PaymentSequence picks;
-  private final Progress progress;
+  private final ProgressReporter progress;
   private final TestAccountKeys accounts;
   private final Committee committee;
   private final List<? extends Signer> voters;
@@ -44,7 +44,7 @@ public final class CorpusWriter implements AutoCloseable {
       TestAccountKeys accounts,
       List<? extends Signer> voters,
       CorpusPlan plan,
-      Progress progress) {
+      ProgressReporter progress) {
     this.file = file;
     this.channel = channel;
     this.header = header;
@@ -71,7 +71,7 @@ public final class CorpusWriter implements AutoCloseable {
       List<? extends Signer> voters,
       CorpusPlan plan,
       long seed,
-      Progress progress)
+      ProgressReporter progress)
       throws IOException {
     CorpusHeader header =
         new CorpusHeader(

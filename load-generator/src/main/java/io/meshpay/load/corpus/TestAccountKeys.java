@@ -1,6 +1,6 @@
 package io.meshpay.load.corpus;
 
-import io.meshpay.protocol.console.Progress;
+import io.meshpay.protocol.console.ProgressReporter;
 import io.meshpay.protocol.value.PublicKey;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
@@ -17,7 +17,7 @@ public final class TestAccountKeys {
   }
 
   /** Derives the accounts' public keys in parallel. */
-  public static TestAccountKeys of(SeededKeys secrets, int count, Progress progress) {
+  public static TestAccountKeys of(SeededKeys secrets, int count, ProgressReporter progress) {
     PublicKey[] accounts = new PublicKey[count];
     AtomicInteger generated = new AtomicInteger();
     progress.start();

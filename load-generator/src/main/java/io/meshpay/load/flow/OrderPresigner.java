@@ -1,6 +1,6 @@
 package io.meshpay.load.flow;
 
-import io.meshpay.protocol.console.Progress;
+import io.meshpay.protocol.console.ProgressReporter;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -8,9 +8,9 @@ import java.util.concurrent.atomic.AtomicLong;
 final class OrderPresigner {
   private final RingOrders orders;
   private final List<PayingAccount> accounts;
-  private final Progress progress;
+  private final ProgressReporter progress;
 
-  OrderPresigner(RingOrders orders, List<PayingAccount> accounts, Progress progress) {
+  OrderPresigner(RingOrders orders, List<PayingAccount> accounts, ProgressReporter progress) {
     this.orders = orders;
     this.accounts = accounts;
     this.progress = progress;

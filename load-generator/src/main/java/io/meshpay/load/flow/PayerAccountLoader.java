@@ -3,7 +3,7 @@ package io.meshpay.load.flow;
 import io.meshpay.client.flow.FlowSettings;
 import io.meshpay.client.flow.QueryOutcome;
 import io.meshpay.client.net.QueryListener;
-import io.meshpay.protocol.console.Progress;
+import io.meshpay.protocol.console.ProgressReporter;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.order.TransferOrder;
 import java.math.BigInteger;
@@ -38,14 +38,14 @@ final class PayerAccountLoader {
   private final RingOrders orders;
   private final int token;
   private final FlowSettings settings;
-  private final Progress progress;
+  private final ProgressReporter progress;
 
   PayerAccountLoader(
       LoadClientPool clients,
       RingOrders orders,
       int token,
       @Nullable Duration timeout,
-      Progress progress) {
+      ProgressReporter progress) {
     this.clients = clients;
     this.orders = orders;
     this.token = token;

@@ -11,7 +11,7 @@ import io.meshpay.load.engine.LoadSampleListener;
 import io.meshpay.load.target.LoadOutcomeCodes;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Token;
-import io.meshpay.protocol.console.Progress;
+import io.meshpay.protocol.console.ProgressReporter;
 import io.meshpay.protocol.value.PublicKey;
 import java.io.IOException;
 import java.net.URI;
@@ -40,7 +40,7 @@ public final class PaymentFlowLoad implements AutoCloseable {
   private final List<FlowLoadDriver> loops = new ArrayList<>();
   private final List<PayingAccount> accounts;
   private final OrderPresigner presigner;
-  private final Progress progress;
+  private final ProgressReporter progress;
   private final LongSupplier nanoClock;
   private final long connected;
   private final Map<String, Long> failures = new TreeMap<>();
@@ -51,7 +51,7 @@ public final class PaymentFlowLoad implements AutoCloseable {
       List<PayingAccount> accounts,
       OrderPresigner presigner,
       long connected,
-      Progress progress,
+      ProgressReporter progress,
       LongSupplier nanoClock) {
     this.clients = clients;
     this.accounts = accounts;
@@ -88,7 +88,7 @@ public final class PaymentFlowLoad implements AutoCloseable {
       ClientOptions options,
       @Nullable URI relay,
       @Nullable Duration timeout,
-      Progress progress,
+      ProgressReporter progress,
       LongSupplier nanoClock)
       throws IOException,
           NoTransportException,

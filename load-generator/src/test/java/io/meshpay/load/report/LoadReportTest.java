@@ -139,7 +139,7 @@ final class LoadReportTest {
 
   @Test
   void theTextNamesTheFailures() {
-    String text = LoadText.write(result(4000, Map.of("OVERLOADED", 2L)));
+    String text = TerminalSummary.write(result(4000, Map.of("OVERLOADED", 2L)));
     assertTrue(text.startsWith("2,000 payments/s"), text);
     assertTrue(text.contains("failed       2 with OVERLOADED"), text);
     assertTrue(text.contains("the mean of 2; µs of CPU per payment for each: 10, 30"), text);
@@ -155,7 +155,7 @@ final class LoadReportTest {
       LoadCounts counts = new LoadCounts(payments, payments, 0, 0, 0, Map.of(), Map.of(), Map.of());
       series.add(PerSecondSample.of(series.size() + 1, counts, latencies(1), 64, -1, 10));
     }
-    return LoadText.write(result(4000, Map.of(), "", series, authorities(1), RIGHT));
+    return TerminalSummary.write(result(4000, Map.of(), "", series, authorities(1), RIGHT));
   }
 
   @Test
@@ -171,7 +171,7 @@ final class LoadReportTest {
     assertTrue(result(4000, Map.of("OVERLOADED", 4L)).isValid());
     assertFalse(result(4000, Map.of("OVERLOADED", 5L)).isValid());
     assertFalse(result(0, Map.of()).isValid());
-    assertTrue(LoadText.write(result(0, Map.of())).contains("results are invalid"));
+    assertTrue(TerminalSummary.write(result(0, Map.of())).contains("results are invalid"));
   }
 
   @Test
@@ -179,7 +179,7 @@ final class LoadReportTest {
     for (long payments : List.of(92L, 0L)) {
       LoadResult early = result(payments, Map.of(), MONEY, authorities(1), RIGHT);
       assertFalse(early.isValid());
-      String text = LoadText.write(early);
+      String text = TerminalSummary.write(early);
       assertTrue(text.contains(MONEY), text);
       assertFalse(text.contains("results are invalid"), text);
       assertTrue(json(early).get("ordersRanOut").asBoolean());
@@ -194,7 +194,7 @@ final class LoadReportTest {
             1, 2, 0, LoadResult.StateCheck.UNKNOWN, false, List.of("the states differ"));
     LoadResult result = result(92, Map.of(), "", authorities(1), wrong);
     assertFalse(result.isValid());
-    String text = LoadText.write(result);
+    String text = TerminalSummary.write(result);
     assertTrue(text.contains("NOT all certificates delivered: WRONG"), text);
     assertTrue(text.contains("the states differ"), text);
   }
@@ -206,7 +206,7 @@ final class LoadReportTest {
             LoadResult.StateCheck.UNKNOWN, 92, 8, LoadResult.StateCheck.UNKNOWN, false, List.of());
     LoadResult result = result(92, Map.of(), "", authorities(1), lagging);
     assertTrue(result.isValid(), "a quorum has all of them");
-    String text = LoadText.write(result);
+    String text = TerminalSummary.write(result);
     assertTrue(text.contains("NOT all certificates delivered: consistent so far"), text);
   }
 
@@ -222,14 +222,14 @@ final class LoadReportTest {
     assertTrue(json.at("/journal").isMissingNode());
     assertTrue(json.at("/check/executions").isMissingNode());
     assertTrue(json.at("/cpuMicrosPerPayment/generator").asDouble() > 0);
-    String text = LoadText.write(result);
+    String text = TerminalSummary.write(result);
     assertFalse(text.contains("\nauthority"), text);
     assertTrue(text.contains("check        92 acknowledged, every response verified"), text);
   }
 
   @Test
   void reportsReferenceSpeedAndWorstWindow() {
-    String text = LoadText.write(SampleRun.result());
+    String text = TerminalSummary.write(SampleRun.result());
     assertTrue(text.contains("reference speed V: 6,647 verifications/s"), text);
     assertTrue(text.contains("the payment rate is 1.35 V"), text);
     JsonNode json = json(SampleRun.result());
@@ -246,7 +246,7 @@ final class LoadReportTest {
   @Test
   void explainsMissingReferenceSpeedAndOmitsWindowOfShortRun() {
     LoadResult result = result(4000, Map.of());
-    String text = LoadText.write(result);
+    String text = TerminalSummary.write(result);
     assertTrue(text.contains("reference speed V is unknown: cannot run openssl"), text);
     assertFalse(text.contains("worst"), text);
     JsonNode json = json(result);

@@ -17,7 +17,7 @@ public record ArrivalRequest(long requestId, PublicKey account, long firstPositi
     implements Message.Request {
   /** Rejects values that cannot be encoded. */
   public ArrivalRequest {
-    WireRange.checkUnsignedShort("waitMillis", waitMillis);
+    FieldRangeCheck.checkUnsignedShort("waitMillis", waitMillis);
   }
 
   @Override

@@ -34,7 +34,7 @@ public record CarriedList(
   public record Offered(long order, long votes, int recipient, int ageMinutes, int copies) {
     /** Rejects values that cannot be encoded. */
     public Offered {
-      WireRange.checkUnsignedShort("ageMinutes", ageMinutes);
+      FieldRangeCheck.checkUnsignedShort("ageMinutes", ageMinutes);
       checkUnsignedByte("copies", copies);
     }
   }

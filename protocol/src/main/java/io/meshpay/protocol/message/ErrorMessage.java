@@ -26,7 +26,7 @@ public record ErrorMessage(
     implements Message.Response {
   /** Rejects values that cannot be encoded. */
   public ErrorMessage {
-    WireRange.checkUnsignedShort("requestTemplateId", requestTemplateId);
+    FieldRangeCheck.checkUnsignedShort("requestTemplateId", requestTemplateId);
     if (pendingOrder != null && code != ErrorCode.CONFLICTING_ORDER) {
       throw new IllegalArgumentException(code + " cannot include a pending order");
     }

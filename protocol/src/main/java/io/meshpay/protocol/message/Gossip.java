@@ -13,7 +13,7 @@ import java.util.List;
 public record Gossip(long epoch, int authority, List<GossipItem> items) implements Message {
   /** Rejects values that cannot be encoded, and copies the items. */
   public Gossip {
-    WireRange.checkUnsignedShort("authority", authority);
+    FieldRangeCheck.checkUnsignedShort("authority", authority);
     items = List.copyOf(items);
   }
 

@@ -26,7 +26,7 @@ public record Heartbeat(
     implements Message {
   /** Rejects values that cannot be encoded. */
   public Heartbeat {
-    WireRange.checkUnsignedShort("authority", authority);
+    FieldRangeCheck.checkUnsignedShort("authority", authority);
   }
 
   /**

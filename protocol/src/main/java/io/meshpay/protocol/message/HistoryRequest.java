@@ -20,7 +20,7 @@ public record HistoryRequest(
     implements Message.Request {
   /** Rejects values that cannot be encoded. */
   public HistoryRequest {
-    WireRange.checkUnsignedShort("certificatesMax", certificatesMax);
+    FieldRangeCheck.checkUnsignedShort("certificatesMax", certificatesMax);
     if (roles == HistoryRoles.NULL_VAL) {
       throw new IllegalArgumentException("roles must be SENT, RECEIVED or BOTH");
     }

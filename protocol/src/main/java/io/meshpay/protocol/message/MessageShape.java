@@ -311,7 +311,7 @@ public final class MessageShape {
       return BAD_TEXT;
     }
     for (int i = text; i < next; i++) {
-      if (!WireRange.isPrintable(buffer.getByte(i))) {
+      if (!FieldRangeCheck.isPrintable(buffer.getByte(i))) {
         return BAD_TEXT;
       }
     }

@@ -19,8 +19,8 @@ public record PeerDiscovery(
     implements Message {
   /** Rejects values that cannot be encoded. */
   public PeerDiscovery {
-    WireRange.checkUnsignedShort("authority", authority);
-    if (!WireRange.isPrintable(endpoint) || endpoint.length() > Endpoint.TEXT_BYTES_MAX) {
+    FieldRangeCheck.checkUnsignedShort("authority", authority);
+    if (!FieldRangeCheck.isPrintable(endpoint) || endpoint.length() > Endpoint.TEXT_BYTES_MAX) {
       throw new IllegalArgumentException(
           "endpoint must be 1..240 printable ASCII characters: " + endpoint);
     }

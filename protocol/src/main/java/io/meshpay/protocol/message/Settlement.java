@@ -38,7 +38,7 @@ public record Settlement(
 
   /** Rejects values that cannot be encoded. */
   public Settlement {
-    WireRange.checkUnsignedShort("gateway", gateway);
+    FieldRangeCheck.checkUnsignedShort("gateway", gateway);
     if (outcome == Outcome.NULL_VAL) {
       throw new IllegalArgumentException("outcome must be SETTLED or VOIDED");
     }

@@ -13,7 +13,7 @@ import io.meshpay.protocol.sbe.SurveyRequestDecoder;
 public record SurveyRequest(long requestId, int services) implements Message.Request {
   /** Rejects values that cannot be encoded. */
   public SurveyRequest {
-    WireRange.checkUnsignedShort("services", services);
+    FieldRangeCheck.checkUnsignedShort("services", services);
   }
 
   @Override

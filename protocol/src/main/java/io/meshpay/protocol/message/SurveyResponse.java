@@ -21,8 +21,8 @@ public record SurveyResponse(
 
   /** Rejects values that cannot be encoded. */
   public SurveyResponse {
-    WireRange.checkUnsignedShort("services", services);
-    WireRange.checkUnsignedShort("carriedPayments", carriedPayments);
+    FieldRangeCheck.checkUnsignedShort("services", services);
+    FieldRangeCheck.checkUnsignedShort("carriedPayments", carriedPayments);
     neighbours = List.copyOf(neighbours);
   }
 

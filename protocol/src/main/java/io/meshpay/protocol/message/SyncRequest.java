@@ -15,7 +15,7 @@ public record SyncRequest(
     implements Message.Request {
   /** Rejects values that cannot be encoded. */
   public SyncRequest {
-    WireRange.checkUnsignedShort("certificatesMax", certificatesMax);
+    FieldRangeCheck.checkUnsignedShort("certificatesMax", certificatesMax);
   }
 
   @Override

@@ -1,6 +1,6 @@
 package io.meshpay.simulator.cluster;
 
-import io.meshpay.cluster.credit.CreditLimits;
+import io.meshpay.cluster.credit.CreditRelayLimits;
 import io.meshpay.pipeline.AuthorityIdentity;
 import io.meshpay.pipeline.PipelineLimits;
 import io.meshpay.protocol.committee.Committee;
@@ -32,7 +32,7 @@ final class SimulatedCluster {
   private final ShardMap map;
   private final AuthorityIdentity identity;
   private final PipelineLimits pipelineLimits;
-  private final CreditLimits creditLimits;
+  private final CreditRelayLimits creditLimits;
   private final ClusterNetwork network;
   private final ClusterChecker checker;
   private final boolean mayBeFull;
@@ -68,7 +68,7 @@ final class SimulatedCluster {
             sizes.nextBoolean(),
             0);
     creditLimits =
-        new CreditLimits(
+        new CreditRelayLimits(
             1 + sizes.nextInt(3000),
             1 + sizes.nextInt(3000),
             1 + sizes.nextInt(16),
@@ -133,7 +133,7 @@ final class SimulatedCluster {
     return pipelineLimits;
   }
 
-  CreditLimits creditLimits() {
+  CreditRelayLimits creditLimits() {
     return creditLimits;
   }
 

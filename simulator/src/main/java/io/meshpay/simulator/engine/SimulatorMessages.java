@@ -1,13 +1,13 @@
 package io.meshpay.simulator.engine;
 
-import io.meshpay.authority.change.InvalidChangeException;
-import io.meshpay.authority.change.message.Answer;
-import io.meshpay.authority.change.message.CommandChunk;
-import io.meshpay.authority.change.message.MemberStatus;
-import io.meshpay.authority.change.message.Query;
-import io.meshpay.authority.change.opening.Report;
 import io.meshpay.client.flow.SettlementOutcome;
 import io.meshpay.client.session.PaymentResult;
+import io.meshpay.core.change.InvalidChangeException;
+import io.meshpay.core.change.message.Answer;
+import io.meshpay.core.change.message.CommandChunk;
+import io.meshpay.core.change.message.MemberStatus;
+import io.meshpay.core.change.message.Query;
+import io.meshpay.core.change.opening.Report;
 import io.meshpay.pipeline.request.FrameDestination;
 import io.meshpay.pipeline.request.FrameRoutingTable;
 import io.meshpay.protocol.certificate.Certificate;

@@ -2,9 +2,9 @@ package io.meshpay.simulator.world;
 
 import static java.util.Objects.requireNonNull;
 
-import io.meshpay.authority.change.codec.BlobId;
-import io.meshpay.authority.change.message.Answer;
-import io.meshpay.authority.change.plan.ChangePlan;
+import io.meshpay.core.change.codec.BlobId;
+import io.meshpay.core.change.message.Answer;
+import io.meshpay.core.change.plan.ChangePlan;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.CommitteeChain;
 import io.meshpay.protocol.committee.Endpoint;

@@ -2,9 +2,9 @@ package io.meshpay.simulator.world;
 
 import static java.util.Objects.requireNonNull;
 
-import io.meshpay.authority.change.member.ChangeLedger;
-import io.meshpay.authority.change.member.PipelineLedger;
-import io.meshpay.authority.change.message.MemberHealth;
+import io.meshpay.core.change.member.ChangeLedger;
+import io.meshpay.core.change.member.PipelineLedger;
+import io.meshpay.core.change.message.MemberHealth;
 import io.meshpay.pipeline.AuthorityIdentity;
 import io.meshpay.pipeline.FailureListeners;
 import io.meshpay.pipeline.Pipeline;

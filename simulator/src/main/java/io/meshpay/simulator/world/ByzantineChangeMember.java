@@ -1,13 +1,13 @@
 package io.meshpay.simulator.world;
 
-import io.meshpay.authority.change.codec.BlobId;
-import io.meshpay.authority.change.message.Answer;
-import io.meshpay.authority.change.message.CommandChunk;
-import io.meshpay.authority.change.message.MemberStatus;
-import io.meshpay.authority.change.message.Query;
-import io.meshpay.authority.change.message.Refusal;
-import io.meshpay.authority.change.opening.PendingList;
-import io.meshpay.authority.change.opening.Report;
+import io.meshpay.core.change.codec.BlobId;
+import io.meshpay.core.change.message.Answer;
+import io.meshpay.core.change.message.CommandChunk;
+import io.meshpay.core.change.message.MemberStatus;
+import io.meshpay.core.change.message.Query;
+import io.meshpay.core.change.message.Refusal;
+import io.meshpay.core.change.opening.PendingList;
+import io.meshpay.core.change.opening.Report;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.Signer;
 import io.meshpay.protocol.order.Order;

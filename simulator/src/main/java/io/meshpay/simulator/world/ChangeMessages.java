@@ -1,10 +1,10 @@
 package io.meshpay.simulator.world;
 
-import io.meshpay.authority.change.InvalidChangeException;
-import io.meshpay.authority.change.message.Answer;
-import io.meshpay.authority.change.message.Command;
-import io.meshpay.authority.change.message.CommandChunk;
-import io.meshpay.authority.change.message.Query;
+import io.meshpay.core.change.InvalidChangeException;
+import io.meshpay.core.change.message.Answer;
+import io.meshpay.core.change.message.Command;
+import io.meshpay.core.change.message.CommandChunk;
+import io.meshpay.core.change.message.Query;
 import io.meshpay.protocol.message.ChangeRequest;
 import io.meshpay.protocol.message.ChangeResponse;
 import io.meshpay.simulator.invariant.Invariant;

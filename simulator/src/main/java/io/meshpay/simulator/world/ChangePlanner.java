@@ -1,6 +1,6 @@
 package io.meshpay.simulator.world;
 
-import io.meshpay.authority.change.plan.ChangePlan;
+import io.meshpay.core.change.plan.ChangePlan;
 import io.meshpay.protocol.committee.AuthorityMember;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Endpoint;

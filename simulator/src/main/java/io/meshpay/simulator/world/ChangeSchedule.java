@@ -1,8 +1,8 @@
 package io.meshpay.simulator.world;
 
-import io.meshpay.authority.change.opening.Opening;
-import io.meshpay.authority.change.plan.ChangePlan;
-import io.meshpay.authority.change.plan.PlanId;
+import io.meshpay.core.change.opening.Opening;
+import io.meshpay.core.change.plan.ChangePlan;
+import io.meshpay.core.change.plan.PlanId;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.committee.AuthorityMember;
 import io.meshpay.protocol.committee.Committee;

@@ -2,17 +2,17 @@ package io.meshpay.simulator.world;
 
 import static java.util.Objects.requireNonNull;
 
-import io.meshpay.authority.change.InvalidChangeException;
 import io.meshpay.authority.change.coordinator.ChangeCoordinator;
 import io.meshpay.authority.change.coordinator.ChangeFailedException;
 import io.meshpay.authority.change.coordinator.ChangeOutcome;
-import io.meshpay.authority.change.message.Command;
-import io.meshpay.authority.change.net.ChangeNetwork;
-import io.meshpay.authority.change.plan.ChangePlan;
 import io.meshpay.client.flow.Evidence;
 import io.meshpay.client.flow.FlowSettings;
 import io.meshpay.client.flow.PaymentOutcome;
 import io.meshpay.client.net.PaymentListener;
+import io.meshpay.core.change.InvalidChangeException;
+import io.meshpay.core.change.message.Command;
+import io.meshpay.core.change.net.ChangeNetwork;
+import io.meshpay.core.change.plan.ChangePlan;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.committee.AuthorityMember;
 import io.meshpay.protocol.committee.Committee;

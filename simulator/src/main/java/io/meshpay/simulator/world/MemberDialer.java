@@ -1,6 +1,6 @@
 package io.meshpay.simulator.world;
 
-import io.meshpay.authority.change.net.RequestSender;
+import io.meshpay.core.change.net.AuthoritySender;
 import io.meshpay.protocol.committee.AuthorityMember;
 import io.meshpay.protocol.message.Message;
 import io.meshpay.simulator.engine.SimulatorMessages;
@@ -10,7 +10,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Sends the requests of a coordinator or follower, and attributes the responses to members. */
-final class MemberDialer implements RequestSender {
+final class MemberDialer implements AuthoritySender {
   private record Call(Node to, long requestId) {}
 
   private final SimulatedWorld world;

@@ -1,6 +1,6 @@
 package io.meshpay.simulator.world;
 
-import io.meshpay.authority.change.plan.ChangePlan;
+import io.meshpay.core.change.plan.ChangePlan;
 import io.meshpay.simulator.world.SimulatedNetwork.Node;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.meshpay.simulator.world;
 
-import io.meshpay.authority.change.InvalidChangeException;
-import io.meshpay.authority.change.ballot.AcceptQuorum;
-import io.meshpay.authority.change.message.Answer;
+import io.meshpay.core.change.InvalidChangeException;
+import io.meshpay.core.change.ballot.AcceptQuorum;
+import io.meshpay.core.change.message.Answer;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.CommitteeLink;
 import io.meshpay.protocol.message.ChangeResponse;

@@ -2,7 +2,7 @@ package io.meshpay.simulator.world;
 
 import io.meshpay.gateway.ledger.BookedWithdrawal;
 import io.meshpay.gateway.ledger.SimulatedWithdrawalRepository;
-import io.meshpay.gateway.ledger.Withdrawal;
+import io.meshpay.gateway.ledger.WithdrawalRecord;
 import io.meshpay.protocol.message.Settlement;
 import io.meshpay.simulator.engine.SimulatorMessages;
 import io.meshpay.simulator.invariant.WithdrawalChecker;
@@ -58,7 +58,7 @@ final class SimulatedGatewayLedger {
       try {
         var _ = ledger.paid(due.id(), "");
       } finally {
-        Withdrawal withdrawal = due.withdrawal();
+        WithdrawalRecord withdrawal = due.withdrawal();
         BookedWithdrawal after = ledger.find(withdrawal.account(), withdrawal.number());
         if (after != null && after.paidMillis() != null) {
           Settlement receipt = receipt(withdrawal);
@@ -69,7 +69,7 @@ final class SimulatedGatewayLedger {
     }
   }
 
-  private static Settlement receipt(Withdrawal withdrawal) {
+  private static Settlement receipt(WithdrawalRecord withdrawal) {
     byte[] block = Base64.getUrlDecoder().decode(withdrawal.receipt());
     return Settlement.readBlock(new UnsafeBuffer(block), 0);
   }

@@ -1,6 +1,5 @@
 package io.meshpay.simulator.world;
 
-import io.meshpay.authority.change.message.MemberHealth;
 import io.meshpay.authority.maintenance.PruneGuard;
 import io.meshpay.authority.peer.LocalPipeline;
 import io.meshpay.authority.peer.PeerInbox;
@@ -9,6 +8,7 @@ import io.meshpay.authority.peer.chain.ChainRequestHandler;
 import io.meshpay.authority.peer.equivocation.Equivocation;
 import io.meshpay.authority.peer.equivocation.EquivocationDetector;
 import io.meshpay.authority.peer.sync.AntiEntropy;
+import io.meshpay.core.change.message.MemberHealth;
 import io.meshpay.mesh.fair.Sender;
 import io.meshpay.pipeline.Pipeline;
 import io.meshpay.protocol.certificate.Certificate;

@@ -65,7 +65,7 @@ public final class SimulatedWorld {
   private final long faultPhaseMicros;
 
   private final Topology topology = new Topology(this);
-  private final KeyRing keys;
+  private final SimulatedKeys keys;
 
   /** The epochs that some machine has started, oldest first. */
   private final List<SimulatedEpoch> epochs = new ArrayList<>();
@@ -92,7 +92,7 @@ public final class SimulatedWorld {
     changes = new ChangeSchedule(this);
     SimulatedGenesis sized = has(Fault.FULL_ACCOUNT_MAP) ? genesis.crowded() : genesis;
     this.genesis = changes.allowsThawsFromGenesis() ? sized.withEpochs() : sized;
-    keys = new KeyRing(genesis.members());
+    keys = new SimulatedKeys(genesis.members());
     connections = seededRandom.streamFor("connections");
     long durationMicros =
         SeededRandom.logUniform(
@@ -185,7 +185,7 @@ public final class SimulatedWorld {
     return topology;
   }
 
-  KeyRing keys() {
+  SimulatedKeys keys() {
     return keys;
   }
 

@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.meshpay.authority.change.codec.FieldWriter;
-import io.meshpay.cluster.credit.CreditLimits;
+import io.meshpay.cluster.credit.CreditRelayLimits;
 import io.meshpay.cluster.credit.CreditRequest;
 import io.meshpay.cluster.credit.ShardCredits;
 import io.meshpay.cluster.log.ReplicatedFiles;
+import io.meshpay.core.change.codec.FieldWriter;
 import io.meshpay.pipeline.AuthorityIdentity;
 import io.meshpay.pipeline.FailureListeners;
 import io.meshpay.pipeline.PipelineLimits;
@@ -26,9 +26,9 @@ import io.meshpay.state.disk.DiskFile;
 import io.meshpay.state.disk.ReadableDisk;
 import io.meshpay.state.disk.SimulatedDisk;
 import io.meshpay.state.recovery.StateRebuilder;
-import io.meshpay.state.shard.Credit;
-import io.meshpay.state.shard.Postings;
 import io.meshpay.state.shard.Shard;
+import io.meshpay.state.shard.ShardCredit;
+import io.meshpay.state.shard.ShardPostings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -84,7 +84,7 @@ final class ShardCreditsTest {
             opened.pipeline(),
             opened.ledger(),
             opened.journal(),
-            CreditLimits.forShards(2),
+            CreditRelayLimits.forShards(2),
             new ShardCredits.Ports(
                 storage::openReader, files, transport, () -> {}, dataLosses::add),
             0);
@@ -98,7 +98,7 @@ final class ShardCreditsTest {
   }
 
   private CompletableFuture<byte[]> receive(long position, long previous, int token) {
-    Postings postings = new Postings();
+    ShardPostings postings = new ShardPostings();
     postings.add(
         0,
         previous,
@@ -106,9 +106,9 @@ final class ShardCreditsTest {
         0,
         token,
         5);
-    byte[] credit = new byte[Credit.BYTES_MAX];
+    byte[] credit = new byte[ShardCredit.BYTES_MAX];
     int length =
-        Credit.write(
+        ShardCredit.write(
             1, position, 0, postings, new UnsafeBuffer(credit), 0, new UnsafeBuffer(credit), 0);
     byte[] request =
         new FieldWriter()

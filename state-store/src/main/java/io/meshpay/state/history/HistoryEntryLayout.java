@@ -54,8 +54,8 @@ final class HistoryEntryLayout {
     buffer.putLong(index + SEGMENT_OFFSET_OFFSET, segmentOffset, ByteOrder.LITTLE_ENDIAN);
   }
 
-  static HistoryEntry read(DirectBuffer buffer, int index) {
-    return new HistoryEntry(
+  static IndexEntry read(DirectBuffer buffer, int index) {
+    return new IndexEntry(
         role(buffer, index),
         sequenceNumber(buffer, index),
         position(buffer, index),

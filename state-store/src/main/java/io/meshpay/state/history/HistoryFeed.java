@@ -140,7 +140,7 @@ public final class HistoryFeed {
 
   /** Returns the number that keeps the sender's entries sorted if a transfer follows its thaw. */
   private long sortedNumber(PublicKey sender, long number) throws IOException {
-    List<HistoryEntry> previous = index.newest(sender, RoleFilter.SENT, Long.MAX_VALUE, 1);
+    List<IndexEntry> previous = index.newest(sender, RoleFilter.SENT, Long.MAX_VALUE, 1);
     return previous.isEmpty() ? number : Math.max(number, previous.getFirst().sequenceNumber());
   }
 

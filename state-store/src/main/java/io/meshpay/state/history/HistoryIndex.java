@@ -322,14 +322,14 @@ public final class HistoryIndex implements AutoCloseable {
 
   /**
    * Returns an account's sent payments, by ascending sequence number. Only the first entry with
-   * each number is the payment with that number; see {@link HistoryEntry}.
+   * each number is the payment with that number; see {@link IndexEntry}.
    *
    * @param firstSequenceNumber the lowest sequence number to return
    * @param entriesMax 1..{@link #PAGE_ENTRIES_MAX}
    * @throws HistoryCorruptException if a file is corrupt, which also fails the index
    * @throws IOException on a disk error, which also fails the index, or if the index is closed
    */
-  public List<HistoryEntry> sent(PublicKey account, long firstSequenceNumber, int entriesMax)
+  public List<IndexEntry> sent(PublicKey account, long firstSequenceNumber, int entriesMax)
       throws IOException {
     HistoryResultPage page = page(entriesMax);
     DirectBuffer key = HistorySearchKey.account(account);
@@ -360,7 +360,7 @@ public final class HistoryIndex implements AutoCloseable {
    * @throws HistoryCorruptException if a file is corrupt, which also fails the index
    * @throws IOException on a disk error, which also fails the index, or if the index is closed
    */
-  public List<HistoryEntry> newest(
+  public List<IndexEntry> newest(
       PublicKey account, RoleFilter filter, long beforePosition, int entriesMax)
       throws IOException {
     if (filter == RoleFilter.THAWED) {
@@ -398,16 +398,16 @@ public final class HistoryIndex implements AutoCloseable {
    * Ends the list with a credit of another shard if one lacks its receipt. That record has no
    * certificate, so the reader reports the list as incomplete.
    */
-  private List<HistoryEntry> newestThaws(PublicKey payee, long beforePosition, int entriesMax)
+  private List<IndexEntry> newestThaws(PublicKey payee, long beforePosition, int entriesMax)
       throws IOException {
-    List<HistoryEntry> thaws =
+    List<IndexEntry> thaws =
         new ArrayList<>(
             newest(ThawPayees.thawsTo(payee), RoleFilter.RECEIVED, beforePosition, entriesMax));
     PublicKey key = ThawPayees.creditsTo(payee);
-    List<HistoryEntry> credits = newest(key, RoleFilter.RECEIVED, Long.MAX_VALUE, PAGE_ENTRIES_MAX);
+    List<IndexEntry> credits = newest(key, RoleFilter.RECEIVED, Long.MAX_VALUE, PAGE_ENTRIES_MAX);
     int receipts = newest(key, RoleFilter.SENT, Long.MAX_VALUE, PAGE_ENTRIES_MAX).size();
     if (thaws.size() < entriesMax
-        && credits.stream().mapToLong(HistoryEntry::sequenceNumber).sum() > receipts) {
+        && credits.stream().mapToLong(IndexEntry::sequenceNumber).sum() > receipts) {
       thaws.add(credits.getFirst());
     }
     return thaws;

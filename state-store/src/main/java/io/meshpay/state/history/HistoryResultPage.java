@@ -6,7 +6,7 @@ import org.agrona.DirectBuffer;
 
 /** Collects the entries of one history query, up to the requested limit. */
 final class HistoryResultPage {
-  private final List<HistoryEntry> entries = new ArrayList<>();
+  private final List<IndexEntry> entries = new ArrayList<>();
   private final int entriesMax;
 
   HistoryResultPage(int entriesMax) {
@@ -25,7 +25,7 @@ final class HistoryResultPage {
     return remaining() == 0;
   }
 
-  List<HistoryEntry> entries() {
+  List<IndexEntry> entries() {
     return List.copyOf(entries);
   }
 }

@@ -35,7 +35,7 @@ final class ThawFilter {
     ThawFilter filter = new ThawFilter();
     long before = Long.MAX_VALUE;
     while (true) {
-      List<HistoryEntry> page =
+      List<IndexEntry> page =
           index.newest(THAWS, RoleFilter.SENT, before, HistoryIndex.PAGE_ENTRIES_MAX);
       if (page.isEmpty()) {
         return filter;

@@ -4,7 +4,7 @@ import io.meshpay.protocol.merkle.MerkleHasher;
 import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.value.PublicKey;
-import io.meshpay.state.shard.Postings;
+import io.meshpay.state.shard.ShardPostings;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -48,7 +48,7 @@ final class ThawPayees {
   }
 
   /** Returns a key for each posting of a credit from another shard. */
-  static List<PublicKey> of(Postings postings) {
+  static List<PublicKey> of(ShardPostings postings) {
     return IntStream.range(0, postings.count())
         .mapToObj(i -> creditsTo(PublicKey.read(postings.buffer(), postings.accountOffset(i))))
         .toList();

@@ -9,7 +9,7 @@ import io.meshpay.protocol.sbe.WithdrawalOrderDecoder;
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.state.journal.format.ChangeKind;
 import io.meshpay.state.rules.Ledger;
-import io.meshpay.state.shard.Postings;
+import io.meshpay.state.shard.ShardPostings;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -30,7 +30,11 @@ public final class ChangeRestorer {
    * @throws IllegalStateException if the change is impossible in the ledger's state
    */
   public void restore(
-      ChangeKind kind, OrderKind orderKind, DirectBuffer bytes, int offset, Postings postings) {
+      ChangeKind kind,
+      OrderKind orderKind,
+      DirectBuffer bytes,
+      int offset,
+      ShardPostings postings) {
     switch (kind) {
       case VOTE -> restoreVote(orderKind, bytes, offset);
       case EXECUTION -> restoreExecution(orderKind, bytes, offset);

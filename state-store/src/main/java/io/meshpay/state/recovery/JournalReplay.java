@@ -7,7 +7,7 @@ import io.meshpay.state.journal.format.ChangeKind;
 import io.meshpay.state.journal.read.JournalReader;
 import io.meshpay.state.journal.read.JournalRecord;
 import io.meshpay.state.rules.Ledger;
-import io.meshpay.state.shard.Postings;
+import io.meshpay.state.shard.ShardPostings;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -105,7 +105,7 @@ final class JournalReplay {
   private static final class Change {
     private final UnsafeBuffer bytes = new UnsafeBuffer(new byte[ThawOrder.BYTES]);
     private final TransferOrderDecoder transfer = new TransferOrderDecoder().wrap(bytes, 0);
-    private final Postings postings = new Postings();
+    private final ShardPostings postings = new ShardPostings();
     private int source;
     private long sourcePosition;
     private ChangeKind kind = ChangeKind.VOTE;

@@ -9,8 +9,8 @@ import io.meshpay.state.journal.format.JournalFormat;
 import io.meshpay.state.journal.write.ChangeSink;
 import io.meshpay.state.recovery.ChangeRestorer;
 import io.meshpay.state.rules.Ledger;
-import io.meshpay.state.shard.Credit;
-import io.meshpay.state.shard.Postings;
+import io.meshpay.state.shard.ShardCredit;
+import io.meshpay.state.shard.ShardPostings;
 import java.nio.ByteOrder;
 import java.util.function.ObjLongConsumer;
 import org.agrona.DirectBuffer;
@@ -29,9 +29,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  *          postings
  * </pre>
  *
- * <p>The payload is an order, a certificate, the block of a settlement, or a {@link Credit}, whose
- * digest is zero. The {@link Postings} are those for other shards. Integers are little-endian. The
- * bytes come from an authenticated replica, so only their structure is checked.
+ * <p>The payload is an order, a certificate, the block of a settlement, or a {@link ShardCredit},
+ * whose digest is zero. The {@link ShardPostings} are those for other shards. Integers are
+ * little-endian. The bytes come from an authenticated replica, so only their structure is checked.
  */
 public final class ChangeBatch implements ChangeSink {
   private static final ByteOrder ORDER = ByteOrder.LITTLE_ENDIAN;
@@ -81,8 +81,8 @@ public final class ChangeBatch implements ChangeSink {
       int left = bytes - change - PAYLOAD;
       if (left < 0
           || length(change) < 0
-          || postingCount(change) > Postings.COUNT_MAX
-          || length(change) > left - postingCount(change) * Postings.POSTING_BYTES
+          || postingCount(change) > ShardPostings.COUNT_MAX
+          || length(change) > left - postingCount(change) * ShardPostings.POSTING_BYTES
           || Byte.toUnsignedInt(buffer.getByte(change)) >= KINDS.length) {
         return false;
       }
@@ -134,7 +134,13 @@ public final class ChangeBatch implements ChangeSink {
   public long appendVote(
       OrderKind kind, DirectBuffer order, int orderOffset, DirectBuffer knownDigest) {
     return add(
-        ChangeKind.VOTE, kind, order, orderOffset, Order.bytes(kind), knownDigest, Postings.NONE);
+        ChangeKind.VOTE,
+        kind,
+        order,
+        orderOffset,
+        Order.bytes(kind),
+        knownDigest,
+        ShardPostings.NONE);
   }
 
   @Override
@@ -143,7 +149,7 @@ public final class ChangeBatch implements ChangeSink {
       int certificateOffset,
       int length,
       DirectBuffer knownDigest,
-      Postings postings) {
+      ShardPostings postings) {
     OrderKind kind = CertificateLayout.orderKind(certificate, certificateOffset, length);
     return add(
         ChangeKind.EXECUTION, kind, certificate, certificateOffset, length, knownDigest, postings);
@@ -151,7 +157,7 @@ public final class ChangeBatch implements ChangeSink {
 
   @Override
   public long appendSettlement(
-      DirectBuffer receipt, int receiptOffset, DirectBuffer knownDigest, Postings postings) {
+      DirectBuffer receipt, int receiptOffset, DirectBuffer knownDigest, ShardPostings postings) {
     return add(
         ChangeKind.SETTLEMENT,
         OrderKind.NONE,
@@ -163,7 +169,7 @@ public final class ChangeBatch implements ChangeSink {
   }
 
   @Override
-  public long appendCredit(Credit credit) {
+  public long appendCredit(ShardCredit credit) {
     return add(
         ChangeKind.CREDIT,
         OrderKind.NONE,
@@ -171,7 +177,7 @@ public final class ChangeBatch implements ChangeSink {
         credit.offset(),
         credit.length(),
         NO_DIGEST,
-        Postings.NONE);
+        ShardPostings.NONE);
   }
 
   private long add(
@@ -181,7 +187,7 @@ public final class ChangeBatch implements ChangeSink {
       int offset,
       int length,
       DirectBuffer digest,
-      Postings postings) {
+      ShardPostings postings) {
     buffer.putByte(bytes, (byte) kind.ordinal());
     buffer.putByte(bytes + ORDER_KIND, (byte) orderKind.value());
     buffer.putInt(bytes + LENGTH, length, ORDER);
@@ -203,8 +209,8 @@ public final class ChangeBatch implements ChangeSink {
    */
   public void appendTo(ChangeSink sink) {
     UnsafeBuffer digest = new UnsafeBuffer();
-    Postings postings = new Postings();
-    Credit credit = new Credit();
+    ShardPostings postings = new ShardPostings();
+    ShardCredit credit = new ShardCredit();
     for (int change = firstAfter(sink.position()); change < bytes; change = next(change)) {
       digest.wrap(buffer, change + DIGEST, Digest.BYTES);
       int payload = change + PAYLOAD;
@@ -228,8 +234,8 @@ public final class ChangeBatch implements ChangeSink {
    */
   public void replay(Ledger ledger) {
     ChangeRestorer restorer = new ChangeRestorer(ledger);
-    Postings postings = new Postings();
-    Credit credit = new Credit();
+    ShardPostings postings = new ShardPostings();
+    ShardCredit credit = new ShardCredit();
     for (int change = firstAfter(ledger.journalPosition()); change < bytes; change = next(change)) {
       ChangeKind kind = kind(change);
       if (kind == ChangeKind.CREDIT) {
@@ -244,8 +250,8 @@ public final class ChangeBatch implements ChangeSink {
   }
 
   /** Visits each credit with its position. The credit is valid only during the call. */
-  public void forEachCredit(ObjLongConsumer<Credit> visitor) {
-    Credit credit = new Credit();
+  public void forEachCredit(ObjLongConsumer<ShardCredit> visitor) {
+    ShardCredit credit = new ShardCredit();
     long position = previousPosition();
     for (int change = HEADER_BYTES; change < bytes; change = next(change)) {
       position++;
@@ -255,14 +261,14 @@ public final class ChangeBatch implements ChangeSink {
     }
   }
 
-  private Credit read(int change, Credit into) {
+  private ShardCredit read(int change, ShardCredit into) {
     return into.wrap(buffer, change + PAYLOAD, change + PAYLOAD + length(change));
   }
 
-  private Postings read(int change, Postings into) {
+  private ShardPostings read(int change, ShardPostings into) {
     int count = postingCount(change);
     if (count == 0) {
-      return Postings.NONE;
+      return ShardPostings.NONE;
     }
     if (!into.read(buffer, change + PAYLOAD + length(change), bytes, count)) {
       throw new IllegalArgumentException("malformed postings in a batch of changes");
@@ -301,6 +307,6 @@ public final class ChangeBatch implements ChangeSink {
   }
 
   private int next(int change) {
-    return change + PAYLOAD + length(change) + postingCount(change) * Postings.POSTING_BYTES;
+    return change + PAYLOAD + length(change) + postingCount(change) * ShardPostings.POSTING_BYTES;
   }
 }

@@ -36,7 +36,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  *
  * <p>On machines with enough cores, other threads share the work; see {@link ParallelLedgerWorker}.
  * A ledger may also hold only one {@link Shard} of the accounts. It then refuses the requests of
- * other shards' payers with NOT_VOTING, and pays their accounts through {@link LedgerCredits}.
+ * other shards' payers with NOT_VOTING, and pays their accounts through {@link CrossShardCredits}.
  *
  * <p>The store has one entry per pair of account and token. The set of pairs depends only on which
  * certificates were executed. The sequence in which they were executed determines which token an
@@ -54,7 +54,7 @@ public final class Ledger {
   private final LedgerWithdrawals withdrawals;
   private final SupplyLimit supply;
   private final LedgerThaws thaws;
-  private final LedgerCredits credits;
+  private final CrossShardCredits credits;
   private final LedgerInitializer initializer;
 
   /** A scratch verdict for replayed changes. */
@@ -143,7 +143,7 @@ public final class Ledger {
     this.store = store;
     this.reservations = new EntryReservations(store, issuers.size() > 0);
     this.rules = rules;
-    credits = new LedgerCredits(store, rules, digest, reservations, changes);
+    credits = new CrossShardCredits(store, rules, digest, reservations, changes);
     withdrawals =
         new LedgerWithdrawals(store, rules, digest, equivocations, reservations, credits, changes);
     supply = new SupplyLimit(store, issuers, rules.carried());
@@ -396,7 +396,7 @@ public final class Ledger {
   }
 
   /** Returns the part of the ledger that exchanges credits with other shards. */
-  public LedgerCredits credits() {
+  public CrossShardCredits credits() {
     return credits;
   }
 

@@ -19,7 +19,7 @@ final class LedgerInitializer {
   private final StateDigest digest;
   private final EntryReservations reservations;
   private final LedgerWithdrawals withdrawals;
-  private final LedgerCredits credits;
+  private final CrossShardCredits credits;
   private final LedgerChangeTracker changes;
 
   LedgerInitializer(
@@ -28,7 +28,7 @@ final class LedgerInitializer {
       StateDigest digest,
       EntryReservations reservations,
       LedgerWithdrawals withdrawals,
-      LedgerCredits credits,
+      CrossShardCredits credits,
       LedgerChangeTracker changes) {
     this.store = store;
     this.rules = rules;

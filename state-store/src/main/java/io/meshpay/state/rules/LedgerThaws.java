@@ -36,7 +36,7 @@ public final class LedgerThaws {
   private final StateDigest digest;
   private final EntryReservations reservations;
   private final SupplyLimit supply;
-  private final LedgerCredits credits;
+  private final CrossShardCredits credits;
   private final LedgerChangeTracker changes;
 
   LedgerThaws(
@@ -45,7 +45,7 @@ public final class LedgerThaws {
       StateDigest digest,
       EntryReservations reservations,
       SupplyLimit supply,
-      LedgerCredits credits,
+      CrossShardCredits credits,
       LedgerChangeTracker changes) {
     this.store = store;
     this.paymentRules = paymentRules;

@@ -45,7 +45,7 @@ public final class LedgerWithdrawals {
   private final StateDigest digest;
   private final EquivocationLog equivocations;
   private final EntryReservations reservations;
-  private final LedgerCredits credits;
+  private final CrossShardCredits credits;
   private final LedgerChangeTracker changes;
 
   private final AccountCursor payer = new AccountCursor();
@@ -67,7 +67,7 @@ public final class LedgerWithdrawals {
       StateDigest digest,
       EquivocationLog equivocations,
       EntryReservations reservations,
-      LedgerCredits credits,
+      CrossShardCredits credits,
       LedgerChangeTracker changes) {
     this.store = store;
     this.rules = rules;

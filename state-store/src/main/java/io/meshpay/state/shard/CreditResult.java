@@ -1,6 +1,6 @@
 package io.meshpay.state.shard;
 
-/** What a shard did with a {@link Credit}. */
+/** What a shard did with a {@link ShardCredit}. */
 public enum CreditResult {
   /** The credit took the next journal position; the caller must journal it. */
   APPLIED,

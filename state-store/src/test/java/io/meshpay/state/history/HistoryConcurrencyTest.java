@@ -79,11 +79,11 @@ final class HistoryConcurrencyTest {
       // The result must include earlier additions, and may include concurrent additions.
       long known = index.addedPosition();
       long first = random.nextLong(PAYMENTS / ACCOUNTS);
-      List<HistoryEntry> sent = index.sent(account(account), first, max);
-      List<HistoryEntry> least = history.sent(account(account), first, max, known);
+      List<IndexEntry> sent = index.sent(account(account), first, max);
+      List<IndexEntry> least = history.sent(account(account), first, max, known);
       assertEquals(least, sent.subList(0, Math.min(least.size(), sent.size())));
       assertEquals(history.sent(account(account), first, sent.size(), Long.MAX_VALUE), sent);
-      List<HistoryEntry> newest = index.newest(account(account), RoleFilter.BOTH, known + 1, max);
+      List<IndexEntry> newest = index.newest(account(account), RoleFilter.BOTH, known + 1, max);
       assertEquals(
           history.newest(account(account), RoleFilter.BOTH, known + 1, max, known), newest);
       answers++;

@@ -101,7 +101,7 @@ final class HistoryFeedTest {
     int seen = 0;
     try (JournalReader reader = JournalReader.open(journalDisk, HistoryIndexTest.IDENTITY)) {
       for (int i = 0; i < ACCOUNTS; i++) {
-        for (HistoryEntry entry : index.sent(account(i), 0, HistoryIndex.PAGE_ENTRIES_MAX)) {
+        for (IndexEntry entry : index.sent(account(i), 0, HistoryIndex.PAGE_ENTRIES_MAX)) {
           TransferOrder order =
               TransferOrder.read(reader.read(entry.position(), entry.offset()).order(), 0);
           assertEquals(account(i), order.sender());
@@ -210,9 +210,9 @@ final class HistoryFeedTest {
     try (HistoryIndex index = open()) {
       assertTrue(HistoryFeed.add(index, 8, 64, OrderKind.DEPOSIT, order, 5));
       assertEquals(
-          List.of(new HistoryEntry(HistoryRole.SENT, 77, 8, 64)), index.sent(account(1), 0, 9));
+          List.of(new IndexEntry(HistoryRole.SENT, 77, 8, 64)), index.sent(account(1), 0, 9));
       assertEquals(
-          List.of(new HistoryEntry(HistoryRole.RECEIVED, 77, 8, 64)),
+          List.of(new IndexEntry(HistoryRole.RECEIVED, 77, 8, 64)),
           index.newest(account(2), RoleFilter.BOTH, Long.MAX_VALUE, 9));
     }
   }
@@ -227,7 +227,7 @@ final class HistoryFeedTest {
     try (HistoryIndex index = open()) {
       assertTrue(HistoryFeed.add(index, 8, 64, OrderKind.WITHDRAWAL, order, 5));
       assertEquals(
-          List.of(new HistoryEntry(HistoryRole.SENT, 77, 8, 64)),
+          List.of(new IndexEntry(HistoryRole.SENT, 77, 8, 64)),
           index.newest(account(1), RoleFilter.BOTH, Long.MAX_VALUE, 9));
       index.flush();
       assertEquals(8, index.indexedPosition());

@@ -58,8 +58,8 @@ final class HistoryIndexTest {
   void findsPaymentByPayerAndPayee() throws IOException {
     try (HistoryIndex index = open()) {
       history.pay(ALICE, BOB, 1).addTo(index);
-      HistoryEntry sent = new HistoryEntry(SENT, 0, 2, 4096 + 400);
-      HistoryEntry received = new HistoryEntry(RECEIVED, 0, 2, 4096 + 400);
+      IndexEntry sent = new IndexEntry(SENT, 0, 2, 4096 + 400);
+      IndexEntry received = new IndexEntry(RECEIVED, 0, 2, 4096 + 400);
       assertEquals(List.of(sent), index.sent(ALICE, 0, 10));
       assertEquals(List.of(), index.sent(ALICE, 1, 10));
       assertEquals(List.of(), index.sent(BOB, 0, 10));
@@ -77,7 +77,7 @@ final class HistoryIndexTest {
       for (String place : List.of("memory", "disk")) {
         assertEquals(
             List.of(SENT, RECEIVED),
-            index.newest(ALICE, RoleFilter.BOTH, ALL, 10).stream().map(HistoryEntry::role).toList(),
+            index.newest(ALICE, RoleFilter.BOTH, ALL, 10).stream().map(IndexEntry::role).toList(),
             place);
         assertEquals(1, index.newest(ALICE, RoleFilter.SENT, ALL, 10).size(), place);
         assertEquals(2, index.newest(ALICE, RoleFilter.RECEIVED, ALL, 10).size(), place);
@@ -94,7 +94,7 @@ final class HistoryIndexTest {
       }
       long before = ALL;
       int seen = 0;
-      List<HistoryEntry> page = index.newest(ALICE, RoleFilter.BOTH, before, 7);
+      List<IndexEntry> page = index.newest(ALICE, RoleFilter.BOTH, before, 7);
       while (!page.isEmpty()) {
         assertEquals(history.newest(ALICE, RoleFilter.BOTH, before, 7, ALL), page);
         seen += page.size();

@@ -51,7 +51,7 @@ final class HistoryReferenceModel {
     return true;
   }
 
-  List<HistoryEntry> sent(
+  List<IndexEntry> sent(
       PublicKey account, long firstSequenceNumber, int entriesMax, long lastPosition) {
     return payments.stream()
         .filter(payment -> payment.position <= lastPosition && payment.sender.equals(account))
@@ -61,13 +61,13 @@ final class HistoryReferenceModel {
         .toList();
   }
 
-  List<HistoryEntry> newest(
+  List<IndexEntry> newest(
       PublicKey account,
       RoleFilter filter,
       long beforePosition,
       int entriesMax,
       long lastPosition) {
-    List<HistoryEntry> newest = new ArrayList<>();
+    List<IndexEntry> newest = new ArrayList<>();
     for (Payment payment : payments.reversed()) {
       if (newest.size() == entriesMax) {
         break;
@@ -87,8 +87,8 @@ final class HistoryReferenceModel {
   /** One executed payment. */
   record Payment(
       long position, long offset, PublicKey sender, PublicKey recipient, long sequenceNumber) {
-    HistoryEntry entry(HistoryRole role) {
-      return new HistoryEntry(role, sequenceNumber, position, offset);
+    IndexEntry entry(HistoryRole role) {
+      return new IndexEntry(role, sequenceNumber, position, offset);
     }
 
     boolean addTo(HistoryIndex index) {

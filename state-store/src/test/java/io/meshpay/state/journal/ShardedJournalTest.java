@@ -19,9 +19,9 @@ import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.state.disk.DiskFile;
 import io.meshpay.state.disk.ReadableFile;
 import io.meshpay.state.disk.SimulatedDisk;
-import io.meshpay.state.history.HistoryEntry;
 import io.meshpay.state.history.HistoryFeed;
 import io.meshpay.state.history.HistoryIndex;
+import io.meshpay.state.history.IndexEntry;
 import io.meshpay.state.history.RoleFilter;
 import io.meshpay.state.journal.format.ChangeKind;
 import io.meshpay.state.journal.format.JournalCorruptException;
@@ -38,8 +38,8 @@ import io.meshpay.state.journal.write.GroupCommitBuffer;
 import io.meshpay.state.rules.EpochLedger;
 import io.meshpay.state.rules.TestShard;
 import io.meshpay.state.rules.TestShards;
-import io.meshpay.state.shard.Credit;
 import io.meshpay.state.shard.Shard;
+import io.meshpay.state.shard.ShardCredit;
 import io.meshpay.state.snapshot.SnapshotStore;
 import io.meshpay.state.store.HeapAccountStore;
 import io.meshpay.testing.Seed;
@@ -109,7 +109,7 @@ final class ShardedJournalTest {
           1,
           4,
           record -> {
-            Credit credit = record.credit();
+            ShardCredit credit = record.credit();
             byte[] bytes = new byte[credit.length()];
             credit.buffer().getBytes(credit.offset(), bytes);
             assertArrayEquals(sent.next(), bytes);
@@ -158,7 +158,7 @@ final class ShardedJournalTest {
       assertEquals(List.of(), payers.newest(PAYEE, RoleFilter.BOTH, Long.MAX_VALUE, 9));
       assertEquals(List.of(), payees.newest(PAYER, RoleFilter.BOTH, Long.MAX_VALUE, 9));
       List<DirectBuffer> received = new ArrayList<>();
-      for (HistoryEntry entry : payees.newest(PAYEE, RoleFilter.RECEIVED, Long.MAX_VALUE, 9)) {
+      for (IndexEntry entry : payees.newest(PAYEE, RoleFilter.RECEIVED, Long.MAX_VALUE, 9)) {
         DirectBuffer certificate = reader.read(entry.position(), entry.offset()).certificate();
         byte[] copy = new byte[certificate.capacity()];
         certificate.getBytes(0, copy);
@@ -200,7 +200,7 @@ final class ShardedJournalTest {
     for (int round = 0; round < 20_000 * Seed.ROUNDS; round++) {
       byte[] bytes = mutated(valid.get(random.nextInt(valid.size())));
       try {
-        Credit credit = new Credit().wrap(new UnsafeBuffer(bytes), 0, bytes.length);
+        ShardCredit credit = new ShardCredit().wrap(new UnsafeBuffer(bytes), 0, bytes.length);
         assertTrue(credit.length() <= bytes.length && credit.previous() < credit.position());
       } catch (IllegalArgumentException e) {
         refused++;

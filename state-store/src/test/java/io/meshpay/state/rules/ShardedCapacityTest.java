@@ -236,7 +236,7 @@ final class ShardedCapacityTest {
     TransferOrder order = pay(payers.get(WINDOW * SHARDS), newAccount(1), 1, 0);
     assertEquals(ErrorCode.OVERLOADED, shards.get(0).vote(order));
     byte[] query = shards.get(0).ledger().credits().query(1);
-    LedgerCredits credits = destination.ledger().credits();
+    CrossShardCredits credits = destination.ledger().credits();
 
     destination.lead().isStalled = true;
     assertFalse(credits.report(query).isDone());
@@ -313,7 +313,7 @@ final class ShardedCapacityTest {
 
   @Test
   void arbitraryCapacityMessageIsRefusedOrAnsweredWithoutAChange() {
-    LedgerCredits credits = shards.get(1).ledger().credits();
+    CrossShardCredits credits = shards.get(1).ledger().credits();
     LedgerState before = shards.get(1).state();
     byte[] valid =
         new CapacityMessage(

@@ -24,9 +24,9 @@ import io.meshpay.state.journal.write.JournalSettings;
 import io.meshpay.state.journal.write.JournalSync;
 import io.meshpay.state.recovery.StateRebuilder;
 import io.meshpay.state.replication.ChangeBatch;
-import io.meshpay.state.shard.Credit;
 import io.meshpay.state.shard.CreditResult;
 import io.meshpay.state.shard.Shard;
+import io.meshpay.state.shard.ShardCredit;
 import io.meshpay.state.snapshot.LedgerCopy;
 import io.meshpay.state.snapshot.SnapshotStore;
 import io.meshpay.state.store.AccountStore;
@@ -172,7 +172,7 @@ public final class TestShard {
   }
 
   public CreditResult apply(byte[] encoded) {
-    Credit credit = new Credit().wrap(new UnsafeBuffer(encoded), 0, encoded.length);
+    ShardCredit credit = new ShardCredit().wrap(new UnsafeBuffer(encoded), 0, encoded.length);
     CreditResult result = ledger.credits().apply(credit);
     if (result == CreditResult.APPLIED) {
       replicate(batch -> batch.appendCredit(credit));

@@ -65,7 +65,7 @@ final class WebCheck extends WebSubcommand {
     List<Finding> findings = new ArrayList<>();
     findings.add(pages());
     findings.add(network.name());
-    findings.addAll(CertificateCheck.run(config, roots, Instant.now()));
+    findings.addAll(TlsCertificateCheck.run(config, roots, Instant.now()));
     findings.add(privacy(config));
     findings.add(network.authorities());
     findings.addAll(network.withdrawals());

@@ -127,14 +127,14 @@ final class ArrivalHub {
   }
 
   /** Holds or answers a phone's long poll. Returns the reason for refusing it, or null. */
-  @Nullable Refusal admit(Phone phone, ArrivalRequest request) {
+  @Nullable RelayRefusal admit(Phone phone, ArrivalRequest request) {
     Watch known = watches.get(request.account());
     if (known != null && isResent(known, phone, request)) {
       return null;
     }
     int held = phone.longPolls[node];
     if (held >= POLLS_PER_PHONE_MAX || (held > 0 && waiters >= waitersMax)) {
-      return Refusal.LONG_POLLS;
+      return RelayRefusal.LONG_POLLS;
     }
     Watch watch = watches.computeIfAbsent(request.account(), key -> new Watch(key, serials++));
     // Only this account's positions count. Those of other accounts may be from another shard's

@@ -102,7 +102,7 @@ final class PhoneTable {
   }
 
   /** Answers a request with an ERROR. */
-  void refuse(Phone phone, int address, byte[] request, Refusal refusal, long detail) {
+  void refuse(Phone phone, int address, byte[] request, RelayRefusal refusal, long detail) {
     metrics.countRefused(refusal);
     send(phone, RelayFrame.of(address, RelayFrame.error(request, refusal.code(), detail)));
   }

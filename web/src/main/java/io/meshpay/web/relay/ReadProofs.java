@@ -55,9 +55,9 @@ final class ReadProofs {
   }
 
   /** Answers or queues a phone's message. Returns the reason for refusing it, or null. */
-  @Nullable Refusal admit(Phone phone, int address, ReadMessage message) {
+  @Nullable RelayRefusal admit(Phone phone, int address, ReadMessage message) {
     if (!policy.isOwnerOnly()) {
-      return Refusal.UNSUPPORTED;
+      return RelayRefusal.UNSUPPORTED;
     }
     return switch (message) {
       case ChallengeRequest request -> {
@@ -65,16 +65,16 @@ final class ReadProofs {
         yield null;
       }
       case ProofRequest proof -> admit(new Pending(phone, address, challengeOf(phone), proof));
-      case ChallengeResponse _, ProofResponse _ -> Refusal.UNSUPPORTED;
+      case ChallengeResponse _, ProofResponse _ -> RelayRefusal.UNSUPPORTED;
     };
   }
 
-  private @Nullable Refusal admit(Pending pending) {
+  private @Nullable RelayRefusal admit(Pending pending) {
     if (!policy.isOwnOrigin(pending.proof.origin())) {
-      return Refusal.FOREIGN_PROOF;
+      return RelayRefusal.FOREIGN_PROOF;
     }
     if (!queue.offer(pending.phone.sender, pending)) {
-      return Refusal.PROOFS;
+      return RelayRefusal.PROOFS;
     }
     verifyQueued();
     return null;
@@ -106,7 +106,7 @@ final class ReadProofs {
       send(pending.phone, pending.address, new ProofResponse(proof.requestId()));
     } else {
       byte[] request = ReadMessageCodec.encode(proof);
-      phones.refuse(pending.phone, pending.address, request, Refusal.BAD_PROOF, 0);
+      phones.refuse(pending.phone, pending.address, request, RelayRefusal.BAD_PROOF, 0);
     }
   }
 

@@ -30,7 +30,7 @@ final class RelayMetrics {
         counter("responses.dropped", "Malformed, oversized or unrequested responses from nodes");
     connectionsRefused = counter("connections.refused", "WebSockets refused at a connection limit");
     linkResets = counter("link.resets", "Links reset because a node stopped responding");
-    refused = counters("refused", "Requests refused, by reason", "reason", Refusal.values());
+    refused = counters("refused", "Requests refused, by reason", "reason", RelayRefusal.values());
     closed =
         counters(
             "closed", "WebSockets closed by the node, by reason", "reason", CloseReason.values());
@@ -61,7 +61,7 @@ final class RelayMetrics {
     Gauge.builder(PREFIX + name, value).description(description).register(registry);
   }
 
-  void countRefused(Refusal refusal) {
+  void countRefused(RelayRefusal refusal) {
     refused.get(refusal.ordinal()).increment();
   }
 

@@ -154,7 +154,7 @@ final class RelayRouter {
       int address = RelayFrame.address(frame);
       byte[] message = RelayFrame.message(frame);
       metrics.requests.increment();
-      Refusal refusal = admit(phone, address, message);
+      RelayRefusal refusal = admit(phone, address, message);
       if (refusal != null) {
         long detail =
             switch (refusal) {
@@ -167,9 +167,9 @@ final class RelayRouter {
     }
   }
 
-  private @Nullable Refusal admit(Phone phone, int address, byte[] bytes) {
+  private @Nullable RelayRefusal admit(Phone phone, int address, byte[] bytes) {
     if (!phone.requestRate.tryTake(milliClock.getAsLong())) {
-      return Refusal.RATE;
+      return RelayRefusal.RATE;
     }
     ReadMessage proofStep = ReadMessageCodec.decode(bytes);
     if (proofStep != null) {
@@ -179,7 +179,7 @@ final class RelayRouter {
     try {
       message = MessageCodec.decode(Buffers.of(bytes), 0, bytes.length);
     } catch (MalformedMessageException e) {
-      return Refusal.MALFORMED;
+      return RelayRefusal.MALFORMED;
     }
     if (message instanceof LinkRequest request) {
       // A phone asks when its requests fail, which may be the first sign of a change.
@@ -191,17 +191,17 @@ final class RelayRouter {
     }
     int node = RelayFrame.node(address);
     if (address != RelayFrame.address(committee, node)) {
-      return Refusal.WRONG_EPOCH;
+      return RelayRefusal.WRONG_EPOCH;
     }
     Route route = node < upstreams.size() ? route(node, message) : null;
     if (route == null) {
-      return Refusal.UNSUPPORTED;
+      return RelayRefusal.UNSUPPORTED;
     }
     UnaryOperator<byte[]> disclosure = UnaryOperator.identity();
     if (policy.isOwnerOnly() && !phone.provenAccounts.contains(route.account())) {
       UnaryOperator<Message> filter = OwnerOnlyFilter.of(phone, route, message);
       if (filter == null) {
-        return Refusal.NOT_OWNER;
+        return RelayRefusal.NOT_OWNER;
       }
       disclosure =
           response -> MessageCodec.encode(filter.apply(RelayFrame.decodeValidated(response)));
@@ -229,7 +229,7 @@ final class RelayRouter {
     };
   }
 
-  private @Nullable Refusal forward(
+  private @Nullable RelayRefusal forward(
       Phone phone,
       int node,
       Lane lane,
@@ -245,12 +245,12 @@ final class RelayRouter {
       return null; // The link is reliable, so a resent request would only add load.
     }
     if (phone.requestsInFlight[node] >= limits.requestsInFlightMax()) {
-      return Refusal.IN_FLIGHT;
+      return RelayRefusal.IN_FLIGHT;
     }
     Exchange.Listener listener =
         response ->
             onEnded(phone, node, payee, response == null ? null : disclosure.apply(response));
-    Refusal refusal = upstream.submit(new Exchange(lane, phone.sender, request, listener));
+    RelayRefusal refusal = upstream.submit(new Exchange(lane, phone.sender, request, listener));
     if (refusal == null) {
       phone.requestsInFlight[node]++;
       requestsInFlight++;

@@ -81,12 +81,12 @@ final class Upstream {
   }
 
   /** Sends or queues a request on a connected link. Returns the reason for refusing it, or null. */
-  @Nullable Refusal submit(Exchange exchange) {
+  @Nullable RelayRefusal submit(Exchange exchange) {
     if (exchanges.containsKey(exchange.requestId)) {
-      return Refusal.ID_IN_USE;
+      return RelayRefusal.ID_IN_USE;
     }
     if (!queues.get(exchange.lane.ordinal()).offer(exchange.sender, exchange)) {
-      return Refusal.QUEUE_FULL;
+      return RelayRefusal.QUEUE_FULL;
     }
     exchanges.put(exchange.requestId, exchange);
     sendNext(exchange.lane);

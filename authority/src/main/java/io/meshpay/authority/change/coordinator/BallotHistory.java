@@ -1,12 +1,12 @@
 package io.meshpay.authority.change.coordinator;
 
-import io.meshpay.authority.change.InvalidChangeException;
-import io.meshpay.authority.change.ballot.AcceptQuorum;
-import io.meshpay.authority.change.ballot.Ballot;
-import io.meshpay.authority.change.ballot.SignedBallot;
-import io.meshpay.authority.change.codec.ChangeSignatures;
-import io.meshpay.authority.change.codec.FieldReader;
-import io.meshpay.authority.change.plan.PlanId;
+import io.meshpay.core.change.InvalidChangeException;
+import io.meshpay.core.change.ballot.AcceptQuorum;
+import io.meshpay.core.change.ballot.Ballot;
+import io.meshpay.core.change.ballot.SignedBallot;
+import io.meshpay.core.change.codec.ChangeSignatures;
+import io.meshpay.core.change.codec.FieldReader;
+import io.meshpay.core.change.plan.PlanId;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 

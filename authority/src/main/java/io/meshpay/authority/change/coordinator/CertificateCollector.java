@@ -1,7 +1,7 @@
 package io.meshpay.authority.change.coordinator;
 
-import io.meshpay.authority.change.net.Requests;
-import io.meshpay.authority.change.net.Scope;
+import io.meshpay.core.change.net.Requests;
+import io.meshpay.core.change.net.Scope;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.certificate.CertificateCheck;
 import io.meshpay.protocol.committee.AuthorityMember;

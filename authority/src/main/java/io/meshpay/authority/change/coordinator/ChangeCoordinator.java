@@ -1,16 +1,16 @@
 package io.meshpay.authority.change.coordinator;
 
-import io.meshpay.authority.change.InvalidChangeException;
-import io.meshpay.authority.change.ballot.Ballot;
-import io.meshpay.authority.change.ballot.SignedBallot;
-import io.meshpay.authority.change.codec.ChangeSignatures;
-import io.meshpay.authority.change.message.MemberStatus;
-import io.meshpay.authority.change.net.ChangeNetwork;
-import io.meshpay.authority.change.net.LinkPoller;
-import io.meshpay.authority.change.net.Scope;
-import io.meshpay.authority.change.opening.Opening;
-import io.meshpay.authority.change.plan.ChangePlan;
-import io.meshpay.authority.change.plan.Mandate;
+import io.meshpay.core.change.InvalidChangeException;
+import io.meshpay.core.change.ballot.Ballot;
+import io.meshpay.core.change.ballot.SignedBallot;
+import io.meshpay.core.change.codec.ChangeSignatures;
+import io.meshpay.core.change.message.MemberStatus;
+import io.meshpay.core.change.net.ChangeNetwork;
+import io.meshpay.core.change.net.LinkPoller;
+import io.meshpay.core.change.net.Scope;
+import io.meshpay.core.change.opening.Opening;
+import io.meshpay.core.change.plan.ChangePlan;
+import io.meshpay.core.change.plan.Mandate;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.InvalidLinkException;
 import io.meshpay.protocol.crypto.SignatureVerifier;

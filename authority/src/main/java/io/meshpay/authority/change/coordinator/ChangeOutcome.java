@@ -1,6 +1,6 @@
 package io.meshpay.authority.change.coordinator;
 
-import io.meshpay.authority.change.opening.Opening;
+import io.meshpay.core.change.opening.Opening;
 import io.meshpay.protocol.committee.Committee;
 import java.util.List;
 

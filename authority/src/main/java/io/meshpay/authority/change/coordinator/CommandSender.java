@@ -1,14 +1,14 @@
 package io.meshpay.authority.change.coordinator;
 
-import io.meshpay.authority.change.ballot.Ballot;
-import io.meshpay.authority.change.message.Answer;
-import io.meshpay.authority.change.message.CommandChunk;
-import io.meshpay.authority.change.message.Query;
-import io.meshpay.authority.change.message.Refusal;
-import io.meshpay.authority.change.net.Requests;
-import io.meshpay.authority.change.net.Scope;
-import io.meshpay.authority.change.plan.Approval;
-import io.meshpay.authority.change.plan.Mandate;
+import io.meshpay.core.change.ballot.Ballot;
+import io.meshpay.core.change.message.Answer;
+import io.meshpay.core.change.message.CommandChunk;
+import io.meshpay.core.change.message.Query;
+import io.meshpay.core.change.message.Refusal;
+import io.meshpay.core.change.net.Requests;
+import io.meshpay.core.change.net.Scope;
+import io.meshpay.core.change.plan.Approval;
+import io.meshpay.core.change.plan.Mandate;
 import io.meshpay.protocol.committee.AuthorityMember;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.Signer;

@@ -1,10 +1,10 @@
 package io.meshpay.authority.change.coordinator;
 
-import io.meshpay.authority.change.ballot.SignedBallot;
-import io.meshpay.authority.change.codec.VotingPower;
-import io.meshpay.authority.change.message.MemberHealth;
-import io.meshpay.authority.change.message.MemberPhase;
-import io.meshpay.authority.change.message.MemberStatus;
+import io.meshpay.core.change.ballot.SignedBallot;
+import io.meshpay.core.change.codec.VotingPower;
+import io.meshpay.core.change.message.MemberHealth;
+import io.meshpay.core.change.message.MemberPhase;
+import io.meshpay.core.change.message.MemberStatus;
 import io.meshpay.protocol.committee.AuthorityMember;
 import io.meshpay.protocol.committee.Committee;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.meshpay.authority.change.coordinator;
 
-import io.meshpay.authority.change.net.ChangeNetwork;
-import io.meshpay.authority.change.net.Requests;
+import io.meshpay.core.change.net.ChangeNetwork;
+import io.meshpay.core.change.net.Requests;
 import java.util.function.BooleanSupplier;
 
 /** Runs requests and timers on the calling thread while it waits for a condition. */

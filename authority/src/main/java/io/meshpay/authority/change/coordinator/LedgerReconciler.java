@@ -1,11 +1,11 @@
 package io.meshpay.authority.change.coordinator;
 
-import io.meshpay.authority.change.codec.VotingPower;
-import io.meshpay.authority.change.message.Answer;
-import io.meshpay.authority.change.message.Command;
-import io.meshpay.authority.change.opening.PendingList;
-import io.meshpay.authority.change.opening.Report;
-import io.meshpay.authority.change.opening.ReportQuorum;
+import io.meshpay.core.change.codec.VotingPower;
+import io.meshpay.core.change.message.Answer;
+import io.meshpay.core.change.message.Command;
+import io.meshpay.core.change.opening.PendingList;
+import io.meshpay.core.change.opening.Report;
+import io.meshpay.core.change.opening.ReportQuorum;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.message.ConfirmationRequest;

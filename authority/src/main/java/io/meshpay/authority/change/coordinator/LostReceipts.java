@@ -1,6 +1,6 @@
 package io.meshpay.authority.change.coordinator;
 
-import io.meshpay.authority.change.codec.VotingPower;
+import io.meshpay.core.change.codec.VotingPower;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.message.Settlement;
 import io.meshpay.protocol.value.PublicKey;

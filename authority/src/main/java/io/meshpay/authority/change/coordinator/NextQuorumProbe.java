@@ -1,12 +1,12 @@
 package io.meshpay.authority.change.coordinator;
 
-import io.meshpay.authority.change.InvalidChangeException;
-import io.meshpay.authority.change.codec.VotingPower;
-import io.meshpay.authority.change.message.MemberStatus;
-import io.meshpay.authority.change.message.Query;
-import io.meshpay.authority.change.net.Scope;
-import io.meshpay.authority.change.plan.ChangePlan;
-import io.meshpay.authority.change.plan.Mandate;
+import io.meshpay.core.change.InvalidChangeException;
+import io.meshpay.core.change.codec.VotingPower;
+import io.meshpay.core.change.message.MemberStatus;
+import io.meshpay.core.change.message.Query;
+import io.meshpay.core.change.net.Scope;
+import io.meshpay.core.change.plan.ChangePlan;
+import io.meshpay.core.change.plan.Mandate;
 import io.meshpay.protocol.committee.AuthorityMember;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.value.PublicKey;

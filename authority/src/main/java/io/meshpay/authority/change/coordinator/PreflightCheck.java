@@ -1,14 +1,14 @@
 package io.meshpay.authority.change.coordinator;
 
-import io.meshpay.authority.change.InvalidChangeException;
-import io.meshpay.authority.change.ballot.SignedBallot;
-import io.meshpay.authority.change.codec.VotingPower;
-import io.meshpay.authority.change.message.MemberHealth;
-import io.meshpay.authority.change.message.MemberHealth.Sync;
-import io.meshpay.authority.change.message.MemberPhase;
-import io.meshpay.authority.change.message.MemberStatus;
-import io.meshpay.authority.change.plan.ChangePlan;
-import io.meshpay.authority.change.plan.Mandate;
+import io.meshpay.core.change.InvalidChangeException;
+import io.meshpay.core.change.ballot.SignedBallot;
+import io.meshpay.core.change.codec.VotingPower;
+import io.meshpay.core.change.message.MemberHealth;
+import io.meshpay.core.change.message.MemberHealth.Sync;
+import io.meshpay.core.change.message.MemberPhase;
+import io.meshpay.core.change.message.MemberStatus;
+import io.meshpay.core.change.plan.ChangePlan;
+import io.meshpay.core.change.plan.Mandate;
 import io.meshpay.protocol.committee.Committee;
 import java.util.ArrayList;
 import java.util.List;

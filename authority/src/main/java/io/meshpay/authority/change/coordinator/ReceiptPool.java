@@ -1,7 +1,7 @@
 package io.meshpay.authority.change.coordinator;
 
-import io.meshpay.authority.change.codec.ChangeSignatures;
-import io.meshpay.authority.change.codec.VotingPower;
+import io.meshpay.core.change.codec.ChangeSignatures;
+import io.meshpay.core.change.codec.VotingPower;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.message.Settlement;
 import io.meshpay.protocol.message.SettlementCheck;

@@ -1,10 +1,10 @@
 package io.meshpay.authority.change.coordinator;
 
-import io.meshpay.authority.change.InvalidChangeException;
-import io.meshpay.authority.change.codec.BlobId;
-import io.meshpay.authority.change.codec.VotingPower;
-import io.meshpay.authority.change.net.BlobDownload;
-import io.meshpay.authority.change.opening.Report;
+import io.meshpay.core.change.InvalidChangeException;
+import io.meshpay.core.change.codec.BlobId;
+import io.meshpay.core.change.codec.VotingPower;
+import io.meshpay.core.change.net.BlobDownload;
+import io.meshpay.core.change.opening.Report;
 import io.meshpay.protocol.committee.Committee;
 import java.io.IOException;
 import java.util.Collection;

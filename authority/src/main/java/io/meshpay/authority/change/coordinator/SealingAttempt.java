@@ -1,15 +1,15 @@
 package io.meshpay.authority.change.coordinator;
 
-import io.meshpay.authority.change.InvalidChangeException;
-import io.meshpay.authority.change.ballot.Accept;
-import io.meshpay.authority.change.ballot.AcceptQuorum;
-import io.meshpay.authority.change.ballot.Successor;
-import io.meshpay.authority.change.codec.ChangeSignatures;
-import io.meshpay.authority.change.message.Answer;
-import io.meshpay.authority.change.message.Command;
-import io.meshpay.authority.change.opening.Opening;
-import io.meshpay.authority.change.opening.ReportQuorum;
-import io.meshpay.authority.change.plan.Mandate;
+import io.meshpay.core.change.InvalidChangeException;
+import io.meshpay.core.change.ballot.Accept;
+import io.meshpay.core.change.ballot.AcceptQuorum;
+import io.meshpay.core.change.ballot.Successor;
+import io.meshpay.core.change.codec.ChangeSignatures;
+import io.meshpay.core.change.message.Answer;
+import io.meshpay.core.change.message.Command;
+import io.meshpay.core.change.opening.Opening;
+import io.meshpay.core.change.opening.ReportQuorum;
+import io.meshpay.core.change.plan.Mandate;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.CommitteeLink;
 import io.meshpay.protocol.value.Digest;

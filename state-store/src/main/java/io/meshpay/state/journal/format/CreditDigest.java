@@ -2,7 +2,7 @@ package io.meshpay.state.journal.format;
 
 import io.meshpay.protocol.merkle.MerkleHasher;
 import io.meshpay.protocol.order.TransferOrder;
-import io.meshpay.state.shard.Postings;
+import io.meshpay.state.shard.ShardPostings;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -17,7 +17,7 @@ public final class CreditDigest {
 
   private final MerkleHasher hasher = new MerkleHasher();
   private final UnsafeBuffer input =
-      new UnsafeBuffer(new byte[POSTINGS + Postings.BYTES_MAX + TransferOrder.BYTES]);
+      new UnsafeBuffer(new byte[POSTINGS + ShardPostings.BYTES_MAX + TransferOrder.BYTES]);
 
   /**
    * Writes the digest at offset 0 of {@code into}.
@@ -27,7 +27,7 @@ public final class CreditDigest {
   public void compute(
       int source,
       long position,
-      Postings postings,
+      ShardPostings postings,
       DirectBuffer order,
       int orderOffset,
       int orderBytes,

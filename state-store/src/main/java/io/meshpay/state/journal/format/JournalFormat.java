@@ -4,7 +4,7 @@ import io.meshpay.protocol.layout.Layout;
 import io.meshpay.protocol.sbe.SettlementDecoder;
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.protocol.value.PublicKey;
-import io.meshpay.state.shard.Postings;
+import io.meshpay.state.shard.ShardPostings;
 import java.nio.ByteOrder;
 
 /**
@@ -48,8 +48,9 @@ import java.nio.ByteOrder;
  *     i64  the position in the source's journal
  * </pre>
  *
- * <p>In a shard, each EXECUTION, SETTLEMENT and CREDIT record ends with its {@link Postings} and
- * their count as u8. A CREDIT has those that it applies; the others have those for other shards.
+ * <p>In a shard, each EXECUTION, SETTLEMENT and CREDIT record ends with its {@link ShardPostings}
+ * and their count as u8. A CREDIT has those that it applies; the others have those for other
+ * shards.
  */
 public final class JournalFormat {
   public static final ByteOrder ORDER = ByteOrder.LITTLE_ENDIAN;
@@ -79,7 +80,7 @@ public final class JournalFormat {
   /**
    * The maximum length of the fields that follow the certificate or receipt in a shard's record.
    */
-  public static final int TRAILER_BYTES_MAX = CREDIT_SOURCE_BYTES + Postings.BYTES_MAX + 1;
+  public static final int TRAILER_BYTES_MAX = CREDIT_SOURCE_BYTES + ShardPostings.BYTES_MAX + 1;
 
   static final int RECORD_BYTES_MAX = executionBytesMax(CERTIFICATE_BYTES_MAX) + TRAILER_BYTES_MAX;
 

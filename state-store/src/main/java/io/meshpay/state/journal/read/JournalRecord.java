@@ -15,8 +15,8 @@ import io.meshpay.state.journal.format.RecordKind;
 import io.meshpay.state.journal.format.SegmentHeader;
 import io.meshpay.state.journal.format.SegmentName;
 import io.meshpay.state.journal.format.VoteLayout;
-import io.meshpay.state.shard.Credit;
-import io.meshpay.state.shard.Postings;
+import io.meshpay.state.shard.ShardCredit;
+import io.meshpay.state.shard.ShardPostings;
 import java.io.IOException;
 import java.util.Objects;
 import org.agrona.DirectBuffer;
@@ -36,8 +36,8 @@ public final class JournalRecord {
   private final UnsafeBuffer certificate = new UnsafeBuffer(orderBytes, 0, 0);
   private final UnsafeBuffer settlement = new UnsafeBuffer(orderBytes, 0, 0);
 
-  private final Postings postings = new Postings();
-  private final Credit credit = new Credit();
+  private final ShardPostings postings = new ShardPostings();
+  private final ShardCredit credit = new ShardCredit();
   private final ExpandableArrayBuffer creditBytes = new ExpandableArrayBuffer();
   private ChangeKind kind = ChangeKind.VOTE;
   private OrderKind orderKind = OrderKind.NONE;
@@ -89,7 +89,7 @@ public final class JournalRecord {
   private boolean readTrailer(JournalIdentity identity) {
     int end = length - 1;
     int count = bytes.getByte(end);
-    int start = end - count * Postings.POSTING_BYTES;
+    int start = end - count * ShardPostings.POSTING_BYTES;
     length = start - (kind == ChangeKind.CREDIT ? JournalFormat.CREDIT_SOURCE_BYTES : 0);
     if (length < JournalFormat.RECORD_BYTES || !postings.read(bytes, start, end, count)) {
       return false;
@@ -97,7 +97,7 @@ public final class JournalRecord {
     if (kind == ChangeKind.CREDIT) {
       source = Byte.toUnsignedInt(bytes.getByte(length));
       sourcePosition = bytes.getLong(length + 1, JournalFormat.ORDER);
-      return Credit.areConsistent(source, sourcePosition, postings)
+      return ShardCredit.areConsistent(source, sourcePosition, postings)
           && source < identity.shards()
           && postings.destination(0) == identity.shard();
     }
@@ -223,7 +223,7 @@ public final class JournalRecord {
   }
 
   /** Returns the postings that a credit applied, or that another change has for other shards. */
-  public Postings postings() {
+  public ShardPostings postings() {
     return postings;
   }
 
@@ -233,7 +233,7 @@ public final class JournalRecord {
   }
 
   /**
-   * Encodes this change's {@link Credit} for one of its {@link #destinations()}.
+   * Encodes this change's {@link ShardCredit} for one of its {@link #destinations()}.
    *
    * @return the credit's length
    * @throws JournalCorruptException if the certificate cannot be reconstructed
@@ -250,7 +250,7 @@ public final class JournalRecord {
       int from, long fromPosition, int destination, MutableDirectBuffer into, int intoOffset)
       throws IOException {
     int certificateBytes = orderKind == OrderKind.TRANSFER ? certificate().capacity() : 0;
-    return Credit.write(
+    return ShardCredit.write(
         from, fromPosition, destination, postings, certificate, certificateBytes, into, intoOffset);
   }
 
@@ -272,7 +272,7 @@ public final class JournalRecord {
    * @throws IllegalStateException if this record is not a credit
    * @throws JournalCorruptException if the credit cannot be reconstructed
    */
-  public Credit credit() throws IOException {
+  public ShardCredit credit() throws IOException {
     int creditLength = write(source(), sourcePosition, postings.destination(0), creditBytes, 0);
     try {
       return credit.wrap(creditBytes, 0, creditLength);

@@ -1,8 +1,8 @@
 package io.meshpay.state.journal.write;
 
 import io.meshpay.protocol.sbe.OrderKind;
-import io.meshpay.state.shard.Credit;
-import io.meshpay.state.shard.Postings;
+import io.meshpay.state.shard.ShardCredit;
+import io.meshpay.state.shard.ShardPostings;
 import org.agrona.DirectBuffer;
 
 /**
@@ -19,12 +19,12 @@ public interface ChangeSink {
       int certificateOffset,
       int length,
       DirectBuffer knownDigest,
-      Postings postings);
+      ShardPostings postings);
 
   long appendSettlement(
-      DirectBuffer receipt, int receiptOffset, DirectBuffer knownDigest, Postings postings);
+      DirectBuffer receipt, int receiptOffset, DirectBuffer knownDigest, ShardPostings postings);
 
-  long appendCredit(Credit credit);
+  long appendCredit(ShardCredit credit);
 
   /** Returns the position of the last change. */
   long position();

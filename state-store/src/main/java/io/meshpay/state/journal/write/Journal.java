@@ -15,8 +15,8 @@ import io.meshpay.state.journal.format.JournalFormat;
 import io.meshpay.state.journal.format.JournalIdentity;
 import io.meshpay.state.journal.format.JournalMerkleTree;
 import io.meshpay.state.journal.format.VoteLayout;
-import io.meshpay.state.shard.Credit;
-import io.meshpay.state.shard.Postings;
+import io.meshpay.state.shard.ShardCredit;
+import io.meshpay.state.shard.ShardPostings;
 import java.io.Closeable;
 import java.io.IOException;
 import org.agrona.DirectBuffer;
@@ -192,7 +192,7 @@ public final class Journal implements ChangeSink, Closeable {
     OrderKind kind = requireCertificate(certificate, certificateOffset, length);
     int order = certificateOffset + CertificateLayout.orderOffset(kind);
     orderDigest.compute(kind, certificate, order, digest, 0);
-    return append(kind, certificate, certificateOffset, length, digest, Postings.NONE);
+    return append(kind, certificate, certificateOffset, length, digest, ShardPostings.NONE);
   }
 
   /**
@@ -203,7 +203,7 @@ public final class Journal implements ChangeSink, Closeable {
    */
   public long appendExecution(
       DirectBuffer certificate, int certificateOffset, int length, DirectBuffer knownDigest) {
-    return appendExecution(certificate, certificateOffset, length, knownDigest, Postings.NONE);
+    return appendExecution(certificate, certificateOffset, length, knownDigest, ShardPostings.NONE);
   }
 
   /** Appends an execution with its postings for other shards. */
@@ -213,7 +213,7 @@ public final class Journal implements ChangeSink, Closeable {
       int certificateOffset,
       int length,
       DirectBuffer knownDigest,
-      Postings postings) {
+      ShardPostings postings) {
     OrderKind kind = requireCertificate(certificate, certificateOffset, length);
     return append(kind, certificate, certificateOffset, length, knownDigest, postings);
   }
@@ -233,7 +233,7 @@ public final class Journal implements ChangeSink, Closeable {
       int certificateOffset,
       int length,
       DirectBuffer knownDigest,
-      Postings postings) {
+      ShardPostings postings) {
     int trailerBytes = postingsBytes(postings);
     requireNotFailed();
     try {
@@ -266,13 +266,13 @@ public final class Journal implements ChangeSink, Closeable {
    * @throws JournalFailedException on a current or earlier disk error
    */
   public long appendSettlement(DirectBuffer receipt, int receiptOffset, DirectBuffer knownDigest) {
-    return appendSettlement(receipt, receiptOffset, knownDigest, Postings.NONE);
+    return appendSettlement(receipt, receiptOffset, knownDigest, ShardPostings.NONE);
   }
 
   /** Appends a settlement receipt with its postings for other shards. */
   @Override
   public long appendSettlement(
-      DirectBuffer receipt, int receiptOffset, DirectBuffer knownDigest, Postings postings) {
+      DirectBuffer receipt, int receiptOffset, DirectBuffer knownDigest, ShardPostings postings) {
     int trailerBytes = postingsBytes(postings);
     requireNotFailed();
     try {
@@ -298,7 +298,7 @@ public final class Journal implements ChangeSink, Closeable {
    * @throws JournalFailedException on a current or earlier disk error
    */
   @Override
-  public long appendCredit(Credit credit) {
+  public long appendCredit(ShardCredit credit) {
     if (credit.destination() != identity.shard() || credit.source() >= identity.shards()) {
       throw new IllegalArgumentException("the credit is not for " + identity);
     }
@@ -329,7 +329,7 @@ public final class Journal implements ChangeSink, Closeable {
     }
   }
 
-  private int packCertificate(Credit credit, GroupCommitBuffer group) {
+  private int packCertificate(ShardCredit credit, GroupCommitBuffer group) {
     return compressor.pack(
         credit.buffer(),
         credit.certificateOffset(),
@@ -342,7 +342,7 @@ public final class Journal implements ChangeSink, Closeable {
   }
 
   /** Returns the number of bytes that {@link #appendPostings} adds. */
-  private int postingsBytes(Postings postings) {
+  private int postingsBytes(ShardPostings postings) {
     if (identity.isSharded()) {
       return postings.length() + 1;
     }
@@ -353,7 +353,7 @@ public final class Journal implements ChangeSink, Closeable {
   }
 
   /** Ends a payload with its postings if this is a shard, and returns the payload's new length. */
-  private int appendPostings(GroupCommitBuffer group, int payloadBytes, Postings postings) {
+  private int appendPostings(GroupCommitBuffer group, int payloadBytes, ShardPostings postings) {
     if (!identity.isSharded()) {
       return payloadBytes;
     }

@@ -1,5 +1,0 @@
-/** The little-endian encoding, hashing and signing that all documents of a change share. */
-@NullMarked
-package io.meshpay.authority.change.codec;
-
-import org.jspecify.annotations.NullMarked;

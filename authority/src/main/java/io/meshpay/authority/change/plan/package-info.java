@@ -1,5 +1,0 @@
-/** The plan of a committee change, the operators' approvals of it, and the resulting mandate. */
-@NullMarked
-package io.meshpay.authority.change.plan;
-
-import org.jspecify.annotations.NullMarked;
