@@ -287,6 +287,16 @@ final class ChangingCommittee implements AutoCloseable {
     return plan;
   }
 
+  /** Asks the first machine whether it has approved a plan. */
+  boolean servesApproval(ChangePlan plan) throws Exception {
+    try (Transport transport = new Transport()) {
+      return ChangeCoordinator.status(current, plan, transport, SignatureVerifiers.best())
+          .members()
+          .getFirst()
+          .hasApproved();
+    }
+  }
+
   /** Applies an approved plan, and returns when a quorum of the next committee votes. */
   Committee apply(ChangePlan plan) throws Exception {
     return apply(plan, (_, _) -> {});
@@ -294,13 +304,6 @@ final class ChangingCommittee implements AutoCloseable {
 
   Committee apply(ChangePlan plan, ChangeListener listener) throws Exception {
     try (Transport transport = new Transport()) {
-      // A running authority notices an approval with a short delay.
-      Await.until(
-          () ->
-              ChangeCoordinator.status(current, plan, transport, SignatureVerifiers.best())
-                  .members()
-                  .stream()
-                  .allMatch(each -> each.hasApproved() || !plan.continues(each.member().name())));
       current =
           new ChangeCoordinator(
                   current, plan, transport, SignatureVerifiers.best(), new SecureRandom(), listener)

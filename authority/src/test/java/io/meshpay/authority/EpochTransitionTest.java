@@ -225,6 +225,17 @@ final class EpochTransitionTest {
   }
 
   @Test
+  void servesAnApprovalAsSoonAsItIsGiven() throws Exception {
+    member.start();
+    for (int round = 0; round < 3; round++) {
+      ChangePlan plan = committee.rotation();
+      assertFalse(committee.servesApproval(plan));
+      var _ = member.approve(plan);
+      assertTrue(committee.servesApproval(plan));
+    }
+  }
+
+  @Test
   void encryptsTheNextKeyAndErasesTheOthers() throws Exception {
     char[] passphrase = "correct horse".toCharArray();
     SigningKey key = KeyDocument.read(Files.readString(member.config.key()), null);

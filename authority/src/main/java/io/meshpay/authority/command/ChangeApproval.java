@@ -21,6 +21,7 @@ import io.meshpay.state.disk.FileDisk;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,24 +57,38 @@ public final class ChangeApproval {
   public static Approval approve(
       AuthorityConfig config, ChangePlan plan, char @Nullable [] passphrase)
       throws OperatorException {
-    return approve(
-        config,
-        plan,
-        passphrase,
-        (membership, key, keys, disk) -> {
-          // The key is durable first, so that no approval names a key that a crash has lost.
-          Approval stored = ApprovalFiles.find(disk, plan);
-          if (stored != null) {
-            requireNextKey(config, keys, stored);
-            return stored;
-          }
-          Committee committee = membership.committee();
-          SigningKey next =
-              plan.continues(config.name()) ? keys.nextKey(committee.epoch(), plan.digest()) : null;
-          Approval approval = Approval.sign(committee, plan, key, next);
-          ApprovalFiles.save(disk, plan, approval);
-          return approval;
-        });
+    Approval result =
+        approve(
+            config,
+            plan,
+            passphrase,
+            (membership, key, keys, disk) -> {
+              // The key is durable first, so that no approval names a key that a crash has lost.
+              Approval stored = ApprovalFiles.find(disk, plan);
+              if (stored != null) {
+                requireNextKey(config, keys, stored);
+                return stored;
+              }
+              Committee committee = membership.committee();
+              SigningKey next =
+                  plan.continues(config.name())
+                      ? keys.nextKey(committee.epoch(), plan.digest())
+                      : null;
+              Approval approval = Approval.sign(committee, plan, key, next);
+              ApprovalFiles.save(disk, plan, approval);
+              return approval;
+            });
+    awaitServed();
+    return result;
+  }
+
+  /** Waits until a running authority serves a new approval, so that "apply" can follow at once. */
+  public static void awaitServed() {
+    try {
+      TimeUnit.MICROSECONDS.sleep(ApprovalFiles.REFRESH_MICROS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   /** Checks that the member may approve a plan, and then calls the recorder. */

@@ -84,6 +84,9 @@ public final class ClusterApproval {
                     + " be changed. Make a new plan for another shard count")
                 .formatted(config.name(), result.shards()));
       }
+      if (result.isPublished()) {
+        ChangeApproval.awaitServed();
+      }
       return result;
     } catch (IOException e) {
       throw OperatorException.refused("cannot read the approval: " + FailureText.describe(e));

@@ -25,8 +25,11 @@ public final class ApprovalFiles {
   /** The number of plans, those with the highest serials, that an authority serves. */
   private static final int PLANS_MAX = 32;
 
-  /** Limits the disk reads that unauthenticated status queries can cause. */
-  private static final long REFRESH_MICROS = 100_000;
+  /**
+   * The longest time until a running authority serves a stored approval. It limits the disk reads
+   * that unauthenticated status queries can cause.
+   */
+  public static final long REFRESH_MICROS = 100_000;
 
   /** A plan with this authority's approval. */
   public record Approved(ChangePlan plan, Approval approval) {}
