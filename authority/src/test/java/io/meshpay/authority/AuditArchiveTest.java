@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.meshpay.authority.AuditFixture.Outcome;
 import io.meshpay.authority.config.JournalConfig;
 import io.meshpay.authority.config.SegmentPolicy;
+import io.meshpay.node.http.JsonTrees;
 import io.meshpay.testing.Await;
 import io.meshpay.testing.TestCommittee;
-import io.vertx.core.json.JsonObject;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Tests the audit of an authority that has archived its first segments. */
 @Tag("slow")
@@ -75,21 +76,21 @@ final class AuditArchiveTest {
     assertEquals(0, whole.exitCode(), whole.err());
     String changes = "sound: the journal of authority-1, " + 2 * paid + " changes";
     assertTrue(whole.out().contains(changes), whole.out());
-    JsonObject wholeJson = new JsonObject(both("verify", "--json").out());
-    assertEquals("1", wholeJson.getString("firstPosition"));
-    assertEquals("0", wholeJson.getString("trustedPosition"));
+    JsonNode wholeJson = JsonTrees.parse(both("verify", "--json").out());
+    assertEquals("1", wholeJson.path("firstPosition").asString());
+    assertEquals("0", wholeJson.path("trustedPosition").asString());
 
     Outcome part = audit.run("verify");
     assertEquals(0, part.exitCode(), part.err());
     assertTrue(part.out().contains("NOT VERIFIED: positions 1 to "), part.out());
     assertTrue(part.out().contains("add --archive DIR"), part.out());
     assertTrue(part.out().contains("on trust from the snapshot"), part.out());
-    JsonObject partJson = new JsonObject(audit.run("verify", "--json").out());
-    long first = Long.parseLong(partJson.getString("firstPosition"));
+    JsonNode partJson = JsonTrees.parse(audit.run("verify", "--json").out());
+    long first = Long.parseLong(partJson.path("firstPosition").asString());
     assertTrue(first > 1);
-    assertTrue(Long.parseLong(partJson.getString("trustedPosition")) >= first - 1);
+    assertTrue(Long.parseLong(partJson.path("trustedPosition").asString()) >= first - 1);
     for (String same : new String[] {"stateDigest", "treeRoot", "journalPosition", "accounts"}) {
-      assertEquals(wholeJson.getString(same), partJson.getString(same));
+      assertEquals(wholeJson.path(same).asString(), partJson.path(same).asString());
     }
     assertEquals(before, DirectoryContents.of(temporary));
   }
@@ -130,7 +131,7 @@ final class AuditArchiveTest {
     assertEquals(0, some.exitCode(), some.err());
     long first =
         Long.parseLong(
-            new JsonObject(audit.run("verify", "--json").out()).getString("firstPosition"));
+            JsonTrees.parse(audit.run("verify", "--json").out()).path("firstPosition").asString());
     String warning =
         ("meshpay: the export starts at position %d: positions 1 to %d are missing. If"
                 + " they were archived,")
@@ -143,15 +144,16 @@ final class AuditArchiveTest {
     assertEquals(0, told.exitCode(), told.err());
     assertTrue(told.err().startsWith(warning), told.err());
     assertEquals(some.out(), Files.readString(file));
-    JsonObject summary = new JsonObject(told.out());
-    assertEquals("exported", summary.getString("status"));
-    assertEquals(Long.toString(first), summary.getString("firstPosition"));
-    assertEquals(Long.toString(some.out().lines().count() - 1), summary.getString("payments"));
+    JsonNode summary = JsonTrees.parse(told.out());
+    assertEquals("exported", summary.path("status").asString());
+    assertEquals(Long.toString(first), summary.path("firstPosition").asString());
+    assertEquals(
+        Long.toString(some.out().lines().count() - 1), summary.path("payments").asString());
 
     Outcome proof = both("prove", "--position", "1");
     assertEquals(0, proof.exitCode(), proof.err());
     Path proofFile = Files.writeString(temporary.resolve("proof.json"), proof.out());
-    String root = new JsonObject(audit.run("verify", "--json").out()).getString("treeRoot");
+    String root = JsonTrees.parse(audit.run("verify", "--json").out()).path("treeRoot").asString();
     Outcome checked =
         AuditFixture.runPlain("verify-proof", "--proof", proofFile.toString(), "--root", root);
     assertEquals(0, checked.exitCode(), checked.err());

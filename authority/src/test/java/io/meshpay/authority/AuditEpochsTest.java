@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.authority.AuditFixture.Outcome;
 import io.meshpay.authority.state.AuthorityState;
+import io.meshpay.node.http.JsonTrees;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.certificate.SignedLeaf;
 import io.meshpay.protocol.certificate.ThawCertificate;
@@ -31,8 +32,6 @@ import io.meshpay.state.journal.write.JournalEnvironment;
 import io.meshpay.state.journal.write.JournalSettings;
 import io.meshpay.state.journal.write.JournalSync;
 import io.meshpay.testing.TestCommittee;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,6 +46,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Audits a real authority's three epochs. In epoch 1 it executes a payment and votes for a second,
@@ -128,14 +128,14 @@ class AuditEpochsTest {
     Outcome outcome = audit("verify", "--json");
 
     assertOutcome(0, "sound", outcome);
-    JsonArray epochs = new JsonObject(outcome.out()).getJsonArray("epochs");
+    JsonNode epochs = JsonTrees.parse(outcome.out()).path("epochs");
     assertEquals(
         List.of("1 0 1 1 equal", "2 1 3 1 equal", "3 0 0 0 open"),
         IntStream.range(0, epochs.size())
             .mapToObj(
                 index ->
                     Stream.of("epoch", "carried", "executions", "heads", "ending")
-                        .map(epochs.getJsonObject(index)::getString)
+                        .map(field -> epochs.path(index).path(field).asString())
                         .collect(Collectors.joining(" ")))
             .toList());
     assertOutcome(
@@ -186,14 +186,14 @@ class AuditEpochsTest {
         outcome
             .out()
             .lines()
-            .map(JsonObject::new)
+            .map(JsonTrees::parse)
             .map(
                 row ->
-                    row.getString("epoch")
+                    row.path("epoch").asString()
                         + " "
-                        + row.getString("kind")
+                        + row.path("kind").asString()
                         + " "
-                        + row.getString("amount"))
+                        + row.path("amount").asString())
             .sorted()
             .toList());
   }

@@ -5,10 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.authority.AuditFixture.Outcome;
+import io.meshpay.node.http.JsonTrees;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.order.TransferOrder;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,6 +15,7 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Tests the output of {@code audit export}. */
 final class AuditExportTest {
@@ -66,10 +66,10 @@ final class AuditExportTest {
     assertEquals(new Outcome(0, "", ""), outcome);
     List<String> lines = Files.readAllLines(file);
     assertEquals(2, lines.size());
-    JsonObject line = new JsonObject(lines.getFirst());
-    assertEquals("2", line.getString("position"));
-    assertEquals("9.99", line.getString("amount"));
-    assertEquals(new JsonArray(List.of("authority-1")), line.getJsonArray("voters"));
+    JsonNode line = JsonTrees.parse(lines.getFirst());
+    assertEquals("2", line.path("position").asString());
+    assertEquals("9.99", line.path("amount").asString());
+    assertEquals(JsonTrees.strings(List.of("authority-1")), line.path("voters"));
     assertEquals(11, line.size());
 
     outcome = audit.run("export", "--format", "csv", "--output", file.toString());
@@ -89,14 +89,14 @@ final class AuditExportTest {
     assertEquals(0, outcome.exitCode(), outcome.toString());
     assertEquals("", outcome.err());
     assertEquals(
-        new JsonObject()
+        JsonTrees.object()
             .put("status", "exported")
             .put("authority", "authority-1")
             .put("firstPosition", "1")
             .put("journalPosition", "4")
             .put("payments", "2")
             .put("file", file.toString()),
-        new JsonObject(outcome.out()));
+        JsonTrees.parse(outcome.out()));
     assertEquals(2, audit.run("export", "--format", "csv", "--json").exitCode());
   }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.authority.AuditFixture.Outcome;
+import io.meshpay.node.http.JsonTrees;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.crypto.Domain;
 import io.meshpay.protocol.crypto.SigningKey;
@@ -14,13 +15,13 @@ import io.meshpay.protocol.treehead.TreeHead;
 import io.meshpay.protocol.treehead.TreeHeadJson;
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.testing.TestCommittee;
-import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Tests auditing a journal and its proofs against signed tree heads. */
 @Tag("slow")
@@ -42,7 +43,7 @@ final class AuditHeadTest {
   }
 
   private static String rootOf(AuditFixture fixture) {
-    return new JsonObject(fixture.run("verify", "--json").out()).getString("treeRoot");
+    return JsonTrees.parse(fixture.run("verify", "--json").out()).path("treeRoot").asString();
   }
 
   private Object[] changes(int payments, long lastAmount) {
@@ -80,11 +81,11 @@ final class AuditHeadTest {
 
   private void assertViolation(Outcome outcome, long position, String message) {
     assertEquals(1, outcome.exitCode(), outcome.toString());
-    JsonObject json = new JsonObject(outcome.out());
-    assertEquals("violation", json.getString("status"));
-    assertEquals(Long.toString(position), json.getString("position"), outcome.out());
-    assertTrue(json.getString("message").contains(message), outcome.out());
-    assertEquals(String.valueOf(audit.segment().getFileName()), json.getString("file"));
+    JsonNode json = JsonTrees.parse(outcome.out());
+    assertEquals("violation", json.path("status").asString());
+    assertEquals(Long.toString(position), json.path("position").asString(), outcome.out());
+    assertTrue(json.path("message").asString().contains(message), outcome.out());
+    assertEquals(String.valueOf(audit.segment().getFileName()), json.path("file").asString());
   }
 
   /** Asserts that standard output is empty, so that an error is not saved as a proof. */
@@ -114,9 +115,9 @@ final class AuditHeadTest {
 
   private void assertInvalid(String message, Outcome outcome) {
     assertEquals(1, outcome.exitCode(), outcome.toString());
-    JsonObject json = new JsonObject(outcome.out());
-    assertEquals("invalid", json.getString("status"));
-    assertTrue(json.getString("message").contains(message), outcome.out());
+    JsonNode json = JsonTrees.parse(outcome.out());
+    assertEquals("invalid", json.path("status").asString());
+    assertTrue(json.path("message").asString().contains(message), outcome.out());
   }
 
   @Test
@@ -167,7 +168,7 @@ final class AuditHeadTest {
       assertViolation(outcome, size, "its history was rewritten");
       assertTrue(outcome.out().contains("signed the root " + other.toHex()), outcome.out());
       long offset = size == 0 ? 0 : audit.offsets.get(size - 1);
-      assertEquals(Long.toString(offset), new JsonObject(outcome.out()).getString("offset"));
+      assertEquals(Long.toString(offset), JsonTrees.parse(outcome.out()).path("offset").asString());
     }
     assertNoProof(
         prove(3, file(sign(7, other))),
@@ -259,10 +260,10 @@ final class AuditHeadTest {
       assertEquals(0, proof.exitCode(), proof.toString());
       Outcome outcome = check(proof.out(), head);
       assertEquals(0, outcome.exitCode(), outcome.toString());
-      JsonObject json = new JsonObject(outcome.out());
-      assertEquals("valid", json.getString("status"));
-      assertEquals("authority-1", json.getString("authority"));
-      assertEquals("8", json.getString("treeSize"));
+      JsonNode json = JsonTrees.parse(outcome.out());
+      assertEquals("valid", json.path("status").asString());
+      assertEquals("authority-1", json.path("authority").asString());
+      assertEquals("8", json.path("treeSize").asString());
     }
     Outcome beyond = prove(9, head);
     assertEquals(2, beyond.exitCode());
@@ -290,9 +291,9 @@ final class AuditHeadTest {
         new AuditFixture(new AuthorityFixture(Files.createTempDirectory(temporary, "lying")));
     TransferOrder order = audit.order(folder.payer, 10, 0);
     lying.write(order.withSignature(audit.order(folder.payer, 10, 1).signature()));
-    JsonObject proof = new JsonObject(lying.run("prove", "--position", "1").out());
-    Digest over = Digest.fromHex(proof.getString("treeRoot"));
-    assertInvalid("its payer has not signed it", check(proof.encode(), file(sign(1, over))));
+    JsonNode proof = JsonTrees.parse(lying.run("prove", "--position", "1").out());
+    Digest over = Digest.fromHex(proof.path("treeRoot").asString());
+    assertInvalid("its payer has not signed it", check(proof.toString(), file(sign(1, over))));
   }
 
   @Test
@@ -396,6 +397,6 @@ final class AuditHeadTest {
     Outcome proof = its.run("prove", "--position", "2", "--head", head);
     Outcome checked = check(proof.out(), head);
     assertEquals(0, checked.exitCode(), checked.toString());
-    assertEquals("2", new JsonObject(checked.out()).getString("treeSize"));
+    assertEquals("2", JsonTrees.parse(checked.out()).path("treeSize").asString());
   }
 }

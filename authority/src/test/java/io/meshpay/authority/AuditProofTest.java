@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.authority.AuditFixture.Outcome;
+import io.meshpay.node.http.JsonTrees;
 import io.meshpay.protocol.order.TransferOrder;
-import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
@@ -34,7 +34,7 @@ final class AuditProofTest {
       changes[2 * i + 1] = audit.certificate(order, folder.authorityKey);
     }
     audit.write(changes);
-    root = new JsonObject(audit.run("verify", "--json").out()).getString("treeRoot");
+    root = JsonTrees.parse(audit.run("verify", "--json").out()).path("treeRoot").asString();
   }
 
   private Outcome check(String proof, String against) throws Exception {
@@ -73,7 +73,7 @@ final class AuditProofTest {
     assertEquals(
         1, check(proof.replace("\"position\":\"4\"", "\"position\":\"6\""), root).exitCode());
     assertEquals(1, check(proof.replace("EXECUTION", "VOTE"), root).exitCode());
-    String order = new JsonObject(proof).getString("order");
+    String order = JsonTrees.parse(proof).path("order").asString();
     String otherOrder = (order.startsWith("0") ? "1" : "0") + order.substring(1);
     assertEquals(1, check(proof.replace(order, otherOrder), root).exitCode());
   }

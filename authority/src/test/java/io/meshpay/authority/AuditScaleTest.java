@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.sun.management.OperatingSystemMXBean;
 import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.authority.data.DataIdentity;
+import io.meshpay.node.http.JsonTrees;
 import io.meshpay.protocol.certificate.SignedLeaf;
 import io.meshpay.protocol.certificate.TransferCertificate;
 import io.meshpay.protocol.committee.Committee;
@@ -23,7 +24,6 @@ import io.meshpay.state.journal.write.JournalEnvironment;
 import io.meshpay.state.journal.write.JournalSettings;
 import io.meshpay.state.journal.write.JournalSync;
 import io.meshpay.testing.TestCommittee;
-import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
@@ -37,6 +37,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Audits the journal of one of four authorities, with 16 votes per batch signature, and prints the
@@ -180,9 +181,10 @@ final class AuditScaleTest {
         cpuSeconds / seconds,
         Runtime.getRuntime().availableProcessors());
     assertEquals(0, outcome.exitCode(), outcome.toString());
-    JsonObject json = new JsonObject(outcome.out());
-    assertEquals(Integer.toString(PAYMENTS), json.getString("votes"));
-    assertEquals(Integer.toString(PAYMENTS), json.getString("executions"));
-    assertEquals(Integer.toString(PAYMENTS * (2 + AUTHORITIES - 1)), json.getString("signatures"));
+    JsonNode json = JsonTrees.parse(outcome.out());
+    assertEquals(Integer.toString(PAYMENTS), json.path("votes").asString());
+    assertEquals(Integer.toString(PAYMENTS), json.path("executions").asString());
+    assertEquals(
+        Integer.toString(PAYMENTS * (2 + AUTHORITIES - 1)), json.path("signatures").asString());
   }
 }

@@ -2,14 +2,13 @@ package io.meshpay.authority;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.authority.AuditFixture.Outcome;
 import io.meshpay.authority.data.DataBackup;
 import io.meshpay.authority.data.DataDirectory;
+import io.meshpay.node.http.JsonTrees;
 import io.meshpay.protocol.committee.ShardMap;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.sbe.OrderKind;
@@ -26,7 +25,6 @@ import io.meshpay.state.shard.Shard;
 import io.meshpay.state.shard.ShardCredit;
 import io.meshpay.state.shard.ShardPostings;
 import io.meshpay.testing.TestCommittee;
-import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,6 +38,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Tests the audit and the backup on a machine with two shards, whose journals are forged. */
 @Tag("slow")
@@ -140,17 +139,17 @@ final class AuditShardsTest {
     return AuditFixture.runPlain(arguments.toArray(String[]::new));
   }
 
-  private JsonObject verify(int exitCode, Path... data) {
+  private JsonNode verify(int exitCode, Path... data) {
     Outcome outcome = run("verify", List.of(data), "--json");
     assertEquals(exitCode, outcome.exitCode(), outcome.toString());
-    return new JsonObject(outcome.out());
+    return JsonTrees.parse(outcome.out());
   }
 
   private void assertViolation(int shard, long position, String message) {
-    JsonObject json = verify(1, audit.data());
-    assertTrue(json.getString("message").contains(message), json.encode());
-    assertEquals(Long.toString(position), json.getString("position"));
-    assertTrue(json.getString("file").startsWith("shards/" + shard + "/"), json.encode());
+    JsonNode json = verify(1, audit.data());
+    assertTrue(json.path("message").asString().contains(message), json.toString());
+    assertEquals(Long.toString(position), json.path("position").asString());
+    assertTrue(json.path("file").asString().startsWith("shards/" + shard + "/"), json.toString());
   }
 
   private void writeOneCreditedAndOneInFlight() throws Exception {
@@ -161,14 +160,14 @@ final class AuditShardsTest {
   @Test
   void conservesMoneyWithCreditInFlightInDataAndBackup() throws Exception {
     writeOneCreditedAndOneInFlight();
-    JsonObject json = verify(0, audit.data());
-    assertTrue(json.getBoolean("complete"));
-    assertEquals("1", json.getString("credits"));
-    assertEquals("1", json.getString("creditsInFlight"));
-    assertNull(json.getString("stateDigest"));
-    JsonObject dollars = json.getJsonArray("totals").getJsonObject(0);
-    assertEquals("998", dollars.getString("units"));
-    assertEquals("7", dollars.getString("unitsInFlight"));
+    JsonNode json = verify(0, audit.data());
+    assertTrue(json.path("complete").booleanValue());
+    assertEquals("1", json.path("credits").asString());
+    assertEquals("1", json.path("creditsInFlight").asString());
+    assertFalse(json.has("stateDigest"));
+    JsonNode dollars = json.path("totals").path(0);
+    assertEquals("998", dollars.path("units").asString());
+    assertEquals("7", dollars.path("unitsInFlight").asString());
     Outcome text = run("verify", List.of(audit.data()));
     assertTrue(text.out().contains("9.98 USD in all accounts, plus 0.07 in flight"), text.out());
 
@@ -204,19 +203,19 @@ final class AuditShardsTest {
     Path credited =
         write(
             temporary.resolve("c"), destination, creditOf(payment(0, 10)), creditOf(payment(1, 7)));
-    JsonObject alone = verify(0, credited);
-    assertFalse(alone.getBoolean("complete"));
-    assertEquals(List.of("" + source), alone.getJsonArray("missingShards").getList());
-    JsonObject partly = verify(0, behind, credited);
-    assertFalse(partly.getBoolean("complete"));
-    assertEquals("1", partly.getString("creditsUnmatched"));
-    JsonObject all = verify(0, behind, ahead, temporary.resolve("c"));
-    assertTrue(all.getBoolean("complete"));
-    assertEquals("2", all.getString("credits"));
-    assertNotNull(all.getString("stateDigest"));
+    JsonNode alone = verify(0, credited);
+    assertFalse(alone.path("complete").booleanValue());
+    assertEquals(JsonTrees.array().add("" + source), alone.path("missingShards"));
+    JsonNode partly = verify(0, behind, credited);
+    assertFalse(partly.path("complete").booleanValue());
+    assertEquals("1", partly.path("creditsUnmatched").asString());
+    JsonNode all = verify(0, behind, ahead, temporary.resolve("c"));
+    assertTrue(all.path("complete").booleanValue());
+    assertEquals("2", all.path("credits").asString());
+    assertTrue(all.path("stateDigest").isString());
 
     Path diverged = write(temporary.resolve("d"), source, payment(0, 11));
-    assertTrue(verify(1, ahead, diverged).getString("message").contains("have diverged"));
+    assertTrue(verify(1, ahead, diverged).path("message").asString().contains("have diverged"));
   }
 
   @Test
@@ -260,12 +259,12 @@ final class AuditShardsTest {
   }
 
   private String saveHead(int shard, int signedShard) throws IOException {
-    JsonObject report = verify(0, audit.data()).getJsonArray("shards").getJsonObject(shard);
+    JsonNode report = verify(0, audit.data()).path("shards").path(shard);
     TreeHead head =
         new TreeHead(
-            Long.parseLong(report.getString("journalPosition")),
+            Long.parseLong(report.path("journalPosition").asString()),
             1,
-            Digest.fromHex(report.getString("treeRoot")));
+            Digest.fromHex(report.path("treeRoot").asString()));
     ShardTreeHead signed =
         ShardTreeHead.sign(folder.authorityKey, folder.committee, signedShard, SHARDS, head);
     return Files.writeString(
@@ -296,8 +295,8 @@ final class AuditShardsTest {
         run("export", data, "--format", "jsonl")
             .out()
             .lines()
-            .map(JsonObject::new)
-            .map(line -> line.getString("shard") + ":" + line.getString("position"))
+            .map(JsonTrees::parse)
+            .map(line -> line.path("shard").asString() + ":" + line.path("position").asString())
             .toList());
     assertTrue(
         run("export", List.of(audit.data().resolve("shards/0")), "--format", "csv")

@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.authority.AuditFixture.Outcome;
+import io.meshpay.node.http.JsonTrees;
 import io.meshpay.protocol.certificate.TransferCertificate;
 import io.meshpay.protocol.committee.CommitteeJson;
 import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.value.Signature;
 import io.meshpay.testing.TestCommittee;
-import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,6 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Tests {@code audit verify} on valid journals and on journals with violations. */
 @Tag("slow")
@@ -47,13 +48,13 @@ final class AuditVerifyTest {
     Map<String, Integer> before = audit.contents();
     Outcome outcome = audit.run("verify", "--json");
     assertEquals(1, outcome.exitCode(), outcome.toString());
-    JsonObject json = new JsonObject(outcome.out());
-    assertEquals("violation", json.getString("status"));
-    assertEquals(kind.equals("damage") ? "DAMAGED" : "VIOLATION", json.getString("code"));
-    assertTrue(json.getString("message").contains(message), outcome.out());
-    assertEquals(Integer.toString(position), json.getString("position"), outcome.out());
-    assertEquals(Long.toString(audit.offsets.get(position - 1)), json.getString("offset"));
-    assertEquals(String.valueOf(audit.segment().getFileName()), json.getString("file"));
+    JsonNode json = JsonTrees.parse(outcome.out());
+    assertEquals("violation", json.path("status").asString());
+    assertEquals(kind.equals("damage") ? "DAMAGED" : "VIOLATION", json.path("code").asString());
+    assertTrue(json.path("message").asString().contains(message), outcome.out());
+    assertEquals(Integer.toString(position), json.path("position").asString(), outcome.out());
+    assertEquals(Long.toString(audit.offsets.get(position - 1)), json.path("offset").asString());
+    assertEquals(String.valueOf(audit.segment().getFileName()), json.path("file").asString());
     assertTrue(
         outcome.err().contains(kind + " at position " + position + ", 00000"), outcome.err());
     assertEquals(before, audit.contents());
@@ -72,9 +73,9 @@ final class AuditVerifyTest {
     assertEquals("", outcome.err());
     assertEquals(before, audit.contents());
 
-    JsonObject json = new JsonObject(audit.run("verify", "--json").out());
-    assertEquals("sound", json.getString("status"));
-    assertEquals("3", json.getString("journalPosition"));
+    JsonNode json = JsonTrees.parse(audit.run("verify", "--json").out());
+    assertEquals("sound", json.path("status").asString());
+    assertEquals("3", json.path("journalPosition").asString());
     assertTrue(folder.start().stop(), "and the authority starts again");
   }
 
@@ -91,8 +92,8 @@ final class AuditVerifyTest {
       assertEquals("locked", holder.inputReader().readLine());
       outcome = audit.run("verify", "--json");
       assertEquals(2, outcome.exitCode());
-      assertEquals("error", new JsonObject(outcome.out()).getString("status"));
-      assertEquals("IN_USE", new JsonObject(outcome.out()).getString("code"));
+      assertEquals("error", JsonTrees.parse(outcome.out()).path("status").asString());
+      assertEquals("IN_USE", JsonTrees.parse(outcome.out()).path("code").asString());
       assertTrue(outcome.err().contains("is in use by process"), outcome.err());
     } finally {
       holder.destroy();
@@ -135,9 +136,9 @@ final class AuditVerifyTest {
         AuditFixture.runPlain(
             "verify", "--json", "--data", data.toString(), "--committee", committee.toString());
     assertEquals(2, outcome.exitCode());
-    JsonObject json = new JsonObject(outcome.out());
-    assertEquals("USAGE", json.getString("code"));
-    assertTrue(json.getString("message").contains(message), outcome.out());
+    JsonNode json = JsonTrees.parse(outcome.out());
+    assertEquals("USAGE", json.path("code").asString());
+    assertTrue(json.path("message").asString().contains(message), outcome.out());
   }
 
   @Test
@@ -288,13 +289,13 @@ final class AuditVerifyTest {
     audit.write(changes);
     Outcome outcome = audit.run("verify", "--json");
     assertEquals(0, outcome.exitCode(), outcome.toString());
-    JsonObject json = new JsonObject(outcome.out());
-    assertEquals("2400", json.getString("signatures"));
+    JsonNode json = JsonTrees.parse(outcome.out());
+    assertEquals("2400", json.path("signatures").asString());
     try (Stream<Path> files = Files.list(audit.journal())) {
       List<Path> segments =
           files.filter(file -> file.toString().endsWith(".journal")).sorted().toList();
       assertTrue(segments.size() > 2, segments.size() + " segments");
-      assertFalse(json.getBoolean("lacksNext"));
+      assertFalse(json.path("lacksNext").booleanValue());
       Files.delete(segments.getLast());
       Outcome cut = audit.run("verify");
       assertEquals(0, cut.exitCode(), cut.toString());

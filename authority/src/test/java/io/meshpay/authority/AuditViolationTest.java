@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.authority.AuditFixture.Outcome;
+import io.meshpay.node.http.JsonTrees;
 import io.meshpay.protocol.certificate.DepositCertificate;
 import io.meshpay.protocol.certificate.SignedLeaf;
 import io.meshpay.protocol.certificate.TransferCertificate;
@@ -30,7 +31,6 @@ import io.meshpay.state.snapshot.SnapshotStore;
 import io.meshpay.state.store.AccountStore;
 import io.meshpay.state.store.HeapAccountStore;
 import io.meshpay.testing.TestCommittee;
-import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -41,6 +41,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Tests the audit on journals forged with the real keys, so that each record is well-formed. Each
@@ -73,11 +74,11 @@ final class AuditViolationTest {
       AuditFixture of, long position, String file, long offset, String message) {
     Outcome outcome = of.run("verify", "--json");
     assertEquals(1, outcome.exitCode(), outcome.toString());
-    JsonObject json = new JsonObject(outcome.out());
-    assertTrue(json.getString("message").contains(message), outcome.out());
-    assertEquals(Long.toString(position), json.getString("position"), outcome.out());
-    assertEquals(file, json.getString("file"), outcome.out());
-    assertEquals(Long.toString(offset), json.getString("offset"), outcome.out());
+    JsonNode json = JsonTrees.parse(outcome.out());
+    assertTrue(json.path("message").asString().contains(message), outcome.out());
+    assertEquals(Long.toString(position), json.path("position").asString(), outcome.out());
+    assertEquals(file, json.path("file").asString(), outcome.out());
+    assertEquals(Long.toString(offset), json.path("offset").asString(), outcome.out());
   }
 
   private TransferOrder order(PublicKey recipient, int token, long amount) {
@@ -282,7 +283,7 @@ final class AuditViolationTest {
             1_100,
             0,
             Digest.fromHex(
-                new JsonObject(audit.run("verify", "--json").out()).getString("treeRoot")));
+                JsonTrees.parse(audit.run("verify", "--json").out()).path("treeRoot").asString()));
     Files.delete(last);
     assertEquals(0, audit.run("verify").exitCode());
     Path head = temporary.resolve("head.json");
@@ -355,12 +356,14 @@ final class AuditViolationTest {
     Path note = audit.data().resolve("clean-stop.toml");
     Files.writeString(note, "journalPosition = 2\nstateDigest = \"" + "00".repeat(32) + "\"\n");
     Outcome outcome = audit.run("verify", "--json");
-    JsonObject json = new JsonObject(outcome.out());
+    JsonNode json = JsonTrees.parse(outcome.out());
     assertTrue(
-        json.getString("message").contains("the last clean stop recorded 0000"), outcome.out());
-    assertEquals("2", json.getString("position"));
-    assertEquals(audit.files.getLast(), json.getString("file"));
-    assertTrue(Long.parseLong(json.getString("offset")) > audit.offsets.getLast(), outcome.out());
+        json.path("message").asString().contains("the last clean stop recorded 0000"),
+        outcome.out());
+    assertEquals("2", json.path("position").asString());
+    assertEquals(audit.files.getLast(), json.path("file").asString());
+    assertTrue(
+        Long.parseLong(json.path("offset").asString()) > audit.offsets.getLast(), outcome.out());
 
     Files.writeString(note, "journalPosition = 1\nstateDigest = \"" + "00".repeat(32) + "\"\n");
     outcome = audit.run("verify", "--json");

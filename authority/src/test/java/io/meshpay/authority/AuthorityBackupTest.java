@@ -121,7 +121,7 @@ final class AuthorityBackupTest {
         assertEquals(pending.order(), reads.read(folder.payer.publicKey()).pendingOrder());
         ErrorMessage refused = reader.ask(ErrorMessage.class, reads.request(PAYEE, 1, 1));
         assertEquals(ErrorCode.NOT_VOTING, refused.code());
-        assertTrue(http.json("/status").getString("reason").contains("its data is a backup"));
+        assertTrue(http.json("/status").path("reason").asString().contains("its data is a backup"));
       }
       assertTrue(restored.stop());
       assertEquals(before, DirectoryContents.of(data));

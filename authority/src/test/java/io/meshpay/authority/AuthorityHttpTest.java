@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.authority.config.AuthorityConfig.Mesh;
 import io.meshpay.authority.state.AuthorityState;
+import io.meshpay.node.http.JsonTrees;
 import io.meshpay.node.run.BuildVersion;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.testing.TestCommittee;
-import io.vertx.core.json.JsonObject;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** Tests an authority's HTTP endpoints for health, status and metrics. */
 @Tag("slow")
@@ -54,40 +55,40 @@ final class AuthorityHttpTest {
     HttpResponse<String> ready = http.get("/ready");
     assertEquals(200, ready.statusCode());
     assertEquals(
-        new JsonObject().put("state", "VOTING").put("ready", true).put("contact", "CONNECTED"),
-        new JsonObject(ready.body()));
+        JsonTrees.object().put("state", "VOTING").put("ready", true).put("contact", "CONNECTED"),
+        JsonTrees.parse(ready.body()));
     assertEquals("application/json", ready.headers().firstValue("Content-Type").orElseThrow());
   }
 
   @Test
   void statusReportsIdentityAndProgress() throws Exception {
     pay();
-    JsonObject status = http.json("/status");
-    assertEquals("authority-1", status.getString("name"));
-    assertEquals(BuildVersion.number(), status.getString("version"));
-    assertEquals("VOTING", status.getString("state"));
-    assertEquals("1", status.getString("epoch"));
-    assertEquals(folder.committee.id().toHex(), status.getString("committeeId"));
-    assertEquals(folder.authorityKey.publicKey().toHex(), status.getString("publicKey"));
-    assertEquals("127.0.0.1:" + authority.meshPort(), status.getString("endpoint"));
-    assertTrue(status.getString("transport").matches("io_uring|epoll|nio"));
-    assertEquals("3", status.getString("accounts"));
-    assertEquals("3", status.getString("entries"));
-    assertEquals("1000", status.getString("accountsMax"));
-    assertEquals("1", status.getString("votes"));
-    assertEquals("1", status.getString("executions"));
-    assertEquals("2", status.getString("journalPosition"));
-    assertTrue(status.getString("uptimeSeconds").matches("\\d{1,2}"), "it has just started");
-    assertTrue(status.getString("stateDigest").matches("[0-9a-f]{64}"));
-    assertTrue(status.containsKey("verifier") && status.containsKey("signer"));
-    assertTrue(status.containsKey("queueDepth") && status.containsKey("connections"));
+    JsonNode status = http.json("/status");
+    assertEquals("authority-1", status.path("name").asString());
+    assertEquals(BuildVersion.number(), status.path("version").asString());
+    assertEquals("VOTING", status.path("state").asString());
+    assertEquals("1", status.path("epoch").asString());
+    assertEquals(folder.committee.id().toHex(), status.path("committeeId").asString());
+    assertEquals(folder.authorityKey.publicKey().toHex(), status.path("publicKey").asString());
+    assertEquals("127.0.0.1:" + authority.meshPort(), status.path("endpoint").asString());
+    assertTrue(status.path("transport").asString().matches("io_uring|epoll|nio"));
+    assertEquals("3", status.path("accounts").asString());
+    assertEquals("3", status.path("entries").asString());
+    assertEquals("1000", status.path("accountsMax").asString());
+    assertEquals("1", status.path("votes").asString());
+    assertEquals("1", status.path("executions").asString());
+    assertEquals("2", status.path("journalPosition").asString());
+    assertTrue(status.path("uptimeSeconds").asString().matches("\\d{1,2}"), "it has just started");
+    assertTrue(status.path("stateDigest").asString().matches("[0-9a-f]{64}"));
+    assertTrue(status.has("verifier") && status.has("signer"));
+    assertTrue(status.has("queueDepth") && status.has("connections"));
   }
 
   @Test
   void metricsHaveHelpAndCountPayments() throws Exception {
     pay();
     String metrics = http.get("/metrics").body();
-    String transport = http.json("/status").getString("transport");
+    String transport = http.json("/status").path("transport").asString();
     assertLine(metrics, "meshpay_transport_info{transport=\"" + transport + "\"} 1");
     assertLine(metrics, "meshpay_state{state=\"voting\"} 1.0");
     assertLine(metrics, "meshpay_state{state=\"recovering\"} 0.0");
@@ -111,7 +112,7 @@ final class AuthorityHttpTest {
   @Test
   void exportsFirst48BitsOfStateDigest() throws Exception {
     pay();
-    String digest = http.json("/status").getString("stateDigest");
+    String digest = http.json("/status").path("stateDigest").asString();
     double prefix = Long.parseLong(digest.substring(0, 12), 16);
     Matcher shown =
         Pattern.compile("(?m)^meshpay_state_digest_prefix (\\S+)$")
@@ -169,7 +170,7 @@ final class AuthorityHttpTest {
   void unknownPathReturns404(String path) throws Exception {
     HttpResponse<String> answer = http.get(path);
     assertEquals(404, answer.statusCode());
-    assertTrue(new JsonObject(answer.body()).containsKey("error"));
+    assertTrue(JsonTrees.parse(answer.body()).has("error"));
   }
 
   @ParameterizedTest

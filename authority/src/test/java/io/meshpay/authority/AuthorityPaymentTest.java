@@ -86,9 +86,9 @@ final class AuthorityPaymentTest {
       assertEquals(first, client.ask(TransferResponse.class, request));
       TransferCertificate certificate = payments.certify(request);
       payments.confirm(certificate);
-      String digest = http.json("/status").getString("stateDigest");
+      String digest = http.json("/status").path("stateDigest").asString();
       payments.confirm(certificate);
-      assertEquals(digest, http.json("/status").getString("stateDigest"));
+      assertEquals(digest, http.json("/status").path("stateDigest").asString());
       assertEquals(BigInteger.valueOf(300), payments.balance(PAYEE));
     }
   }
@@ -98,7 +98,7 @@ final class AuthorityPaymentTest {
     try (TestClient client = TestClient.tcp(authority);
         HttpProbe http = new HttpProbe(authority.httpPort())) {
       TestPayments payments = new TestPayments(folder, client);
-      String digest = http.json("/status").getString("stateDigest");
+      String digest = http.json("/status").path("stateDigest").asString();
       TransferRequest request = payments.request(PAYEE, AuthorityFixture.OPENING + 1, 0);
       ErrorMessage error = client.ask(ErrorMessage.class, request);
       assertEquals(
@@ -108,7 +108,7 @@ final class AuthorityPaymentTest {
               request.templateId(),
               AuthorityFixture.OPENING),
           error);
-      assertEquals(digest, http.json("/status").getString("stateDigest"));
+      assertEquals(digest, http.json("/status").path("stateDigest").asString());
       assertNull(payments.read(folder.payer.publicKey()).pendingOrder());
     }
   }

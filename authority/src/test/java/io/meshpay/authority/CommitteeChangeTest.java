@@ -35,13 +35,13 @@ import io.meshpay.protocol.message.SyncRequest;
 import io.meshpay.protocol.message.SyncResponse;
 import io.meshpay.protocol.sbe.HistoryRoles;
 import io.meshpay.testing.Await;
-import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Changes a committee of four real authorities over real sockets. */
 @Tag("slow")
@@ -149,11 +149,12 @@ final class CommitteeChangeTest {
           return state == AuthorityState.RECOVERING;
         });
     try (HttpProbe http = new HttpProbe(added.authority().httpPort())) {
-      Await.until(() -> !"PARTITIONED".equals(http.json("/status").getString("contact")));
-      JsonObject status = http.json("/status");
-      assertNotEquals("RECOVERING", status.getString("contact"));
-      assertFalse(status.encode().contains("catching up"), status.encode());
-      assertTrue(status.getString("reason").contains("plan --replace " + added.config.name()));
+      Await.until(() -> !"PARTITIONED".equals(http.json("/status").path("contact").asString()));
+      JsonNode status = http.json("/status");
+      assertNotEquals("RECOVERING", status.path("contact").asString());
+      assertFalse(status.toString().contains("catching up"), status.toString());
+      assertTrue(
+          status.path("reason").asString().contains("plan --replace " + added.config.name()));
     }
     assertEquals(epoch, added.authority().epoch());
   }
@@ -210,7 +211,7 @@ final class CommitteeChangeTest {
       }
       int paid = 0;
       for (Machine other : others) {
-        while (paid < 2 || status(other).getString("journalFirstPosition").equals("1")) {
+        while (paid < 2 || status(other).path("journalFirstPosition").asString().equals("1")) {
           committee.pay(1, others);
           paid++;
           try (HttpProbe http = new HttpProbe(other.authority().httpPort())) {
@@ -219,8 +220,9 @@ final class CommitteeChangeTest {
         }
       }
       absent.start();
-      Await.until(() -> status(absent).containsKey("historyGap"));
-      assertTrue(status(absent).getString("contactReason").contains("a plan without options"));
+      Await.until(() -> status(absent).has("historyGap"));
+      assertTrue(
+          status(absent).path("contactReason").asString().contains("a plan without options"));
 
       var _ = committee.rotate(committee.machines.toArray(Machine[]::new));
 
@@ -231,7 +233,7 @@ final class CommitteeChangeTest {
     }
   }
 
-  private static JsonObject status(Machine machine) throws Exception {
+  private static JsonNode status(Machine machine) throws Exception {
     try (HttpProbe http = new HttpProbe(machine.authority().httpPort())) {
       return http.json("/status");
     }
@@ -289,17 +291,17 @@ final class CommitteeChangeTest {
 
   private static boolean isConnected(Machine machine) throws Exception {
     try (HttpProbe http = new HttpProbe(machine.authority().httpPort())) {
-      return "CONNECTED".equals(http.json("/ready").getString("contact"));
+      return "CONNECTED".equals(http.json("/ready").path("contact").asString());
     }
   }
 
   private static void assertStatus(Machine machine, String state, String phase, long epoch)
       throws Exception {
     try (HttpProbe http = new HttpProbe(machine.authority().httpPort())) {
-      JsonObject status = http.json("/status");
-      assertEquals(state, status.getString("state"));
-      assertEquals(phase, status.getString("changePhase"));
-      assertEquals(Long.toString(epoch), status.getString("epoch"));
+      JsonNode status = http.json("/status");
+      assertEquals(state, status.path("state").asString());
+      assertEquals(phase, status.path("changePhase").asString());
+      assertEquals(Long.toString(epoch), status.path("epoch").asString());
       assertEquals(state.equals("VOTING") ? 200 : 503, http.get("/ready").statusCode());
       List<String> metrics = http.get("/metrics").body().lines().toList();
       assertTrue(metrics.contains("meshpay_epoch " + (double) epoch));

@@ -106,7 +106,7 @@ final class CrashRecoveryChecker {
   }
 
   private void checkDigest(HttpProbe http) throws IOException, InterruptedException {
-    assertEquals(reference.digest(), http.json("/status").getString("stateDigest"));
+    assertEquals(reference.digest(), http.json("/status").path("stateDigest").asString());
   }
 
   /** Checks that the pending order gets its vote again, and that a conflicting order does not. */

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.authority.AuditFixture.Outcome;
-import io.vertx.core.json.JsonObject;
+import io.meshpay.node.http.JsonTrees;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Repeatedly kills a real authority process with SIGKILL at random moments under load. After each
@@ -65,9 +66,9 @@ final class CrashTest {
     CrashFixture folder = new CrashFixture(temporary, "delete");
     String digest = kill(folder, ROUNDS_WITH_RETENTION);
     assertFalse(hasFirstSegment(folder));
-    JsonObject audited = audit(folder);
-    assertTrue(Long.parseLong(audited.getString("firstPosition")) > 1);
-    assertEquals(digest, audited.getString("stateDigest"));
+    JsonNode audited = audit(folder);
+    assertTrue(Long.parseLong(audited.path("firstPosition").asString()) > 1);
+    assertEquals(digest, audited.path("stateDigest").asString());
   }
 
   /** Returns the reference model's digest. */
@@ -86,7 +87,7 @@ final class CrashTest {
     return Files.exists(folder.data.resolve("journal").resolve(FIRST_SEGMENT));
   }
 
-  private JsonObject audit(CrashFixture folder, String... more) {
+  private JsonNode audit(CrashFixture folder, String... more) {
     List<String> arguments =
         new ArrayList<>(
             List.of(
@@ -99,12 +100,12 @@ final class CrashTest {
     arguments.addAll(List.of(more));
     Outcome outcome = AuditFixture.runPlain(arguments.toArray(String[]::new));
     assertEquals(0, outcome.exitCode(), outcome.err());
-    return new JsonObject(outcome.out());
+    return JsonTrees.parse(outcome.out());
   }
 
-  private static void assertWhole(String digest, JsonObject audited) {
-    assertEquals("1", audited.getString("firstPosition"));
-    assertEquals("0", audited.getString("trustedPosition"));
-    assertEquals(digest, audited.getString("stateDigest"));
+  private static void assertWhole(String digest, JsonNode audited) {
+    assertEquals("1", audited.path("firstPosition").asString());
+    assertEquals("0", audited.path("trustedPosition").asString());
+    assertEquals(digest, audited.path("stateDigest").asString());
   }
 }

@@ -6,13 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.authority.data.DataDirectory;
+import io.meshpay.node.http.JsonTrees;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.message.AccountInfoRequest;
 import io.meshpay.protocol.message.AccountInfoResponse;
 import io.meshpay.protocol.message.ErrorMessage;
 import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.value.PublicKey;
-import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -34,6 +34,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Tests a real authority process under load on a file system that fills up or becomes read-only.
@@ -217,9 +218,9 @@ final class DiskFaultTest {
     try (HttpProbe http = new HttpProbe(authority.httpPort)) {
       HttpResponse<String> ready = http.get("/ready");
       assertEquals(503, ready.statusCode());
-      JsonObject body = new JsonObject(ready.body());
-      assertEquals(state, body.getString("state"), ready.body());
-      assertTrue(body.getString("reason").contains(reason), ready.body());
+      JsonNode body = JsonTrees.parse(ready.body());
+      assertEquals(state, body.path("state").asString(), ready.body());
+      assertTrue(body.path("reason").asString().contains(reason), ready.body());
       String metric = "meshpay_state{state=\"" + state.toLowerCase(Locale.ROOT) + "\"} 1.0";
       assertTrue(http.get("/metrics").body().contains(metric), metric);
     }

@@ -35,7 +35,7 @@ final class EndpointTest {
     Authority authority = folder.start();
     try (HttpProbe http = new HttpProbe(authority.httpPort())) {
       http.awaitMetric("meshpay_endpoint{answers=\"itself\"} 1.0");
-      assertFalse(http.json("/status").containsKey("endpointDoubt"));
+      assertFalse(http.json("/status").has("endpointDoubt"));
     }
     assertTrue(authority.stop());
   }
@@ -62,7 +62,7 @@ final class EndpointTest {
   private void assertDoubt(Authority authority, String answers, String begin) throws Exception {
     try (HttpProbe http = new HttpProbe(authority.httpPort())) {
       http.awaitMetric("meshpay_endpoint{answers=\"" + answers + "\"} 1.0");
-      String doubt = http.json("/status").getString("endpointDoubt");
+      String doubt = http.json("/status").path("endpointDoubt").asString();
       assertTrue(doubt.startsWith(begin), doubt);
       assertTrue(doubt.contains(folder.committee.members().getFirst().endpoint() + ", "), doubt);
       assertTrue(

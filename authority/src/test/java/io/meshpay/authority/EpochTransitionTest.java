@@ -128,7 +128,7 @@ final class EpochTransitionTest {
     Message answer = member.ask(committee.nextOrder(1));
     assertEquals(ErrorCode.NOT_VOTING, assertInstanceOf(ErrorMessage.class, answer).code());
     try (HttpProbe http = new HttpProbe(member.authority().httpPort())) {
-      assertEquals("STOPPED", http.json("/status").getString("changePhase"));
+      assertEquals("STOPPED", http.json("/status").path("changePhase").asString());
       assertTrue(http.get("/metrics").body().contains("change_phase{phase=\"stopped\"} 1.0"));
     }
     member.await(VOTING, committee.apply(plan).epoch());

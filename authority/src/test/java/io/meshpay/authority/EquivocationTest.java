@@ -7,6 +7,7 @@ import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.authority.data.EquivocationFile;
 import io.meshpay.authority.peer.equivocation.Equivocation;
 import io.meshpay.mesh.FreePorts;
+import io.meshpay.node.http.JsonTrees;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.committee.CommitteeJson;
 import io.meshpay.protocol.crypto.KeyDocument;
@@ -14,7 +15,6 @@ import io.meshpay.protocol.message.TransferRequest;
 import io.meshpay.protocol.message.TransferResponse;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.testing.TestCommittee;
-import io.vertx.core.json.JsonArray;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -77,7 +77,7 @@ final class EquivocationTest {
 
   private String equivocators(int authority) throws Exception {
     try (HttpProbe http = new HttpProbe(authorities.get(authority).httpPort())) {
-      return http.json("/status").getString("equivocators");
+      return http.json("/status").path("equivocators").asString();
     }
   }
 
@@ -98,8 +98,8 @@ final class EquivocationTest {
     }
     try (HttpProbe http = new HttpProbe(authorities.getLast().httpPort())) {
       assertEquals(
-          new JsonArray().add(Address.format(folder.payer.publicKey())),
-          http.json("/status").getJsonArray("newestEquivocators"));
+          JsonTrees.array().add(Address.format(folder.payer.publicKey())),
+          http.json("/status").path("newestEquivocators"));
     }
     assertTrue(authorities.getFirst().stop());
     Equivocation noted = new EquivocationFile(configs.getFirst().data()).read().getFirst();

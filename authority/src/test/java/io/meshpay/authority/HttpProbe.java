@@ -1,7 +1,7 @@
 package io.meshpay.authority;
 
+import io.meshpay.node.http.JsonTrees;
 import io.meshpay.testing.Await;
-import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -10,6 +10,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
+import tools.jackson.databind.JsonNode;
 
 /** An HTTP client for an authority's health, status and metrics endpoints, for tests. */
 public final class HttpProbe implements AutoCloseable {
@@ -24,8 +25,8 @@ public final class HttpProbe implements AutoCloseable {
     return send("GET", path);
   }
 
-  public JsonObject json(String path) throws IOException, InterruptedException {
-    return new JsonObject(get(path).body());
+  public JsonNode json(String path) throws IOException, InterruptedException {
+    return JsonTrees.parse(get(path).body());
   }
 
   public HttpResponse<String> send(String method, String path)

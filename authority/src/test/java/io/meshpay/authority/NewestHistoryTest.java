@@ -20,7 +20,6 @@ import io.meshpay.protocol.sbe.HistoryRoles;
 import io.meshpay.protocol.sbe.MessageHeaderDecoder;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.testing.TestCommittee;
-import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +29,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Tests HISTORY_REQUEST, which returns an account's sent and received payments, newest first. */
 @Tag("slow")
@@ -145,8 +145,10 @@ final class NewestHistoryTest {
   }
 
   private static String state(HttpProbe http) throws Exception {
-    JsonObject status = http.json("/status");
-    return status.getString("stateDigest") + " at " + status.getString("journalPosition");
+    JsonNode status = http.json("/status");
+    return status.path("stateDigest").asString()
+        + " at "
+        + status.path("journalPosition").asString();
   }
 
   @Test

@@ -21,7 +21,6 @@ import io.meshpay.protocol.sbe.HistoryRoles;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.state.disk.FileDisk;
 import io.meshpay.testing.TestCommittee;
-import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
@@ -36,6 +35,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Tests running authorities that archive or delete old journal segments. */
 @Tag("slow")
@@ -180,10 +180,10 @@ final class OldSegmentsTest {
       awaitIndexed(client);
       assertServed(client, 0);
       assertWhole(client);
-      JsonObject status = http.json("/status");
-      assertTrue(Long.parseLong(status.getString("journalFirstPosition")) > 1);
-      assertTrue(Long.parseLong(status.getString("segmentsArchived")) > 0);
-      assertEquals("0", status.getString("archiveFailures"));
+      JsonNode status = http.json("/status");
+      assertTrue(Long.parseLong(status.path("journalFirstPosition").asString()) > 1);
+      assertTrue(Long.parseLong(status.path("segmentsArchived").asString()) > 0);
+      assertEquals("0", status.path("archiveFailures").asString());
       assertTrue(http.get("/metrics").body().contains("meshpay_archive_failures_total 0.0"));
 
       Path aside = temporary.resolve("aside");
@@ -213,7 +213,7 @@ final class OldSegmentsTest {
       TestPayments payments = new TestPayments(folder, client);
       long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(120);
       long paidNanos = System.nanoTime() - SELDOM_NANOS;
-      while (http.json("/status").getString("archiveFailures").equals("0")) {
+      while (http.json("/status").path("archiveFailures").asString().equals("0")) {
         assertTrue(System.nanoTime() - deadlineNanos < 0);
         if (System.nanoTime() - paidNanos > SELDOM_NANOS) {
           pay(payments);
@@ -222,7 +222,7 @@ final class OldSegmentsTest {
       }
       assertTrue(Files.exists(firstSegment()));
       Files.move(aside, archive);
-      while (http.json("/status").getString("segmentsArchived").equals("0")) {
+      while (http.json("/status").path("segmentsArchived").asString().equals("0")) {
         assertTrue(System.nanoTime() - deadlineNanos < 0);
       }
       assertFalse(Files.exists(firstSegment()));

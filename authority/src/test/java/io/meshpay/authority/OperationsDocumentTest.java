@@ -172,7 +172,7 @@ final class OperationsDocumentTest {
               .collect(Collectors.toCollection(TreeSet::new));
       assertEquals(exported, firstColumn(METRIC, section("Metrics")));
 
-      Set<String> fields = new TreeSet<>(http.json("/status").fieldNames());
+      Set<String> fields = new TreeSet<>(http.json("/status").propertyNames());
       fields.add("reason"); // Present unless the authority is voting.
       fields.add("fallbacks"); // Present if a performance fallback is in use.
       fields.add("journalDamage"); // Present if the journal is corrupt.

@@ -9,6 +9,7 @@ import io.meshpay.authority.config.JournalConfig;
 import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.authority.data.DataIdentity;
 import io.meshpay.authority.state.AuthorityState;
+import io.meshpay.node.http.JsonTrees;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.certificate.TransferCertificate;
 import io.meshpay.protocol.error.ErrorCode;
@@ -17,7 +18,6 @@ import io.meshpay.protocol.message.ErrorMessage;
 import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.message.TransferRequest;
 import io.meshpay.testing.Await;
-import io.vertx.core.json.JsonObject;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -25,6 +25,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** Tests restarting an authority on existing data. */
 @Tag("slow")
@@ -224,13 +225,13 @@ final class RestartTest extends RestartTestBase {
 
       var ready = http.get("/ready");
       assertEquals(503, ready.statusCode());
-      JsonObject body = new JsonObject(ready.body());
-      assertFalse(body.getBoolean("ready"));
-      assertTrue(body.getString("reason").contains("--read-only"), body.encode());
+      JsonNode body = JsonTrees.parse(ready.body());
+      assertFalse(body.path("ready").booleanValue());
+      assertTrue(body.path("reason").asString().contains("--read-only"), body.toString());
       assertEquals(200, http.get("/health").statusCode());
-      JsonObject status = http.json("/status");
-      assertEquals("RECOVERING", status.getString("state"));
-      assertEquals(digest, status.getString("stateDigest"));
+      JsonNode status = http.json("/status");
+      assertEquals("RECOVERING", status.path("state").asString());
+      assertEquals(digest, status.path("stateDigest").asString());
       assertTrue(http.get("/metrics").body().contains("meshpay_state{state=\"recovering\"} 1.0"));
     }
     assertTrue(second.stop());

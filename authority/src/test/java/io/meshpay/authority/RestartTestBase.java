@@ -58,7 +58,7 @@ public abstract class RestartTestBase {
 
   static String stateDigest(Authority authority) throws Exception {
     try (HttpProbe http = new HttpProbe(authority.httpPort())) {
-      return http.json("/status").getString("stateDigest");
+      return http.json("/status").path("stateDigest").asString();
     }
   }
 

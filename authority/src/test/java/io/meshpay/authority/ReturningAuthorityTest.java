@@ -12,6 +12,7 @@ import io.meshpay.authority.config.JournalConfig;
 import io.meshpay.authority.config.SegmentPolicy;
 import io.meshpay.authority.state.AuthorityState;
 import io.meshpay.mesh.FreePorts;
+import io.meshpay.node.http.JsonTrees;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.CommitteeJson;
 import io.meshpay.protocol.crypto.KeyDocument;
@@ -19,8 +20,6 @@ import io.meshpay.protocol.message.ConfirmationRequest;
 import io.meshpay.protocol.message.ConfirmationResponse;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.testing.TestCommittee;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,13 +34,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Tests an in-process committee of four whose last member goes offline and returns. */
 @Tag("slow")
 final class ReturningAuthorityTest {
   private static final int LAST = 3;
   private static final List<Integer> OTHERS = List.of(0, 1, 2);
-  private static final JsonArray LAST_NAME = JsonArray.of("authority-4");
+  private static final JsonNode LAST_NAME = JsonTrees.array().add("authority-4");
   private static final SegmentPolicy DELETE = new SegmentPolicy("delete", null, 0);
 
   @TempDir Path temporary;
@@ -117,25 +117,26 @@ final class ReturningAuthorityTest {
     members.forEach(member -> assertTrue(Objects.requireNonNull(running.remove(member)).stop()));
   }
 
-  private JsonObject await(int member, Predicate<JsonObject> condition) throws Exception {
+  private JsonNode await(int member, Predicate<JsonNode> condition) throws Exception {
     long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(90);
     try (HttpProbe http = new HttpProbe(authority(member).httpPort())) {
       while (true) {
-        JsonObject status = http.json("/status");
+        JsonNode status = http.json("/status");
         if (condition.test(status)) {
           return status;
         }
-        assertTrue(System.nanoTime() - deadlineNanos < 0, status::encode);
+        assertTrue(System.nanoTime() - deadlineNanos < 0, status::toString);
       }
     }
   }
 
-  private static Predicate<JsonObject> has(String field, Object value) {
-    return status -> value.equals(status.getValue(field));
+  private static Predicate<JsonNode> has(String field, Object value) {
+    return status ->
+        value.equals(value instanceof String ? status.path(field).asString() : status.path(field));
   }
 
-  private static boolean isPruned(JsonObject status) {
-    return !"1".equals(status.getString("journalFirstPosition"));
+  private static boolean isPruned(JsonNode status) {
+    return !"1".equals(status.path("journalFirstPosition").asString());
   }
 
   /**
@@ -164,12 +165,12 @@ final class ReturningAuthorityTest {
     start(OTHERS, DELETE);
     pay();
     pay();
-    JsonObject held = await(0, has("deletionHeldBy", LAST_NAME));
-    assertEquals("0", held.getString("segmentsDeleted"));
+    JsonNode held = await(0, has("deletionHeldBy", LAST_NAME));
+    assertEquals("0", held.path("segmentsDeleted").asString());
 
     start(List.of(LAST), DELETE);
-    await(LAST, has("stateDigest", held.getString("stateDigest")));
-    await(0, status -> isPruned(status) && !status.containsKey("deletionHeldBy"));
+    await(LAST, has("stateDigest", held.path("stateDigest").asString()));
+    await(0, status -> isPruned(status) && !status.has("deletionHeldBy"));
   }
 
   @Test
@@ -181,7 +182,7 @@ final class ReturningAuthorityTest {
       await(member, ReturningAuthorityTest::isPruned);
     }
     start(List.of(LAST), DELETE);
-    await(LAST, has("contact", "DEGRADED").and(status -> status.containsKey("historyGap")));
+    await(LAST, has("contact", "DEGRADED").and(status -> status.has("historyGap")));
     await(0, has("contact", "CONNECTED"));
   }
 

@@ -50,7 +50,7 @@ final class StartRefusalTest {
         TestClient client = TestClient.tcp(authority)) {
       TestPayments payments = new TestPayments(folder, client);
       payments.confirm(payments.certify(payments.request(TestCommittee.key(3).publicKey(), 1, 0)));
-      assertEquals(transport.text(), http.json("/status").getString("transport"));
+      assertEquals(transport.text(), http.json("/status").path("transport").asString());
       String line = "meshpay_transport_info{transport=\"" + transport.text() + "\"} 1";
       assertTrue(http.get("/metrics").body().lines().anyMatch(line::equals));
     }

@@ -141,7 +141,7 @@ final class UnservedMessagesTest {
       client.send(
           new Gossip(EPOCH, 0, List.of(new EquivocationProof(theft, transferToStranger(1)))));
       assertNothingHasChanged(client); // These responses would follow any response to the gossip.
-      assertEquals("0", http.json("/status").getString("equivocators"));
+      assertEquals("0", http.json("/status").path("equivocators").asString());
     }
   }
 
@@ -211,8 +211,8 @@ final class UnservedMessagesTest {
     assertNull(payments.read(folder.payer.publicKey()).pendingOrder());
     assertTrue(payments.read(STRANGER.publicKey()).balances().isEmpty());
     try (HttpProbe http = new HttpProbe(authority.httpPort())) {
-      assertEquals("0", http.json("/status").getString("journalPosition"));
-      assertEquals("2", http.json("/status").getString("entries"));
+      assertEquals("0", http.json("/status").path("journalPosition").asString());
+      assertEquals("2", http.json("/status").path("entries").asString());
     }
   }
 }

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.testing.TestCommittee;
-import io.vertx.core.json.JsonObject;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
@@ -14,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Tests an authority with a wrong clock, as on a board without a clock battery or internet access.
@@ -27,7 +27,7 @@ final class WrongClockTest {
    * Makes a payment at an authority whose clock is this far ahead of the payer's, and returns its
    * status.
    */
-  private JsonObject statusAfterAPayment(long hoursAhead) throws Exception {
+  private JsonNode statusAfterAPayment(long hoursAhead) throws Exception {
     AuthorityFixture folder = new AuthorityFixture(temporary);
     long now = AuthorityFixture.NOW_MICROS + TimeUnit.HOURS.toMicros(hoursAhead);
     Authority authority = Authority.start(folder.config, null, false, () -> now);
@@ -48,12 +48,12 @@ final class WrongClockTest {
   @ParameterizedTest
   @ValueSource(longs = {-27, 27, -500_000, 500_000})
   void servesPaymentsAndWarnsWithWrongClock(long hoursAhead) throws Exception {
-    String doubt = statusAfterAPayment(hoursAhead).getString("clockDoubt");
+    String doubt = statusAfterAPayment(hoursAhead).path("clockDoubt").asString();
     assertTrue(doubt.startsWith("the system time is "), doubt);
   }
 
   @Test
   void reportsNoWarningWithCorrectClock() throws Exception {
-    assertFalse(statusAfterAPayment(0).containsKey("clockDoubt"));
+    assertFalse(statusAfterAPayment(0).has("clockDoubt"));
   }
 }

@@ -1,13 +1,14 @@
 package io.meshpay.authority.audit;
 
+import io.meshpay.node.http.JsonTrees;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.protocol.file.FailureText;
 import io.meshpay.state.journal.format.JournalCorruptException;
-import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.PrintWriter;
 import picocli.CommandLine;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Prints the results and errors of the audit commands, as text or as one line of JSON, and maps
@@ -69,7 +70,7 @@ final class AuditConsole {
   private int violated(Violation violation) {
     if (areFailuresJson) {
       print(
-          new JsonObject()
+          JsonTrees.object()
               .put("status", "violation")
               .put("code", violation.code().name())
               .put("position", Long.toString(violation.position()))
@@ -83,13 +84,13 @@ final class AuditConsole {
 
   private void failed(String status, String code, String message) {
     if (areFailuresJson) {
-      print(new JsonObject().put("status", status).put("code", code).put("message", message));
+      print(JsonTrees.object().put("status", status).put("code", code).put("message", message));
     }
     command.getErr().println("meshpay: " + message);
   }
 
   /** Prints a result as text or as one line of JSON. */
-  void result(String text, JsonObject json) {
+  void result(String text, ObjectNode json) {
     if (isJson) {
       print(json);
     } else {
@@ -98,8 +99,8 @@ final class AuditConsole {
     }
   }
 
-  private void print(JsonObject json) {
-    out().println(json.encode());
+  private void print(ObjectNode json) {
+    out().println(json.toString());
     out().flush();
   }
 

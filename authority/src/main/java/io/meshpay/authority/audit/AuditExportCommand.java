@@ -2,6 +2,7 @@ package io.meshpay.authority.audit;
 
 import io.meshpay.authority.data.JournalCopy;
 import io.meshpay.authority.data.OfflineDataDirectory;
+import io.meshpay.node.http.JsonTrees;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.committee.Committee;
@@ -12,7 +13,6 @@ import io.meshpay.protocol.order.Order;
 import io.meshpay.state.journal.format.ChangeKind;
 import io.meshpay.state.journal.read.JournalReader;
 import io.meshpay.state.journal.read.JournalRecord;
-import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.FileAlreadyExistsException;
@@ -33,6 +33,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code meshpay audit export}: writes every executed payment as CSV or JSON Lines. */
 @Command(
@@ -67,7 +68,7 @@ public final class AuditExportCommand implements Callable<Integer> {
   private final SequencedMap<AuditedEpoch, List<JournalCopy>> copies = new LinkedHashMap<>();
 
   /** The summary for {@code --json}. Its positions are those of the last exported journal. */
-  private final JsonObject summary = new JsonObject().put("status", "exported");
+  private final ObjectNode summary = JsonTrees.object().put("status", "exported");
 
   @Mixin private JsonOption json;
 

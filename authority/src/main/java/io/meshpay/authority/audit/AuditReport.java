@@ -2,18 +2,19 @@ package io.meshpay.authority.audit;
 
 import io.meshpay.authority.data.CleanStop;
 import io.meshpay.authority.data.OfflineDataDirectory;
+import io.meshpay.node.http.JsonTrees;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.state.journal.format.JournalIdentity;
 import io.meshpay.state.journal.read.JournalEnd;
 import io.meshpay.state.recovery.StateRebuilder;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The summary of a journal that passed the audit.
@@ -59,8 +60,8 @@ record AuditReport(
 
   /** The sum of all balances in one token. */
   record Total(Token token, BigInteger units) {
-    JsonObject toJson() {
-      return new JsonObject()
+    ObjectNode toJson() {
+      return JsonTrees.object()
           .put("token", token.symbol())
           .put("amount", token.format(units))
           .put("units", units.toString());
@@ -194,11 +195,11 @@ record AuditReport(
   }
 
   @Override
-  public JsonObject toJson() {
-    JsonArray tokens = new JsonArray();
+  public ObjectNode toJson() {
+    ArrayNode tokens = JsonTrees.array();
     totals.forEach(total -> tokens.add(total.toJson()));
-    JsonObject json =
-        new JsonObject()
+    ObjectNode json =
+        JsonTrees.object()
             .put("status", "sound")
             .put("authority", authority)
             .put("committeeId", epoch.committee().id().toHex())
@@ -219,7 +220,7 @@ record AuditReport(
             .put("treeRoot", end.treeRoot().toHex())
             .put("tornBytes", Long.toString(end.tornBytes()))
             .put("lacksNext", end.lacksNext())
-            .put("totals", tokens);
+            .set("totals", tokens);
     if (journal.isSharded()) {
       json.put("shard", Integer.toString(journal.shard())).remove("ending");
     }

@@ -2,12 +2,12 @@ package io.meshpay.authority.audit;
 
 import io.meshpay.authority.data.JournalCopy;
 import io.meshpay.node.config.CommitteeFiles;
+import io.meshpay.node.http.JsonTrees;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Genesis;
 import io.meshpay.protocol.console.ProgressReporter;
 import io.meshpay.protocol.error.ExitCode;
-import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +21,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code meshpay audit verify}: re-verifies every vote and execution in an authority's journal. */
 @Command(
@@ -87,9 +88,9 @@ public final class AuditVerifyCommand implements Callable<Integer> {
       ProgressReporter line = ProgressReporter.on(spec.commandLine().getErr());
       reports.add(new EpochAudit(epoch, balances, ofEpoch, line).run());
     }
-    JsonObject result = reports.getLast().toJson();
+    ObjectNode result = reports.getLast().toJson();
     if (newest.epoch() > newest.genesisEpoch()) {
-      result.put("epochs", reports.stream().map(EpochReport::toJson).toList());
+      result.set("epochs", JsonTrees.array(reports.stream().map(EpochReport::toJson).toList()));
     }
     console.result(
         reports.stream().map(EpochReport::describe).collect(Collectors.joining()), result);

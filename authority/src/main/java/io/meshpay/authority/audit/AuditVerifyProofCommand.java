@@ -2,6 +2,7 @@ package io.meshpay.authority.audit;
 
 import io.meshpay.authority.audit.TrustOptions.TrustAnchor;
 import io.meshpay.node.config.CommitteeFiles;
+import io.meshpay.node.http.JsonTrees;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.certificate.CertificateCheck;
 import io.meshpay.protocol.committee.Committee;
@@ -10,7 +11,6 @@ import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.state.journal.read.InclusionProof;
-import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,6 +22,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * {@code meshpay audit verify-proof}: verifies an inclusion proof from {@code audit prove} without
@@ -158,9 +159,9 @@ public final class AuditVerifyProofCommand implements Callable<Integer> {
                 : " by the payer's clock");
   }
 
-  private static JsonObject json(
+  private static ObjectNode json(
       InclusionProof proof, OrderFormatter text, TrustAnchor trust, @Nullable String defect) {
-    JsonObject json = new JsonObject().put("status", defect == null ? "valid" : "invalid");
+    ObjectNode json = JsonTrees.object().put("status", defect == null ? "valid" : "invalid");
     if (defect != null) {
       json.put("code", "INVALID_PROOF").put("message", defect);
     }
@@ -176,7 +177,9 @@ public final class AuditVerifyProofCommand implements Callable<Integer> {
       }
     }
     if (text.order() instanceof ThawOrder thaw) {
-      json.put("listed", thaw.orders().stream().map(each -> each.digest().toHex()).toList());
+      json.set(
+          "listed",
+          JsonTrees.strings(thaw.orders().stream().map(each -> each.digest().toHex()).toList()));
     }
     return json.put("change", proof.kind().name())
         .put("position", Long.toString(proof.position()))

@@ -1,11 +1,11 @@
 package io.meshpay.authority.audit;
 
-import io.vertx.core.json.JsonObject;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The summary of an epoch that passed the audit. */
 interface EpochReport {
   /** Returns a human-readable summary. */
   String describe();
 
-  JsonObject toJson();
+  ObjectNode toJson();
 }

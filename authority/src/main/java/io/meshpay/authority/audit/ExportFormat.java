@@ -1,9 +1,9 @@
 package io.meshpay.authority.audit;
 
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
+import io.meshpay.node.http.JsonTrees;
 import java.util.List;
 import java.util.stream.Collectors;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The output formats of {@code audit export}. The constants are spelled as on the command line. */
 enum ExportFormat {
@@ -32,14 +32,17 @@ enum ExportFormat {
 
     @Override
     String line(List<String> names, ExportedExecution execution) {
-      JsonObject json = new JsonObject();
+      ObjectNode json = JsonTrees.object();
       List<Object> values = execution.values();
       for (int i = 0; i < names.size(); i++) {
         Object value = values.get(i);
-        json.put(
-            names.get(i), value instanceof List<?> list ? new JsonArray(List.copyOf(list)) : value);
+        if (value instanceof List<?> list) {
+          json.set(names.get(i), JsonTrees.strings(list.stream().map(String::valueOf).toList()));
+        } else {
+          json.put(names.get(i), value.toString());
+        }
       }
-      return json.encode() + "\n";
+      return json + "\n";
     }
   };
 

@@ -1,6 +1,7 @@
 package io.meshpay.authority.audit;
 
 import io.meshpay.core.change.member.ShardHeads;
+import io.meshpay.node.http.JsonTrees;
 import io.meshpay.protocol.committee.ShardMap;
 import io.meshpay.protocol.json.StrictJson;
 import io.meshpay.protocol.order.Order;
@@ -11,8 +12,6 @@ import io.meshpay.protocol.value.Digest;
 import io.meshpay.state.journal.format.ChangeKind;
 import io.meshpay.state.journal.read.InclusionProof;
 import io.meshpay.state.journal.read.JournalRecord;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -20,6 +19,8 @@ import java.util.List;
 import java.util.Map;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The JSON form of a Merkle inclusion proof and the order that it proves. Parsing ignores the root
@@ -37,11 +38,11 @@ record ProofDocument(Order order, InclusionProof proof, @Nullable ShardHeads sha
     return Order.read(record.orderKind(), record.order(), 0);
   }
 
-  JsonObject toJson(Digest treeRoot) {
-    JsonArray path = new JsonArray();
+  ObjectNode toJson(Digest treeRoot) {
+    ArrayNode path = JsonTrees.array();
     proof.path().forEach(node -> path.add(node.toHex()));
-    JsonObject json =
-        new JsonObject()
+    ObjectNode json =
+        JsonTrees.object()
             .put("change", proof.kind().name())
             .put("position", Long.toString(proof.position()))
             .put("orderKind", order.kind().name())
@@ -49,15 +50,17 @@ record ProofDocument(Order order, InclusionProof proof, @Nullable ShardHeads sha
             .put("orderDigest", proof.orderDigest().toHex())
             .put("treeSize", Long.toString(proof.treeSize()))
             .put("treeRoot", treeRoot.toHex())
-            .put("path", path);
+            .set("path", path);
     if (shardHeads != null) {
-      json.put("shardHeads", shardHeads.heads().stream().map(ProofDocument::toJson).toList());
+      json.set(
+          "shardHeads",
+          JsonTrees.array(shardHeads.heads().stream().map(ProofDocument::toJson).toList()));
     }
     return json;
   }
 
-  private static JsonObject toJson(TreeHead head) {
-    return new JsonObject()
+  private static ObjectNode toJson(TreeHead head) {
+    return JsonTrees.object()
         .put("treeSize", Long.toString(head.treeSize()))
         .put("root", head.root().toHex());
   }

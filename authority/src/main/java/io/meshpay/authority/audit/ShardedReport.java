@@ -1,10 +1,11 @@
 package io.meshpay.authority.audit;
 
+import io.meshpay.node.http.JsonTrees;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.state.rules.StateDigest;
-import io.vertx.core.json.JsonObject;
 import java.math.BigInteger;
 import java.util.List;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The summary of a sharded epoch that passed the audit.
@@ -93,9 +94,9 @@ record ShardedReport(
   }
 
   @Override
-  public JsonObject toJson() {
-    JsonObject json =
-        new JsonObject()
+  public ObjectNode toJson() {
+    ObjectNode json =
+        JsonTrees.object()
             .put("status", "sound")
             .put("authority", shards.getFirst().authority())
             .put("committeeId", epoch.committee().id().toHex())
@@ -103,7 +104,9 @@ record ShardedReport(
             .put("ending", ending.code)
             .put("complete", isComplete())
             .put("shardCount", Integer.toString(epoch.shards()))
-            .put("missingShards", epoch.missingShards().stream().map(String::valueOf).toList())
+            .set(
+                "missingShards",
+                JsonTrees.strings(epoch.missingShards().stream().map(String::valueOf).toList()))
             .put("credits", Long.toString(credits.matched.credits()))
             .put("creditsInFlight", Long.toString(credits.inFlight.credits()))
             .put("creditsUnmatched", Long.toString(credits.unmatched.credits()));
@@ -111,12 +114,14 @@ record ShardedReport(
       json.put("stateDigest", stateDigest());
     }
     if (hasAllShards()) {
-      json.put("totals", epoch.committee().tokens().stream().map(this::toJson).toList());
+      json.set(
+          "totals",
+          JsonTrees.array(epoch.committee().tokens().stream().map(this::toJson).toList()));
     }
-    return json.put("shards", shards.stream().map(AuditReport::toJson).toList());
+    return json.set("shards", JsonTrees.array(shards.stream().map(AuditReport::toJson).toList()));
   }
 
-  private JsonObject toJson(Token token) {
+  private ObjectNode toJson(Token token) {
     return new AuditReport.Total(token, total(token))
         .toJson()
         .put("unitsInFlight", credits.inFlight.amount(token.id()).toString())

@@ -4,10 +4,9 @@ import io.meshpay.authority.AuthorityCheck;
 import io.meshpay.authority.check.Finding;
 import io.meshpay.authority.check.Findings;
 import io.meshpay.authority.config.AuthorityConfig;
+import io.meshpay.node.http.JsonTrees;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.error.ExitCode;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
 import java.time.InstantSource;
 import java.util.Arrays;
@@ -18,6 +17,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * {@code meshpay authority check}: reports whether the authority could start, without changing
@@ -52,7 +53,7 @@ public final class AuthorityCheckCommand implements Callable<Integer> {
       check(parsed, findings);
     }
     if (isJson) {
-      spec.commandLine().getOut().println(json(findings).encode());
+      spec.commandLine().getOut().println(json(findings));
     } else {
       print(findings);
     }
@@ -87,19 +88,19 @@ public final class AuthorityCheckCommand implements Callable<Integer> {
     out.flush();
   }
 
-  private static JsonObject json(Findings findings) {
-    JsonArray checks = new JsonArray();
+  private static ObjectNode json(Findings findings) {
+    ArrayNode checks = JsonTrees.array();
     for (Finding finding : findings.all()) {
       checks.add(
-          new JsonObject()
+          JsonTrees.object()
               .put("check", finding.check())
               .put("result", text(finding.result()))
               .put("message", finding.text()));
     }
-    return new JsonObject()
+    return JsonTrees.object()
         .put("status", findings.isStartPossible() ? "startable" : "error")
         .put("running", findings.isRunning())
-        .put("checks", checks);
+        .set("checks", checks);
   }
 
   private static String text(Finding.Result result) {

@@ -6,6 +6,7 @@ import io.meshpay.authority.data.EquivocationFile;
 import io.meshpay.authority.data.JournalCopy;
 import io.meshpay.authority.epoch.EpochStore;
 import io.meshpay.authority.peer.equivocation.Equivocation;
+import io.meshpay.node.http.JsonTrees;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.certificate.CertificateCheck;
 import io.meshpay.protocol.committee.Committee;
@@ -14,8 +15,6 @@ import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.protocol.file.FailureText;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.value.PublicKey;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -32,6 +31,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * {@code meshpay authority equivocations}: lists the accounts that signed two payments with the
@@ -69,7 +70,7 @@ public final class AuthorityEquivocationsCommand implements Callable<Integer> {
       }
       List<Equivocation> proofs = proofs(store);
       if (isJson) {
-        out().println(json(committee, proofs).encode());
+        out().println(json(committee, proofs));
       } else {
         print(parsed.name(), committee, proofs);
       }
@@ -112,11 +113,7 @@ public final class AuthorityEquivocationsCommand implements Callable<Integer> {
     if (isJson) {
       out()
           .println(
-              new JsonObject()
-                  .put("status", "error")
-                  .put("code", code)
-                  .put("message", message)
-                  .encode());
+              JsonTrees.object().put("status", "error").put("code", code).put("message", message));
     }
     spec.commandLine().getErr().println("meshpay: " + message);
     return ExitCode.USAGE;
@@ -152,26 +149,26 @@ public final class AuthorityEquivocationsCommand implements Callable<Integer> {
     }
   }
 
-  private static JsonObject json(Committee committee, List<Equivocation> proofs) {
-    JsonArray accounts = new JsonArray();
+  private static ObjectNode json(Committee committee, List<Equivocation> proofs) {
+    ArrayNode accounts = JsonTrees.array();
     for (Equivocation proof : proofs) {
       accounts.add(
-          new JsonObject()
+          JsonTrees.object()
               .put("account", new OrderFormatter(committee, proof.orders().first()).payer())
               .put("sequenceNumber", Long.toString(proof.sequenceNumber()))
               .put("foundMicros", Long.toString(proof.foundMicros()))
-              .put(
+              .set(
                   "payments",
-                  new JsonArray()
+                  JsonTrees.array()
                       .add(json(committee, proof.orders().first()))
                       .add(json(committee, proof.orders().second()))));
     }
-    return new JsonObject().put("equivocations", accounts);
+    return JsonTrees.object().set("equivocations", accounts);
   }
 
-  private static JsonObject json(Committee committee, Order order) {
+  private static ObjectNode json(Committee committee, Order order) {
     OrderFormatter text = new OrderFormatter(committee, order);
-    return new JsonObject()
+    return JsonTrees.object()
         .put("orderId", order.orderId().toString())
         .put("to", text.recipient())
         .put("token", text.token())

@@ -1,16 +1,16 @@
 package io.meshpay.authority.probe;
 
 import io.meshpay.authority.check.Findings;
+import io.meshpay.node.http.JsonTrees;
 import io.meshpay.node.run.VertxFutures;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
-import io.vertx.core.json.JsonObject;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Asks a running authority over HTTP whether it is connected to and in sync with the other members.
@@ -30,11 +30,11 @@ public final class ContactProbe {
   public static void check(Vertx vertx, String host, int port, Findings findings)
       throws InterruptedException {
     HttpClient client = vertx.createHttpClient();
-    Future<JsonObject> page =
+    Future<ObjectNode> page =
         client
             .request(HttpMethod.GET, port, loopbackIfWildcard(host), "/ready")
             .compose(request -> request.send().compose(HttpClientResponse::body))
-            .map(Buffer::toJsonObject);
+            .map(body -> JsonTrees.parse(body.toString()));
     try {
       VertxFutures.await(page, TIMEOUT_MILLIS);
       report(page.result(), findings);
@@ -55,13 +55,13 @@ public final class ContactProbe {
     };
   }
 
-  private static void report(JsonObject page, Findings findings) {
-    String contact = page.getString("contact");
+  private static void report(ObjectNode page, Findings findings) {
+    String contact = page.path("contact").asString();
     if ("CONNECTED".equals(contact)) {
       findings.ok(CHECK, "the running authority is connected to all members");
-    } else if (contact != null) {
+    } else if (!contact.isEmpty()) {
       findings.warning(
-          CHECK, "the running authority is " + page.getString("contactReason", contact));
+          CHECK, "the running authority is " + page.path("contactReason").asString(contact));
     }
   }
 }

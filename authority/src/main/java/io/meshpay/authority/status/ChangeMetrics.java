@@ -1,10 +1,11 @@
 package io.meshpay.authority.status;
 
 import io.meshpay.authority.state.ChangeProgress;
+import io.meshpay.node.http.JsonTrees;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.vertx.core.json.JsonObject;
 import java.util.Locale;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Reports an authority's epoch and its progress in a committee change. */
 final class ChangeMetrics {
@@ -26,8 +27,8 @@ final class ChangeMetrics {
   }
 
   /** Returns the fields for {@code /status}. */
-  static JsonObject status(ChangeProgress change) {
-    return new JsonObject()
+  static ObjectNode status(ChangeProgress change) {
+    return JsonTrees.object()
         .put("changePhase", change.phase().name())
         .put("changePhaseSeconds", Long.toString(change.ageSeconds()));
   }

@@ -7,14 +7,15 @@ import io.meshpay.authority.peer.equivocation.EquivocationView;
 import io.meshpay.authority.peer.sync.CommitteeView;
 import io.meshpay.authority.peer.sync.ContactState;
 import io.meshpay.authority.state.ServiceState;
+import io.meshpay.node.http.JsonTrees;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.treehead.ShardTreeHead;
 import io.meshpay.protocol.treehead.TreeHeadJson;
 import io.meshpay.protocol.value.PublicKey;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The JSON body of {@code /status}. Counts are decimal strings, as in all of MeshPay's JSON,
@@ -58,9 +59,9 @@ public record StatusReport(
     static final Warnings NONE = new Warnings(null, null, null);
   }
 
-  JsonObject toJson() {
-    JsonObject body =
-        new JsonObject()
+  ObjectNode toJson() {
+    ObjectNode body =
+        JsonTrees.object()
             .put("name", info.name())
             .put("version", info.version())
             .put("state", now.state().name());
@@ -76,7 +77,7 @@ public record StatusReport(
       body.put("verifierTrials", trials);
     }
     if (!info.fallbacks().isEmpty()) {
-      body.put("fallbacks", new JsonArray(info.fallbacks()));
+      body.set("fallbacks", JsonTrees.strings(info.fallbacks()));
     }
     if (peers != null) {
       putPeers(body, peers);
@@ -85,7 +86,7 @@ public record StatusReport(
       putLedger(body);
     }
     if (treeHead != null) {
-      body.put(TreeHeadJson.STATUS_FIELD, new JsonObject(TreeHeadJson.writeWithShard(treeHead)));
+      body.set(TreeHeadJson.STATUS_FIELD, JsonTrees.parse(TreeHeadJson.writeWithShard(treeHead)));
     }
     if (info.index() >= 0) {
       body.put("authorityIndex", info.index());
@@ -110,15 +111,15 @@ public record StatusReport(
         .put("uptimeSeconds", Long.toString(runtimeStats.uptimeSeconds()));
   }
 
-  private static void putUnlessNull(JsonObject body, String field, @Nullable String text) {
+  private static void putUnlessNull(ObjectNode body, String field, @Nullable String text) {
     if (text != null) {
       body.put(field, text);
     }
   }
 
   /** Returns the fields that describe the contact with the peers. */
-  static JsonObject contact(CommitteeView seen) {
-    JsonObject body = new JsonObject().put("contact", seen.contact().name());
+  static ObjectNode contact(CommitteeView seen) {
+    ObjectNode body = JsonTrees.object().put("contact", seen.contact().name());
     putUnlessEmpty(body, "unheard", seen.unheard());
     putUnlessEmpty(body, "unreachable", seen.unreachable());
     putUnlessEmpty(body, "rolledBack", seen.rolledBack());
@@ -129,27 +130,27 @@ public record StatusReport(
     return body;
   }
 
-  private static void putUnlessEmpty(JsonObject body, String field, List<String> names) {
+  private static void putUnlessEmpty(ObjectNode body, String field, List<String> names) {
     if (!names.isEmpty()) {
-      body.put(field, new JsonArray(names));
+      body.set(field, JsonTrees.strings(names));
     }
   }
 
-  private void putPeers(JsonObject body, CommitteeView seen) {
-    body.mergeIn(contact(seen));
+  private void putPeers(ObjectNode body, CommitteeView seen) {
+    body.setAll(contact(seen));
     body.put("certificatesFetched", Long.toString(seen.certificatesFetched()));
     List<Equivocation> proofs = equivocators.proofs();
     body.put("equivocators", Integer.toString(proofs.size()));
     if (!proofs.isEmpty()) {
-      JsonArray newest = new JsonArray();
+      ArrayNode newest = JsonTrees.array();
       proofs.reversed().stream()
           .limit(EQUIVOCATORS_MAX)
           .forEach(proof -> newest.add(Address.format(proof.payer())));
-      body.put("newestEquivocators", newest);
+      body.set("newestEquivocators", newest);
     }
   }
 
-  private void putLedger(JsonObject body) {
+  private void putLedger(ObjectNode body) {
     SegmentStats.DiskUsage taken = segments.usage();
     body.put("accounts", Long.toString(ledger.accounts()))
         .put("entries", Long.toString(ledger.entries()))

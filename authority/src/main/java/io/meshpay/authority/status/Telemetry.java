@@ -27,11 +27,11 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Produces an authority's health, status and metrics responses. Components register with it as they
@@ -218,7 +218,7 @@ public final class Telemetry implements AutoCloseable {
    * Returns the body of {@code /status}. Call on an event loop; the future completes on the same
    * loop.
    */
-  public Future<JsonObject> status() {
+  public Future<ObjectNode> status() {
     return refreshLedgerStats()
         .compose(reading -> refreshTreeHead().map(looked -> report(reading)));
   }
@@ -253,7 +253,7 @@ public final class Telemetry implements AutoCloseable {
     return now == null ? null : now.pipelines().treeHeads();
   }
 
-  private JsonObject report(LedgerStats reading) {
+  private ObjectNode report(LedgerStats reading) {
     Parts now = parts;
     long depth = now == null ? 0 : now.pipelines().depth();
     TreeHeadSigner treeHeads = treeHeads();
@@ -274,7 +274,7 @@ public final class Telemetry implements AutoCloseable {
             committee(),
             equivocators.get())
         .toJson()
-        .mergeIn(ChangeMetrics.status(change));
+        .setAll(ChangeMetrics.status(change));
   }
 
   private @Nullable CommitteeView committee() {

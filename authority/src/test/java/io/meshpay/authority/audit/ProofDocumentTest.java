@@ -24,7 +24,7 @@ final class ProofDocumentTest {
     ShardHeads heads = new ShardHeads(List.of(new TreeHead(1, 0, root), new TreeHead(25, 0, root)));
     ProofDocument good =
         new ProofDocument(order, new InclusionProof(ChangeKind.VOTE, 1, root, 1, List.of()), heads);
-    String text = good.toJson(root).encode();
+    String text = good.toJson(root).toString();
     assertEquals(good, ProofDocument.parse(text));
 
     Random random = Seed.random();

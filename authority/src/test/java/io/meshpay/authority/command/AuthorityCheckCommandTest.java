@@ -3,9 +3,8 @@ package io.meshpay.authority.command;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.meshpay.authority.AuthorityFixture;
+import io.meshpay.node.http.JsonTrees;
 import io.meshpay.protocol.crypto.KeyDocument;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -18,6 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
+import tools.jackson.databind.JsonNode;
 
 /** Tests how {@code authority check} reports on a key and its passphrase. */
 @Tag("slow")
@@ -44,12 +44,12 @@ final class AuthorityCheckCommandTest {
     StringWriter out = new StringWriter();
     CommandLine command = new CommandLine(new AuthorityCommand()).setOut(new PrintWriter(out));
     assertEquals(exitCode, command.execute(arguments.toArray(String[]::new)), out.toString());
-    JsonArray checks = new JsonObject(out.toString()).getJsonArray("checks");
+    JsonNode checks = JsonTrees.parse(out.toString()).path("checks");
     List<String> found =
-        checks.stream()
-            .map(JsonObject.class::cast)
-            .filter(each -> each.getString("check").equals(check))
-            .map(each -> each.getString("result") + " " + each.getString("message"))
+        checks
+            .valueStream()
+            .filter(each -> each.path("check").asString().equals(check))
+            .map(each -> each.path("result").asString() + " " + each.path("message").asString())
             .toList();
     assertEquals(List.of(result + " " + text), found, out.toString());
   }

@@ -7,12 +7,12 @@ import io.meshpay.authority.AuthorityFixture;
 import io.meshpay.authority.data.EpochDirectories;
 import io.meshpay.authority.data.EquivocationFile;
 import io.meshpay.authority.peer.equivocation.Equivocation;
+import io.meshpay.node.http.JsonTrees;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.CommitteeJson;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.testing.TestCommittee;
-import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -24,6 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
+import tools.jackson.databind.JsonNode;
 
 final class AuthorityEquivocationsCommandTest {
   @TempDir Path temporary;
@@ -102,13 +103,12 @@ final class AuthorityEquivocationsCommandTest {
   void printsJson() throws Exception {
     note(order(125), order(8000));
     assertEquals(0, run("--json"));
-    JsonObject found =
-        new JsonObject(out.toString()).getJsonArray("equivocations").getJsonObject(0);
-    assertEquals(Address.format(folder.payer.publicKey()), found.getString("account"));
-    assertEquals("3", found.getString("sequenceNumber"));
-    assertEquals("1000000", found.getString("foundMicros"));
-    assertEquals("125", found.getJsonArray("payments").getJsonObject(0).getString("units"));
-    assertEquals("80.00", found.getJsonArray("payments").getJsonObject(1).getString("amount"));
+    JsonNode found = JsonTrees.parse(out.toString()).path("equivocations").path(0);
+    assertEquals(Address.format(folder.payer.publicKey()), found.path("account").asString());
+    assertEquals("3", found.path("sequenceNumber").asString());
+    assertEquals("1000000", found.path("foundMicros").asString());
+    assertEquals("125", found.path("payments").path(0).path("units").asString());
+    assertEquals("80.00", found.path("payments").path(1).path("amount").asString());
   }
 
   @Test
@@ -126,7 +126,7 @@ final class AuthorityEquivocationsCommandTest {
     assertEquals(2, run("--json"));
     String message = "data directory " + folder.config.data() + " does not exist";
     assertTrue(err.toString().contains(message), err.toString());
-    assertTrue(new JsonObject(out.toString()).getString("message").contains(message));
+    assertTrue(JsonTrees.parse(out.toString()).path("message").asString().contains(message));
     Files.delete(config);
     assertEquals(2, run());
     assertTrue(err.toString().contains(config.toString()), err.toString());

@@ -12,6 +12,7 @@ import io.meshpay.authority.HttpProbe;
 import io.meshpay.authority.TestClient;
 import io.meshpay.authority.TestPayments;
 import io.meshpay.authority.config.JournalConfig;
+import io.meshpay.node.http.JsonTrees;
 import io.meshpay.protocol.crypto.SignatureVerifiers;
 import io.meshpay.protocol.crypto.Signer;
 import io.meshpay.protocol.treehead.SignedTreeHead;
@@ -21,7 +22,6 @@ import io.meshpay.protocol.treehead.TreeHeadJson;
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.protocol.value.Signature;
-import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
@@ -30,6 +30,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Tests the rate limit and contents of signed tree heads. */
 @Tag("slow")
@@ -187,8 +188,8 @@ final class TreeHeadSignerTest {
   }
 
   private static String size(String status) {
-    JsonObject head = new JsonObject(status).getJsonObject("treeHead");
-    return head == null ? "" : head.getString("treeSize");
+    JsonNode head = JsonTrees.parse(status).path("treeHead");
+    return head.path("treeSize").asString();
   }
 
   private void assertGenuine(long size, String status) {

@@ -25,7 +25,6 @@ import io.meshpay.state.disk.FileDisk;
 import io.meshpay.state.journal.format.JournalIdentity;
 import io.meshpay.testing.Await;
 import io.meshpay.testing.TestCommittee;
-import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
@@ -45,6 +44,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Tests that the journal is checked: the part that recovery needs before the first vote, and the
@@ -73,7 +73,7 @@ final class JournalScrubberTest {
     try (HttpProbe http = new HttpProbe(authority.httpPort())) {
       String metrics = await(http, body -> body.contains("meshpay_journal_checked_position 4.0"));
       assertTrue(metrics.contains("meshpay_journal_damaged 0.0"), metrics);
-      assertFalse(http.json("/status").containsKey("journalDamage"));
+      assertFalse(http.json("/status").has("journalDamage"));
     }
     assertTrue(authority.stop());
   }
@@ -87,10 +87,10 @@ final class JournalScrubberTest {
     try (HttpProbe http = new HttpProbe(authority.httpPort());
         TestClient client = TestClient.tcp(authority)) {
       await(http, body -> body.contains("meshpay_journal_damaged 1.0"));
-      JsonObject status = http.json("/status");
-      String damage = status.getString("journalDamage");
+      JsonNode status = http.json("/status");
+      String damage = status.path("journalDamage").asString();
       assertTrue(damage.startsWith("the journal is damaged: " + FIRST_SEGMENT + " at byte 4"));
-      assertEquals("VOTING", status.getString("state"));
+      assertEquals("VOTING", status.path("state").asString());
       TestPayments payments = new TestPayments(folder, client);
       payments.confirm(payments.certify(payments.request(PAYEE, 5, 2)));
       assertEquals(BigInteger.valueOf(35), payments.balance(PAYEE));
@@ -202,7 +202,7 @@ final class JournalScrubberTest {
       assertEquals(8, file.write(ByteBuffer.allocate(8).putLong(0, -1), 4096 + 200));
 
       await(http, body -> body.contains("meshpay_snapshot_position 2.0"));
-      assertTrue(http.json("/status").getString("journalDamage").contains(FIRST_SEGMENT));
+      assertTrue(http.json("/status").path("journalDamage").asString().contains(FIRST_SEGMENT));
     }
     assertTrue(first.stop());
     Files.delete(segment);
@@ -232,7 +232,7 @@ final class JournalScrubberTest {
       payments.confirm(payments.certify(payments.request(PAYEE, 5, 2)));
       assertEquals(BigInteger.valueOf(35), payments.balance(PAYEE));
       await(http, body -> body.contains("meshpay_journal_checks_total 1.0"));
-      assertFalse(http.json("/status").containsKey("journalDamage"));
+      assertFalse(http.json("/status").has("journalDamage"));
     }
     assertTrue(authority.stop());
   }

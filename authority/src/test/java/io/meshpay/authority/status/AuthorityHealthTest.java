@@ -7,12 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.meshpay.authority.HttpProbe;
 import io.meshpay.authority.state.AuthorityState;
 import io.meshpay.authority.state.ServiceState;
+import io.meshpay.node.http.JsonTrees;
 import io.meshpay.node.http.NodeHttpServer;
 import io.meshpay.node.http.StatusPages;
 import io.meshpay.node.run.VertxFutures;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.json.JsonObject;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -60,8 +60,11 @@ final class AuthorityHealthTest {
     HttpResponse<String> ready = http.get("/ready");
     assertEquals(503, ready.statusCode());
     assertEquals(
-        new JsonObject().put("state", state.name()).put("reason", "the reason").put("ready", false),
-        new JsonObject(ready.body()));
+        JsonTrees.object()
+            .put("state", state.name())
+            .put("reason", "the reason")
+            .put("ready", false),
+        JsonTrees.parse(ready.body()));
   }
 
   @Test
@@ -122,6 +125,6 @@ final class AuthorityHealthTest {
   void failedResponseBodyGivesInternalError(String path, String reason) throws Exception {
     HttpResponse<String> answer = http.get(path);
     assertEquals(500, answer.statusCode());
-    assertTrue(new JsonObject(answer.body()).getString("error").contains(reason));
+    assertTrue(JsonTrees.parse(answer.body()).path("error").asString().contains(reason));
   }
 }

@@ -10,23 +10,23 @@ import io.meshpay.authority.peer.equivocation.EquivocationView;
 import io.meshpay.authority.peer.sync.CommitteeView;
 import io.meshpay.authority.peer.sync.ContactState;
 import io.meshpay.authority.state.ServiceState;
+import io.meshpay.node.http.JsonTrees;
 import io.meshpay.pipeline.lanes.WorkSharingPool;
 import io.meshpay.protocol.crypto.SignatureVerifiers;
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.testing.TestCommittee;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 final class StatusReportTest {
   /** A position of 0 would suggest that the authority has lost all its data. */
   @Test
   void omitsLedgerFieldsUntilLedgerIsOpen() throws Exception {
-    JsonObject status = report(LedgerStats.NONE, 0);
-    assertEquals("STARTING", status.getString("state"));
-    assertEquals(new JsonArray().add("a slower way"), status.getJsonArray("fallbacks"));
+    JsonNode status = report(LedgerStats.NONE, 0);
+    assertEquals("STARTING", status.path("state").asString());
+    assertEquals(JsonTrees.array().add("a slower way"), status.path("fallbacks"));
     for (String field :
         List.of(
             "journalPosition",
@@ -34,7 +34,7 @@ final class StatusReportTest {
             "journalSegments",
             "accounts",
             "stateDigest")) {
-      assertFalse(status.containsKey(field), field);
+      assertFalse(status.has(field), field);
     }
   }
 
@@ -42,30 +42,30 @@ final class StatusReportTest {
   void distinguishesDurablePositionFromJournalPosition() throws Exception {
     Digest digest = Digest.of(new byte[Digest.BYTES]);
     LedgerStats ledger = new LedgerStats(2, 2, 0, 110, 60, 50, 0, 0, 0, digest);
-    JsonObject broken = report(ledger, 100);
-    assertEquals("110", broken.getString("journalPosition"));
-    assertEquals("100", broken.getString("journalDurablePosition"));
-    assertEquals("110", report(ledger, 115).getString("journalDurablePosition"));
+    JsonNode broken = report(ledger, 100);
+    assertEquals("110", broken.path("journalPosition").asString());
+    assertEquals("100", broken.path("journalDurablePosition").asString());
+    assertEquals("110", report(ledger, 115).path("journalDurablePosition").asString());
   }
 
   @Test
   void namesSilentPeers() throws Exception {
-    JsonObject status =
+    JsonNode status =
         report(
             LedgerStats.NONE, 0, new CommitteeView(ContactState.DEGRADED, List.of("harbour"), 12));
-    assertEquals("DEGRADED", status.getString("contact"));
-    assertEquals(new JsonArray().add("harbour"), status.getJsonArray("unheard"));
-    assertEquals("12", status.getString("certificatesFetched"));
-    JsonObject alone =
+    assertEquals("DEGRADED", status.path("contact").asString());
+    assertEquals(JsonTrees.array().add("harbour"), status.path("unheard"));
+    assertEquals("12", status.path("certificatesFetched").asString());
+    JsonNode alone =
         report(LedgerStats.NONE, 0, new CommitteeView(ContactState.CONNECTED, List.of(), 0));
-    assertFalse(alone.containsKey("unheard"));
+    assertFalse(alone.has("unheard"));
   }
 
-  private static JsonObject report(LedgerStats ledger, long durablePosition) throws Exception {
+  private static JsonNode report(LedgerStats ledger, long durablePosition) throws Exception {
     return report(ledger, durablePosition, null);
   }
 
-  private static JsonObject report(
+  private static JsonNode report(
       LedgerStats ledger, long durablePosition, @Nullable CommitteeView peers) throws Exception {
     AuthorityInfo facts =
         new AuthorityInfo(

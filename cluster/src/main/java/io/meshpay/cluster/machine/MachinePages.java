@@ -8,6 +8,7 @@ import io.meshpay.cluster.config.MachineConfig;
 import io.meshpay.cluster.replica.Replica;
 import io.meshpay.cluster.replica.ReplicaPipeline;
 import io.meshpay.cluster.shard.Shards;
+import io.meshpay.node.http.JsonTrees;
 import io.meshpay.node.http.PrometheusExposition;
 import io.meshpay.node.http.StatusPages;
 import io.meshpay.protocol.treehead.ShardTreeHead;
@@ -15,11 +16,11 @@ import io.meshpay.protocol.treehead.TreeHeadJson;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A machine's monitoring pages. In {@code /status}, the ledger's fields describe the whole member,
@@ -77,13 +78,13 @@ final class MachinePages implements Telemetry.Pipelines {
               .response()
               .setStatusCode(404)
               .putHeader("Content-Type", "application/json")
-              .end(new JsonObject().put("error", error).encodePrettily() + "\n");
+              .end(JsonTrees.object().put("error", error).toPrettyString() + "\n");
       return;
     }
     new StatusPages(telemetry::health, () -> status(replica), this::metrics).serve(request);
   }
 
-  private Future<JsonObject> status(Replica replica) {
+  private Future<ObjectNode> status(Replica replica) {
     ReplicaPipeline opened = replica.opened();
     if (opened == null) {
       return status();
@@ -95,12 +96,13 @@ final class MachinePages implements Telemetry.Pipelines {
               ShardTreeHead head = opened.treeHeads().latestWithShard();
               return head == null
                   ? body
-                  : body.put(
-                      TreeHeadJson.STATUS_FIELD, new JsonObject(TreeHeadJson.writeWithShard(head)));
+                  : body.set(
+                      TreeHeadJson.STATUS_FIELD,
+                      JsonTrees.parse(TreeHeadJson.writeWithShard(head)));
             });
   }
 
-  private Future<JsonObject> status() {
+  private Future<ObjectNode> status() {
     sumDiskUsage();
     return telemetry
         .status()
@@ -112,7 +114,7 @@ final class MachinePages implements Telemetry.Pipelines {
                   body.put("journalDamage", damage);
                 }
               }
-              return body.put("cluster", cluster());
+              return body.set("cluster", cluster());
             });
   }
 
@@ -132,11 +134,11 @@ final class MachinePages implements Telemetry.Pipelines {
                 all.stream().mapToLong(DiskUsage::firstPosition).max().orElse(1)));
   }
 
-  private JsonObject cluster() {
-    JsonArray all = new JsonArray();
+  private ObjectNode cluster() {
+    ArrayNode all = JsonTrees.array();
     for (int shard = 0; shard < shards.map().shards(); shard++) {
-      JsonObject entry =
-          new JsonObject()
+      ObjectNode entry =
+          JsonTrees.object()
               .put("shard", shard)
               .put("replicasInService", shards.replicasInService(shard));
       int leader = shards.leaderOf(shard);
@@ -156,11 +158,11 @@ final class MachinePages implements Telemetry.Pipelines {
       }
       all.add(entry);
     }
-    return new JsonObject()
+    return JsonTrees.object()
         .put("id", machine.cluster().id().toString())
         .put("machine", machine.self().name())
         .put("peerId", peerId)
-        .put("shards", all);
+        .set("shards", all);
   }
 
   private List<ReplicaPipeline> opened() {

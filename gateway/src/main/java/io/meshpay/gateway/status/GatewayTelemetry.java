@@ -1,6 +1,7 @@
 package io.meshpay.gateway.status;
 
 import io.meshpay.gateway.ledger.LedgerBacklog;
+import io.meshpay.node.http.JsonTrees;
 import io.meshpay.node.http.NodeHealth;
 import io.meshpay.node.http.PrometheusExposition;
 import io.meshpay.node.http.StatusPages;
@@ -11,10 +12,10 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
-import io.vertx.core.json.JsonObject;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Supplies the gateway's health, readiness, status and Prometheus metrics pages. */
 public final class GatewayTelemetry {
@@ -59,29 +60,29 @@ public final class GatewayTelemetry {
   private NodeHealth health() {
     GatewayHealthMonitor.Health now = view.get();
     boolean isReady = now.state() == GatewayState.SERVING;
-    JsonObject details = new JsonObject();
+    ObjectNode details = JsonTrees.object();
     addWithdrawals(details, identity.get());
     return new NodeHealth(true, isReady, now.state().name(), now.reason(), details);
   }
 
-  private static void addWithdrawals(JsonObject json, Identity identity) {
+  private static void addWithdrawals(ObjectNode json, Identity identity) {
     Endpoint withdrawals = identity.withdrawals();
     if (withdrawals != null) {
       json.put("withdrawals", withdrawals.toString());
     }
   }
 
-  private Future<JsonObject> status() {
+  private Future<ObjectNode> status() {
     long uptimeSeconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startedNanos);
     return Future.succeededFuture(
         status(identity.get(), view.get(), payoutProblem.get(), uptimeSeconds));
   }
 
-  static JsonObject status(
+  static ObjectNode status(
       Identity identity, GatewayHealthMonitor.Health now, String problem, long uptimeSeconds) {
     String reason = now.reason().isEmpty() ? problem : now.reason();
-    JsonObject json =
-        new JsonObject()
+    ObjectNode json =
+        JsonTrees.object()
             .put("name", identity.name())
             .put("version", BuildVersion.number())
             .put("state", now.state().name())

@@ -11,7 +11,6 @@ import io.meshpay.protocol.committee.Endpoint;
 import io.meshpay.testing.TestCommittee;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +21,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Checks that docs/gateway-service.md matches the code: settings, status fields and metrics. */
 final class GatewayDocumentTest {
@@ -94,7 +94,7 @@ final class GatewayDocumentTest {
     GatewayTelemetry.Identity facts =
         new GatewayTelemetry.Identity(
             "gateway-1", committee.committee(), "mp1desk", new Endpoint("127.0.0.1", 7440));
-    JsonObject status = GatewayTelemetry.status(facts, view, "", 5);
-    assertEquals(new TreeSet<>(status.fieldNames()), firstColumn("Status", "[A-Za-z]+"));
+    JsonNode status = GatewayTelemetry.status(facts, view, "", 5);
+    assertEquals(new TreeSet<>(status.propertyNames()), firstColumn("Status", "[A-Za-z]+"));
   }
 }

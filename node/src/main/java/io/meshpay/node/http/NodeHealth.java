@@ -1,6 +1,6 @@
 package io.meshpay.node.http;
 
-import io.vertx.core.json.JsonObject;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A node's liveness and readiness, as reported to health probes.
@@ -13,14 +13,14 @@ import io.vertx.core.json.JsonObject;
  *     degraded even when the node is ready
  */
 public record NodeHealth(
-    boolean isHealthy, boolean isReady, String state, String reason, JsonObject surroundings) {
+    boolean isHealthy, boolean isReady, String state, String reason, ObjectNode surroundings) {
   /** Creates a result that reports no external conditions. */
   public NodeHealth(boolean isHealthy, boolean isReady, String state, String reason) {
-    this(isHealthy, isReady, state, reason, new JsonObject());
+    this(isHealthy, isReady, state, reason, JsonTrees.object());
   }
 
   /** Returns a copy with the given external conditions. */
-  public NodeHealth withSurroundings(JsonObject others) {
+  public NodeHealth withSurroundings(ObjectNode others) {
     return new NodeHealth(isHealthy, isReady, state, reason, others);
   }
 }

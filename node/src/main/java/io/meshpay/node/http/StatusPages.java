@@ -4,11 +4,11 @@ import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
-import io.vertx.core.json.JsonObject;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The read-only HTTP monitoring endpoints of a node. They have no authentication, so bind them to
@@ -27,7 +27,7 @@ public final class StatusPages {
   private static final Set<String> PATHS = Set.of("/health", "/ready", "/status", "/metrics");
 
   private final Supplier<NodeHealth> health;
-  private final Supplier<Future<JsonObject>> status;
+  private final Supplier<Future<ObjectNode>> status;
   private final Function<@Nullable String, Future<PrometheusExposition>> metrics;
 
   /**
@@ -37,7 +37,7 @@ public final class StatusPages {
    */
   public StatusPages(
       Supplier<NodeHealth> health,
-      Supplier<Future<JsonObject>> status,
+      Supplier<Future<ObjectNode>> status,
       Function<@Nullable String, Future<PrometheusExposition>> metrics) {
     this.health = health;
     this.status = status;
@@ -84,25 +84,25 @@ public final class StatusPages {
 
   private void ready(HttpServerRequest request) {
     NodeHealth now = health.get();
-    JsonObject body = state(now).put("ready", now.isReady()).mergeIn(now.surroundings());
+    ObjectNode body = state(now).put("ready", now.isReady()).setAll(now.surroundings());
     answer(request, now.isReady() ? 200 : 503, body);
   }
 
-  private static JsonObject state(NodeHealth now) {
-    JsonObject body = new JsonObject().put("state", now.state());
+  private static ObjectNode state(NodeHealth now) {
+    ObjectNode body = JsonTrees.object().put("state", now.state());
     return now.reason().isEmpty() ? body : body.put("reason", now.reason());
   }
 
-  private static JsonObject error(String text) {
-    return new JsonObject().put("error", text);
+  private static ObjectNode error(String text) {
+    return JsonTrees.object().put("error", text);
   }
 
   private static void fail(HttpServerRequest request, Throwable failure) {
     answer(request, 500, error(failure.toString()));
   }
 
-  private static void answer(HttpServerRequest request, int code, JsonObject body) {
-    answer(request, code, JSON, Buffer.buffer(body.encodePrettily() + "\n"));
+  private static void answer(HttpServerRequest request, int code, ObjectNode body) {
+    answer(request, code, JSON, Buffer.buffer(body.toPrettyString() + "\n"));
   }
 
   private static void answer(HttpServerRequest request, int code, String type, Buffer body) {

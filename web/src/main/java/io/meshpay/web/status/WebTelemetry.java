@@ -1,5 +1,6 @@
 package io.meshpay.web.status;
 
+import io.meshpay.node.http.JsonTrees;
 import io.meshpay.node.http.NodeHealth;
 import io.meshpay.node.http.PrometheusExposition;
 import io.meshpay.node.http.StatusPages;
@@ -11,12 +12,12 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Supplies the web node's health, readiness, status and Prometheus metrics pages. */
 public final class WebTelemetry {
@@ -75,11 +76,11 @@ public final class WebTelemetry {
     return new NodeHealth(true, state == WebState.SERVING, state.name(), state.reason());
   }
 
-  private JsonObject status() {
+  private ObjectNode status() {
     WebState state = state();
     RelayStatus now = relay.get();
-    JsonObject json =
-        new JsonObject()
+    ObjectNode json =
+        JsonTrees.object()
             .put("name", config.name())
             .put("version", BuildVersion.number())
             .put("state", state.name());
@@ -93,7 +94,7 @@ public final class WebTelemetry {
         .put("phones", now.phones())
         .put("requestsInFlight", now.requestsInFlight())
         .put("longPolls", now.longPolls())
-        .put("nodes", nodes(now));
+        .set("nodes", nodes(now));
     if (certificate != null) {
       CertificateStatus tls = certificate.get();
       json.put("certificateExpiry", tls.expiry().toString());
@@ -109,12 +110,12 @@ public final class WebTelemetry {
     return json.put("uptimeSeconds", Long.toString(uptimeSeconds));
   }
 
-  private static JsonArray nodes(RelayStatus now) {
-    JsonArray nodes = new JsonArray();
+  private static ArrayNode nodes(RelayStatus now) {
+    ArrayNode nodes = JsonTrees.array();
     now.reachableByName()
         .forEach(
             (name, isReachable) ->
-                nodes.add(new JsonObject().put("name", name).put("reachable", isReachable)));
+                nodes.add(JsonTrees.object().put("name", name).put("reachable", isReachable)));
     return nodes;
   }
 }
