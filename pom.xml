@@ -24,8 +24,9 @@
     <module>authority-core</module>
     <module>mesh-io</module>
     <module>node</module>
-    <module>authority</module>
     <module>client</module>
+    <module>command-kit</module>
+    <module>authority</module>
     <module>gateway</module>
     <module>web</module>
     <module>cluster</module>
@@ -170,6 +171,11 @@
       <dependency>
         <groupId>io.meshpay</groupId>
         <artifactId>client</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.meshpay</groupId>
+        <artifactId>command-kit</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

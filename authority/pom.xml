@@ -43,6 +43,10 @@
       <artifactId>node</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.meshpay</groupId>
+      <artifactId>command-kit</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-micrometer-metrics</artifactId>
     </dependency>

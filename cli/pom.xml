@@ -52,6 +52,10 @@
       <artifactId>load-generator</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.meshpay</groupId>
+      <artifactId>command-kit</artifactId>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>
@@ -86,14 +90,15 @@
         <artifactId>build-helper-maven-plugin</artifactId>
         <executions>
           <execution>
-            <!-- Test helpers shared with load-generator. -->
-            <id>add-load-testing</id>
+            <!-- Test helpers shared with client and load-generator. -->
+            <id>add-shared-testing</id>
             <phase>generate-test-sources</phase>
             <goals>
               <goal>add-test-source</goal>
             </goals>
             <configuration>
               <sources>
+                <source>${root.dir}/client/src/fixtures/java</source>
                 <source>${root.dir}/load-generator/src/testing/java</source>
               </sources>
             </configuration>

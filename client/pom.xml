@@ -11,7 +11,7 @@
   </parent>
 
   <artifactId>client</artifactId>
-  <description>Wallet, payment flows, receipts and the wallet commands.</description>
+  <description>The client library: wallet, payment flows and receipts.</description>
 
   <properties>
     <tests.jvm>@${root.dir}/.mvn/short-tests.jvmargs</tests.jvm>
@@ -81,7 +81,7 @@
       <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>
-    <!-- Only for the command that displays a payment request as a QR code. Applications can use their own QR library. -->
+    <!-- Only for QrCode, which draws a payment request. Applications can use their own QR library. -->
     <dependency>
       <groupId>com.google.zxing</groupId>
       <artifactId>core</artifactId>
@@ -90,10 +90,6 @@
     <dependency>
       <groupId>org.iban4j</groupId>
       <artifactId>iban4j</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>info.picocli</groupId>
-      <artifactId>picocli</artifactId>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
@@ -117,7 +113,7 @@
         <artifactId>build-helper-maven-plugin</artifactId>
         <executions>
           <execution>
-            <id>add-simulated-storage</id>
+            <id>add-client-testing</id>
             <phase>generate-test-sources</phase>
             <goals>
               <goal>add-test-source</goal>
@@ -125,6 +121,7 @@
             <configuration>
               <sources>
                 <source>${root.dir}/client/src/testing/java</source>
+                <source>${root.dir}/client/src/fixtures/java</source>
               </sources>
             </configuration>
           </execution>

@@ -47,8 +47,8 @@
       <artifactId>authority</artifactId>
     </dependency>
     <dependency>
-      <groupId>info.picocli</groupId>
-      <artifactId>picocli</artifactId>
+      <groupId>io.meshpay</groupId>
+      <artifactId>command-kit</artifactId>
     </dependency>
     <dependency>
       <groupId>tools.jackson.core</groupId>

@@ -23,6 +23,10 @@
       <artifactId>client</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.meshpay</groupId>
+      <artifactId>command-kit</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.hdrhistogram</groupId>
       <artifactId>HdrHistogram</artifactId>
     </dependency>

@@ -59,6 +59,10 @@
       <artifactId>gateway</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.meshpay</groupId>
+      <artifactId>command-kit</artifactId>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>

@@ -27,10 +27,18 @@
       <artifactId>node</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.meshpay</groupId>
+      <artifactId>command-kit</artifactId>
+    </dependency>
+    <dependency>
       <!-- The client module declares this QR code library as optional. -->
       <groupId>com.google.zxing</groupId>
       <artifactId>core</artifactId>
       <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
     </dependency>
   </dependencies>
 

@@ -49,6 +49,8 @@ final class ArchitectureTest {
           .definedBy("io.meshpay.authority..")
           .layer("client")
           .definedBy("io.meshpay.client..")
+          .layer("command-kit")
+          .definedBy("io.meshpay.command..")
           .optionalLayer("gateway")
           .definedBy("io.meshpay.gateway..")
           .layer("web")
@@ -75,13 +77,21 @@ final class ArchitectureTest {
           .mayOnlyAccessLayers("protocol", "mesh-io")
           .whereLayer("authority")
           .mayOnlyAccessLayers(
-              "protocol", "state-store", "ingest-pipeline", "authority-core", "mesh-io", "node")
+              "protocol",
+              "state-store",
+              "ingest-pipeline",
+              "authority-core",
+              "mesh-io",
+              "node",
+              "command-kit")
           .whereLayer("client")
           .mayOnlyAccessLayers("protocol", "mesh-io")
+          .whereLayer("command-kit")
+          .mayOnlyAccessLayers("protocol", "mesh-io", "client")
           .whereLayer("gateway")
-          .mayOnlyAccessLayers("protocol", "mesh-io", "node", "client")
+          .mayOnlyAccessLayers("protocol", "mesh-io", "node", "client", "command-kit")
           .whereLayer("web")
-          .mayOnlyAccessLayers("protocol", "mesh-io", "node", "client")
+          .mayOnlyAccessLayers("protocol", "mesh-io", "node", "client", "command-kit")
           .whereLayer("cluster")
           .mayOnlyAccessLayers(
               "protocol",
@@ -90,7 +100,8 @@ final class ArchitectureTest {
               "authority-core",
               "mesh-io",
               "node",
-              "authority")
+              "authority",
+              "command-kit")
           .whereLayer("simulator")
           .mayOnlyAccessLayers(
               "protocol",
@@ -102,9 +113,10 @@ final class ArchitectureTest {
               "authority",
               "cluster",
               "client",
-              "gateway")
+              "gateway",
+              "command-kit")
           .whereLayer("load-generator")
-          .mayOnlyAccessLayers("protocol", "mesh-io", "client")
+          .mayOnlyAccessLayers("protocol", "mesh-io", "client", "command-kit")
           .whereLayer("cli")
           .mayOnlyAccessLayers(
               "protocol",
@@ -117,7 +129,18 @@ final class ArchitectureTest {
               "cluster",
               "simulator",
               "load-generator",
-              "authority-core");
+              "authority-core",
+              "command-kit");
+
+  /** An application that embeds the client gets no command-line code. */
+  @ArchTest
+  static final ArchRule librariesHoldNoCommands =
+      noClasses()
+          .that()
+          .resideInAnyPackage("io.meshpay.protocol..", "io.meshpay.mesh..", "io.meshpay.client..")
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage("picocli..");
 
   @ArchTest
   static final ArchRule packagesHaveNoCycles =
@@ -126,9 +149,7 @@ final class ArchitectureTest {
   /**
    * The packages of the protocol module that do I/O. Its other packages must not depend on them.
    */
-  private static final String[] PROTOCOL_IO_PACKAGES = {
-    "io.meshpay.protocol.file..", "io.meshpay.protocol.console.."
-  };
+  private static final String[] PROTOCOL_IO_PACKAGES = {"io.meshpay.protocol.file.."};
 
   /**
    * The I/O-free logic that the simulator runs unchanged: the protocol, the ledger without its disk
@@ -158,7 +179,7 @@ final class ArchitectureTest {
           .as("protocol, ledger, stages and flows");
 
   @ArchTest
-  static final ArchRule protocolCoreUsesNoFilesOrConsole =
+  static final ArchRule protocolCoreUsesNoFiles =
       noClasses()
           .that()
           .resideInAPackage("io.meshpay.protocol..")

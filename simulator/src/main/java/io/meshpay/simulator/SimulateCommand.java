@@ -1,7 +1,7 @@
 package io.meshpay.simulator;
 
+import io.meshpay.command.ProgressReporter;
 import io.meshpay.node.run.OperatorException;
-import io.meshpay.protocol.console.ProgressReporter;
 import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.protocol.file.FailureText;
 import io.meshpay.simulator.SimulationRunner.FailedRun;

@@ -1,6 +1,6 @@
 package io.meshpay.simulator;
 
-import io.meshpay.protocol.console.ProgressReporter;
+import io.meshpay.command.ProgressReporter;
 import io.meshpay.simulator.invariant.Invariant;
 import io.meshpay.simulator.world.ChangeCounts;
 import io.meshpay.simulator.world.EventTrace;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.meshpay.protocol.console.ProgressReporter;
+import io.meshpay.command.ProgressReporter;
 import io.meshpay.simulator.engine.SignatureMode;
 import io.meshpay.simulator.world.ChangeCounts;
 import io.meshpay.simulator.world.EventTrace;

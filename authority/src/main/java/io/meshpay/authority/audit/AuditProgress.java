@@ -1,6 +1,6 @@
 package io.meshpay.authority.audit;
 
-import io.meshpay.protocol.console.ProgressReporter;
+import io.meshpay.command.ProgressReporter;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 

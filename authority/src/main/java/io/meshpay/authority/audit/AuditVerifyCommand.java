@@ -1,12 +1,12 @@
 package io.meshpay.authority.audit;
 
 import io.meshpay.authority.data.JournalCopy;
+import io.meshpay.command.ProgressReporter;
 import io.meshpay.node.config.CommitteeFiles;
 import io.meshpay.node.http.JsonTrees;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Genesis;
-import io.meshpay.protocol.console.ProgressReporter;
 import io.meshpay.protocol.error.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;

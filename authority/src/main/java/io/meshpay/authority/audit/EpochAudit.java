@@ -2,10 +2,10 @@ package io.meshpay.authority.audit;
 
 import io.meshpay.authority.data.JournalCopy;
 import io.meshpay.authority.data.OfflineDataDirectory;
+import io.meshpay.command.ProgressReporter;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Genesis;
 import io.meshpay.protocol.committee.Token;
-import io.meshpay.protocol.console.ProgressReporter;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;

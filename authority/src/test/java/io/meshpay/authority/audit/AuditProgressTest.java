@@ -2,7 +2,7 @@ package io.meshpay.authority.audit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.meshpay.protocol.console.ProgressReporter;
+import io.meshpay.command.ProgressReporter;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.concurrent.TimeUnit;

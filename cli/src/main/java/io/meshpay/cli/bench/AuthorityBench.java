@@ -2,6 +2,7 @@ package io.meshpay.cli.bench;
 
 import io.meshpay.cli.cluster.ClusterException;
 import io.meshpay.cli.console.TemporaryDirectory;
+import io.meshpay.command.ProgressReporter;
 import io.meshpay.load.corpus.Corpus;
 import io.meshpay.load.corpus.CorpusException;
 import io.meshpay.load.corpus.CorpusWriter;
@@ -23,7 +24,6 @@ import io.meshpay.load.target.LoadThreads;
 import io.meshpay.load.target.LoadTransport;
 import io.meshpay.load.target.SampledSignatureVerifier;
 import io.meshpay.load.target.ThrowawayCommittee;
-import io.meshpay.protocol.console.ProgressReporter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,6 +2,7 @@ package io.meshpay.cli.bench;
 
 import io.meshpay.cli.cluster.AuthorityHttpClient;
 import io.meshpay.cli.cluster.AuthorityProcess;
+import io.meshpay.command.ProgressReporter;
 import io.meshpay.load.corpus.ConflictingOrders;
 import io.meshpay.load.corpus.Corpus;
 import io.meshpay.load.corpus.CorpusException;
@@ -17,7 +18,6 @@ import io.meshpay.load.report.AttackTotals;
 import io.meshpay.load.target.AccountProgress;
 import io.meshpay.load.target.LoadThreads;
 import io.meshpay.load.target.SideTraffic;
-import io.meshpay.protocol.console.ProgressReporter;
 import io.meshpay.protocol.value.PublicKey;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -1,12 +1,12 @@
 package io.meshpay.cli.bench;
 
+import io.meshpay.command.ProgressReporter;
 import io.meshpay.load.corpus.CorpusException;
 import io.meshpay.load.corpus.CorpusPlan;
 import io.meshpay.load.corpus.CorpusWriter;
 import io.meshpay.load.corpus.SeededKeys;
 import io.meshpay.load.corpus.TestAccountKeys;
 import io.meshpay.load.target.ThrowawayCommittee;
-import io.meshpay.protocol.console.ProgressReporter;
 import io.meshpay.protocol.error.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -1,5 +1,6 @@
 package io.meshpay.cli.bench;
 
+import io.meshpay.command.ProgressReporter;
 import io.meshpay.load.engine.LoadPhaseResult;
 import io.meshpay.load.flow.NoQuorumException;
 import io.meshpay.load.hostile.HostileConnectionCounters;
@@ -13,7 +14,6 @@ import io.meshpay.load.report.LoadCost;
 import io.meshpay.load.report.LoadResult;
 import io.meshpay.load.report.PerSecondSample;
 import io.meshpay.load.target.LoadOutcomeCodes;
-import io.meshpay.protocol.console.ProgressReporter;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.ArrayList;

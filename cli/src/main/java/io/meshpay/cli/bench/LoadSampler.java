@@ -1,5 +1,6 @@
 package io.meshpay.cli.bench;
 
+import io.meshpay.command.ProgressReporter;
 import io.meshpay.load.engine.LoadAggregator;
 import io.meshpay.load.engine.LoadSampleListener;
 import io.meshpay.load.metrics.LoadPhase;
@@ -10,7 +11,6 @@ import io.meshpay.load.report.IntervalLog;
 import io.meshpay.load.report.LoadCounts;
 import io.meshpay.load.report.PerSecondSample;
 import io.meshpay.load.target.LoadOutcomeCodes;
-import io.meshpay.protocol.console.ProgressReporter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

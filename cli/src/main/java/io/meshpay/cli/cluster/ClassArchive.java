@@ -2,7 +2,7 @@ package io.meshpay.cli.cluster;
 
 import io.meshpay.cli.committee.AuthorityTuning;
 import io.meshpay.cli.committee.StagedDirectory;
-import io.meshpay.protocol.console.ProgressReporter;
+import io.meshpay.command.ProgressReporter;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;

@@ -1,10 +1,10 @@
 package io.meshpay.cli.cluster;
 
+import io.meshpay.command.ProgressReporter;
 import io.meshpay.protocol.committee.AuthorityMember;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Genesis;
 import io.meshpay.protocol.committee.OpeningBalance;
-import io.meshpay.protocol.console.ProgressReporter;
 import io.meshpay.protocol.message.Balance;
 import io.meshpay.protocol.value.PublicKey;
 import java.io.IOException;

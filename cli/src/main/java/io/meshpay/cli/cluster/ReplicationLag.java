@@ -1,8 +1,8 @@
 package io.meshpay.cli.cluster;
 
+import io.meshpay.command.ProgressReporter;
 import io.meshpay.protocol.committee.AuthorityMember;
 import io.meshpay.protocol.committee.Committee;
-import io.meshpay.protocol.console.ProgressReporter;
 import io.meshpay.protocol.value.PublicKey;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,7 +1,6 @@
 package io.meshpay.cli.clusteradmin;
 
 import io.meshpay.cli.committee.CommandVertx;
-import io.meshpay.client.command.CommandFailure;
 import io.meshpay.cluster.admin.AdminRequest;
 import io.meshpay.cluster.admin.MachineStatus;
 import io.meshpay.cluster.config.ClusterFile;
@@ -11,8 +10,9 @@ import io.meshpay.cluster.net.MachineCallException;
 import io.meshpay.cluster.net.MachineCalls;
 import io.meshpay.cluster.net.MachineNetwork;
 import io.meshpay.cluster.tls.ClusterTls;
+import io.meshpay.command.CommandFailure;
+import io.meshpay.command.ProgressReporter;
 import io.meshpay.core.change.InvalidChangeException;
-import io.meshpay.protocol.console.ProgressReporter;
 import io.meshpay.protocol.text.SavedText;
 import io.vertx.core.Vertx;
 import java.io.IOException;

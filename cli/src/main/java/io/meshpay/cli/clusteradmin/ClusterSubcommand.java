@@ -1,10 +1,10 @@
 package io.meshpay.cli.clusteradmin;
 
 import io.meshpay.cli.committee.OperatorCommand;
-import io.meshpay.client.command.CommandFailure;
-import io.meshpay.client.command.Output;
+import io.meshpay.command.CommandFailure;
+import io.meshpay.command.Output;
+import io.meshpay.command.ProgressReporter;
 import io.meshpay.node.run.OperatorException;
-import io.meshpay.protocol.console.ProgressReporter;
 import java.io.IOException;
 import java.nio.file.Path;
 

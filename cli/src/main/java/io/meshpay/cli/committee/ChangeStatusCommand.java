@@ -2,9 +2,9 @@ package io.meshpay.cli.committee;
 
 import io.meshpay.authority.change.coordinator.ChangeCoordinator;
 import io.meshpay.authority.change.coordinator.CommitteeStatus;
-import io.meshpay.client.command.CommandFailure;
-import io.meshpay.client.command.CommitteeOption;
-import io.meshpay.client.command.Output;
+import io.meshpay.command.CommandFailure;
+import io.meshpay.command.Output;
+import io.meshpay.command.client.CommitteeOption;
 import io.meshpay.core.change.plan.ChangePlan;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.AuthorityMember;

@@ -1,11 +1,11 @@
 package io.meshpay.cli.committee;
 
-import io.meshpay.client.command.CommandFailure;
-import io.meshpay.client.command.Output;
-import io.meshpay.client.command.PassphraseOption;
+import io.meshpay.command.CommandFailure;
+import io.meshpay.command.Output;
+import io.meshpay.command.ProgressReporter;
+import io.meshpay.command.client.PassphraseOption;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Token;
-import io.meshpay.protocol.console.ProgressReporter;
 import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.protocol.file.FilePermissions;
 import java.io.IOException;

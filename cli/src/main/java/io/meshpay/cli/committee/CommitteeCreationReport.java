@@ -1,7 +1,7 @@
 package io.meshpay.cli.committee;
 
-import io.meshpay.client.command.Launcher;
-import io.meshpay.client.command.Output;
+import io.meshpay.command.Launcher;
+import io.meshpay.command.Output;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Endpoint;

@@ -1,12 +1,12 @@
 package io.meshpay.cli.committee;
 
 import io.meshpay.authority.config.AuthorityConfig;
-import io.meshpay.client.command.CommandFailure;
-import io.meshpay.client.command.CommitteeOption;
-import io.meshpay.client.command.NetworkOptions;
-import io.meshpay.client.command.Output;
 import io.meshpay.client.net.NewestCommittee;
 import io.meshpay.client.net.ReachabilityProbe;
+import io.meshpay.command.CommandFailure;
+import io.meshpay.command.Output;
+import io.meshpay.command.client.CommitteeOption;
+import io.meshpay.command.client.NetworkOptions;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.AuthorityMember;
 import io.meshpay.protocol.committee.Committee;

@@ -1,6 +1,6 @@
 package io.meshpay.cli.committee;
 
-import io.meshpay.client.command.Launcher;
+import io.meshpay.command.Launcher;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.meshpay.cli.demo;
 
 import io.meshpay.cli.clusteradmin.ClusterCommand;
 import io.meshpay.cli.committee.CommitteeLayout;
-import io.meshpay.client.command.Launcher;
-import io.meshpay.client.command.WalletCommand;
+import io.meshpay.cli.wallet.WalletCommand;
+import io.meshpay.command.Launcher;
 import io.meshpay.gateway.command.GatewayCommand;
 import io.meshpay.protocol.error.ExitCode;
 import java.io.PrintWriter;

@@ -1,7 +1,7 @@
 package io.meshpay.cli.lab;
 
 import io.meshpay.cli.cluster.JavaCommand;
-import io.meshpay.client.command.Launcher;
+import io.meshpay.command.Launcher;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

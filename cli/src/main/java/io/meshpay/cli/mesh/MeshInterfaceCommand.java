@@ -1,7 +1,7 @@
 package io.meshpay.cli.mesh;
 
-import io.meshpay.client.command.CommandFailure;
-import io.meshpay.client.command.Output;
+import io.meshpay.command.CommandFailure;
+import io.meshpay.command.Output;
 import io.meshpay.mesh.wifi.MeshInterface;
 import io.meshpay.protocol.error.ExitCode;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.meshpay.cli.mesh;
 
-import io.meshpay.client.command.CommandFailure;
-import io.meshpay.client.command.Output;
-import io.meshpay.client.command.PassphraseOption;
+import io.meshpay.command.CommandFailure;
+import io.meshpay.command.Output;
+import io.meshpay.command.client.PassphraseOption;
 import io.meshpay.mesh.wifi.MeshInterface;
 import io.meshpay.mesh.wifi.MeshJoinSettings;
 import io.meshpay.mesh.wifi.MeshParameter;

@@ -11,7 +11,7 @@ import io.meshpay.cli.cluster.AuthorityProcess;
 import io.meshpay.cli.cluster.CommitteeFixture;
 import io.meshpay.cli.cluster.JavaCommand;
 import io.meshpay.cli.cluster.LocalCluster;
-import io.meshpay.protocol.console.ProgressReporter;
+import io.meshpay.command.ProgressReporter;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.meshpay.command.ProgressReporter;
 import io.meshpay.load.engine.LoadAggregator;
 import io.meshpay.load.engine.LoadModel;
 import io.meshpay.load.engine.LoadPhaseResult;
@@ -14,7 +15,6 @@ import io.meshpay.load.hostile.HostileConnectionPlan;
 import io.meshpay.load.metrics.LoadStatistics;
 import io.meshpay.load.report.AttackTotals;
 import io.meshpay.load.target.LoadOutcomeCodes;
-import io.meshpay.protocol.console.ProgressReporter;
 import io.meshpay.protocol.value.PublicKey;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.meshpay.command.ProgressReporter;
 import io.meshpay.load.engine.LoadAggregator;
 import io.meshpay.load.engine.LoadRecorder;
 import io.meshpay.load.metrics.LoadPhase;
 import io.meshpay.load.metrics.LoadStatistics;
 import io.meshpay.load.report.PerSecondSample;
 import io.meshpay.load.target.LoadOutcomeCodes;
-import io.meshpay.protocol.console.ProgressReporter;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.testing.Await;
 import java.io.PrintWriter;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.meshpay.client.command.WalletCommand;
+import io.meshpay.cli.wallet.WalletCommand;
 import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.testing.Seed;
 import java.io.PrintWriter;

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.meshpay.client.command.WalletCommand;
 import io.meshpay.client.testing.FakeCommitteeServer;
 import io.meshpay.client.wallet.DiskWalletStorage;
 import io.meshpay.client.wallet.Wallet;
@@ -26,7 +25,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import picocli.CommandLine;
 
 /** Tests that programs which use the library need no JVM flags. */
 @Tag("slow")
@@ -38,13 +36,6 @@ final class PayingProgramTest {
   private FakeCommitteeServer server;
   private Path committee;
   private Path wallet;
-
-  /** A program that embeds the wallet commands. */
-  static final class WalletProgram {
-    public static void main(String[] arguments) {
-      System.exit(new CommandLine(new WalletCommand()).execute(arguments));
-    }
-  }
 
   @BeforeEach
   void createCommittee() throws Exception {
@@ -100,26 +91,6 @@ final class PayingProgramTest {
     assertInstanceOf(
         Verdict.Valid.class, server.committee().certificateCheck().check(receipt.certificate()));
     assertEquals(1_250, receipt.certificate().order().amount());
-  }
-
-  @Test
-  void commandsWorkOverUdp() throws Exception {
-    String paid =
-        run(
-            WalletProgram.class,
-            "pay",
-            "--udp",
-            "--wallet",
-            wallet,
-            "--committee",
-            committee,
-            "--to",
-            PAYEE,
-            "--amount",
-            "12.50",
-            "--token",
-            "USD");
-    assertTrue(paid.contains("12.50 USD"), paid);
   }
 
   @Test

@@ -1,7 +1,7 @@
 package io.meshpay.gateway.command;
 
-import io.meshpay.client.command.CommandFailure;
-import io.meshpay.client.command.TokenOption;
+import io.meshpay.command.CommandFailure;
+import io.meshpay.command.client.TokenOption;
 import io.meshpay.gateway.desk.CreditLine;
 import io.meshpay.gateway.desk.CreditList;
 import io.meshpay.protocol.committee.Committee;

@@ -1,15 +1,15 @@
 package io.meshpay.gateway.command;
 
-import io.meshpay.client.command.CommandFailure;
-import io.meshpay.client.command.NetworkOptions;
-import io.meshpay.client.command.Output;
-import io.meshpay.client.command.PassphraseOption;
 import io.meshpay.client.committee.CommitteeStore;
 import io.meshpay.client.net.ClientMetrics;
 import io.meshpay.client.net.ClientOptions;
 import io.meshpay.client.wallet.DiskWalletStorage;
 import io.meshpay.client.wallet.Wallet;
 import io.meshpay.client.wallet.WalletException;
+import io.meshpay.command.CommandFailure;
+import io.meshpay.command.Output;
+import io.meshpay.command.client.NetworkOptions;
+import io.meshpay.command.client.PassphraseOption;
 import io.meshpay.gateway.command.GatewayMeshOptions.OpenGateway;
 import io.meshpay.gateway.config.GatewayConfig;
 import io.meshpay.gateway.config.GatewayConfig.Http;

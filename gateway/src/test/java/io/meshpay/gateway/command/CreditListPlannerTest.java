@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.meshpay.client.command.CommandFailure;
+import io.meshpay.command.CommandFailure;
 import io.meshpay.gateway.desk.CreditList;
 import io.meshpay.gateway.ledger.BookedCredit;
 import io.meshpay.gateway.ledger.Credit;

@@ -1,7 +1,7 @@
 package io.meshpay.load.corpus;
 
+import io.meshpay.command.ProgressReporter;
 import io.meshpay.protocol.committee.Committee;
-import io.meshpay.protocol.console.ProgressReporter;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;

@@ -1,7 +1,7 @@
 package io.meshpay.load.corpus;
 
+import io.meshpay.command.ProgressReporter;
 import io.meshpay.protocol.committee.Committee;
-import io.meshpay.protocol.console.ProgressReporter;
 import io.meshpay.protocol.crypto.Signer;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,6 +1,6 @@
 package io.meshpay.load.corpus;
 
-import io.meshpay.protocol.console.ProgressReporter;
+import io.meshpay.command.ProgressReporter;
 import io.meshpay.protocol.value.PublicKey;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;

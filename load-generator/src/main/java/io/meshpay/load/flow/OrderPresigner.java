@@ -1,6 +1,6 @@
 package io.meshpay.load.flow;
 
-import io.meshpay.protocol.console.ProgressReporter;
+import io.meshpay.command.ProgressReporter;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 

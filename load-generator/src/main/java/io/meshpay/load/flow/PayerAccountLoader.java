@@ -3,7 +3,7 @@ package io.meshpay.load.flow;
 import io.meshpay.client.flow.FlowSettings;
 import io.meshpay.client.flow.QueryOutcome;
 import io.meshpay.client.net.QueryListener;
-import io.meshpay.protocol.console.ProgressReporter;
+import io.meshpay.command.ProgressReporter;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.order.TransferOrder;
 import java.math.BigInteger;

@@ -1,11 +1,11 @@
 package io.meshpay.load.flow;
 
-import io.meshpay.client.command.Launcher;
 import io.meshpay.client.wallet.DiskWalletStorage;
 import io.meshpay.client.wallet.Wallet;
 import io.meshpay.client.wallet.WalletException;
 import io.meshpay.client.wallet.WalletView;
-import io.meshpay.protocol.console.ProgressReporter;
+import io.meshpay.command.Launcher;
+import io.meshpay.command.ProgressReporter;
 import io.meshpay.protocol.crypto.Signer;
 import io.meshpay.protocol.value.PublicKey;
 import java.io.IOException;

@@ -2,6 +2,7 @@ package io.meshpay.load.flow;
 
 import io.meshpay.client.net.ClientOptions;
 import io.meshpay.client.net.NoTransportException;
+import io.meshpay.command.ProgressReporter;
 import io.meshpay.load.engine.LoadEngine;
 import io.meshpay.load.engine.LoadModel;
 import io.meshpay.load.engine.LoadPhaseMonitor;
@@ -11,7 +12,6 @@ import io.meshpay.load.engine.LoadSampleListener;
 import io.meshpay.load.target.LoadOutcomeCodes;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Token;
-import io.meshpay.protocol.console.ProgressReporter;
 import io.meshpay.protocol.value.PublicKey;
 import java.io.IOException;
 import java.net.URI;

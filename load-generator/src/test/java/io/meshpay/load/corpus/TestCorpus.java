@@ -1,8 +1,8 @@
 package io.meshpay.load.corpus;
 
+import io.meshpay.command.ProgressReporter;
 import io.meshpay.load.target.ThrowawayCommittee;
 import io.meshpay.protocol.committee.Committee;
-import io.meshpay.protocol.console.ProgressReporter;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Path;

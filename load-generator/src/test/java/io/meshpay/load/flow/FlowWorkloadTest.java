@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.meshpay.command.ProgressReporter;
 import io.meshpay.load.engine.LoadAggregator;
 import io.meshpay.load.engine.LoadEngine;
 import io.meshpay.load.engine.LoadModel;
 import io.meshpay.load.engine.LoadRecorder;
 import io.meshpay.load.engine.LoadSchedule;
 import io.meshpay.load.target.LoadOutcomeCodes;
-import io.meshpay.protocol.console.ProgressReporter;
 import io.meshpay.protocol.crypto.SigningContext;
 import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.protocol.order.TransferOrder;

@@ -1,8 +1,8 @@
 package io.meshpay.simulator.crowd;
 
+import io.meshpay.command.ProgressReporter;
 import io.meshpay.mesh.dtn.DtnSettings;
 import io.meshpay.mesh.dtn.ForwardingStrategy;
-import io.meshpay.protocol.console.ProgressReporter;
 import io.meshpay.protocol.error.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;

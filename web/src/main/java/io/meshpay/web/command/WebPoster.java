@@ -1,7 +1,7 @@
 package io.meshpay.web.command;
 
-import io.meshpay.client.command.CommandFailure;
-import io.meshpay.client.command.Output;
+import io.meshpay.command.CommandFailure;
+import io.meshpay.command.Output;
 import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.web.config.Loopback;
 import io.meshpay.web.config.WebConfig;

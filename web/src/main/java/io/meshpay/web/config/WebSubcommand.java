@@ -1,8 +1,8 @@
 package io.meshpay.web.config;
 
-import io.meshpay.client.command.CommandFailure;
-import io.meshpay.client.command.Output;
 import io.meshpay.client.wallet.WalletException;
+import io.meshpay.command.CommandFailure;
+import io.meshpay.command.Output;
 import io.meshpay.node.run.OperatorException;
 import java.io.IOException;
 import java.nio.file.Path;

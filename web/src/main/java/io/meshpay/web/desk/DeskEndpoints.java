@@ -1,6 +1,6 @@
 package io.meshpay.web.desk;
 
-import io.meshpay.client.command.Output;
+import io.meshpay.command.Output;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.address.InvalidAddressException;
 import io.meshpay.protocol.crypto.AccountKeys;

@@ -1,8 +1,8 @@
 package io.meshpay.web.desk;
 
-import io.meshpay.client.command.CommandFailure;
-import io.meshpay.client.command.Output;
 import io.meshpay.client.committee.CommitteeFile;
+import io.meshpay.command.CommandFailure;
+import io.meshpay.command.Output;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.InvalidCommitteeException;

@@ -1,6 +1,6 @@
 package io.meshpay.web.stall;
 
-import io.meshpay.client.command.Output;
+import io.meshpay.command.Output;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.GatewayMember;

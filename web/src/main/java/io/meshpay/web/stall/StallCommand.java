@@ -1,12 +1,12 @@
 package io.meshpay.web.stall;
 
-import io.meshpay.client.command.CommandFailure;
-import io.meshpay.client.command.Output;
-import io.meshpay.client.command.PassphraseOption;
 import io.meshpay.client.committee.CommitteeFile;
 import io.meshpay.client.wallet.DiskWalletStorage;
 import io.meshpay.client.wallet.Wallet;
 import io.meshpay.client.wallet.WalletException;
+import io.meshpay.command.CommandFailure;
+import io.meshpay.command.Output;
+import io.meshpay.command.client.PassphraseOption;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.address.InvalidAddressException;
 import io.meshpay.protocol.crypto.AccountKeys;

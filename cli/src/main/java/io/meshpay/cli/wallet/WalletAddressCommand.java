@@ -1,0 +1,30 @@
+package io.meshpay.cli.wallet;
+
+import io.meshpay.client.wallet.DiskWalletStorage;
+import io.meshpay.client.wallet.Wallet;
+import io.meshpay.client.wallet.WalletException;
+import io.meshpay.command.CommandFailure;
+import io.meshpay.command.Output;
+import io.meshpay.protocol.address.Address;
+import io.meshpay.protocol.error.ExitCode;
+import java.io.IOException;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code meshpay wallet address}: prints the wallet's address. */
+@Command(
+    name = "address",
+    description = "Print the address at which this wallet receives payments.",
+    mixinStandardHelpOptions = true)
+final class WalletAddressCommand extends WalletSubcommand {
+  @Mixin WalletOption wallet;
+
+  @Override
+  int run(Output output) throws CommandFailure, IOException, WalletException {
+    try (DiskWalletStorage storage = wallet.storage()) {
+      String address = Address.format(Wallet.view(storage).account());
+      output.result(Output.object().put("address", address), address);
+    }
+    return ExitCode.DONE;
+  }
+}

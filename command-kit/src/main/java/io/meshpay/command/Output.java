@@ -1,0 +1,94 @@
+package io.meshpay.command;
+
+import java.io.PrintWriter;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.StreamWriteFeature;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Writes a command's result, either as human-readable text or as one line of JSON. */
+public final class Output {
+  private static final JsonMapper JSON = JsonMapper.builder().build();
+
+  private final PrintWriter out;
+  private final PrintWriter err;
+  private final boolean isJson;
+
+  public Output(PrintWriter out, PrintWriter err, boolean isJson) {
+    this.out = out;
+    this.err = err;
+    this.isJson = isJson;
+  }
+
+  /** Returns a new, empty JSON object. */
+  public static ObjectNode object() {
+    return JSON.createObjectNode();
+  }
+
+  public boolean isJson() {
+    return isJson;
+  }
+
+  /** Prints the result in the selected format. */
+  public void result(ObjectNode json, String... lines) {
+    if (isJson) {
+      out.println(JSON.writeValueAsString(json));
+    } else {
+      for (String line : lines) {
+        out.println(line);
+      }
+    }
+    out.flush();
+  }
+
+  /** Returns a generator that streams one line of JSON. The caller must close it. */
+  public JsonGenerator jsonLine() {
+    return JSON.writer()
+        .without(StreamWriteFeature.AUTO_CLOSE_TARGET)
+        .withRootValueSeparator("")
+        .createGenerator(out);
+  }
+
+  /** Ends a streamed result. */
+  public void end() {
+    if (isJson) {
+      out.println();
+    }
+    out.flush();
+  }
+
+  /** Prints a hint or warning to standard error, in either format. */
+  public void note(String line) {
+    err.println(line);
+    err.flush();
+  }
+
+  /** Prints one line of a long text result. */
+  public void line(String line) {
+    out.println(line);
+  }
+
+  /** Prints a warning, unless it is null. */
+  public void warn(@Nullable String notice) {
+    if (notice != null) {
+      note("meshpay: " + notice);
+    }
+  }
+
+  /** Reports that the command failed. */
+  public void failure(CommandFailure failure, ObjectNode json) {
+    note("meshpay: " + failure.getMessage());
+    failureForPrograms(failure, json);
+  }
+
+  /** Reports a failure in JSON only, for cases where the text has already been printed. */
+  public void failureForPrograms(CommandFailure failure, ObjectNode json) {
+    json.put("status", failure.status());
+    json.put("code", failure.code());
+    json.put("message", failure.getMessage());
+    if (isJson) {
+      result(json);
+    }
+  }
+}
