@@ -375,5 +375,5 @@ final class ArchitectureTest {
           .dependOnClassesThat()
           .haveNameMatching(
               "io\\.meshpay\\.state\\.(rules\\.(PaymentRules|PaymentChange|PendingOrderStorage)"
-                  + "|store\\.(AccountCursor|AccountEntries|SharedEntries|AccountSlot)).*");
+                  + "|store\\.(AccountCursor|AccountSlot)).*");
 }

@@ -84,9 +84,8 @@ public final class PipelineComponent {
             MessageLimits.of(files.committee()).messageBytesMax(),
             BATCH_SLOTS_MAX,
             limits.leavesMax(),
-            PipelineThreads.hasJournalThread(cores),
-            PipelineThreads.ledgerHelpers(cores)),
-        new PipelineRuntime(
+            PipelineThreads.hasJournalThread(cores)),
+        PipelineRuntime.threaded(
             clockMicros, new PipelineTimings(System::nanoTime, config.http().timings()), threads),
         new FailureListeners(onDiskFailure, onFailure));
   }

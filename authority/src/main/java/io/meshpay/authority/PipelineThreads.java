@@ -31,14 +31,6 @@ final class PipelineThreads implements ThreadFactory {
     return cores > 4;
   }
 
-  /**
-   * Returns the number of workers that assist the ledger thread. It is 0 on small machines, where
-   * other threads saturate the cores first.
-   */
-  static int ledgerHelpers(int cores) {
-    return cores > 4 ? Math.min(cores / 4, 3) : 0;
-  }
-
   @Override
   public Thread newThread(Runnable stage) {
     Thread thread = new Thread(stage, authority + "-stage-" + (threads.size() + 1));

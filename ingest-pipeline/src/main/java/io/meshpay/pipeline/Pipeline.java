@@ -328,11 +328,7 @@ public final class Pipeline implements AutoCloseable {
    */
   public boolean drain(long timeoutMillis) throws InterruptedException {
     ingress.close();
-    try {
-      return driver.drain(timeoutMillis);
-    } finally {
-      stages.close();
-    }
+    return driver.drain(timeoutMillis);
   }
 
   /** Stops the threads without responding to requests in flight. */
@@ -340,6 +336,5 @@ public final class Pipeline implements AutoCloseable {
   public void close() {
     ingress.close();
     driver.close();
-    stages.close();
   }
 }

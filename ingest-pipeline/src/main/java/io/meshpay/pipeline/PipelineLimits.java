@@ -10,29 +10,22 @@ package io.meshpay.pipeline;
  * @param leavesMax the maximum number of Merkle leaves under one root signature, at least 1
  * @param journalHasThread whether a dedicated thread appends to the journal; for machines with many
  *     cores
- * @param ledgerHelpers the number of additional threads that apply requests to the ledger, 0 or
- *     more; for machines with many cores
  */
 public record PipelineLimits(
-    int slots,
-    int messageBytesMax,
-    int batchSlotsMax,
-    int leavesMax,
-    boolean journalHasThread,
-    int ledgerHelpers) {
+    int slots, int messageBytesMax, int batchSlotsMax, int leavesMax, boolean journalHasThread) {
   /**
    * Returns limits with a ring of 4,096 slots, batches of at most 256 requests, and one signature
    * per vote.
    */
   public static PipelineLimits forMessagesUpTo(int messageBytesMax) {
-    return new PipelineLimits(4096, messageBytesMax, 256, 1, false, 0);
+    return new PipelineLimits(4096, messageBytesMax, 256, 1, false);
   }
 
   public PipelineLimits {
     if (Integer.bitCount(slots) != 1) {
       throw new IllegalArgumentException("slots must be a power of two, not " + slots);
     }
-    if (messageBytesMax < 1 || batchSlotsMax < 1 || leavesMax < 1 || ledgerHelpers < 0) {
+    if (messageBytesMax < 1 || batchSlotsMax < 1 || leavesMax < 1) {
       throw new IllegalArgumentException("limits must be positive");
     }
   }

@@ -13,16 +13,15 @@ import java.util.function.LongSupplier;
  *
  * @param clockMicros the time in microseconds since the Unix epoch
  * @param timings records request latencies
- * @param threads creates the ledger's helper threads, if the limits call for any
  * @param driverFactory creates the driver that runs the stages
  */
 public record PipelineRuntime(
     LongSupplier clockMicros,
     PipelineTimings timings,
-    ThreadFactory threads,
     Function<StagePlan, PipelineDriver> driverFactory) {
   /** Creates a runtime that runs the stages on three or four threads. */
-  public PipelineRuntime(LongSupplier clockMicros, PipelineTimings timings, ThreadFactory threads) {
-    this(clockMicros, timings, threads, line -> new DisruptorDriver(line, threads));
+  public static PipelineRuntime threaded(
+      LongSupplier clockMicros, PipelineTimings timings, ThreadFactory threads) {
+    return new PipelineRuntime(clockMicros, timings, line -> new DisruptorDriver(line, threads));
   }
 }

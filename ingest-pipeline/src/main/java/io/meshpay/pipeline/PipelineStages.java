@@ -2,10 +2,8 @@ package io.meshpay.pipeline;
 
 import io.meshpay.pipeline.apply.ApplyStage;
 import io.meshpay.pipeline.apply.JournalStage;
-import io.meshpay.pipeline.apply.ParallelApplier;
 import io.meshpay.pipeline.apply.RequestApplier;
 import io.meshpay.pipeline.driver.StagePlan;
-import io.meshpay.pipeline.lanes.WorkSharingPool;
 import io.meshpay.pipeline.metrics.PipelineCounters;
 import io.meshpay.pipeline.metrics.PipelineTimings;
 import io.meshpay.pipeline.request.BatchHandler;
@@ -33,19 +31,13 @@ import java.util.function.Function;
  * Creates and wires the stages of a pipeline. No stage depends on a particular thread or on the
  * wall clock.
  */
-final class PipelineStages implements AutoCloseable {
-  /**
-   * About 200 µs: long enough for the ledger's helper threads to catch the next batch of a busy
-   * pipeline before they park.
-   */
-  private static final int HELPER_IDLE_SPINS_MAX = 10_000;
+final class PipelineStages {
 
   private final PipelineLimits limits;
   private final PipelineTimings timings;
   private final PipelineCounters counters;
   private final FailureListeners listeners;
   private final ExpectedSigners expectedSigners;
-  private final WorkSharingPool ledgerHelpers;
   private final OwnVoteRoots ownRoots;
   private final VerifyStage verify;
   private final ApplyStage apply;
@@ -66,8 +58,6 @@ final class PipelineStages implements AutoCloseable {
     this.listeners = listeners;
     timings = machine.timings();
     expectedSigners = new ExpectedSigners(verifier);
-    ledgerHelpers =
-        new WorkSharingPool(limits.ledgerHelpers(), 1, HELPER_IDLE_SPINS_MAX, machine.threads());
     ownRoots = new OwnVoteRoots(member.authority());
     verify = verify(member.committee(), verifier);
     apply = apply(state);
@@ -91,7 +81,6 @@ final class PipelineStages implements AutoCloseable {
         state.journal(),
         state.port(),
         new RequestApplier(ledger, state.journal(), state.view(), counters),
-        new ParallelApplier(ledger, limits.batchSlotsMax(), ledgerHelpers),
         timings);
   }
 
@@ -149,11 +138,5 @@ final class PipelineStages implements AutoCloseable {
 
   ExpectedSigners expectedSigners() {
     return expectedSigners;
-  }
-
-  /** Stops the ledger's helper threads. */
-  @Override
-  public void close() {
-    ledgerHelpers.close();
   }
 }

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 final class OverloadTest {
   private static final int SLOTS = 64;
   private static final PipelineLimits SMALL =
-      new PipelineLimits(SLOTS, PipelineFixture.MESSAGE_BYTES_MAX, 16, 1, false, 0);
+      new PipelineLimits(SLOTS, PipelineFixture.MESSAGE_BYTES_MAX, 16, 1, false);
 
   @Test
   void fullRingRejectsExcessImmediatelyAndServesTheRest() throws Exception {

@@ -160,7 +160,7 @@ final class PaymentTest {
   void aBatchOfVotesSharesOneSignatureAndEachStillVerifies() throws Exception {
     running.close();
     PipelineLimits limits =
-        new PipelineLimits(256, PipelineFixture.MESSAGE_BYTES_MAX, 256, 64, false, 0);
+        new PipelineLimits(256, PipelineFixture.MESSAGE_BYTES_MAX, 256, 64, false);
     running = new PipelineFixture(limits, new HeapAccountStore(1000));
     check = checkOf(running);
     try (LedgerThreadBlocker blocked = new LedgerThreadBlocker(running.pipeline)) {

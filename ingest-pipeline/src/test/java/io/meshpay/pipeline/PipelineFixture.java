@@ -118,8 +118,7 @@ public final class PipelineFixture implements AutoCloseable {
 
   /** Returns the limits for a machine with few or with many cores. */
   static PipelineLimits limits(boolean journalHasThread) {
-    return new PipelineLimits(
-        256, MESSAGE_BYTES_MAX, 256, 64, journalHasThread, journalHasThread ? 2 : 0);
+    return new PipelineLimits(256, MESSAGE_BYTES_MAX, 256, 64, journalHasThread);
   }
 
   public static ThreadFactory usualThreads() {
@@ -146,7 +145,7 @@ public final class PipelineFixture implements AutoCloseable {
             SignatureVerifiers.best(),
             new PipelineState(ledger, journal, new AccountView(TOKENS)),
             limits,
-            new PipelineRuntime(() -> TestCommittee.NOW_MICROS, timings, threads),
+            PipelineRuntime.threaded(() -> TestCommittee.NOW_MICROS, timings, threads),
             new FailureListeners(diskFailure::complete, failure::complete));
     receiver = pipeline.receiver(Map.of());
     pipeline.start();

@@ -30,7 +30,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
-import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicReference;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -146,19 +145,14 @@ final class SteppedAuthority {
 
   private Pipeline pipeline(Journal journal, AtomicReference<SteppingDriver> made)
       throws IOException {
-    ThreadFactory noThreads =
-        task -> {
-          throw new AssertionError("all happens on the caller's thread");
-        };
     return new Pipeline(
         new AuthorityIdentity(committee.committee(), 0, committee.memberKey(0)),
         SignatureVerifiers.best(),
         new PipelineState(ledger, journal, new AccountView(TokenSet.of(committee.committee()))),
-        new PipelineLimits(16, MESSAGE_BYTES_MAX, 4, 2, random.nextBoolean(), 0),
+        new PipelineLimits(16, MESSAGE_BYTES_MAX, 4, 2, random.nextBoolean()),
         new PipelineRuntime(
             () -> TestCommittee.NOW_MICROS,
             new PipelineTimings(() -> 0, true),
-            noThreads,
             line -> {
               SteppingDriver driver = new SteppingDriver(line);
               made.set(driver);

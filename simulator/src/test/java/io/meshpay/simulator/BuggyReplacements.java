@@ -198,11 +198,24 @@ public final class BuggyReplacements {
   }
 
   public static void countVote(Ledger ledger, TransferOrderDecoder order) {
-    ledger.admitVote();
+    count(ledger, "countVote");
   }
 
   public static void countExecution(Ledger ledger, TransferOrderDecoder order) {
-    ledger.admitExecution();
+    count(ledger, "countExecution");
+  }
+
+  /** Advances the journal position without a change, which no public method of a ledger does. */
+  private static void count(Ledger ledger, String counter) {
+    try {
+      Field changes = Ledger.class.getDeclaredField("changes");
+      Method count = changes.getType().getDeclaredMethod(counter);
+      changes.setAccessible(true);
+      count.setAccessible(true);
+      count.invoke(changes.get(ledger));
+    } catch (ReflectiveOperationException e) {
+      throw new LinkageError("the ledger counts its changes differently", e);
+    }
   }
 
   public static Int128 addTwice(Int128 sum, long amount) {

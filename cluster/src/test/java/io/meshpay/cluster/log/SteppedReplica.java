@@ -84,13 +84,10 @@ final class SteppedReplica implements ReplicaStateMachine.Observer {
             new AuthorityIdentity(COMMITTEE.committee(), 0, COMMITTEE.memberKey(0)),
             SignatureVerifiers.best(),
             new PipelineState(ledger, journal, new AccountView(tokens), port),
-            new PipelineLimits(RING_SLOTS, MESSAGE_BYTES_MAX, 4, 2, false, 0),
+            new PipelineLimits(RING_SLOTS, MESSAGE_BYTES_MAX, 4, 2, false),
             new PipelineRuntime(
                 () -> TestCommittee.NOW_MICROS,
                 new PipelineTimings(() -> 0, false),
-                _ -> {
-                  throw new AssertionError("everything runs on the caller's thread");
-                },
                 stages -> {
                   drivers.add(new SteppingDriver(stages));
                   return drivers.getLast();

@@ -13,15 +13,14 @@ import io.meshpay.state.rules.Ledger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The pipeline stage that applies a batch to the ledger, either sequentially or with the {@link
- * ParallelApplier}. Its thread is the sole owner of the ledger.
+ * The pipeline stage that applies a batch to the ledger. Its thread is the sole owner of the
+ * ledger.
  */
 public final class ApplyStage implements BatchHandler {
   private final Ledger ledger;
   private final Journal journal;
   private final CommitPort port;
   private final RequestApplier applier;
-  private final ParallelApplier parallelApplier;
   private final PipelineTimings timings;
   private final SigningTimeSampler signingTimes = new SigningTimeSampler();
   private volatile boolean voting;
@@ -33,13 +32,11 @@ public final class ApplyStage implements BatchHandler {
       Journal journal,
       CommitPort port,
       RequestApplier applier,
-      ParallelApplier parallelApplier,
       PipelineTimings timings) {
     this.ledger = ledger;
     this.journal = journal;
     this.port = port;
     this.applier = applier;
-    this.parallelApplier = parallelApplier;
     this.timings = timings;
   }
 
@@ -85,15 +82,12 @@ public final class ApplyStage implements BatchHandler {
     for (int i = 0; i < size; i++) {
       batch[i].applyStartedNanos = startedNanos;
     }
-    boolean mayVote = isVoting() && journal.hasSpaceForVotesAfter(ledger.journalPosition() + size);
-    if (!mayVote || !parallelApplier.apply(batch, size, applier)) {
-      applySequentially(batch, size);
-    }
+    applyInOrder(batch, size);
     signingTimes.record(batch, size);
     timings.applied(size, startedNanos, timings.now());
   }
 
-  private void applySequentially(Slot[] batch, int size) {
+  private void applyInOrder(Slot[] batch, int size) {
     for (int i = 0; i < size; i++) {
       if (!batch[i].isTask() && !batch[i].isRefused()) {
         applier.prefetch(batch[i]);

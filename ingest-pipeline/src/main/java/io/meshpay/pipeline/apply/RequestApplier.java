@@ -234,35 +234,6 @@ public final class RequestApplier {
   }
 
   /**
-   * Counts an order that a helper thread has accepted, and returns the journal position assigned to
-   * it.
-   */
-  long admit(Slot slot) {
-    return switch (slot.kind()) {
-      case TRANSFER -> {
-        counters.countVote(true);
-        yield ledger.admitVote();
-      }
-      case CONFIRMATION -> {
-        counters.countExecution(true);
-        yield ledger.admitExecution();
-      }
-      case WITHDRAWAL,
-          WITHDRAWAL_CONFIRMATION,
-          SETTLEMENT,
-          ACCOUNT_INFO,
-          RECERTIFY,
-          WITHDRAWAL_RECERTIFY,
-          THAW,
-          THAW_CONFIRMATION,
-          THAW_RECEIPT,
-          CONFLICT ->
-          throw new IllegalStateException(
-              "helper threads cannot decide a request of kind " + slot.kind());
-    };
-  }
-
-  /**
    * Refuses a read that reached the wrong shard, which must not sign that the account is unknown.
    */
   private boolean refusesForeign(Slot slot, int accountOffset) {

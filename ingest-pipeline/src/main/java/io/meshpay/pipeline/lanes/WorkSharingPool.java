@@ -41,7 +41,6 @@ public final class WorkSharingPool implements AutoCloseable {
   private static final int SPINS = 1_000;
 
   private final int loadPerHelper;
-  private final int idleSpinsMax;
   private final List<Thread> helpers = new ArrayList<>();
 
   /** Whether a job is running. Only one job is shared at a time. */
@@ -61,25 +60,14 @@ public final class WorkSharingPool implements AutoCloseable {
   private volatile boolean isClosed;
 
   /**
-   * Creates a pool whose helpers park as soon as they are idle.
+   * Creates a pool and starts its helpers.
    *
    * @param helpers the number of threads to start
    * @param loadPerHelper the load that justifies waking each further thread; use a small value if
    *     cores are idle
    */
   public WorkSharingPool(int helpers, int loadPerHelper, ThreadFactory threads) {
-    this(helpers, loadPerHelper, 0, threads);
-  }
-
-  /**
-   * Creates a pool whose helpers spin before they park.
-   *
-   * @param idleSpinsMax how many times an idle helper spins, about 20 ns each; spinning occupies a
-   *     core but avoids the wake-up latency
-   */
-  public WorkSharingPool(int helpers, int loadPerHelper, int idleSpinsMax, ThreadFactory threads) {
     this.loadPerHelper = loadPerHelper;
-    this.idleSpinsMax = idleSpinsMax;
     for (int worker = 1; worker <= helpers; worker++) {
       int number = worker;
       Thread thread = threads.newThread(() -> help(number));
@@ -141,14 +129,9 @@ public final class WorkSharingPool implements AutoCloseable {
   }
 
   private void help(int worker) {
-    int spins = 0;
     while (!isClosed) {
       if (unclaimed.get() > 0) {
         takeParts(worker);
-        spins = 0;
-      } else if (spins < idleSpinsMax) {
-        spins++;
-        Thread.onSpinWait();
       } else {
         LockSupport.park(this);
         Thread.interrupted(); // Clear the flag, or the thread would never park again.

@@ -65,8 +65,7 @@ final class SimulatedCluster {
             MessageLimits.of(committee, 1).messageBytesMax(),
             1 + sizes.nextInt(4),
             1,
-            sizes.nextBoolean(),
-            0);
+            sizes.nextBoolean());
     creditLimits =
         new CreditRelayLimits(
             1 + sizes.nextInt(3000),

@@ -91,7 +91,7 @@ public final class FaultFreeCommittee {
               storage,
               new AuthorityIdentity(committee(), index, signer),
               verifier(),
-              new PipelineLimits(SLOTS, messageBytesMax, BATCH_SLOTS_MAX, 1, false, 0),
+              new PipelineLimits(SLOTS, messageBytesMax, BATCH_SLOTS_MAX, 1, false),
               epochMicros,
               new FailureListeners(
                   broken -> {

@@ -61,13 +61,7 @@ public record SteppedPipeline(
             new PipelineState(
                 ledger, journal, new AccountView(storage.tokens()), ports.apply(journal)),
             limits,
-            new PipelineRuntime(
-                epochMicros,
-                UNTIMED,
-                task -> {
-                  throw new IllegalStateException("a simulation run is single-threaded");
-                },
-                line -> drive(line, drivers)),
+            new PipelineRuntime(epochMicros, UNTIMED, line -> drive(line, drivers)),
             listeners);
     pipeline.start();
     return new SteppedPipeline(pipeline, drivers.getFirst(), ledger, journal);

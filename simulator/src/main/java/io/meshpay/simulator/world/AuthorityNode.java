@@ -183,7 +183,7 @@ final class AuthorityNode {
             new AuthorityIdentity(epoch.committee(), index, signer),
             world.scenario().signatures().verifier(),
             new PipelineLimits(
-                slots, messageBytesMax, BATCH_SLOTS_MAX, LEAVES_MAX, random.nextBoolean(), 0),
+                slots, messageBytesMax, BATCH_SLOTS_MAX, LEAVES_MAX, random.nextBoolean()),
             host.clock()::epochMicros,
             new FailureListeners(broken -> onDiskFailure(), failure -> {}));
     if (world.has(Fault.RECYCLED_CENT) && !world.has(Fault.FULL_ACCOUNT_MAP)) {

@@ -67,7 +67,7 @@ final class ShardCreditsTest {
             storage,
             new AuthorityIdentity(committee, 0, genesis.members().getFirst()),
             SignatureMode.QUICK.verifier(),
-            new PipelineLimits(8, MessageLimits.of(committee, 1).messageBytesMax(), 4, 1, false, 0),
+            new PipelineLimits(8, MessageLimits.of(committee, 1).messageBytesMax(), 4, 1, false),
             () -> 0,
             new FailureListeners(_ -> {}, _ -> {}));
     lead();

@@ -6,8 +6,8 @@ import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.sbe.OrderKind;
 import io.meshpay.protocol.value.Digest;
-import io.meshpay.state.store.AccountEntries;
 import io.meshpay.state.store.AccountRecord;
+import io.meshpay.state.store.AccountStore;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.agrona.DirectBuffer;
@@ -28,14 +28,14 @@ final class ExecutedThawEntry {
   private final boolean exists;
 
   /** Loads an account's entry, or an empty entry if there is none. */
-  ExecutedThawEntry(AccountEntries accounts, DirectBuffer account, int offset) {
+  ExecutedThawEntry(AccountStore accounts, DirectBuffer account, int offset) {
     exists = accounts.load(account, offset, EXECUTED_THAW_SLOT, record);
     if (!exists) {
       record.reset(EXECUTED_THAW_SLOT);
     }
   }
 
-  void store(AccountEntries accounts, DirectBuffer account, int offset, long journalPosition) {
+  void store(AccountStore accounts, DirectBuffer account, int offset, long journalPosition) {
     record.journalPosition(journalPosition);
     accounts.store(account, offset, EXECUTED_THAW_SLOT, record);
   }

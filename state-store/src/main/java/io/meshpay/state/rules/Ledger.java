@@ -34,8 +34,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * same verdict and changes nothing. An exception indicates a bug or a failed store; after an
  * exception in the middle of a change, the ledger rejects all further calls.
  *
- * <p>On machines with enough cores, other threads share the work; see {@link ParallelLedgerWorker}.
- * A ledger may also hold only one {@link Shard} of the accounts. It then refuses the requests of
+ * <p>A ledger may hold only one {@link Shard} of the accounts. It then refuses the requests of
  * other shards' payers with NOT_VOTING, and pays their accounts through {@link CrossShardCredits}.
  *
  * <p>The store has one entry per pair of account and token. The set of pairs depends only on which
@@ -418,43 +417,6 @@ public final class Ledger {
     UnsafeBuffer key = new UnsafeBuffer(account.toBytes());
     AccountRecord head = new AccountRecord();
     return store.load(key, 0, HEAD_SLOT, head) ? rules.carried().of(key, 0, head) : List.of();
-  }
-
-  /** Creates a worker with which another thread can share this ledger's work. */
-  public ParallelLedgerWorker newHelper() {
-    // Workers leave new accounts to the ledger, so their key check is irrelevant.
-    return new ParallelLedgerWorker(rules.withKeys((key, offset) -> true), store.share());
-  }
-
-  /**
-   * Applies the {@link VoteLimiter} to a vote that a {@link ParallelLedgerWorker} has decided.
-   *
-   * @return false if the ledger must handle the order
-   */
-  public boolean allowsVote(TransferOrderDecoder order, LedgerVerdict verdict) {
-    return verdict.change().sender().head().carriesOrders() || !refusesOverQuota(order, verdict);
-  }
-
-  /**
-   * Assigns the next journal position to a vote that a {@link ParallelLedgerWorker} has decided.
-   */
-  public long admitVote() {
-    return changes.countVote();
-  }
-
-  /** Assigns the next journal position to an execution that a worker has decided. */
-  public long admitExecution() {
-    return changes.countExecution();
-  }
-
-  /** Stores a change that a worker applied but could not store. */
-  public void store(TransferOrderDecoder order, LedgerVerdict verdict) {
-    verdict.change().store(order, store);
-  }
-
-  /** Merges a worker's changes into the state digest. Call this before reading the digest. */
-  public void drainFrom(ParallelLedgerWorker helper) {
-    digest.drainFrom(helper.digest());
   }
 
   /**

@@ -5,8 +5,8 @@ import io.meshpay.protocol.message.Settlement;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.sbe.OrderKind;
 import io.meshpay.protocol.sbe.TransferOrderDecoder;
-import io.meshpay.state.store.AccountEntries;
 import io.meshpay.state.store.AccountRecord;
+import io.meshpay.state.store.AccountStore;
 import io.meshpay.state.store.ByteRanges;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -106,7 +106,7 @@ public final class LedgerVerdict {
    * @param head the sender's head record, with a pending order of the same sequence number
    */
   boolean isOtherPending(
-      AccountEntries accounts, OrderKind kind, DirectBuffer order, int offset, AccountRecord head) {
+      AccountStore accounts, OrderKind kind, DirectBuffer order, int offset, AccountRecord head) {
     PendingOrderStorage.restore(accounts, order, offset + PAYER_OFFSET, head, pendingOrder);
     return head.pendingKind() != kind
         || !ByteRanges.areEqual(order, offset, pendingOrder, 0, Order.bytes(kind));
@@ -119,7 +119,7 @@ public final class LedgerVerdict {
   }
 
   /** Refuses because the account whose key is at offset 0 has a pending order. */
-  void refuseInFavourOfPending(AccountEntries accounts, DirectBuffer account, AccountRecord head) {
+  void refuseInFavourOfPending(AccountStore accounts, DirectBuffer account, AccountRecord head) {
     PendingOrderStorage.restore(accounts, account, 0, head, pendingOrder);
     refuseConflict(head.pendingKind());
   }

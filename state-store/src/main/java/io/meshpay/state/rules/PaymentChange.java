@@ -4,8 +4,8 @@ import io.meshpay.protocol.sbe.TransferOrderDecoder;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.state.shard.Shard;
 import io.meshpay.state.store.AccountCursor;
-import io.meshpay.state.store.AccountEntries;
 import io.meshpay.state.store.AccountRecord;
+import io.meshpay.state.store.AccountStore;
 import io.meshpay.state.store.ByteRanges;
 import io.meshpay.state.store.Int128;
 import org.agrona.DirectBuffer;
@@ -40,12 +40,12 @@ final class PaymentChange {
     return order.offset() + RECIPIENT_OFFSET;
   }
 
-  void loadSender(AccountEntries accounts, TransferOrderDecoder order) {
+  void loadSender(AccountStore accounts, TransferOrderDecoder order) {
     sender.load(accounts, order.buffer(), senderOffset(order), (int) order.token());
   }
 
   /** Loads the recipient, unless it belongs to another shard. */
-  void loadRecipient(AccountEntries accounts, TransferOrderDecoder order, Shard shard) {
+  void loadRecipient(AccountStore accounts, TransferOrderDecoder order, Shard shard) {
     recipientShard = shard.foreignShardOf(order.buffer(), recipientOffset(order));
     if (!isToOtherShard()) {
       recipient.load(accounts, order.buffer(), recipientOffset(order), (int) order.token());
@@ -194,7 +194,7 @@ final class PaymentChange {
   }
 
   /** Stores the debit and then the credit. Idempotent. */
-  void store(TransferOrderDecoder order, AccountEntries accounts) {
+  void store(TransferOrderDecoder order, AccountStore accounts) {
     DirectBuffer buffer = order.buffer();
     int senderOffset = senderOffset(order);
     if (isVote || isToSelf) {

@@ -8,9 +8,8 @@ import io.meshpay.protocol.sbe.OrderKind;
 import io.meshpay.protocol.sbe.TransferOrderDecoder;
 import io.meshpay.state.shard.Shard;
 import io.meshpay.state.store.AccountCursor;
-import io.meshpay.state.store.AccountEntries;
 import io.meshpay.state.store.AccountRecord;
-import io.meshpay.state.store.SharedEntries;
+import io.meshpay.state.store.AccountStore;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * multiple tokens.
  *
  * <p>The rules only read accounts; the {@link Ledger} applies the changes. Callers verify
- * signatures, epochs and certificates first. Thread-safe.
+ * signatures, epochs and certificates first.
  *
  * <p>No rule depends on a clock. An order's timestamp is only the payer's claim, and an offline
  * site has no synchronised time. A computer without a battery-backed clock may boot with its clock
@@ -33,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param preferredOrders the order to vote for when an account has signed conflicting orders
  * @param carried the orders that the epoch's opening carries
  * @param fingerprints identifies executed transfers, if the committee allows thaws
- * @param limiter rate-limits votes; only the ledger's thread uses it
+ * @param limiter rate-limits votes
  * @param shard the accounts that the ledger holds
  */
 record PaymentRules(
@@ -45,11 +44,6 @@ record PaymentRules(
     OrderFingerprint fingerprints,
     VoteLimiter limiter,
     Shard shard) {
-  /** Returns these rules with another key check. */
-  PaymentRules withKeys(AccountKeyCheck other) {
-    return new PaymentRules(
-        tokens, issuers, other, preferredOrders, carried, fingerprints, limiter, shard);
-  }
 
   /**
    * See {@link Ledger#vote}; the ledger itself checks for ACCOUNTS_FULL.
@@ -57,7 +51,7 @@ record PaymentRules(
    * @param hasCertificate whether the order came with a valid certificate of an earlier epoch
    */
   void decideVote(
-      AccountEntries accounts,
+      AccountStore accounts,
       TransferOrderDecoder order,
       boolean hasCertificate,
       LedgerVerdict verdict) {
@@ -150,16 +144,12 @@ record PaymentRules(
 
   /** After its vote for a thaw, an authority votes only for the transfers that the thaw lists. */
   private static boolean allowsBesideThaw(
-      AccountEntries accounts,
+      AccountStore accounts,
       TransferOrderDecoder order,
       AccountRecord head,
       LedgerVerdict verdict) {
-    // A worker sees only some entries, so it refuses and leaves the decision to the ledger.
     ThawOrder thaw =
-        accounts instanceof SharedEntries
-            ? null
-            : ThawVoteStorage.load(
-                accounts, order.buffer(), PaymentChange.senderOffset(order), head);
+        ThawVoteStorage.load(accounts, order.buffer(), PaymentChange.senderOffset(order), head);
     boolean isListed =
         thaw != null && thaw.lists(TransferOrder.read(order.buffer(), order.offset()));
     if (!isListed) {
@@ -202,7 +192,7 @@ record PaymentRules(
   }
 
   /** A preferred order blocks other orders only if it could get a vote itself. */
-  boolean isVotable(AccountEntries accounts, TransferOrderDecoder preferred) {
+  boolean isVotable(AccountStore accounts, TransferOrderDecoder preferred) {
     LedgerVerdict trial = new LedgerVerdict();
     decideVote(accounts, preferred, false, trial);
     return trial.isAccepted();
@@ -214,7 +204,7 @@ record PaymentRules(
    * @param head the sender's head record
    */
   static void decideWithPendingOrder(
-      AccountEntries accounts,
+      AccountStore accounts,
       OrderKind kind,
       DirectBuffer order,
       int offset,
@@ -232,7 +222,7 @@ record PaymentRules(
    * whose configuration may have changed since the vote.
    */
   boolean isReplayableVote(
-      AccountEntries accounts, TransferOrderDecoder order, LedgerVerdict verdict) {
+      AccountStore accounts, TransferOrderDecoder order, LedgerVerdict verdict) {
     PaymentChange change = verdict.change();
     change.loadSender(accounts, order);
     AccountCursor sender = change.sender();
@@ -253,7 +243,7 @@ record PaymentRules(
   }
 
   /** See {@link Ledger#execute}. */
-  void decideExecution(AccountEntries accounts, TransferOrderDecoder order, LedgerVerdict verdict) {
+  void decideExecution(AccountStore accounts, TransferOrderDecoder order, LedgerVerdict verdict) {
     if (refusesForeign(order.buffer(), PaymentChange.senderOffset(order), verdict)
         || !isExecutable(order.token(), order.amount(), order.sequenceNumber(), verdict)) {
       return;

@@ -13,8 +13,8 @@ import io.meshpay.protocol.sbe.TransferOrderDecoder;
 import io.meshpay.protocol.sbe.WithdrawalOrderDecoder;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.protocol.value.Signature;
-import io.meshpay.state.store.AccountEntries;
 import io.meshpay.state.store.AccountRecord;
+import io.meshpay.state.store.AccountStore;
 import io.meshpay.state.store.ByteRanges;
 import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
@@ -110,7 +110,7 @@ final class PendingOrderStorage {
    * @param head the account's head record, which must have a pending order
    */
   static void restore(
-      AccountEntries accounts,
+      AccountStore accounts,
       DirectBuffer account,
       int accountOffset,
       AccountRecord head,
@@ -125,7 +125,7 @@ final class PendingOrderStorage {
   }
 
   /** Returns the pending order of the account whose key is at offset 0. */
-  static Order read(AccountEntries accounts, DirectBuffer account, AccountRecord head) {
+  static Order read(AccountStore accounts, DirectBuffer account, AccountRecord head) {
     UnsafeBuffer order = new UnsafeBuffer(new byte[BYTES_MAX]);
     restore(accounts, account, 0, head, order);
     return Order.read(head.pendingKind(), order, 0);

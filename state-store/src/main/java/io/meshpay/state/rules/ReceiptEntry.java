@@ -10,8 +10,8 @@ import io.meshpay.protocol.sbe.Outcome;
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.protocol.value.Signature;
-import io.meshpay.state.store.AccountEntries;
 import io.meshpay.state.store.AccountRecord;
+import io.meshpay.state.store.AccountStore;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -52,7 +52,7 @@ final class ReceiptEntry {
   }
 
   /** Loads the entry of a withdrawal, or an empty entry if there is none. */
-  void load(AccountEntries accounts, DirectBuffer account, int offset, long sequenceNumber) {
+  void load(AccountStore accounts, DirectBuffer account, int offset, long sequenceNumber) {
     name.putBytes(0, account, offset, PublicKey.BYTES);
     name.putLong(PublicKey.BYTES, sequenceNumber, LITTLE_ENDIAN);
     hasher.leaf(name, 0, name.capacity(), key, 0);
@@ -62,7 +62,7 @@ final class ReceiptEntry {
   }
 
   /** Stores the most recently loaded entry. */
-  void store(AccountEntries accounts, long journalPosition) {
+  void store(AccountStore accounts, long journalPosition) {
     record.journalPosition(journalPosition);
     accounts.store(key, 0, RECEIPT_SLOT, record);
   }

@@ -170,15 +170,6 @@ public final class StateDigest {
     }
   }
 
-  /** Adds another digest's accumulated changes to this digest, and resets the other to zero. */
-  void drainFrom(StateDigest other) {
-    for (int i = 0; i < WORDS; i++) {
-      hashBuffer.putLong(i * Long.BYTES, other.sum[i], ByteOrder.LITTLE_ENDIAN);
-      other.sum[i] = 0;
-    }
-    add();
-  }
-
   private void add() {
     long carry = 0;
     for (int i = 0; i < WORDS; i++) {

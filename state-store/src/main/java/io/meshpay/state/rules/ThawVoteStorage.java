@@ -8,8 +8,8 @@ import io.meshpay.protocol.sbe.OrderKind;
 import io.meshpay.protocol.sbe.TransferOrderDecoder;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.protocol.value.Signature;
-import io.meshpay.state.store.AccountEntries;
 import io.meshpay.state.store.AccountRecord;
+import io.meshpay.state.store.AccountStore;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.DirectBuffer;
@@ -32,7 +32,7 @@ final class ThawVoteStorage {
 
   private ThawVoteStorage() {}
 
-  static void store(AccountEntries accounts, ThawOrder thaw, long journalPosition) {
+  static void store(AccountStore accounts, ThawOrder thaw, long journalPosition) {
     UnsafeBuffer bytes = new UnsafeBuffer(thaw.toBytes());
     AccountRecord record = newRecord(THAW_VOTE_SLOT, thaw.sequenceNumber(), journalPosition);
     record.pendingKind(OrderKind.THAW);
@@ -50,7 +50,7 @@ final class ThawVoteStorage {
 
   /** Returns the thaw that has a vote, given the account's head record, or null. */
   static @Nullable ThawOrder load(
-      AccountEntries accounts, DirectBuffer account, int offset, AccountRecord head) {
+      AccountStore accounts, DirectBuffer account, int offset, AccountRecord head) {
     if (!head.hasThawVote()) {
       return null;
     }
@@ -71,7 +71,7 @@ final class ThawVoteStorage {
   }
 
   /** Returns the number of entries that {@link #store} would create. */
-  static int newEntries(AccountEntries accounts, ThawOrder thaw) {
+  static int newEntries(AccountStore accounts, ThawOrder thaw) {
     UnsafeBuffer payer = new UnsafeBuffer(thaw.payer().toBytes());
     AccountRecord record = new AccountRecord();
     int missing = 0;
@@ -94,7 +94,7 @@ final class ThawVoteStorage {
   }
 
   private static AccountRecord require(
-      AccountEntries accounts, DirectBuffer account, int offset, int slot) {
+      AccountStore accounts, DirectBuffer account, int offset, int slot) {
     AccountRecord record = new AccountRecord();
     if (!accounts.load(account, offset, slot, record)) {
       throw new IllegalStateException("the store lacks slot " + slot + " of a thaw vote");

@@ -6,8 +6,8 @@ import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.protocol.sbe.OrderKind;
 import io.meshpay.protocol.sbe.WithdrawalOrderDecoder;
 import io.meshpay.protocol.value.Digest;
-import io.meshpay.state.store.AccountEntries;
 import io.meshpay.state.store.AccountRecord;
+import io.meshpay.state.store.AccountStore;
 import io.meshpay.state.store.ByteRanges;
 import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
@@ -36,14 +36,14 @@ final class WithdrawalEntry {
   private boolean exists;
 
   /** Loads an account's entry, or an empty entry if there is none. */
-  void load(AccountEntries accounts, DirectBuffer account, int offset) {
+  void load(AccountStore accounts, DirectBuffer account, int offset) {
     exists = accounts.load(account, offset, WITHDRAWAL_SLOT, record);
     if (!exists) {
       record.reset(WITHDRAWAL_SLOT);
     }
   }
 
-  void store(AccountEntries accounts, DirectBuffer account, int offset, long journalPosition) {
+  void store(AccountStore accounts, DirectBuffer account, int offset, long journalPosition) {
     record.journalPosition(journalPosition);
     accounts.store(account, offset, WITHDRAWAL_SLOT, record);
   }

@@ -16,7 +16,7 @@ public final class AccountCursor {
   private boolean isKnown;
   private boolean hasPair;
 
-  public void load(AccountEntries accounts, DirectBuffer account, int offset, int token) {
+  public void load(AccountStore accounts, DirectBuffer account, int offset, int token) {
     isKnown = accounts.load(account, offset, HEAD_SLOT, head);
     if (!isKnown) {
       head.reset(token);
@@ -55,14 +55,14 @@ public final class AccountCursor {
   }
 
   public void storeHead(
-      AccountEntries accounts, DirectBuffer account, int offset, long journalPosition) {
+      AccountStore accounts, DirectBuffer account, int offset, long journalPosition) {
     head.journalPosition(journalPosition);
     accounts.store(account, offset, HEAD_SLOT, head);
   }
 
   /** Stores the head record and the balance record. */
   public void storeAll(
-      AccountEntries accounts, DirectBuffer account, int offset, long journalPosition) {
+      AccountStore accounts, DirectBuffer account, int offset, long journalPosition) {
     if (balance != head) {
       storeHead(accounts, account, offset, journalPosition);
     }
@@ -71,7 +71,7 @@ public final class AccountCursor {
 
   /** Stores the head record, and the balance record if it existed, so that no entry is added. */
   public void storeExisting(
-      AccountEntries accounts, DirectBuffer account, int offset, long journalPosition) {
+      AccountStore accounts, DirectBuffer account, int offset, long journalPosition) {
     storeHead(accounts, account, offset, journalPosition);
     if (balance != head && hasPair) {
       storeBalance(accounts, account, offset, journalPosition);
@@ -79,7 +79,7 @@ public final class AccountCursor {
   }
 
   public void storeBalance(
-      AccountEntries accounts, DirectBuffer account, int offset, long journalPosition) {
+      AccountStore accounts, DirectBuffer account, int offset, long journalPosition) {
     if (balance == head) {
       storeHead(accounts, account, offset, journalPosition);
       return;

@@ -14,7 +14,7 @@ import org.agrona.DirectBuffer;
  * refuses votes that could fill the store. An exception from a store indicates a machine failure,
  * and the store must not be used again.
  */
-public interface AccountStore extends AccountEntries, AutoCloseable {
+public interface AccountStore extends AutoCloseable {
   /** The slot of an account's head record. Token ids start at 1. */
   int HEAD_SLOT = 0;
 
@@ -43,12 +43,21 @@ public interface AccountStore extends AccountEntries, AutoCloseable {
   int SHARD_SLOT = -16;
 
   /**
-   * Returns a view with which another thread can access the entries that support concurrent use, if
-   * any.
+   * Reads an entry into {@code into}.
+   *
+   * @param account a buffer with the 32 key bytes at {@code offset}
+   * @return false, leaving {@code into} unchanged, if there is no such entry
    */
-  default SharedEntries share() {
-    return SharedEntries.NONE;
-  }
+  boolean load(DirectBuffer account, int offset, int slot, AccountRecord into);
+
+  /**
+   * Hints that an account's head record will be loaded soon, so that the store can prefetch it into
+   * the CPU cache.
+   */
+  default void prefetch(DirectBuffer account, int offset) {}
+
+  /** Creates or replaces an entry with a copy of {@code record}. */
+  void store(DirectBuffer account, int offset, int slot, AccountRecord record);
 
   /** Returns the number of entries: accounts and their additional tokens. */
   long entries();

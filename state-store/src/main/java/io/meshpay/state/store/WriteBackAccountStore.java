@@ -3,8 +3,6 @@ package io.meshpay.state.store;
 import io.meshpay.protocol.memory.TableMemory;
 import io.meshpay.protocol.value.PublicKey;
 import java.security.SecureRandom;
-import java.util.ArrayList;
-import java.util.List;
 import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -73,11 +71,8 @@ public final class WriteBackAccountStore implements AccountStore {
   private final AccountRecord replaced = new AccountRecord();
   private final EntryKeys keys;
 
-  /** The store's own view, which also accounts for uncached entries. */
-  private final CachedEntries own = new CachedEntries();
-
-  /** One view per thread. The sum of their checksums is the checksum of the store. */
-  private final List<CachedEntries> views = new ArrayList<>(List.of(own));
+  /** The sum of the {@link EntryChecksum}s of all entries. */
+  private long checksum;
 
   private boolean isSecondNext;
   private boolean isCorrupt;
@@ -109,7 +104,7 @@ public final class WriteBackAccountStore implements AccountStore {
     backingStore.forEach(
         (account, offset, slot, record) -> {
           var _ = keys.add(account, offset, slot);
-          own.checksum += EntryChecksum.of(account, offset, slot, record);
+          checksum += EntryChecksum.of(account, offset, slot, record);
         });
   }
 
@@ -125,31 +120,20 @@ public final class WriteBackAccountStore implements AccountStore {
     return true;
   }
 
-  /** Shares the cached entries, because reading or replacing them affects no other cell. */
-  @Override
-  public SharedEntries share() {
-    CachedEntries view = new CachedEntries();
-    views.add(view);
-    return view;
-  }
-
-  @Override
-  public void prefetch(DirectBuffer account, int offset) {
-    fetched += fetch(account, offset);
-  }
-
   /**
    * Touches the CPU cache lines, in both candidate cells, that an account without a pending order
    * uses.
    */
-  private long fetch(DirectBuffer account, int offset) {
+  @Override
+  public void prefetch(DirectBuffer account, int offset) {
     long hash = hash(account, offset, HEAD_SLOT);
     int first = firstCell(hash);
     int second = secondCell(hash);
-    return cells.getLong(first)
-        + cells.getLong(first + LINE_BYTES)
-        + cells.getLong(second)
-        + cells.getLong(second + LINE_BYTES);
+    fetched +=
+        cells.getLong(first)
+            + cells.getLong(first + LINE_BYTES)
+            + cells.getLong(second)
+            + cells.getLong(second + LINE_BYTES);
   }
 
   @Override
@@ -158,16 +142,30 @@ public final class WriteBackAccountStore implements AccountStore {
     if (active != null) {
       active.preserve(ordinal(account, offset, slot));
     }
-    if (!own.replace(account, offset, slot, record)) {
+    if (!replace(account, offset, slot, record)) {
       int known = keys.size();
       int ordinal = keys.add(account, offset, slot);
       if (ordinal < known && backingStore.load(account, offset, slot, replaced)) {
-        own.checksum -= EntryChecksum.of(account, offset, slot, replaced);
+        checksum -= EntryChecksum.of(account, offset, slot, replaced);
       }
-      own.checksum += EntryChecksum.of(account, offset, slot, record);
+      checksum += EntryChecksum.of(account, offset, slot, record);
       backingStore.store(account, offset, slot, record);
       insert(account, offset, slot, record, ordinal);
     }
+  }
+
+  /** Replaces an entry if it is cached; returns whether it was. */
+  private boolean replace(DirectBuffer account, int offset, int slot, AccountRecord record) {
+    int cell = find(account, offset, slot);
+    if (cell < 0) {
+      return false;
+    }
+    checksum +=
+        EntryChecksum.of(account, offset, slot, record)
+            - EntryChecksum.of(account, offset, slot, cells, cell + RECORD_OFFSET);
+    record.write(cells, cell + RECORD_OFFSET);
+    putState(cell, DIRTY, cachedOrdinal(cell));
+    return true;
   }
 
   /**
@@ -300,16 +298,12 @@ public final class WriteBackAccountStore implements AccountStore {
       sum +=
           EntryChecksum.of(keys.buffer(ordinal), keys.offset(ordinal), keys.slot(ordinal), visited);
     }
-    isCorrupt |= sum != checksum();
+    isCorrupt |= sum != checksum;
   }
 
   @Override
   public boolean isCorrupt() {
     return isCorrupt;
-  }
-
-  private long checksum() {
-    return views.stream().mapToLong(view -> view.checksum).sum();
   }
 
   /** Prefetches the next entries of a scan. Call it for every ordinal. */
@@ -335,7 +329,7 @@ public final class WriteBackAccountStore implements AccountStore {
 
   /**
    * Starts a copy of the current entries, and aborts any earlier copy, whose reader must have
-   * stopped. No other thread may be using a {@linkplain #share view} during the call.
+   * stopped.
    *
    * @param bufferEntries how many copied entries may wait for the reader
    */
@@ -347,7 +341,7 @@ public final class WriteBackAccountStore implements AccountStore {
     if (copyBuffer == null || copyBuffer.capacity() != bytes) {
       copyBuffer = new UnsafeBuffer(TableMemory.allocate(bytes).asByteBuffer());
     }
-    copy = new StoreCopy(this, keys.size(), checksum(), copyBuffer);
+    copy = new StoreCopy(this, keys.size(), checksum, copyBuffer);
     return copy;
   }
 
@@ -392,55 +386,5 @@ public final class WriteBackAccountStore implements AccountStore {
   @Override
   public void discard() {
     backingStore.discard();
-  }
-
-  private final class CachedEntries implements SharedEntries {
-    private boolean missed;
-
-    /** How much this view's writes have changed the sum of the {@link EntryChecksum}s. */
-    private long checksum;
-
-    /** Consumes the prefetch reads, as in the enclosing class. */
-    @SuppressWarnings("UnusedVariable")
-    private long fetched;
-
-    @Override
-    public void prefetch(DirectBuffer account, int offset) {
-      fetched += fetch(account, offset);
-    }
-
-    @Override
-    public boolean load(DirectBuffer account, int offset, int slot, AccountRecord into) {
-      boolean isCached = read(account, offset, slot, into);
-      missed |= !isCached;
-      return isCached;
-    }
-
-    @Override
-    public void store(DirectBuffer account, int offset, int slot, AccountRecord record) {
-      // Only the store's own thread can preserve the old value for a copy.
-      missed |= activeCopy() != null || !replace(account, offset, slot, record);
-    }
-
-    /** Replaces an entry if it is cached; returns whether it was. */
-    private boolean replace(DirectBuffer account, int offset, int slot, AccountRecord record) {
-      int cell = find(account, offset, slot);
-      if (cell < 0) {
-        return false;
-      }
-      checksum +=
-          EntryChecksum.of(account, offset, slot, record)
-              - EntryChecksum.of(account, offset, slot, cells, cell + RECORD_OFFSET);
-      record.write(cells, cell + RECORD_OFFSET);
-      putState(cell, DIRTY, cachedOrdinal(cell));
-      return true;
-    }
-
-    @Override
-    public boolean hasMissed() {
-      boolean hasMissed = missed;
-      missed = false;
-      return hasMissed;
-    }
   }
 }

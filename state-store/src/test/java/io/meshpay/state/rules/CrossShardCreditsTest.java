@@ -10,10 +10,8 @@ import static io.meshpay.state.rules.EpochLedger.thaw;
 import static io.meshpay.state.rules.EpochLedger.withdrawal;
 import static io.meshpay.state.rules.TestShards.account;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.protocol.committee.ShardMap;
 import io.meshpay.protocol.error.ErrorCode;
@@ -144,18 +142,6 @@ final class CrossShardCreditsTest {
         new UnsafeBuffer(order.digest().toBytes()),
         ShardPostings.NONE);
     assertThrows(IllegalStateException.class, () -> batch.replay(source.ledger()));
-  }
-
-  @Test
-  void parallelWorkerLeavesPaymentsToOtherShardsToTheLedger() {
-    AccountStore store = new WriteBackAccountStore(new HeapAccountStore(100), 1024);
-    Ledger ledger = Ledger.open(store, GENESIS, List.of(), KEYS, () -> 7, source.ledger().shard());
-    ledger.credit(TestOrder.buffer(PAYER), 0, TestCommittee.USD, 10);
-    ParallelLedgerWorker worker = ledger.newHelper();
-    LedgerVerdict verdict = new LedgerVerdict();
-    assertTrue(worker.decideVote(decoder(pay(PAYER, PAYER, 1, 0)), verdict));
-    assertFalse(worker.decideVote(decoder(pay(PAYER, PAYEE, 1, 0)), verdict));
-    assertFalse(worker.decideExecution(decoder(pay(PAYER, PAYEE, 1, 0)), verdict));
   }
 
   @Test

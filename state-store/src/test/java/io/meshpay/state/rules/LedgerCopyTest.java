@@ -54,7 +54,6 @@ final class LedgerCopyTest {
 
   private final LedgerFixture live = genesis(store);
 
-  private final ParallelLedgerWorker helper = live.ledger.newHelper();
   private final List<Consumer<Ledger>> journal = new ArrayList<>();
 
   private static LedgerFixture genesis(AccountStore store) {
@@ -74,10 +73,9 @@ final class LedgerCopyTest {
             .in(random.nextBoolean() ? USD : EUR);
     long position = live.ledger.journalPosition();
     boolean isVote = random.nextBoolean();
-    boolean isHelped = random.nextBoolean() && changeThroughHelper(order, isVote);
-    if (!isHelped && isVote) {
+    if (isVote) {
       live.vote(order);
-    } else if (!isHelped) {
+    } else {
       live.execute(order);
     }
     if (live.ledger.journalPosition() > position) {
@@ -86,21 +84,6 @@ final class LedgerCopyTest {
               ? ledger -> ledger.restoreVote(order.decoder())
               : ledger -> ledger.restoreExecution(order.decoder()));
     }
-  }
-
-  /** Follows the protocol of the pipeline's parallel applier. */
-  private boolean changeThroughHelper(TestOrder order, boolean isVote) {
-    if (isVote
-        ? !helper.decideVote(order.decoder(), live.verdict)
-        : !helper.decideExecution(order.decoder(), live.verdict)) {
-      return false;
-    }
-    long position = isVote ? live.ledger.admitVote() : live.ledger.admitExecution();
-    if (!helper.applyChange(order.decoder(), live.verdict, position)) {
-      live.ledger.store(order.decoder(), live.verdict);
-    }
-    live.ledger.drainFrom(helper);
-    return true;
   }
 
   private void change(int times) {
