@@ -1,9 +1,5 @@
 package io.meshpay.state.rules;
 
-import io.meshpay.protocol.error.ErrorCode;
-import io.meshpay.protocol.order.ThawOrder;
-import io.meshpay.protocol.order.TransferOrder;
-import io.meshpay.protocol.sbe.OrderKind;
 import io.meshpay.protocol.sbe.TransferOrderDecoder;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.state.shard.CreditResult;
@@ -12,19 +8,17 @@ import io.meshpay.state.shard.Shard;
 import io.meshpay.state.shard.ShardCredit;
 import io.meshpay.state.shard.ShardPostings;
 import io.meshpay.state.store.AccountCursor;
-import io.meshpay.state.store.AccountRecord;
 import io.meshpay.state.store.AccountStore;
 import io.meshpay.state.store.EntryReservations;
-import io.meshpay.state.store.Int128;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.agrona.DirectBuffer;
-import org.jspecify.annotations.Nullable;
 
 /**
- * The part of a {@link Ledger} that moves money between the shards of an authority.
+ * The side of a {@link Ledger} that faces the relay between the shards of an authority. The payment
+ * rules see shards only through the {@link ShardPort}.
  *
  * <p>The payer's shard debits at once and records a posting for each foreign beneficiary in the
  * same journal record, which makes the journal a transactional outbox. A relay delivers those
@@ -42,45 +36,28 @@ public final class CrossShardCredits {
   private final Shard shard;
   private final TokenSet tokens;
   private final Issuers issuers;
-  private final StateDigest digest;
   private final EntryReservations reservations;
   private final LedgerChangeTracker changes;
+  private final ShardPort port;
   private final ShardEntries entries;
   private final ForeignCapacity capacity;
   private final AccountCursor payee = new AccountCursor();
-  private final Int128 balance = new Int128();
-  private final ShardPostings outgoing = new ShardPostings();
-  private long outgoingPosition;
-
-  /** Those of the latest leadership, or null if this ledger has never led. */
-  private volatile @Nullable PayeeReservations payeeReservations;
-
-  /** The accounts with a thaw vote, collected while the store is scanned. */
-  private final List<PublicKey> thawing = new ArrayList<>();
 
   CrossShardCredits(
-      AccountStore store,
-      PaymentRules rules,
-      StateDigest digest,
-      EntryReservations reservations,
-      LedgerChangeTracker changes) {
-    this.store = store;
-    this.shard = rules.shard();
-    this.tokens = rules.tokens();
-    this.issuers = rules.issuers();
-    this.digest = digest;
+      PaymentRules rules, EntryReservations reservations, LedgerChangeTracker changes) {
     this.reservations = reservations;
     this.changes = changes;
-    entries = new ShardEntries(store, shard);
-    capacity = new ForeignCapacity(shard, entries, reservations);
-    if (!shard.isWhole()) {
-      reservations.include(this::reservedPayees);
-    }
+    store = rules.store();
+    tokens = rules.tokens();
+    issuers = rules.issuers();
+    port = rules.shards();
+    shard = port.shard();
+    entries = port.entries();
+    capacity = port.capacity();
   }
 
-  private long reservedPayees() {
-    PayeeReservations current = payeeReservations;
-    return current == null ? 0 : current.count();
+  ForeignCapacity capacity() {
+    return capacity;
   }
 
   /**
@@ -91,7 +68,7 @@ public final class CrossShardCredits {
    * @throws IllegalArgumentException if the records are truncated
    */
   public void lead(byte[] records, ReservationLog log) {
-    payeeReservations = new PayeeReservations(store, shard.payees(), records, log);
+    port.lead(new PayeeReservations(store, shard.payees(), records, log));
   }
 
   /**
@@ -136,7 +113,7 @@ public final class CrossShardCredits {
     long position = changes.next();
     for (int i = 0; i < postings.count(); i++) {
       if (postings.amount(i) != 0) {
-        addToBalance(
+        port.addToBalance(
             postings.buffer(),
             postings.accountOffset(i),
             postings.token(i),
@@ -211,7 +188,7 @@ public final class CrossShardCredits {
 
   /** Returns the postings of the latest change; valid until the next change. */
   public ShardPostings outgoing() {
-    return outgoingPosition == changes.position() ? outgoing : ShardPostings.NONE;
+    return port.outgoing();
   }
 
   /**
@@ -247,7 +224,8 @@ public final class CrossShardCredits {
   public CompletableFuture<byte[]> report(byte[] query) {
     changes.requireIntact();
     CapacityMessage asked = CapacityMessage.parse(query, shard);
-    PayeeReservations current = Objects.requireNonNull(payeeReservations, "the shard is not led");
+    PayeeReservations current =
+        Objects.requireNonNull(port.payeeReservations(), "the shard is not led");
     if (current.isStale()) {
       return CompletableFuture.failedFuture(
           new IllegalStateException("the leadership of " + shard + " has ended"));
@@ -290,152 +268,5 @@ public final class CrossShardCredits {
    */
   public void accept(byte[] report) {
     capacity.accept(CapacityMessage.parse(report, shard));
-  }
-
-  /**
-   * Refuses a vote that needs entries in this shard, unless it has room; returns whether it did. A
-   * replica that is elected again does not know its room until the next call of {@link #lead}.
-   */
-  boolean refusesEntries(boolean hasRoom, LedgerVerdict verdict) {
-    PayeeReservations current = payeeReservations;
-    boolean isStale = current != null && current.isStale();
-    if (isStale || !hasRoom) {
-      verdict.refuse(isStale ? ErrorCode.OVERLOADED : ErrorCode.ACCOUNTS_FULL, 0);
-    }
-    return isStale || !hasRoom;
-  }
-
-  ForeignCapacity capacity() {
-    return capacity;
-  }
-
-  /** Pays an account as part of the change at a position: directly, or by a posting. */
-  void pay(DirectBuffer account, int offset, int token, long amount, long journalPosition) {
-    int destination = shard.foreignShardOf(account, offset);
-    if (destination != Shard.OWN) {
-      post(destination, account, offset, token, amount, journalPosition);
-    } else if (amount != 0) {
-      addToBalance(account, offset, token, amount, journalPosition);
-    }
-  }
-
-  private void addToBalance(
-      DirectBuffer account, int offset, int token, long amount, long journalPosition) {
-    payee.load(store, account, offset, token);
-    PayeeReservations current = payeeReservations;
-    if (current != null && !payee.hasPair()) {
-      current.release(account, offset, token);
-    }
-    payee.balance().readBalance(balance);
-    PaymentChange.replaceBalance(account, offset, payee.balance(), balance.add(amount), digest);
-    payee.storeBalance(store, account, offset, journalPosition);
-    changes.addAccounts(payee.isKnown() ? 0 : 1);
-  }
-
-  /** Adds a posting to the change at a position. */
-  void post(
-      int destination,
-      DirectBuffer account,
-      int offset,
-      int token,
-      long amount,
-      long journalPosition) {
-    if (outgoingPosition != journalPosition) {
-      outgoing.clear();
-      outgoingPosition = journalPosition;
-    }
-    long previous = entries.lastSent(destination);
-    for (int i = outgoing.count() - 1; i >= 0; i--) {
-      previous = outgoing.destination(i) == destination ? outgoing.previous(i) : previous;
-    }
-    outgoing.add(destination, previous, account, offset, token, amount);
-    entries.send(destination, journalPosition);
-    shard.payees().add(account, offset, token);
-  }
-
-  /** Counts the foreign payees of a new vote for a thaw. */
-  void startThawVote(ThawOrder thaw) {
-    countVotes(thaw, 1);
-  }
-
-  /** Stops counting the account's votes that end when its next sequence number is spent. */
-  void endVotes(DirectBuffer account, int offset, AccountRecord head) {
-    if (shard.isWhole()) {
-      return;
-    }
-    countPendingTransfer(head, -1);
-    if (head.hasThawVoteAtNextNumber()) {
-      countThawVote(account, offset, head, -1);
-    }
-  }
-
-  private void countPendingTransfer(AccountRecord head, int votes) {
-    if (head.pendingKind() == OrderKind.TRANSFER) {
-      capacity.countVotes(
-          shard.foreignShardOf(head.buffer(), AccountRecord.PENDING_RECIPIENT_OFFSET), votes);
-    }
-  }
-
-  private void countThawVote(DirectBuffer account, int offset, AccountRecord head, int votes) {
-    ThawOrder thaw = ThawVoteStorage.load(store, account, offset, head);
-    if (thaw != null) {
-      countVotes(thaw, votes);
-    }
-  }
-
-  private void countVotes(ThawOrder thaw, int votes) {
-    for (TransferOrder order : thaw.orders()) {
-      capacity.countVotes(shard.foreignShardOf(ThawRules.key(order.recipient()), 0), votes);
-    }
-  }
-
-  /** Counts a head record that was found while the ledger is being opened. */
-  void countHead(DirectBuffer account, int offset, AccountRecord head) {
-    if (shard.isWhole()) {
-      return;
-    }
-    if (!shard.owns(account, offset)) {
-      throw new IllegalStateException("the store holds an account that is not in " + shard);
-    }
-    countPendingTransfer(head, 1);
-    if (head.hasThawVote()) {
-      thawing.add(PublicKey.read(account, offset));
-    }
-  }
-
-  /**
-   * Completes the opening of the ledger, after the scan of its store.
-   *
-   * @param fixedEntries the number of entries that an unsharded ledger has without any balance
-   */
-  void open(int fixedEntries) {
-    if (shard.isWhole()) {
-      return;
-    }
-    AccountRecord head = new AccountRecord();
-    for (PublicKey account : thawing) {
-      if (store.load(ThawRules.key(account), 0, AccountStore.HEAD_SLOT, head)) {
-        countThawVote(ThawRules.key(account), 0, head, 1);
-      }
-    }
-    thawing.clear();
-    if (changes.position() == 0) {
-      entries.addToGenesis(0);
-    }
-    reservations.share(
-        shard.count(),
-        entries.memberGenesis() + fixedEntries + shard.count(),
-        entries.ownGenesis());
-  }
-
-  /**
-   * Counts an opening balance of any shard, which must already be stored if it belongs to this
-   * shard.
-   */
-  void countOpeningBalance() {
-    if (!shard.isWhole()) {
-      entries.addToGenesis(1);
-      reservations.share(shard.count(), reservations.memberGenesis() + 1, entries.ownGenesis());
-    }
   }
 }

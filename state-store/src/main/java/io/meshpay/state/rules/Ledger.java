@@ -35,7 +35,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * exception in the middle of a change, the ledger rejects all further calls.
  *
  * <p>A ledger may hold only one {@link Shard} of the accounts. It then refuses the requests of
- * other shards' payers with NOT_VOTING, and pays their accounts through {@link CrossShardCredits}.
+ * other shards' payers with NOT_VOTING, and pays their accounts through the {@link ShardPort}.
  *
  * <p>The store has one entry per pair of account and token. The set of pairs depends only on which
  * certificates were executed. The sequence in which they were executed determines which token an
@@ -45,6 +45,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 public final class Ledger {
   private final AccountStore store;
   private final PaymentRules rules;
+  private final ShardPort shards;
 
   private final StateDigest digest = new StateDigest();
   private final EquivocationLog equivocations = new EquivocationLog();
@@ -74,17 +75,7 @@ public final class Ledger {
    * @throws IllegalStateException if the store's records are inconsistent
    */
   public Ledger(AccountStore store, TokenSet tokens, Issuers issuers, AccountKeyCheck keys) {
-    this(
-        store,
-        new PaymentRules(
-            tokens,
-            issuers,
-            keys,
-            new PreferredOrders(),
-            CarriedOrders.NONE,
-            OrderFingerprint.DISABLED,
-            new VoteLimiter(issuers),
-            Shard.WHOLE));
+    this(store, tokens, issuers, keys, CarriedOrders.NONE, OrderFingerprint.DISABLED, Shard.WHOLE);
   }
 
   /**
@@ -124,31 +115,42 @@ public final class Ledger {
     }
     return new Ledger(
         store,
-        new PaymentRules(
-            TokenSet.of(committee),
-            Issuers.of(committee),
-            keys,
-            new PreferredOrders(),
-            new CarriedOrders(carried),
-            committee.requiresEpochs()
-                ? OrderFingerprint.open(store, salt)
-                : OrderFingerprint.DISABLED,
-            new VoteLimiter(Issuers.of(committee)),
-            shard));
+        TokenSet.of(committee),
+        Issuers.of(committee),
+        keys,
+        new CarriedOrders(carried),
+        committee.requiresEpochs() ? OrderFingerprint.open(store, salt) : OrderFingerprint.DISABLED,
+        shard);
   }
 
-  private Ledger(AccountStore store, PaymentRules rules) {
-    Issuers issuers = rules.issuers();
+  private Ledger(
+      AccountStore store,
+      TokenSet tokens,
+      Issuers issuers,
+      AccountKeyCheck keys,
+      CarriedOrders carried,
+      OrderFingerprint fingerprints,
+      Shard shard) {
     this.store = store;
-    this.reservations = new EntryReservations(store, issuers.size() > 0);
-    this.rules = rules;
-    credits = new CrossShardCredits(store, rules, digest, reservations, changes);
-    withdrawals =
-        new LedgerWithdrawals(store, rules, digest, equivocations, reservations, credits, changes);
-    supply = new SupplyLimit(store, issuers, rules.carried());
-    thaws = new LedgerThaws(store, rules, digest, reservations, supply, credits, changes);
-    initializer =
-        new LedgerInitializer(store, rules, digest, reservations, withdrawals, credits, changes);
+    reservations = new EntryReservations(store, issuers.size() > 0);
+    VoteLimiter limiter = new VoteLimiter(issuers);
+    shards = new ShardPort(store, shard, issuers, limiter, digest, reservations, changes);
+    rules =
+        new PaymentRules(
+            store,
+            tokens,
+            issuers,
+            keys,
+            new PreferredOrders(),
+            carried,
+            fingerprints,
+            limiter,
+            shards);
+    credits = new CrossShardCredits(rules, reservations, changes);
+    withdrawals = new LedgerWithdrawals(rules, digest, equivocations, reservations, changes);
+    supply = new SupplyLimit(store, issuers, carried);
+    thaws = new LedgerThaws(rules, digest, reservations, supply, changes);
+    initializer = new LedgerInitializer(rules, digest, reservations, withdrawals, changes);
     initializer.open();
   }
 
@@ -188,7 +190,7 @@ public final class Ledger {
    */
   public void vote(TransferOrderDecoder order, LedgerVerdict verdict) {
     changes.requireIntact();
-    rules.decideVote(store, order, false, verdict);
+    rules.decideVote(order, false, verdict);
     commit(order, verdict);
   }
 
@@ -198,7 +200,7 @@ public final class Ledger {
    */
   public void recertify(TransferOrderDecoder order, LedgerVerdict verdict) {
     changes.requireIntact();
-    rules.decideVote(store, order, true, verdict);
+    rules.decideVote(order, true, verdict);
     commit(order, verdict);
   }
 
@@ -252,7 +254,7 @@ public final class Ledger {
    */
   public void execute(TransferOrderDecoder order, LedgerVerdict verdict) {
     changes.requireIntact();
-    rules.decideExecution(store, order, verdict);
+    rules.decideExecution(order, verdict);
     if (isReceiptOfThaw(order, verdict)) {
       thaws.recordReceipt(order, verdict.change().sender(), changes.countExecution());
     } else {
@@ -275,59 +277,31 @@ public final class Ledger {
     PaymentChange change = verdict.change();
     // A carried order may have a certificate, so no limit can refuse it.
     boolean isLimited = change.isVote() && !change.sender().head().carriesOrders();
-    if (isLimited && !change.isCovered(order) && !supply.allows(order)) {
-      verdict.refuse(ErrorCode.INSUFFICIENT_BALANCE, change.available().clampToLong());
-      return;
+    if (!isLimited || !refusesOverLimit(order, verdict)) {
+      applyChange(order, change, change.isVote() ? changes.countVote() : changes.countExecution());
     }
-    if (isLimited
-        && change.concernsReservation()
-        && credits.refusesEntries(hasCapacityFor(order), verdict)) {
-      return;
-    }
-    if (isLimited && change.isToOtherShard() && refusesForeignPayee(order, verdict)) {
-      return;
-    }
-    if (isLimited && refusesOverQuota(order, verdict)) {
-      return;
-    }
-    applyChange(order, change, change.isVote() ? changes.countVote() : changes.countExecution());
   }
 
-  private boolean refusesOverQuota(TransferOrderDecoder order, LedgerVerdict verdict) {
+  /** Checks a new vote against the limits on supply, capacity and rate, which a replay skips. */
+  private boolean refusesOverLimit(TransferOrderDecoder order, LedgerVerdict verdict) {
     PaymentChange change = verdict.change();
-    boolean isToNew =
-        change.isToOtherShard() ? !rules.isKnownForeignPayee(order) : change.concernsReservation();
-    return limiter()
-        .refusesTransfer(
-            order.buffer(),
-            PaymentChange.senderOffset(order),
-            change.sender().balance(),
-            isToNew,
-            verdict);
-  }
-
-  private boolean hasCapacityFor(TransferOrderDecoder order) {
-    return reservations.hasRoomForTransfer(isFromGateway(order));
-  }
-
-  private boolean isFromGateway(TransferOrderDecoder order) {
-    return rules.issuers().has(order.buffer(), PaymentChange.senderOffset(order));
-  }
-
-  private boolean refusesForeignPayee(TransferOrderDecoder order, LedgerVerdict verdict) {
-    int destination = verdict.change().recipientShard();
-    if (rules.isKnownForeignPayee(order)
-        || credits.capacity().allows(destination, 1, isFromGateway(order))) {
-      return false;
-    }
+    DirectBuffer buffer = order.buffer();
     int payer = PaymentChange.senderOffset(order);
-    AccountRecord balance = verdict.change().sender().balance();
-    if (limiter().refusesReservation(order.buffer(), payer, balance, verdict)) {
+    if (!change.isCovered(order) && !supply.allows(order)) {
+      verdict.refuse(ErrorCode.INSUFFICIENT_BALANCE, change.available().clampToLong());
       return true;
     }
-    TransferOrder refused = TransferOrder.read(order.buffer(), order.offset());
-    credits.capacity().refuse(destination, refused, isFromGateway(order), verdict);
-    return true;
+    if (change.concernsReservation()) {
+      boolean hasRoom = reservations.hasRoomForTransfer(rules.issuers().has(buffer, payer));
+      if (shards.refusesEntries(hasRoom, verdict)) {
+        return true;
+      }
+    }
+    if (shards.refusesRecipient(order, verdict)) {
+      return true;
+    }
+    boolean isToNew = shards.mayCreateEntry(order, change);
+    return limiter().refusesTransfer(buffer, payer, change.sender().balance(), isToNew, verdict);
   }
 
   private void recordEquivocation(TransferOrderDecoder order, LedgerVerdict verdict) {
@@ -346,31 +320,11 @@ public final class Ledger {
   private void applyChange(TransferOrderDecoder order, PaymentChange change, long journalPosition) {
     changes.begin();
     count(change);
-    if (!rules.shard().isWhole()) {
-      countAcrossShards(order, change, journalPosition);
-    }
+    shards.record(order, change, journalPosition);
     change.journalPosition(journalPosition);
     change.apply(order, digest);
     change.store(order, store);
     changes.end();
-  }
-
-  private void countAcrossShards(
-      TransferOrderDecoder order, PaymentChange change, long journalPosition) {
-    if (change.isVote()) {
-      credits.capacity().countVotes(change.recipientShard(), 1);
-      return;
-    }
-    credits.endVotes(order.buffer(), PaymentChange.senderOffset(order), change.sender().head());
-    if (change.isToOtherShard()) {
-      credits.post(
-          change.recipientShard(),
-          order.buffer(),
-          PaymentChange.recipientOffset(order),
-          (int) order.token(),
-          order.amount(),
-          journalPosition);
-    }
   }
 
   private void count(PaymentChange change) {
@@ -406,7 +360,7 @@ public final class Ledger {
 
   /** Returns the shard whose accounts this ledger holds. Thread-safe. */
   public Shard shard() {
-    return rules.shard();
+    return shards.shard();
   }
 
   /**
@@ -442,7 +396,7 @@ public final class Ledger {
    */
   public void restoreVote(TransferOrderDecoder order) {
     changes.requireIntact();
-    if (!rules.isReplayableVote(store, order, replayVerdict)) {
+    if (!rules.isReplayableVote(order, replayVerdict)) {
       throw new IllegalStateException(
           "no vote is possible at position " + (changes.position() + 1));
     }
@@ -456,7 +410,7 @@ public final class Ledger {
    */
   public void restoreExecution(TransferOrderDecoder order) {
     changes.requireIntact();
-    rules.decideExecution(store, order, replayVerdict);
+    rules.decideExecution(order, replayVerdict);
     if (isReceiptOfThaw(order, replayVerdict)) {
       thaws.recordReceipt(order, replayVerdict.change().sender(), changes.next());
       return;

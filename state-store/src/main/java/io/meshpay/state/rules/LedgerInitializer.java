@@ -19,23 +19,21 @@ final class LedgerInitializer {
   private final StateDigest digest;
   private final EntryReservations reservations;
   private final LedgerWithdrawals withdrawals;
-  private final CrossShardCredits credits;
+  private final ShardPort shards;
   private final LedgerChangeTracker changes;
 
   LedgerInitializer(
-      AccountStore store,
       PaymentRules rules,
       StateDigest digest,
       EntryReservations reservations,
       LedgerWithdrawals withdrawals,
-      CrossShardCredits credits,
       LedgerChangeTracker changes) {
-    this.store = store;
+    this.store = rules.store();
     this.rules = rules;
     this.digest = digest;
     this.reservations = reservations;
     this.withdrawals = withdrawals;
-    this.credits = credits;
+    this.shards = rules.shards();
     this.changes = changes;
   }
 
@@ -44,7 +42,7 @@ final class LedgerInitializer {
     Issuers issuers = rules.issuers();
     store.forEach(this::countEntry);
     issuers.forEach(this::openIssuer);
-    credits.open(
+    shards.open(
         issuers.size() * rules.tokens().size() + (rules.fingerprints().isEnabled() ? 1 : 0));
   }
 
@@ -53,8 +51,8 @@ final class LedgerInitializer {
     AccountCursor issuer = new AccountCursor();
     for (int i = 0; i < rules.tokens().size(); i++) {
       issuer.load(store, account, 0, rules.tokens().id(i));
-      if (!rules.shard().owns(account, 0)) {
-        rules.shard().payees().add(account, 0, rules.tokens().id(i));
+      if (!shards.isLocal(account, 0)) {
+        shards.addForeignPair(account, 0, rules.tokens().id(i));
       } else if (!issuer.hasPair()) {
         changes.addAccounts(issuer.isKnown() ? 0 : 1);
         issuer.storeBalance(store, account, 0, 0);
@@ -66,7 +64,7 @@ final class LedgerInitializer {
     if (slot == HEAD_SLOT) {
       changes.addAccounts(1);
       reservations.reserve(record.reservations());
-      credits.countHead(account, offset, record);
+      shards.countHead(account, offset, record);
       var _ = rules.carried().of(account, offset, record); // Fails if the opening lacks them.
     } else if (slot != record.token() || (slot > HEAD_SLOT && record.nextSequenceNumber() != 0)) {
       throw new IllegalStateException(
@@ -89,14 +87,14 @@ final class LedgerInitializer {
     if (amount < 1) {
       throw new IllegalArgumentException("amount must be positive: " + amount);
     }
-    if (rules.shard().owns(account, offset)) {
+    if (shards.isLocal(account, offset)) {
       storeOpeningBalance(account, offset, token, amount);
     } else if (rules.keys().isAcceptable(account, offset)) {
-      rules.shard().payees().add(account, offset, token);
+      shards.addForeignPair(account, offset, token);
     } else {
       throw new IllegalArgumentException("invalid account key");
     }
-    credits.countOpeningBalance();
+    shards.countOpeningBalance();
   }
 
   private void storeOpeningBalance(DirectBuffer account, int offset, int token, long amount) {

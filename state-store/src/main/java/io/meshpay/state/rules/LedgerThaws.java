@@ -8,7 +8,6 @@ import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.sbe.TransferOrderDecoder;
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.protocol.value.PublicKey;
-import io.meshpay.state.shard.Shard;
 import io.meshpay.state.store.AccountCursor;
 import io.meshpay.state.store.AccountRecord;
 import io.meshpay.state.store.AccountStore;
@@ -36,24 +35,22 @@ public final class LedgerThaws {
   private final StateDigest digest;
   private final EntryReservations reservations;
   private final SupplyLimit supply;
-  private final CrossShardCredits credits;
+  private final ShardPort shards;
   private final LedgerChangeTracker changes;
 
   LedgerThaws(
-      AccountStore store,
       PaymentRules paymentRules,
       StateDigest digest,
       EntryReservations reservations,
       SupplyLimit supply,
-      CrossShardCredits credits,
       LedgerChangeTracker changes) {
-    this.store = store;
+    this.store = paymentRules.store();
     this.paymentRules = paymentRules;
-    this.rules = new ThawRules(store, paymentRules);
+    this.rules = new ThawRules(paymentRules);
     this.digest = digest;
     this.reservations = reservations;
     this.supply = supply;
-    this.credits = credits;
+    this.shards = paymentRules.shards();
     this.changes = changes;
   }
 
@@ -75,7 +72,7 @@ public final class LedgerThaws {
         && rules.allowsSupply(thaw, payer.head(), supply, verdict)
         && rules.allowsRecipients(thaw, verdict)
         && allowsCapacity(thaw, verdict)
-        && allowsForeignCapacity(thaw, payer, verdict)
+        && !shards.refusesRecipients(thaw, payer, verdict)
         && !paymentRules
             .limiter()
             .refusesSpending(key(thaw.payer()), 0, payer.balance(), quotaNeeded(thaw), verdict)) {
@@ -86,7 +83,7 @@ public final class LedgerThaws {
   /** Counts the entries for the thaw's vote, and the payees that may be new in any shard. */
   private int quotaNeeded(ThawOrder thaw) {
     return ThawVoteStorage.newEntries(store, thaw)
-        + (paymentRules.shard().isWhole() ? rules.reservations(thaw) : thaw.orders().size());
+        + (shards.hasOtherShards() ? thaw.orders().size() : rules.reservations(thaw));
   }
 
   private boolean allowsCapacity(ThawOrder thaw, LedgerVerdict verdict) {
@@ -96,28 +93,7 @@ public final class LedgerThaws {
             + (new ExecutedThawEntry(store, payer, 0).exists() ? 0 : 1)
             + rules.reservations(thaw);
     boolean hasRoom = reservations.hasRoomFor(entries, paymentRules.issuers().has(payer, 0));
-    return entries == 0 || !credits.refusesEntries(hasRoom, verdict);
-  }
-
-  private boolean allowsForeignCapacity(
-      ThawOrder thaw, AccountCursor payer, LedgerVerdict verdict) {
-    Shard shard = paymentRules.shard();
-    boolean isFromGateway = paymentRules.issuers().has(key(thaw.payer()), 0);
-    for (TransferOrder order : thaw.orders()) {
-      DirectBuffer payee = key(order.recipient());
-      int destination = shard.foreignShardOf(payee, 0);
-      if (destination != Shard.OWN
-          && !shard.payees().contains(payee, 0, order.token())
-          && !credits.capacity().allows(destination, thaw.orders().size(), isFromGateway)) {
-        if (!paymentRules
-            .limiter()
-            .refusesReservation(key(thaw.payer()), 0, payer.balance(), verdict)) {
-          credits.capacity().refuse(destination, order, isFromGateway, verdict);
-        }
-        return false;
-      }
-    }
-    return true;
+    return entries == 0 || !shards.refusesEntries(hasRoom, verdict);
   }
 
   private void applyVote(ThawOrder thaw, AccountCursor payer, long journalPosition) {
@@ -126,7 +102,7 @@ public final class LedgerThaws {
     changes.begin();
     EntryQuota.spend(payer.balance(), quotaNeeded(thaw));
     reservations.reserve(reserved);
-    credits.startThawVote(thaw);
+    shards.startThawVote(thaw);
     ThawVoteStorage.store(store, thaw, journalPosition);
     new ExecutedThawEntry(store, account, 0).store(store, account, 0, journalPosition);
     payer.head().markThawVote(thaw.sequenceNumber(), reserved);
@@ -175,7 +151,7 @@ public final class LedgerThaws {
     changes.addAccounts(payer.isKnown() ? 0 : 1);
     while (head.nextSequenceNumber() <= thaw.sequenceNumber()) {
       reservations.release(head.reservationsOfNextNumber());
-      credits.endVotes(account, 0, head);
+      shards.endVotes(account, 0, head);
       PaymentChange.advanceSequence(account, 0, head, OrderFingerprint.UNKNOWN, digest);
     }
     head.awaitsCertificates(!unpaid.isEmpty());
@@ -184,8 +160,8 @@ public final class LedgerThaws {
     executed.set(thaw.sequenceNumber(), unpaid);
     executed.store(store, account, 0, journalPosition);
     for (TransferOrder order : due) {
-      credits.pay(account, 0, order.token(), -order.amount(), journalPosition);
-      credits.pay(key(order.recipient()), 0, order.token(), order.amount(), journalPosition);
+      shards.pay(account, 0, order.token(), -order.amount(), journalPosition);
+      shards.pay(key(order.recipient()), 0, order.token(), order.amount(), journalPosition);
     }
     changes.end();
   }
@@ -250,7 +226,7 @@ public final class LedgerThaws {
     sender.head().awaitsCertificates(executed.awaitsCertificates());
     sender.storeHead(store, order.buffer(), offset, journalPosition);
     // A payee in another shard gets the certificate for their history.
-    credits.pay(
+    shards.pay(
         order.buffer(),
         PaymentChange.recipientOffset(order),
         (int) order.token(),

@@ -45,7 +45,7 @@ public final class LedgerWithdrawals {
   private final StateDigest digest;
   private final EquivocationLog equivocations;
   private final EntryReservations reservations;
-  private final CrossShardCredits credits;
+  private final ShardPort shards;
   private final LedgerChangeTracker changes;
 
   private final AccountCursor payer = new AccountCursor();
@@ -62,19 +62,17 @@ public final class LedgerWithdrawals {
   private final LedgerVerdict replayVerdict = new LedgerVerdict();
 
   LedgerWithdrawals(
-      AccountStore store,
       PaymentRules rules,
       StateDigest digest,
       EquivocationLog equivocations,
       EntryReservations reservations,
-      CrossShardCredits credits,
       LedgerChangeTracker changes) {
-    this.store = store;
+    this.store = rules.store();
     this.rules = rules;
     this.digest = digest;
     this.equivocations = equivocations;
     this.reservations = reservations;
-    this.credits = credits;
+    this.shards = rules.shards();
     this.changes = changes;
   }
 
@@ -99,7 +97,7 @@ public final class LedgerWithdrawals {
     // A carried order may have a certificate, so no limit can refuse it.
     if (verdict.hasChanged()
         && !payer.head().carriesOrders()
-        && (credits.refusesEntries(hasRoom(order.buffer(), senderOffset(order)), verdict)
+        && (shards.refusesEntries(hasRoom(order.buffer(), senderOffset(order)), verdict)
             || refusesOverQuota(order, verdict))) {
       return;
     }
@@ -117,7 +115,7 @@ public final class LedgerWithdrawals {
       WithdrawalOrderDecoder order, boolean hasCertificate, LedgerVerdict verdict) {
     DirectBuffer buffer = order.buffer();
     int sender = senderOffset(order);
-    if (rules.refusesForeign(buffer, sender, verdict)
+    if (shards.refusesPayer(buffer, sender, verdict)
         || !rules.isPayable(order.token(), order.amount(), verdict)) {
       return;
     }
@@ -130,8 +128,8 @@ public final class LedgerWithdrawals {
       return;
     }
     if (payer.head().hasPending()) {
-      PaymentRules.decideWithPendingOrder(
-          store, OrderKind.WITHDRAWAL, buffer, order.offset(), payer.head(), verdict);
+      rules.decideWithPendingOrder(
+          OrderKind.WITHDRAWAL, buffer, order.offset(), payer.head(), verdict);
       return;
     }
     if (payer.head().hasThawVote()) {
@@ -150,8 +148,7 @@ public final class LedgerWithdrawals {
     }
     TransferOrderDecoder preferred =
         rules.preferredOrders().of(buffer, sender, order.sequenceNumber());
-    if (preferred != null && rules.isVotable(store, preferred)) {
-      verdict.refuseInFavourOf(preferred);
+    if (rules.refusesInFavourOf(preferred, verdict)) {
       return;
     }
     entry.load(store, buffer, sender);
@@ -237,7 +234,7 @@ public final class LedgerWithdrawals {
     DirectBuffer buffer = order.buffer();
     int sender = senderOffset(order);
     long number = order.sequenceNumber();
-    if (rules.refusesForeign(buffer, sender, verdict)
+    if (shards.refusesPayer(buffer, sender, verdict)
         || !rules.isExecutable(order.token(), order.amount(), number, verdict)) {
       return;
     }
@@ -263,7 +260,7 @@ public final class LedgerWithdrawals {
     int sender = senderOffset(order);
     changes.begin();
     reservations.release(payer.head().reservationsOfNextNumber());
-    credits.endVotes(buffer, sender, payer.head());
+    shards.endVotes(buffer, sender, payer.head());
     changes.addAccounts(payer.isKnown() ? 0 : 1);
     PaymentChange.advanceSequence(buffer, sender, payer.head(), OrderFingerprint.UNKNOWN, digest);
     move(buffer, sender, -order.amount(), order.amount());
@@ -298,7 +295,7 @@ public final class LedgerWithdrawals {
     Settlement given = Settlement.readBlock(receipt.buffer(), receipt.offset());
     DirectBuffer buffer = receipt.buffer();
     int account = accountOffset(receipt);
-    if (rules.refusesForeign(buffer, account, verdict)) {
+    if (shards.refusesPayer(buffer, account, verdict)) {
       return;
     }
     long number = given.sequenceNumber();
@@ -431,7 +428,7 @@ public final class LedgerWithdrawals {
 
   /** Credits an account. It may be the payer, so store the payer's record first. */
   private void credit(DirectBuffer account, int token, long amount, long journalPosition) {
-    credits.pay(account, 0, token, amount, journalPosition);
+    shards.pay(account, 0, token, amount, journalPosition);
   }
 
   /**

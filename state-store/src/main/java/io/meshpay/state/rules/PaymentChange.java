@@ -44,12 +44,14 @@ final class PaymentChange {
     sender.load(accounts, order.buffer(), senderOffset(order), (int) order.token());
   }
 
-  /** Loads the recipient, unless it belongs to another shard. */
-  void loadRecipient(AccountStore accounts, TransferOrderDecoder order, Shard shard) {
-    recipientShard = shard.foreignShardOf(order.buffer(), recipientOffset(order));
-    if (!isToOtherShard()) {
-      recipient.load(accounts, order.buffer(), recipientOffset(order), (int) order.token());
-    }
+  void loadRecipient(AccountStore accounts, TransferOrderDecoder order) {
+    recipientShard = Shard.OWN;
+    recipient.load(accounts, order.buffer(), recipientOffset(order), (int) order.token());
+  }
+
+  /** Takes the place of {@link #loadRecipient} for a recipient in another shard. */
+  void sendTo(int shard) {
+    recipientShard = shard;
   }
 
   boolean isToOtherShard() {

@@ -6,7 +6,6 @@ import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.sbe.OrderKind;
 import io.meshpay.protocol.sbe.TransferOrderDecoder;
-import io.meshpay.state.shard.Shard;
 import io.meshpay.state.store.AccountCursor;
 import io.meshpay.state.store.AccountRecord;
 import io.meshpay.state.store.AccountStore;
@@ -26,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * days behind. If the rules checked the time, two such authorities out of four would block every
  * payment.
  *
+ * @param store the ledger's accounts
  * @param tokens the committee's tokens
  * @param issuers the accounts that may have a negative balance
  * @param keys validates the key of each new account
@@ -33,9 +33,10 @@ import org.jspecify.annotations.Nullable;
  * @param carried the orders that the epoch's opening carries
  * @param fingerprints identifies executed transfers, if the committee allows thaws
  * @param limiter rate-limits votes
- * @param shard the accounts that the ledger holds
+ * @param shards all that the rules know about shards
  */
 record PaymentRules(
+    AccountStore store,
     TokenSet tokens,
     Issuers issuers,
     AccountKeyCheck keys,
@@ -43,88 +44,69 @@ record PaymentRules(
     CarriedOrders carried,
     OrderFingerprint fingerprints,
     VoteLimiter limiter,
-    Shard shard) {
+    ShardPort shards) {
 
   /**
-   * See {@link Ledger#vote}; the ledger itself checks for ACCOUNTS_FULL.
+   * The paper's checks of a transfer order: the amount is positive, the sequence number is the
+   * next, no other order is pending, and the balance is sufficient. Thaws and carried orders are
+   * MeshPay's additions. {@link Ledger#vote} lists the refusals, and the ledger itself checks the
+   * limits.
    *
    * @param hasCertificate whether the order came with a valid certificate of an earlier epoch
    */
-  void decideVote(
-      AccountStore accounts,
-      TransferOrderDecoder order,
-      boolean hasCertificate,
-      LedgerVerdict verdict) {
-    if (refusesForeign(order.buffer(), PaymentChange.senderOffset(order), verdict)
+  void decideVote(TransferOrderDecoder order, boolean hasCertificate, LedgerVerdict verdict) {
+    DirectBuffer buffer = order.buffer();
+    int payer = PaymentChange.senderOffset(order);
+    if (shards.refusesPayer(buffer, payer, verdict)
         || !isPayable(order.token(), order.amount(), verdict)) {
       return;
     }
     PaymentChange change = verdict.change();
-    change.loadSender(accounts, order);
-    AccountCursor sender = change.sender();
-    if (!isNext(sender, order.sequenceNumber(), verdict)) {
+    change.loadSender(store, order);
+    AccountRecord head = change.sender().head();
+    if (!isNext(change.sender(), order.sequenceNumber(), verdict)) {
       return;
     }
-    if (sender.head().hasPending()) {
-      decideWithPendingOrder(
-          accounts, OrderKind.TRANSFER, order.buffer(), order.offset(), sender.head(), verdict);
+    if (head.hasPending()) {
+      decideWithPendingOrder(OrderKind.TRANSFER, buffer, order.offset(), head, verdict);
       return;
     }
-    if (sender.head().hasThawVote() && !allowsBesideThaw(accounts, order, sender.head(), verdict)) {
+    if (head.hasThawVote() && !allowsBesideThaw(order, head, verdict)) {
       return;
     }
-    if (sender.head().carriesOrders()) {
-      if (allowsCarried(
-          OrderKind.TRANSFER, order.buffer(), order.offset(), hasCertificate, verdict)) {
-        change.loadRecipient(accounts, order, shard);
-        change.prepareVote();
-        verdict.accept(true);
+    if (head.carriesOrders()) {
+      if (!allowsCarried(OrderKind.TRANSFER, buffer, order.offset(), hasCertificate, verdict)) {
+        return;
       }
-      return;
-    }
-    if (refusesRetired(order.buffer(), PaymentChange.senderOffset(order), verdict)) {
-      return;
-    }
-    TransferOrderDecoder preferred = preferredOrders.otherThan(order);
-    if (preferred != null && isVotable(accounts, preferred)) {
-      verdict.refuseInFavourOf(preferred);
-      return;
-    }
-    if (!isCovered(order, change)) {
-      verdict.refuse(ErrorCode.INSUFFICIENT_BALANCE, change.available().clampToLong());
-      return;
-    }
-    change.loadRecipient(accounts, order, shard);
-    if (!isRecipientKnown(order, change)
-        && !keys.isAcceptable(order.buffer(), PaymentChange.recipientOffset(order))) {
-      verdict.refuse(ErrorCode.INVALID_ACCOUNT_KEY, 0);
+      shards.loadRecipient(order, change);
+    } else if (refusesRetired(buffer, payer, verdict)
+        || refusesInFavourOf(preferredOrders.otherThan(order), verdict)
+        || !allowsFunds(order, verdict)
+        || !allowsRecipient(order, verdict)) {
       return;
     }
     change.prepareVote();
     verdict.accept(true);
   }
 
-  private boolean isRecipientKnown(TransferOrderDecoder order, PaymentChange change) {
-    return change.isToOtherShard() ? isKnownForeignPayee(order) : change.recipient().isKnown();
-  }
-
-  /** Returns whether the recipient is known to have an entry for the token in another shard. */
-  boolean isKnownForeignPayee(TransferOrderDecoder order) {
-    return shard
-        .payees()
-        .contains(order.buffer(), PaymentChange.recipientOffset(order), (int) order.token());
-  }
-
-  /**
-   * Refuses a request that was routed to the wrong shard; returns whether it did. The error is a
-   * temporary one, because this shard knows nothing about the account.
-   */
-  boolean refusesForeign(DirectBuffer payer, int offset, LedgerVerdict verdict) {
-    boolean isForeign = !shard.owns(payer, offset);
-    if (isForeign) {
-      verdict.refuse(ErrorCode.NOT_VOTING, 0);
+  private boolean allowsFunds(TransferOrderDecoder order, LedgerVerdict verdict) {
+    boolean isCovered = isCovered(order, verdict.change());
+    if (!isCovered) {
+      verdict.refuse(ErrorCode.INSUFFICIENT_BALANCE, verdict.change().available().clampToLong());
     }
-    return isForeign;
+    return isCovered;
+  }
+
+  /** Loads the recipient. A new account must have a valid key. */
+  private boolean allowsRecipient(TransferOrderDecoder order, LedgerVerdict verdict) {
+    shards.loadRecipient(order, verdict.change());
+    boolean isValid =
+        shards.knowsRecipient(order, verdict.change())
+            || keys.isAcceptable(order.buffer(), PaymentChange.recipientOffset(order));
+    if (!isValid) {
+      verdict.refuse(ErrorCode.INVALID_ACCOUNT_KEY, 0);
+    }
+    return isValid;
   }
 
   /** Returns whether the account exists and this is its next sequence number; otherwise refuses. */
@@ -143,13 +125,10 @@ record PaymentRules(
   }
 
   /** After its vote for a thaw, an authority votes only for the transfers that the thaw lists. */
-  private static boolean allowsBesideThaw(
-      AccountStore accounts,
-      TransferOrderDecoder order,
-      AccountRecord head,
-      LedgerVerdict verdict) {
+  private boolean allowsBesideThaw(
+      TransferOrderDecoder order, AccountRecord head, LedgerVerdict verdict) {
     ThawOrder thaw =
-        ThawVoteStorage.load(accounts, order.buffer(), PaymentChange.senderOffset(order), head);
+        ThawVoteStorage.load(store, order.buffer(), PaymentChange.senderOffset(order), head);
     boolean isListed =
         thaw != null && thaw.lists(TransferOrder.read(order.buffer(), order.offset()));
     if (!isListed) {
@@ -191,10 +170,16 @@ record PaymentRules(
             && issuers.has(order.buffer(), PaymentChange.senderOffset(order)));
   }
 
-  /** A preferred order blocks other orders only if it could get a vote itself. */
-  boolean isVotable(AccountStore accounts, TransferOrderDecoder preferred) {
+  /** Refuses if the payer has a preferred order that could get a vote itself. */
+  boolean refusesInFavourOf(@Nullable TransferOrderDecoder preferred, LedgerVerdict verdict) {
+    if (preferred == null) {
+      return false;
+    }
     LedgerVerdict trial = new LedgerVerdict();
-    decideVote(accounts, preferred, false, trial);
+    decideVote(preferred, false, trial);
+    if (trial.isAccepted()) {
+      verdict.refuseInFavourOf(preferred);
+    }
     return trial.isAccepted();
   }
 
@@ -203,14 +188,9 @@ record PaymentRules(
    *
    * @param head the sender's head record
    */
-  static void decideWithPendingOrder(
-      AccountStore accounts,
-      OrderKind kind,
-      DirectBuffer order,
-      int offset,
-      AccountRecord head,
-      LedgerVerdict verdict) {
-    if (verdict.isOtherPending(accounts, kind, order, offset, head)) {
+  void decideWithPendingOrder(
+      OrderKind kind, DirectBuffer order, int offset, AccountRecord head, LedgerVerdict verdict) {
+    if (verdict.isOtherPending(store, kind, order, offset, head)) {
       verdict.refuseConflict(head.pendingKind());
     } else {
       verdict.accept(false);
@@ -221,40 +201,38 @@ record PaymentRules(
    * Returns whether a journalled vote is possible in this state. Skips the key and capacity checks,
    * whose configuration may have changed since the vote.
    */
-  boolean isReplayableVote(
-      AccountStore accounts, TransferOrderDecoder order, LedgerVerdict verdict) {
+  boolean isReplayableVote(TransferOrderDecoder order, LedgerVerdict verdict) {
     PaymentChange change = verdict.change();
-    change.loadSender(accounts, order);
+    change.loadSender(store, order);
     AccountCursor sender = change.sender();
     if (!isPayable(order.token(), order.amount(), verdict)
         || !sender.isKnown()
         || sender.head().hasPending()
         || sender.head().nextSequenceNumber() != order.sequenceNumber()
-        || (sender.head().hasThawVote()
-            && !allowsBesideThaw(accounts, order, sender.head(), verdict))
+        || (sender.head().hasThawVote() && !allowsBesideThaw(order, sender.head(), verdict))
         || !(sender.head().carriesOrders()
             ? carried.contains(OrderKind.TRANSFER, order.buffer(), order.offset())
             : isCovered(order, change))) {
       return false;
     }
-    change.loadRecipient(accounts, order, shard);
+    shards.loadRecipient(order, change);
     change.prepareVote();
     return true;
   }
 
   /** See {@link Ledger#execute}. */
-  void decideExecution(AccountStore accounts, TransferOrderDecoder order, LedgerVerdict verdict) {
-    if (refusesForeign(order.buffer(), PaymentChange.senderOffset(order), verdict)
+  void decideExecution(TransferOrderDecoder order, LedgerVerdict verdict) {
+    if (shards.refusesPayer(order.buffer(), PaymentChange.senderOffset(order), verdict)
         || !isExecutable(order.token(), order.amount(), order.sequenceNumber(), verdict)) {
       return;
     }
     PaymentChange change = verdict.change();
-    change.loadSender(accounts, order);
+    change.loadSender(store, order);
     AccountRecord head = change.sender().head();
     if (!isNextToExecute(head, order.sequenceNumber(), verdict)) {
       return;
     }
-    change.loadRecipient(accounts, order, shard);
+    shards.loadRecipient(order, change);
     change.prepareExecution(
         order,
         fingerprints.of(order.buffer(), order.offset()),
@@ -262,7 +240,7 @@ record PaymentRules(
     verdict.accept(true);
     if (head.hasPending()
         && verdict.isOtherPending(
-            accounts, OrderKind.TRANSFER, order.buffer(), order.offset(), head)) {
+            store, OrderKind.TRANSFER, order.buffer(), order.offset(), head)) {
       verdict.addEquivocation(head.pendingKind());
     }
   }

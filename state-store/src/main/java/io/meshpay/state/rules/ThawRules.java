@@ -30,14 +30,14 @@ final class ThawRules {
   private final AccountStore store;
   private final PaymentRules rules;
 
-  ThawRules(AccountStore store, PaymentRules rules) {
-    this.store = store;
+  ThawRules(PaymentRules rules) {
+    this.store = rules.store();
     this.rules = rules;
   }
 
   /** Runs the checks that do not depend on the payer's account. */
   boolean allowsOrders(ThawOrder thaw, LedgerVerdict verdict) {
-    if (rules.refusesForeign(key(thaw.payer()), 0, verdict)) {
+    if (rules.shards().refusesPayer(key(thaw.payer()), 0, verdict)) {
       return false;
     }
     if (!rules.fingerprints().isEnabled()) {
@@ -227,7 +227,7 @@ final class ThawRules {
   int reservations(ThawOrder thaw) {
     return (int)
         thaw.orders().stream()
-            .filter(order -> rules.shard().owns(order.recipient()))
+            .filter(order -> rules.shards().isLocal(key(order.recipient()), 0))
             .filter(order -> !load(order.recipient(), order.token()).hasPair())
             .count();
   }
