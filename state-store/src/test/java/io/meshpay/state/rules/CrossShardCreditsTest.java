@@ -185,8 +185,4 @@ final class CrossShardCreditsTest {
     ledger.credit(TestOrder.buffer(PAYEE), 0, TestCommittee.USD, 1);
     return ledger;
   }
-
-  private static TransferOrderDecoder decoder(TransferOrder order) {
-    return new TransferOrderDecoder().wrap(new UnsafeBuffer(order.toBytes()), 0);
-  }
 }
