@@ -32,6 +32,7 @@
     <module>cluster</module>
     <module>simulator</module>
     <module>load-generator</module>
+    <module>tools</module>
     <module>cli</module>
   </modules>
 
@@ -201,6 +202,11 @@
       <dependency>
         <groupId>io.meshpay</groupId>
         <artifactId>load-generator</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.meshpay</groupId>
+        <artifactId>tools</artifactId>
         <version>${project.version}</version>
       </dependency>
 

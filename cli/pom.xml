@@ -11,7 +11,7 @@
   </parent>
 
   <artifactId>cli</artifactId>
-  <description>The meshpay command: committee creation, demo, bench, monitor and all other subcommands.</description>
+  <description>The meshpay command: its entry point, and the wallet, committee, cluster, mesh and shell subcommands.</description>
 
   <properties>
     <tests.jvm>@${root.dir}/.mvn/short-tests.jvmargs</tests.jvm>
@@ -50,6 +50,10 @@
     <dependency>
       <groupId>io.meshpay</groupId>
       <artifactId>load-generator</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.meshpay</groupId>
+      <artifactId>tools</artifactId>
     </dependency>
     <dependency>
       <groupId>io.meshpay</groupId>

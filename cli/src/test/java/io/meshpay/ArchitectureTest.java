@@ -61,6 +61,8 @@ final class ArchitectureTest {
           .definedBy("io.meshpay.simulator..")
           .layer("load-generator")
           .definedBy("io.meshpay.load..")
+          .layer("tools")
+          .definedBy("io.meshpay.tools..")
           .layer("cli")
           .definedBy("io.meshpay.cli..")
           .whereLayer("protocol")
@@ -117,8 +119,21 @@ final class ArchitectureTest {
               "command-kit")
           .whereLayer("load-generator")
           .mayOnlyAccessLayers("protocol", "mesh-io", "client", "command-kit")
+          .whereLayer("tools")
+          .mayOnlyAccessLayers(
+              "protocol",
+              "mesh-io",
+              "node",
+              "authority",
+              "client",
+              "gateway",
+              "web",
+              "cluster",
+              "load-generator",
+              "command-kit")
           .whereLayer("cli")
           .mayOnlyAccessLayers(
+              "tools",
               "protocol",
               "mesh-io",
               "node",

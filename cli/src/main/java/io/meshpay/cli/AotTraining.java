@@ -1,9 +1,9 @@
 package io.meshpay.cli;
 
-import io.meshpay.cli.cluster.ClassArchive;
-import io.meshpay.cli.cluster.ClusterException;
-import io.meshpay.cli.cluster.LocalCommittee;
 import io.meshpay.protocol.error.ExitCode;
+import io.meshpay.tools.harness.ClassArchive;
+import io.meshpay.tools.harness.ClusterException;
+import io.meshpay.tools.harness.LocalCommittee;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

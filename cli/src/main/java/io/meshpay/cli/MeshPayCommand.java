@@ -2,20 +2,21 @@ package io.meshpay.cli;
 
 import io.meshpay.authority.audit.AuditCommand;
 import io.meshpay.authority.command.AuthorityCommand;
-import io.meshpay.cli.bench.BenchCommand;
 import io.meshpay.cli.clusteradmin.ClusterCommand;
 import io.meshpay.cli.committee.CommitteeCommand;
-import io.meshpay.cli.demo.DemoCommand;
-import io.meshpay.cli.lab.LabCommand;
 import io.meshpay.cli.mesh.MeshCommand;
-import io.meshpay.cli.monitor.MonitorCommand;
 import io.meshpay.cli.shell.ShellCommand;
 import io.meshpay.cli.wallet.CarryCommand;
 import io.meshpay.cli.wallet.WalletCommand;
+import io.meshpay.command.CommandFactory;
 import io.meshpay.gateway.command.GatewayCommand;
 import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.simulator.SimulateCommand;
 import io.meshpay.simulator.crowd.CrowdCommand;
+import io.meshpay.tools.bench.BenchCommand;
+import io.meshpay.tools.demo.DemoCommand;
+import io.meshpay.tools.lab.LabCommand;
+import io.meshpay.tools.monitor.MonitorCommand;
 import io.meshpay.web.command.WebCommand;
 import java.util.List;
 import picocli.CommandLine;
@@ -39,7 +40,7 @@ import picocli.CommandLine.ScopeType;
       "Exit codes: 0 success, 1 refused or a check failed, 2 usage error, 3 no quorum"
           + " or unreachable."
     })
-public final class MeshPayCommand implements ShellCommand.CommandFactory {
+public final class MeshPayCommand implements CommandFactory {
   private static final List<Class<?>> COMMANDS =
       List.of(
           DemoCommand.class,

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.cli.cluster.CommitteeFixture;
 import io.meshpay.cli.cluster.LauncherEnvironment;
-import io.meshpay.cli.cluster.LocalCommittee;
+import io.meshpay.tools.harness.LocalCommittee;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;

@@ -2,7 +2,6 @@ package io.meshpay.cli.clusteradmin;
 
 import io.meshpay.authority.command.PassphraseOption;
 import io.meshpay.authority.config.AuthorityConfig;
-import io.meshpay.cli.committee.AuthorityAddresses;
 import io.meshpay.cli.committee.HostList;
 import io.meshpay.cluster.config.ClusterFile;
 import io.meshpay.cluster.config.Machine;
@@ -14,6 +13,7 @@ import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Endpoint;
 import io.meshpay.protocol.committee.ShardMap;
 import io.meshpay.protocol.error.ExitCode;
+import io.meshpay.tools.setup.AuthorityAddresses;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

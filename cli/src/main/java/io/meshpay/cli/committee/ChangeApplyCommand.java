@@ -19,6 +19,7 @@ import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.protocol.file.CommitteeUpdater;
 import io.meshpay.protocol.file.FailureText;
 import io.meshpay.protocol.text.SavedText;
+import io.meshpay.tools.setup.ChangeDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;

@@ -8,6 +8,8 @@ import io.meshpay.protocol.committee.Endpoint;
 import io.meshpay.protocol.committee.GatewayMember;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.tools.setup.AuthorityAddresses;
+import io.meshpay.tools.setup.AuthorityPorts;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;

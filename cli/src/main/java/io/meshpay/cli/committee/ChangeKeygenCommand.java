@@ -2,6 +2,7 @@ package io.meshpay.cli.committee;
 
 import io.meshpay.command.CommandFailure;
 import io.meshpay.command.Output;
+import io.meshpay.command.file.OwnerOnlyFiles;
 import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.protocol.file.DurableFiles;

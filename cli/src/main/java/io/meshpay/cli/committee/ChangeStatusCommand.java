@@ -11,6 +11,7 @@ import io.meshpay.protocol.committee.AuthorityMember;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.SignatureVerifiers;
 import io.meshpay.protocol.error.ExitCode;
+import io.meshpay.tools.setup.ChangeDirectory;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

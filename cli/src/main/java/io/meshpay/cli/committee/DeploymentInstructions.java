@@ -1,6 +1,9 @@
 package io.meshpay.cli.committee;
 
 import io.meshpay.command.Launcher;
+import io.meshpay.tools.setup.AuthorityAddresses;
+import io.meshpay.tools.setup.CommitteeLayout;
+import io.meshpay.tools.setup.CommitteePlan;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

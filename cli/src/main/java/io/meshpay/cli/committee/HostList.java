@@ -1,6 +1,7 @@
 package io.meshpay.cli.committee;
 
 import io.meshpay.protocol.committee.Endpoint;
+import io.meshpay.tools.setup.AuthorityAddresses;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.HashMap;

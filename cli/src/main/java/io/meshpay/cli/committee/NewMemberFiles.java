@@ -1,6 +1,7 @@
 package io.meshpay.cli.committee;
 
 import io.meshpay.authority.config.AuthorityConfig;
+import io.meshpay.command.file.OwnerOnlyFiles;
 import io.meshpay.core.change.plan.ChangePlan;
 import io.meshpay.core.change.plan.ChangePlanJson;
 import io.meshpay.gateway.config.GatewayConfig;
@@ -14,6 +15,11 @@ import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.protocol.file.DurableFiles;
 import io.meshpay.protocol.text.SavedText;
 import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.tools.setup.AuthorityAddresses;
+import io.meshpay.tools.setup.AuthorityTuning;
+import io.meshpay.tools.setup.ChangeDirectory;
+import io.meshpay.tools.setup.CommitteeCreator;
+import io.meshpay.tools.setup.CommitteeLayout;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;

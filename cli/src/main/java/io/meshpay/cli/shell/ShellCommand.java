@@ -1,5 +1,6 @@
 package io.meshpay.cli.shell;
 
+import io.meshpay.command.CommandFactory;
 import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.protocol.text.SavedText;
 import java.io.BufferedReader;
@@ -8,7 +9,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -29,15 +29,6 @@ import picocli.CommandLine.Spec;
     },
     mixinStandardHelpOptions = true)
 public final class ShellCommand implements Callable<Integer> {
-  /** Creates MeshPay's command tree. */
-  public interface CommandFactory {
-    /**
-     * Creates a fresh command tree, with no state from earlier calls, that contains at least the
-     * commands for these arguments.
-     */
-    CommandLine create(String... arguments);
-  }
-
   @Spec private CommandSpec spec;
   @ParentCommand private CommandFactory commands;
 

@@ -2,6 +2,7 @@ package io.meshpay.cli.shell;
 
 import static java.util.Objects.requireNonNull;
 
+import io.meshpay.command.CommandFactory;
 import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.protocol.text.Spelling;
 import java.io.BufferedReader;
@@ -32,7 +33,7 @@ final class ShellSession {
   private static final String HELP = "help";
   private static final List<String> EXIT_COMMANDS = List.of("exit", "quit");
 
-  private final ShellCommand.CommandFactory commands;
+  private final CommandFactory commands;
   private final PrintWriter out;
   private final PrintWriter err;
   private final Parser parser = new DefaultParser().eofOnUnclosedQuote(true);
@@ -43,7 +44,7 @@ final class ShellSession {
 
   private boolean isEnded;
 
-  ShellSession(ShellCommand.CommandFactory commands, PrintWriter out, PrintWriter err) {
+  ShellSession(CommandFactory commands, PrintWriter out, PrintWriter err) {
     this.commands = commands;
     this.out = out;
     this.err = err;

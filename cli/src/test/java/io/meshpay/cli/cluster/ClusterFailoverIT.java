@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.authority.state.AuthorityState;
 import io.meshpay.cli.CommandRun;
+import io.meshpay.tools.harness.ClusterShape;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

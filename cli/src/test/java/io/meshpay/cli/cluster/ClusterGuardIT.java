@@ -10,6 +10,7 @@ import io.meshpay.cli.CommandRun;
 import io.meshpay.cluster.config.ClusterLayout;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.error.ExitCode;
+import io.meshpay.tools.harness.ClusterShape;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

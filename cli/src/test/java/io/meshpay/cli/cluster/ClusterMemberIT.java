@@ -9,6 +9,8 @@ import io.meshpay.cluster.setup.ClusterCreator;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.message.TransferRequest;
 import io.meshpay.protocol.message.TransferResponse;
+import io.meshpay.tools.harness.ClusterShape;
+import io.meshpay.tools.harness.LocalAuthority;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -34,6 +34,8 @@ import io.meshpay.protocol.transport.FrameReceiver;
 import io.meshpay.protocol.transport.Link;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.testing.Await;
+import io.meshpay.tools.harness.ClusterShape;
+import io.meshpay.tools.harness.LocalAuthority;
 import io.vertx.core.Vertx;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;

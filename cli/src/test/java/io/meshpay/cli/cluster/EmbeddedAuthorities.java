@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.meshpay.authority.Authority;
 import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.node.run.OperatorException;
+import io.meshpay.tools.harness.LocalAuthority;
+import io.meshpay.tools.harness.LocalCluster;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;

@@ -8,6 +8,7 @@ import io.meshpay.authority.Authority;
 import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.authority.state.AuthorityState;
 import io.meshpay.client.MeshPay;
+import io.meshpay.tools.harness.LocalAuthority;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -1,5 +1,7 @@
 package io.meshpay.cli.cluster;
 
+import io.meshpay.tools.harness.ClassArchive;
+import io.meshpay.tools.harness.JavaCommand;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;

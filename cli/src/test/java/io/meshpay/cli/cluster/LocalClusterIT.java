@@ -7,6 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.authority.Authority;
+import io.meshpay.tools.harness.AuthorityHttpClient;
+import io.meshpay.tools.harness.AuthorityProcess;
+import io.meshpay.tools.harness.ClusterException;
+import io.meshpay.tools.harness.JavaCommand;
+import io.meshpay.tools.harness.LocalAuthority;
+import io.meshpay.tools.harness.LocalCluster;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

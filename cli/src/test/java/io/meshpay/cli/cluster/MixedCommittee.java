@@ -33,6 +33,8 @@ import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.protocol.sbe.Outcome;
 import io.meshpay.testing.TestCommittee;
+import io.meshpay.tools.harness.ClusterShape;
+import io.meshpay.tools.harness.LocalAuthority;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -8,6 +8,7 @@ import io.meshpay.cli.CommandRun;
 import io.meshpay.client.committee.CommitteeFile;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.tools.harness.ReplicationLag;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

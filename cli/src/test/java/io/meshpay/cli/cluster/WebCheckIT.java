@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.meshpay.cli.CommandRun;
 import io.meshpay.mesh.FreePorts;
+import io.meshpay.tools.harness.LocalCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Collectors;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.cli.CommandRun;
-import io.meshpay.cli.cluster.LocalAuthority;
+import io.meshpay.tools.harness.LocalAuthority;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

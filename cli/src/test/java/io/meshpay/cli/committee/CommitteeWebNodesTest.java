@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.meshpay.cli.CommandRun;
 import io.meshpay.protocol.file.FilePermissions;
+import io.meshpay.tools.setup.CommitteeLayout;
 import io.meshpay.web.config.WebConfig;
 import java.net.URI;
 import java.nio.file.Files;

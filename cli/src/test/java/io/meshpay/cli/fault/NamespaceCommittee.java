@@ -1,20 +1,20 @@
 package io.meshpay.cli.fault;
 
 import io.meshpay.authority.config.AuthorityConfig;
-import io.meshpay.cli.cluster.AuthorityHttpClient;
 import io.meshpay.cli.cluster.CommitteeFixture;
-import io.meshpay.cli.cluster.JavaCommand;
 import io.meshpay.cli.cluster.LauncherEnvironment;
-import io.meshpay.cli.committee.AuthorityAddresses;
-import io.meshpay.cli.committee.CommitteeCreator;
-import io.meshpay.cli.committee.CommitteeLayout;
-import io.meshpay.cli.committee.CommitteePlan;
 import io.meshpay.cluster.config.ClusterFile;
 import io.meshpay.cluster.setup.ClusterCreator;
 import io.meshpay.cluster.setup.ClusterPlan;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Endpoint;
 import io.meshpay.protocol.committee.Token;
+import io.meshpay.tools.harness.AuthorityHttpClient;
+import io.meshpay.tools.harness.JavaCommand;
+import io.meshpay.tools.setup.AuthorityAddresses;
+import io.meshpay.tools.setup.CommitteeCreator;
+import io.meshpay.tools.setup.CommitteeLayout;
+import io.meshpay.tools.setup.CommitteePlan;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;

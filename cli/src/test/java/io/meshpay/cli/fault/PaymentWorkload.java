@@ -2,13 +2,13 @@ package io.meshpay.cli.fault;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.meshpay.cli.committee.CommitteeLayout;
 import io.meshpay.cli.fault.ClientHistory.BalanceRead;
 import io.meshpay.cli.fault.ClientHistory.CompletedPayment;
 import io.meshpay.client.MeshPay;
 import io.meshpay.client.NotPaidException;
 import io.meshpay.client.Payment;
 import io.meshpay.protocol.certificate.Receipt;
+import io.meshpay.tools.setup.CommitteeLayout;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.cli.CommandRun;
 import io.meshpay.cli.cluster.CommitteeFixture;
-import io.meshpay.cli.cluster.LocalCluster;
 import io.meshpay.client.MeshPay;
+import io.meshpay.tools.harness.LocalCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

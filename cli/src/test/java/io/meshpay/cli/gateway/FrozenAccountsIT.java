@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.cli.cluster.CommitteeFixture;
 import io.meshpay.cli.cluster.EmbeddedAuthorities;
-import io.meshpay.cli.cluster.LocalAuthority;
 import io.meshpay.client.committee.CommitteeFile;
 import io.meshpay.client.request.PaymentRequest;
 import io.meshpay.client.request.RequestId;
@@ -36,6 +35,7 @@ import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.testing.Await;
+import io.meshpay.tools.harness.LocalAuthority;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.ByteBuffer;

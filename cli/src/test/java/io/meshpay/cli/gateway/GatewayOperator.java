@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.cli.CommandRun;
 import io.meshpay.cli.MeshPayCommand;
-import io.meshpay.cli.cluster.JavaCommand;
 import io.meshpay.mesh.FreePorts;
 import io.meshpay.testing.PostgresProcess;
+import io.meshpay.tools.harness.JavaCommand;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.cli.CommandRun;
-import io.meshpay.cli.cluster.GatewayProcess;
-import io.meshpay.cli.cluster.LocalCluster;
 import io.meshpay.cli.released.ReleasedCommittee.Running;
 import io.meshpay.mesh.FreePorts;
 import io.meshpay.protocol.committee.Endpoint;
 import io.meshpay.protocol.file.CommitteeReader;
 import io.meshpay.testing.Await;
+import io.meshpay.tools.harness.GatewayProcess;
+import io.meshpay.tools.harness.LocalCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

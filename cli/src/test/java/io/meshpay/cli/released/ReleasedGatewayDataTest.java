@@ -3,8 +3,8 @@ package io.meshpay.cli.released;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.meshpay.cli.CommandRun;
-import io.meshpay.cli.cluster.GatewayProcess;
 import io.meshpay.cli.released.ReleasedCommittee.Running;
+import io.meshpay.tools.harness.GatewayProcess;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

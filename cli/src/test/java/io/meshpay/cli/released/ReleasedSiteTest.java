@@ -3,10 +3,10 @@ package io.meshpay.cli.released;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.meshpay.cli.CommandRun;
-import io.meshpay.cli.cluster.GatewayProcess;
 import io.meshpay.cli.released.ReleasedCommittee.Running;
 import io.meshpay.gateway.config.GatewayConfig;
 import io.meshpay.testing.Await;
+import io.meshpay.tools.harness.GatewayProcess;
 import io.meshpay.web.config.WebConfig;
 import io.meshpay.web.server.Pages;
 import io.meshpay.web.server.RunningWebNode;

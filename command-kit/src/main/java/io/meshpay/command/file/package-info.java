@@ -1,0 +1,5 @@
+/** Files that commands write: results, secrets, and staged and temporary directories. */
+@NullMarked
+package io.meshpay.command.file;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,102 @@
+package io.meshpay.tools.bench;
+
+import io.meshpay.command.ProgressReporter;
+import io.meshpay.load.corpus.CorpusException;
+import io.meshpay.load.corpus.CorpusPlan;
+import io.meshpay.load.corpus.CorpusWriter;
+import io.meshpay.load.corpus.SeededKeys;
+import io.meshpay.load.corpus.TestAccountKeys;
+import io.meshpay.load.target.ThrowawayCommittee;
+import io.meshpay.protocol.error.ExitCode;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** {@code meshpay bench corpus}: pre-signs orders for later load tests. */
+@Command(
+    name = "corpus",
+    description = {
+      "Write a file of pre-signed orders for later runs of bench --target authority.",
+      "The file works for runs with the same --accounts, --authorities and --seed. Each"
+          + " order takes about 240 bytes."
+    },
+    mixinStandardHelpOptions = true)
+final class CorpusCommand implements Callable<Integer> {
+  @Spec private CommandSpec spec;
+
+  @Option(
+      names = "--out",
+      required = true,
+      paramLabel = "FILE",
+      description = "The file to create.")
+  private Path out;
+
+  @Option(
+      names = "--orders",
+      paramLabel = "N",
+      defaultValue = "1000000",
+      description = "Number of orders (default: ${DEFAULT-VALUE}).")
+  private long orders;
+
+  @Mixin private CommitteeSizeOptions size = new CommitteeSizeOptions();
+
+  @Mixin private AccountSelectionOptions picks = new AccountSelectionOptions();
+
+  @Override
+  public Integer call() throws IOException {
+    int accounts = size.accounts(TemporaryCommitteeOptions.DEFAULT_AUTHORITY_ACCOUNTS);
+    CorpusPlan plan = plan(accounts);
+    ProgressReporter progress = ProgressReporter.onStderr();
+    PrintWriter text = spec.commandLine().getOut();
+    SeededKeys keys = new SeededKeys(picks.seed());
+    TestAccountKeys book = TestAccountKeys.of(keys, accounts, progress);
+    ThrowawayCommittee committee =
+        new ThrowawayCommittee(keys, book, size.authorities(), TargetAuthority.BALANCE);
+    try (CorpusWriter writer = writer(committee, plan, progress)) {
+      writer.extendTo(orders);
+      text.printf(
+          "%s: %,d orders of %,d accounts; %,d MB%n",
+          out, writer.orders(), accounts, Files.size(out) >> 20);
+      return ExitCode.DONE;
+    } catch (CorpusException e) {
+      spec.commandLine().getErr().println("meshpay: " + e.getMessage());
+      return ExitCode.REFUSED;
+    } finally {
+      progress.clear();
+      text.flush();
+    }
+  }
+
+  private CorpusWriter writer(
+      ThrowawayCommittee committee, CorpusPlan plan, ProgressReporter progress) throws IOException {
+    return CorpusWriter.create(
+        out,
+        committee.committee(1),
+        ThrowawayCommittee.TOKEN.id(),
+        committee.accounts(),
+        committee.voters(),
+        plan,
+        picks.seed(),
+        progress);
+  }
+
+  private CorpusPlan plan(int accounts) {
+    try {
+      TargetSettings.checkSize(size.authorities(), accounts);
+      if (orders < 1) {
+        throw new IllegalArgumentException("--orders must be at least 1");
+      }
+      return picks.plan(accounts);
+    } catch (IllegalArgumentException e) {
+      throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()));
+    }
+  }
+}

@@ -1,0 +1,42 @@
+package io.meshpay.tools.bench;
+
+/**
+ * The demand of one or more load phases.
+ *
+ * @param orders the orders to sign, including headroom
+ * @param payments the payments that are expected
+ */
+record OrderBudget(long orders, long payments) {
+  /**
+   * A closed loop gets orders for this multiple of its expected rate, because the target may keep
+   * speeding up and a shared machine's speed varies.
+   */
+  static final int HEADROOM_FACTOR = 2;
+
+  /**
+   * Returns the demand of one phase.
+   *
+   * @param perSecond the expected rate, if the load is a closed loop
+   */
+  static OrderBudget of(LoadSpec load, double perSecond, double seconds) {
+    long planned = load.paymentsMax(seconds);
+    return planned >= 0
+        ? new OrderBudget(planned, planned)
+        : withHeadroom(Math.round(perSecond * seconds));
+  }
+
+  /** Returns the demand of a whole run, or of the warm-up of a ramp, whose rates are unknown. */
+  static OrderBudget of(LoadPlan plan, double perSecond) {
+    long warmUp = of(plan.load(), perSecond, plan.warmupSeconds()).payments();
+    double seconds = plan.load() instanceof LoadSpec.Ramping ? 0 : plan.durationSeconds();
+    return new OrderBudget(warmUp, warmUp).plus(of(plan.load(), perSecond, seconds));
+  }
+
+  static OrderBudget withHeadroom(long payments) {
+    return new OrderBudget(HEADROOM_FACTOR * payments, payments);
+  }
+
+  OrderBudget plus(OrderBudget other) {
+    return new OrderBudget(orders + other.orders, payments + other.payments);
+  }
+}
