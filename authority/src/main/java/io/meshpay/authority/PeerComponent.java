@@ -20,6 +20,7 @@ import io.meshpay.mesh.MeshNetwork;
 import io.meshpay.mesh.discovery.AnnouncementSigner;
 import io.meshpay.mesh.discovery.MeshDiscovery;
 import io.meshpay.mesh.fair.Sender;
+import io.meshpay.mesh.link.AuthorityLink;
 import io.meshpay.mesh.security.MeshSecurity;
 import io.meshpay.mesh.wifi.WirelessInterfaces;
 import io.meshpay.pipeline.admission.MessageHandler;
@@ -402,7 +403,7 @@ public final class PeerComponent {
     }
   }
 
-  private final class LinkEvents implements PeerLinks.Events {
+  private final class LinkEvents implements AuthorityLink.ResponseEvents {
     @Override
     public void onResponse(int authority, Message.Response answer) {
       dispatcher.onResponse(authority, answer);
@@ -410,6 +411,7 @@ public final class PeerComponent {
 
     @Override
     public void onConnected(int authority) {
+      links.onConnected(authority);
       run(() -> antiEntropy.connected(authority));
     }
 

@@ -1,5 +1,7 @@
 package io.meshpay.mesh;
 
+import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.message.MessageLimits;
 import java.util.function.Consumer;
 
 /**
@@ -56,6 +58,12 @@ public record MeshLimits(
     atLeast("connectTimeoutMillis", connectTimeoutMillis, 1);
     atLeast("idleTimeoutMillis", idleTimeoutMillis, 0);
     atLeast("lingerMillis", lingerMillis, 1);
+  }
+
+  /** Returns the default limits, with frames that hold the committee's largest message. */
+  public static MeshLimits of(Committee committee) {
+    return DEFAULT.withFrameBytesMax(
+        Math.max(DEFAULT.frameBytesMax, MessageLimits.of(committee).messageBytesMax()));
   }
 
   private static void atLeast(String name, long value, long least) {

@@ -10,10 +10,8 @@ import io.meshpay.mesh.security.MeshSecurity;
 import io.meshpay.protocol.committee.AuthorityMember;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Endpoint;
-import io.meshpay.protocol.layout.MalformedMessageException;
 import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.message.MessageCodec;
-import io.meshpay.protocol.message.MessageLimits;
 import io.vertx.core.Context;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -24,7 +22,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
-import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -66,11 +63,8 @@ public final class ChangeLinks implements AuthoritySender {
       MeshDiscovery discovery,
       BiConsumer<AuthorityMember, Message.Response> onResponse) {
     committee = security.committee();
-    MeshLimits limits =
-        MeshLimits.DEFAULT.withFrameBytesMax(
-            Math.max(
-                MeshLimits.DEFAULT.frameBytesMax(), MessageLimits.of(committee).messageBytesMax()));
-    connector = new NodeConnector(network, limits, security.forInterface(interfaceName));
+    connector =
+        new NodeConnector(network, MeshLimits.of(committee), security.forInterface(interfaceName));
     context = network.loops().getFirst();
     this.discovery = discovery;
     this.onResponse = onResponse;
@@ -146,7 +140,7 @@ public final class ChangeLinks implements AuthoritySender {
         });
   }
 
-  private final class Connection implements AuthorityLink.Events {
+  private final class Connection implements AuthorityLink.ResponseEvents {
     private final AuthorityMember peer;
     private final AuthorityLink link;
     private final List<byte[]> waiting = new ArrayList<>();
@@ -180,8 +174,7 @@ public final class ChangeLinks implements AuthoritySender {
 
     void drop() {
       connections.remove(peer, this);
-      link.stop();
-      var _ = link.close();
+      var _ = link.abandon();
     }
 
     @Override
@@ -192,15 +185,9 @@ public final class ChangeLinks implements AuthoritySender {
     }
 
     @Override
-    public void onFrame(int node, DirectBuffer buffer, int offset, int length) {
+    public void onResponse(int node, Message.Response response) {
       isSilent = false;
-      try {
-        if (MessageCodec.decode(buffer, offset, length) instanceof Message.Response response) {
-          onResponse.accept(peer, response);
-        }
-      } catch (MalformedMessageException e) {
-        onMalformed(node);
-      }
+      onResponse.accept(peer, response);
     }
 
     @Override

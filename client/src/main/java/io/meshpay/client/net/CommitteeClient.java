@@ -68,8 +68,7 @@ public final class CommitteeClient implements CommitteeFlows, AutoCloseable {
     counters = metrics == null ? new ClientCounters() : metrics.counters();
     long flowSeed = options.random().nextLong();
     links =
-        new ClientLinks(
-            loop, options, counters, customConnector, LinkEvents::new, this::onLaterEpochNodes);
+        new ClientLinks(loop, options, customConnector, new LinkEvents(), this::onLaterEpochNodes);
     runner =
         new FlowRunner(
             committee,
@@ -378,27 +377,16 @@ public final class CommitteeClient implements CommitteeFlows, AutoCloseable {
     stopped.orTimeout(CLOSE_SECONDS_MAX, TimeUnit.SECONDS).handle((done, cause) -> cause).join();
   }
 
-  /** The events of one epoch's links, whose node indexes mean nothing in a later epoch. */
   private final class LinkEvents implements AuthorityLink.Events {
-    private final long epoch;
-
-    LinkEvents(long epoch) {
-      this.epoch = epoch;
-    }
-
     @Override
     public void onFrame(int authority, DirectBuffer buffer, int offset, int length) {
-      if (epoch == committee().epoch()) {
-        runner.onFrame(authority, buffer, offset, length);
-        tickLater();
-      }
+      runner.onFrame(authority, buffer, offset, length);
+      tickLater();
     }
 
     @Override
     public void onReachable(int authority) {
-      if (epoch == committee().epoch()) {
-        runner.onReachable(authority);
-      }
+      runner.onReachable(authority);
     }
 
     @Override

@@ -5,6 +5,9 @@ import io.meshpay.mesh.security.MeshSecurity;
 import io.meshpay.mesh.security.SessionListener;
 import io.meshpay.protocol.committee.Endpoint;
 import io.meshpay.protocol.delivery.Backoff;
+import io.meshpay.protocol.layout.MalformedMessageException;
+import io.meshpay.protocol.message.Message;
+import io.meshpay.protocol.message.MessageCodec;
 import io.meshpay.protocol.transport.FrameReceiver;
 import io.meshpay.protocol.transport.Link;
 import io.vertx.core.Context;
@@ -35,7 +38,7 @@ public final class AuthorityLink {
     default void onReachable(int authority) {}
 
     /** Reports a new connection, including each reconnection. */
-    void onConnected(int authority);
+    default void onConnected(int authority) {}
 
     /** Reports a lost connection. Its unanswered requests will get no response. */
     default void onDisconnected(int authority) {}
@@ -44,7 +47,7 @@ public final class AuthorityLink {
     default void onSessionLost(int authority) {}
 
     /** Reports input that is not a valid frame. */
-    void onMalformed(int authority);
+    default void onMalformed(int authority) {}
 
     /**
      * Reports that the authority rejects this client because its mesh key is missing or outdated.
@@ -56,6 +59,23 @@ public final class AuthorityLink {
 
     /** Reports a failed connection attempt. The link keeps retrying. */
     default void onUnreachable(int authority) {}
+  }
+
+  /** Events for an owner that wants decoded responses. Other well-formed messages are ignored. */
+  public interface ResponseEvents extends Events {
+    void onResponse(int authority, Message.Response response);
+
+    @Override
+    default void onFrame(int authority, DirectBuffer buffer, int offset, int length) {
+      try {
+        if (MessageCodec.decode(buffer, offset, length) instanceof Message.Response response) {
+          onResponse(authority, response);
+        }
+      } catch (MalformedMessageException e) {
+        LOG.debug("authority {} sent a malformed message", authority, e);
+        onMalformed(authority);
+      }
+    }
   }
 
   private static final Logger LOG = LoggerFactory.getLogger(AuthorityLink.class);
@@ -72,10 +92,11 @@ public final class AuthorityLink {
   private final boolean isUdp;
   private final LinkConnector connector;
   private final Context context;
-  private final Events events;
+
   private final Receiver receiver = new Receiver();
   private final RandomGenerator jitter;
 
+  private Events events;
   private @Nullable CloseableLink stream;
   private @Nullable CloseableLink datagrams;
   private boolean isConnecting;
@@ -201,6 +222,13 @@ public final class AuthorityLink {
       closing.add(datagrams.close());
     }
     return Future.join(closing).mapEmpty();
+  }
+
+  /** Closes the link permanently, and reports no further events. */
+  public Future<Void> abandon() {
+    events = (_, _, _, _) -> {};
+    stop();
+    return close();
   }
 
   private void connect() {

@@ -6,78 +6,136 @@ import io.meshpay.protocol.committee.Endpoint;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.IntConsumer;
-import java.util.function.Supplier;
+import java.util.function.IntFunction;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
+import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client's links in one epoch, by node index: the authorities, then the gateways, and then the
- * {@linkplain MeshDiscovery#laterEpochEndpoints unverified nodes of a later epoch}, which must get
- * only link requests. Only the authorities are connected in advance; the other links connect on
- * their first message. Confined to its owner's event loop.
+ * The connection pool of a client, a web node or an authority in one epoch, by node index: the
+ * authorities, then the gateways, and then the {@linkplain MeshDiscovery#laterEpochEndpoints
+ * unverified nodes of a later epoch}, which must get only link requests. A link is opened on first
+ * use, and reports no events once it has left the pool. Confined to its owner's event loop.
  */
 public final class CommitteeLinks {
-  private final int members;
-  private final int nodes;
   private final MeshDiscovery discovery;
-  private final LinkConnector connector;
+  private final boolean isUdp;
+  private final IntFunction<LinkConnector> connectors;
   private final RandomGenerator jitter;
   private final Context context;
   private final AuthorityLink.Events events;
 
-  /** Null for a gateway that is retired or has no endpoint. */
+  /** Null where no link is open. */
   private final List<@Nullable AuthorityLink> links = new ArrayList<>();
 
   /** The endpoints of the links that follow the gateways. */
   private final List<Endpoint> laterEndpoints = new ArrayList<>();
 
+  private Committee committee;
+  private boolean isStopped;
+  private boolean isFlushQueued;
+
   /**
-   * Creates the links, and starts to connect to the authorities.
+   * Creates an empty pool.
    *
    * @param isUdp whether to use datagrams with the authorities
+   * @param connectors returns the connector for a new link to a node
    */
   public CommitteeLinks(
       Committee committee,
       MeshDiscovery discovery,
       boolean isUdp,
-      LinkConnector connector,
+      IntFunction<LinkConnector> connectors,
       RandomGenerator jitter,
       Context context,
       AuthorityLink.Events events) {
-    members = committee.members().size();
-    nodes = members + committee.gateways().size();
+    this.committee = committee;
     this.discovery = discovery;
-    this.connector = connector;
+    this.isUdp = isUdp;
+    this.connectors = connectors;
     this.jitter = jitter;
     this.context = context;
     this.events = events;
-    for (int node = 0; node < members; node++) {
-      AuthorityLink link = create(node, committee.members().get(node).endpoint(), isUdp);
-      links.add(link);
-      link.open();
-    }
-    for (int index = 0; index < committee.gateways().size(); index++) {
-      Endpoint endpoint = committee.gateways().get(index).endpoint();
-      boolean isUsable = endpoint != null && !committee.isRetired(index);
-      links.add(isUsable ? create(members + index, Objects.requireNonNull(endpoint), false) : null);
-    }
+    links.addAll(Collections.nCopies(knownNodes(), null));
   }
 
-  private AuthorityLink create(int node, Endpoint configured, boolean isUdp) {
-    Supplier<@Nullable Endpoint> endpoint = () -> discovery.find(node, configured);
-    return new AuthorityLink(node, endpoint, isUdp, connector, jitter, context, events);
+  private int knownNodes() {
+    return committee.members().size() + committee.gateways().size();
   }
 
   public MeshDiscovery discovery() {
     return discovery;
   }
 
-  /** Returns the link to a node, or null if there is none. */
+  /** Returns the link to a node, or null if none is open. */
   public @Nullable AuthorityLink link(int node) {
     return node < links.size() ? links.get(node) : null;
+  }
+
+  /** Starts to connect to all authorities. */
+  public void openAuthorities() {
+    IntStream.range(0, committee.members().size()).forEach(this::open);
+  }
+
+  /**
+   * Returns the link to a node, and starts to connect if there was none.
+   *
+   * @return null if the node has no endpoint, or if the pool has stopped before the link was opened
+   */
+  public @Nullable AuthorityLink open(int node) {
+    AuthorityLink link = link(node);
+    Endpoint configured = link == null && !isStopped ? endpoint(node) : null;
+    if (configured != null) {
+      link =
+          new AuthorityLink(
+              node,
+              () -> discovery.find(node, configured),
+              isUdp && node < committee.members().size(),
+              connectors.apply(node),
+              jitter,
+              context,
+              events);
+      links.set(node, link);
+      link.open();
+    }
+    return link;
+  }
+
+  private @Nullable Endpoint endpoint(int node) {
+    int gateway = node - committee.members().size();
+    if (gateway < 0) {
+      return committee.members().get(node).endpoint();
+    }
+    boolean isActive = node < knownNodes() && !committee.isRetired(gateway);
+    return isActive ? committee.gateways().get(gateway).endpoint() : null;
+  }
+
+  /** Abandons the link to a node, and returns whether one was open. */
+  public boolean drop(int node) {
+    AuthorityLink link = links.set(node, null);
+    if (link != null) {
+      var _ = link.abandon();
+    }
+    return link != null;
+  }
+
+  /** Uses the endpoints of a reloaded committee file, and reconnects to the members that moved. */
+  public void moveTo(Committee reloaded) {
+    Committee before = committee;
+    committee = reloaded;
+    for (int node = 0; node < reloaded.members().size(); node++) {
+      boolean hasMoved =
+          !before.members().get(node).endpoint().equals(endpoint(node))
+              || !before.machines(node).equals(reloaded.machines(node));
+      if (hasMoved && drop(node)) {
+        open(node);
+      }
+    }
   }
 
   /**
@@ -101,15 +159,11 @@ public final class CommitteeLinks {
         links.add(null);
       }
       laterEndpoints.set(slot, endpoint);
-      int node = nodes + slot;
-      AuthorityLink added =
-          new AuthorityLink(
-              node, () -> endpoint, false, connector.toAnyNode(), jitter, context, events);
-      AuthorityLink replaced = links.set(node, added);
-      if (replaced != null) {
-        replaced.stop();
-        var _ = replaced.close();
-      }
+      int node = knownNodes() + slot;
+      drop(node);
+      LinkConnector connector = connectors.apply(node).toAnyNode();
+      links.set(
+          node, new AuthorityLink(node, () -> endpoint, false, connector, jitter, context, events));
       onAdded.accept(node);
     }
   }
@@ -122,8 +176,30 @@ public final class CommitteeLinks {
     }
   }
 
-  /** Sends the queued messages. */
-  public void flush() {
+  /** Skips the reconnection backoff for a node that is known to be up. */
+  public void reconnectNow(int node) {
+    AuthorityLink link = link(node);
+    if (link != null) {
+      link.reconnectNow();
+    }
+  }
+
+  /** Sends a message after this event loop iteration, in one batch with its other messages. */
+  public void send(int node, DirectBuffer buffer, int length, boolean overStream) {
+    AuthorityLink link = open(node);
+    if (link == null) {
+      events.onUnsent(node);
+      return;
+    }
+    link.send(buffer, length, overStream);
+    if (!isFlushQueued) {
+      isFlushQueued = true;
+      context.runOnContext(_ -> flush());
+    }
+  }
+
+  private void flush() {
+    isFlushQueued = false;
     for (int node = 0; node < links.size(); node++) {
       AuthorityLink link = links.get(node);
       if (link != null) {
@@ -134,13 +210,14 @@ public final class CommitteeLinks {
 
   /** Stops making new connections. */
   public void stop() {
+    isStopped = true;
     links.stream().filter(Objects::nonNull).forEach(AuthorityLink::stop);
   }
 
   /** Closes all links permanently. */
   public Future<Void> close() {
     stop();
-    return Future.join(links.stream().filter(Objects::nonNull).map(AuthorityLink::close).toList())
+    return Future.join(links.stream().filter(Objects::nonNull).map(AuthorityLink::abandon).toList())
         .mapEmpty();
   }
 }

@@ -9,7 +9,6 @@ import io.meshpay.protocol.buffer.Buffers;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.InvalidLinkException;
 import io.meshpay.protocol.crypto.SignatureVerifiers;
-import io.meshpay.protocol.layout.MalformedMessageException;
 import io.meshpay.protocol.message.LinkRequest;
 import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.message.MessageCodec;
@@ -20,7 +19,6 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
-import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -183,7 +181,7 @@ public final class CommitteeWatcher implements AutoCloseable {
   }
 
   /** The connections to one committee. */
-  private final class Epoch implements AuthorityLink.Events {
+  private final class Epoch implements AuthorityLink.ResponseEvents {
     private final MeshDiscovery discovery;
     private final CommitteeLinks links;
     private final LinkPoller poller;
@@ -197,7 +195,8 @@ public final class CommitteeWatcher implements AutoCloseable {
       LinkConnector failover =
           new ClusterConnector(
               connector.toAnyNode(), nodes, ClusterConnector.Routing.TO_PRIMARY, context, random);
-      links = new CommitteeLinks(nodes, discovery, false, failover, random, context, this);
+      links = new CommitteeLinks(nodes, discovery, false, _ -> failover, random, context, this);
+      links.openAuthorities();
       poller = new LinkPoller(nodes, SignatureVerifiers.ready(), random.nextLong(), this::send);
       discovery.onLaterEpoch(() -> execute(this::addLaterEpochNodes));
       discovery.start(null, node -> execute(() -> links.onAddressChanged(node)));
@@ -211,29 +210,19 @@ public final class CommitteeWatcher implements AutoCloseable {
     }
 
     private void send(int node, LinkRequest request) {
-      AuthorityLink link = links.link(node);
-      if (link != null) {
-        if (nowMicros() < fastUntilMicros) {
-          link.reconnectNow();
-        }
-        byte[] frame = MessageCodec.encode(request);
-        link.send(Buffers.of(frame), frame.length, true);
-        link.flush();
+      if (nowMicros() < fastUntilMicros) {
+        links.reconnectNow(node);
       }
+      byte[] frame = MessageCodec.encode(request);
+      links.send(node, Buffers.of(frame), frame.length, true);
     }
 
     @Override
-    public void onFrame(int node, DirectBuffer buffer, int offset, int length) {
-      try {
-        if (MessageCodec.decode(buffer, offset, length) instanceof Message.Response response) {
-          execute(() -> onResponse(node, response)); // Frames may arrive on another event loop.
-        }
-      } catch (MalformedMessageException e) {
-        LOG.debug("node {} sent a malformed response to a link request", node, e);
-      }
+    public void onResponse(int node, Message.Response response) {
+      execute(() -> handle(node, response)); // Frames may arrive on another event loop.
     }
 
-    private void onResponse(int node, Message.Response response) {
+    private void handle(int node, Message.Response response) {
       if (isEnded || isClosed) {
         return;
       }
@@ -253,12 +242,7 @@ public final class CommitteeWatcher implements AutoCloseable {
 
     @Override
     public void onConnected(int node) {
-      if (!isEnded) {
-        poller.onReachable(node, nowMicros());
-      }
+      poller.onReachable(node, nowMicros());
     }
-
-    @Override
-    public void onMalformed(int node) {}
   }
 }

@@ -88,7 +88,7 @@ public final class Relay {
   }
 
   private void start() {
-    links.open(router, status.committee(), this::switchTo);
+    links.open(router, this::switchTo);
     timer =
         context
             .owner()
