@@ -2,7 +2,6 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { concatBytes, equalBytes, toHex } from './bytes.js';
 import { type CommitteeFields, readCommitteeFields } from './committee-fields.js';
-import type { Committee } from './committee.js';
 import { InputError } from './input-error.js';
 import { JsonObject } from './json.js';
 import { DIGEST_BYTES, KEY_BYTES, malformed, Reader, SIGNATURE_BYTES } from './layout.js';
@@ -11,8 +10,16 @@ import { verifyCached } from './signature.js';
 /** No link is longer: its definition has a u16 length, and it has at most 100 seals. */
 export const LINK_BYTES_MAX = 72 * 1024;
 
+/** The committee whose quorum seals a link. */
+interface Predecessor extends CommitteeFields {
+  readonly id: Uint8Array;
+  readonly quorum: bigint;
+  powerOf(authorities: Iterable<number>): bigint;
+  signedMessage(domain: 'seal', body: Uint8Array): Uint8Array;
+}
+
 /** Verifies a link against the committee before it, and returns the next committee's fields. */
-export function verifyLink(previous: Committee, bytes: Uint8Array): CommitteeFields {
+export function verifyLink(previous: Predecessor, bytes: Uint8Array): CommitteeFields {
   const { epoch, previousId, ballot, definition, seals } = Reader.whole(bytes, (reader) => ({
     epoch: reader.i64(),
     previousId: reader.bytes(DIGEST_BYTES),
@@ -73,7 +80,7 @@ function readDefinition(epoch: bigint, definition: Uint8Array): CommitteeFields 
 }
 
 /** Gateways and tokens are only appended, because old receipts and orders refer to them. */
-function mayFollow(previous: Committee, next: CommitteeFields): boolean {
+function mayFollow(previous: CommitteeFields, next: CommitteeFields): boolean {
   const oldKeys = new Set(previous.authorities.map(({ key }) => toHex(key)));
   return (
     next.authorities.every(({ key }) => !oldKeys.has(toHex(key))) &&

@@ -11,9 +11,9 @@ import {
   toHex,
   verifyCertificate,
 } from '../protocol/index.js';
+import { catchUp } from './catch-up.js';
 import type { Context } from './context.js';
-import { catchUp } from './delivery.js';
-import { voteIn } from './voting.js';
+import { voteIn } from './responses.js';
 
 /**
  * Exchanges a stored certificate of an earlier epoch for a current one.

@@ -17,7 +17,8 @@ import {
   toHex,
 } from '../protocol/index.js';
 import type { Context } from './context.js';
-import { catchUp, isAcknowledgement } from './delivery.js';
+import { catchUp } from './catch-up.js';
+import { isAcknowledgement } from './responses.js';
 import { fetchReceiptFrom, receiptFilter, receiptIn } from './fetch.js';
 import { voteRequest } from './voting.js';
 

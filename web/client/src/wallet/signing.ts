@@ -8,7 +8,8 @@ import type { Payment } from './ledger.js';
 import type { QuorumView } from './quorum-read.js';
 import { refuse } from './refusal.js';
 import type { KnownState, PayResult, Refused } from './types.js';
-import { collectVotes, completeOrders, type Obstacle } from './voting.js';
+import { collectVotes, completeOrders } from './voting.js';
+import type { Obstacle } from './responses.js';
 
 /** An attempt is repeated when another tab or device takes the sequence number. */
 const ATTEMPTS_MAX = 1_024;

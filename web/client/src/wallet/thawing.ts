@@ -10,11 +10,12 @@ import {
   type SignedLeaf,
   type ThawOrder,
 } from '../protocol/index.js';
+import { catchUp } from './catch-up.js';
 import type { Context } from './context.js';
-import { catchUp, collectAcknowledgements } from './delivery.js';
+import { collectAcknowledgements } from './delivery.js';
 import { fetchSent } from './fetch.js';
 import { authoritiesWith, readAccount } from './quorum-read.js';
-import { type Obstacle, voteIn } from './voting.js';
+import { NO_QUORUM, type Obstacle, voteIn } from './responses.js';
 
 /** Errors that a repeated request does not cure. */
 const REFUSALS: readonly ErrorCode[] = [
@@ -25,8 +26,6 @@ const REFUSALS: readonly ErrorCode[] = [
   'THAW_PENDING',
   'THAW_INCOMPLETE',
 ];
-
-const NO_QUORUM: Obstacle = { reason: 'noQuorum' };
 
 /**
  * Continues the stored thaw, and removes it from the store once nothing remains to be done.

@@ -2,22 +2,19 @@
 import { broadcast } from '../net/retry.js';
 import {
   buildCertificate,
-  type Committee,
   equalBytes,
   type ErrorCode,
-  type Message,
   type Order,
   type RequestBody,
   type SignedLeaf,
-  type ThawOrder,
-  verifyVote,
 } from '../protocol/index.js';
+import { catchUp } from './catch-up.js';
 import type { Context } from './context.js';
-import { catchUp, confirm } from './delivery.js';
+import { confirm } from './delivery.js';
 import { fetchSent, fetchSentFrom } from './fetch.js';
 import { authoritiesWith, isOwnOrder, type QuorumView, readAccount } from './quorum-read.js';
+import { NO_QUORUM, type Obstacle, voteIn } from './responses.js';
 import { completeThaw } from './thawing.js';
-import type { Pending } from './types.js';
 
 /** How long to wait beyond a quorum for an authority that alone may know a pending order. */
 const PENDING_GRACE_MILLIS = 50;
@@ -27,11 +24,6 @@ const FOREIGN_GRACE_MILLIS = 500;
 const ROUNDS_MAX = 1_024;
 const STALLED_ROUNDS_MAX = 6;
 const HINT_MILLIS = 1_000;
-
-/** Why an order has no certificate. None of these frees its sequence number. */
-export type Obstacle = Pick<Pending, 'reason' | 'error'>;
-
-const NO_QUORUM: Obstacle = { reason: 'noQuorum' };
 
 /**
  * Requests votes for a stored order.
@@ -96,19 +88,6 @@ async function requestVotes(
     context.includesHonest(authoritiesWith(errors, (other) => other === code)),
   );
   return error === undefined || error === 'OVERLOADED' ? NO_QUORUM : { reason: 'rejected', error };
-}
-
-/** Returns the vote in a response if the authority has signed it for this order. */
-export function voteIn(
-  committee: Committee,
-  node: number,
-  order: Order | ThawOrder,
-  response: Message | undefined,
-): SignedLeaf | undefined {
-  if (response?.type !== 'transferResponse' && response?.type !== 'withdrawalResponse')
-    return undefined;
-  const { vote } = response;
-  return vote.authority === node && verifyVote(committee, order.digest, vote) ? vote : undefined;
 }
 
 export function voteRequest({ committee: { epoch } }: Context, order: Order): RequestBody {

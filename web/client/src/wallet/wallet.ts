@@ -37,7 +37,8 @@ import type {
   WithdrawResult,
 } from './types.js';
 import { planUnfreeze, unfreeze } from './unfreeze.js';
-import { completeOrders, type Obstacle } from './voting.js';
+import { completeOrders } from './voting.js';
+import type { Obstacle } from './responses.js';
 
 const QUEUED_OPERATIONS_MAX = 1_024;
 

@@ -3,7 +3,7 @@ import { broadcast } from '../net/retry.js';
 import { type AnyCertificate, equalBytes, toHex, verifyCertificate } from '../protocol/index.js';
 import type { Deadline } from '../net/deadline.js';
 import type { Context } from './context.js';
-import { isAcknowledgement } from './delivery.js';
+import { isAcknowledgement } from './responses.js';
 
 /** Only leaked keys can produce more unconfirmed certificates than a history has. */
 const WITNESSED_MAX = 100_000;
