@@ -29,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  *       The non-voting authorities are also probed, so that flows resume as soon as they vote again
  *       and not only after their backoff.
  *   <li>While a flow is delayed for another reason, all nodes are asked with backoff.
+ *   <li>All nodes are asked when a certificate of an earlier epoch is delivered. If its order was
+ *       executed, no response names an epoch, and the proof would be weighed with outdated powers.
  *   <li>An arrival watch may get no response for a long time, so it causes a slow periodic poll.
  * </ul>
  */
@@ -146,6 +148,10 @@ final class EpochMonitor {
       watchPollAtMicros = nowMicros + WATCH_POLL_MICROS;
       poller.pollAll(nowMicros);
     }
+  }
+
+  void onEarlierCertificate(long nowMicros) {
+    poller.pollAll(nowMicros);
   }
 
   void addSource(int node, long nowMicros) {

@@ -298,6 +298,9 @@ public final class FlowRunner implements CommitteeFlows {
     PaymentFlow flow =
         PaymentFlow.ofCertificate(
             committee, check, share(evidence), settings, nextFirstRequestId(), certificate);
+    if (certificate.epoch() < committee.epoch() && rejection == null) {
+      monitor.onEarlierCertificate(microClock.getAsLong());
+    }
     begin(ActiveFlow.of(flow, listener));
   }
 

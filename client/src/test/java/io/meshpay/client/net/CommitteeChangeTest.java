@@ -273,6 +273,26 @@ final class CommitteeChangeTest {
   }
 
   @Test
+  void aRecertificationFollowsTheChainWhenNoResponseNamesAnEpoch() {
+    TestCommittee third = SECOND.next();
+    network.runner.adopt(SECOND.committee());
+    var _ = start(SECOND);
+    network.runMillis(5_000);
+    Node withoutHistory =
+        request ->
+            request instanceof RecertifyRequest
+                ? FakeAuthority.error(request, ErrorCode.SEQUENCE_ALREADY_USED, 1)
+                : FakeAuthority.error(request, ErrorCode.HISTORY_UNAVAILABLE, 1);
+    network.setMembers(third, _ -> withoutHistory);
+
+    network.runner.deliver(FIRST.certificate(ORDER, 0, 1, 2), Evidence.NONE, PATIENT, payment);
+    network.runMillis(400);
+
+    assertInstanceOf(PaymentOutcome.NoQuorum.class, payment.outcome());
+    assertEquals(List.of(SECOND.committee(), third.committee()), network.changes);
+  }
+
+  @Test
   void refusalsFromTheOldEpochDoNotCountInTheNewOne() {
     network.setMembers(FIRST, _ -> _ -> null);
     pay();
