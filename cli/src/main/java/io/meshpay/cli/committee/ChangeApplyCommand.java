@@ -89,7 +89,7 @@ final class ChangeApplyCommand extends ChangeSubcommand {
       throw CommandFailure.usage("--timeout must be at least 1");
     }
     ChangeDirectory directory = new ChangeDirectory(folder);
-    ChangePlan plan = ChangeDirectory.readPlan(directory.plan());
+    ChangePlan plan = readPlan(directory.plan());
     Committee known = directory.readCommittee();
     if (interfaceName == null
         && known.members().stream().anyMatch(member -> member.endpoint().isAnywhere())) {

@@ -13,7 +13,6 @@ import io.meshpay.node.config.CommitteeFiles;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.error.ExitCode;
-import io.meshpay.tools.setup.ChangeDirectory;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -59,7 +58,7 @@ final class ChangeApproveCommand extends ChangeSubcommand {
 
   @Override
   int run(Output output) throws CommandFailure, InvalidChangeException, OperatorException {
-    ChangePlan plan = ChangeDirectory.readPlan(planFile);
+    ChangePlan plan = readPlan(planFile);
     AuthorityConfig config = configOption.read();
     if (shards != null && config.cluster() == null) {
       throw OperatorException.configuration(

@@ -50,7 +50,7 @@ final class ChangeStatusCommand extends ChangeSubcommand {
   @Override
   int run(Output output) throws CommandFailure, InterruptedException, OperatorException {
     ChangeDirectory directory = folder == null ? null : new ChangeDirectory(folder);
-    ChangePlan plan = directory == null ? null : ChangeDirectory.readPlan(directory.plan());
+    ChangePlan plan = directory == null ? null : readPlan(directory.plan());
     Committee known = directory == null ? committeeOption.read() : directory.readCommittee();
     CommitteeStatus status;
     try (CoordinatorNetwork network =

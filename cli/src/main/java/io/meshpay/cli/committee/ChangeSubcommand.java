@@ -4,18 +4,23 @@ import io.meshpay.command.CommandFailure;
 import io.meshpay.command.Output;
 import io.meshpay.core.change.InvalidChangeException;
 import io.meshpay.core.change.plan.ChangePlan;
+import io.meshpay.core.change.plan.ChangePlanJson;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.file.FailureText;
+import io.meshpay.protocol.file.InputFile;
 import io.meshpay.protocol.text.SavedText;
 import java.io.Console;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The output, error handling and confirmation prompt that the steps of a change share. */
 abstract class ChangeSubcommand extends OperatorCommand {
+  private static final int PLAN_BYTES_MAX = 256 * 1024;
+
   /** Runs the step, and returns the exit code. */
   abstract int run(Output output)
       throws CommandFailure,
@@ -82,5 +87,23 @@ abstract class ChangeSubcommand extends OperatorCommand {
   /** Prints a result whose lines may quote other machines. */
   static void print(Output output, ObjectNode json, List<String> lines) {
     output.result(json, lines.stream().map(SavedText::printable).toArray(String[]::new));
+  }
+
+  /** Reads a plan file. */
+  static ChangePlan readPlan(Path file) throws CommandFailure {
+    try {
+      byte[] bytes = InputFile.read(file, PLAN_BYTES_MAX + 1);
+      if (bytes.length > PLAN_BYTES_MAX) {
+        throw CommandFailure.input(
+            "BAD_FILE",
+            "plan file %s is invalid: it is larger than %d bytes".formatted(file, PLAN_BYTES_MAX));
+      }
+      return ChangePlanJson.parse(SavedText.decode(bytes));
+    } catch (IOException e) {
+      throw CommandFailure.input("IO", FailureText.unreadable(file, "plan", e));
+    } catch (InvalidChangeException e) {
+      throw CommandFailure.input(
+          "BAD_FILE", "plan file %s is invalid: %s".formatted(file, e.getMessage()));
+    }
   }
 }

@@ -67,7 +67,7 @@ final class ChangeCommandTest {
                 + " --weight authority-3=2 --add-gateway desk --add-token PTS:0");
     assertEquals(0, run.exitCode(), run.err());
 
-    ChangePlan plan = ChangeDirectory.readPlan(change.plan());
+    ChangePlan plan = ChangeSubcommand.readPlan(change.plan());
     assertEquals(
         List.of("authority-2 1 new", "authority-3 2 stays", "authority-4 1 stays", "extra 1 new"),
         plan.members().stream()
@@ -82,7 +82,7 @@ final class ChangeCommandTest {
     assertEquals(new Token(2, "PTS", 0), plan.tokens().getLast());
     assertTrue(Files.exists(change.member("authority-2").resolve("authority.key")));
     assertFalse(Files.exists(change.member("extra").resolve("authority.key")));
-    assertEquals(plan, ChangeDirectory.readPlan(change.member("desk").resolve("plan.json")));
+    assertEquals(plan, ChangeSubcommand.readPlan(change.member("desk").resolve("plan.json")));
   }
 
   @ParameterizedTest
@@ -138,7 +138,7 @@ final class ChangeCommandTest {
     }
 
     assertEquals(0, run.exitCode(), run.err());
-    List<ChangePlan.Member> planned = ChangeDirectory.readPlan(change.plan()).members();
+    List<ChangePlan.Member> planned = ChangeSubcommand.readPlan(change.plan()).members();
     assertEquals(created.members().get(0).endpoint(), planned.get(0).endpoint());
     assertEquals(members.get(1).endpoint(), planned.get(1).endpoint());
     assertTrue(run.out().contains("move authority-2 from"), run.out());

@@ -495,7 +495,7 @@ final class ClusterCommitteeChangeIT {
       Function<ChangeNetwork, ChangeNetwork> faults)
       throws Exception {
     Committee known = CommitteeJson.parse(Files.readString(committee));
-    ChangePlan plan = ChangeDirectory.readPlan(change.plan());
+    ChangePlan plan = ChangeSubcommand.readPlan(change.plan());
     SigningKey key =
         KeyDocument.read(Files.readString(change.root().resolve("coordinator.key")), null);
     try (CoordinatorNetwork network = CoordinatorNetwork.open(known, committee, null)) {

@@ -1,9 +1,6 @@
 package io.meshpay.tools.setup;
 
 import io.meshpay.command.CommandFailure;
-import io.meshpay.core.change.InvalidChangeException;
-import io.meshpay.core.change.plan.ChangePlan;
-import io.meshpay.core.change.plan.ChangePlanJson;
 import io.meshpay.node.config.CommitteeFiles;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Committee;
@@ -23,7 +20,7 @@ import java.nio.file.Path;
  */
 public record ChangeDirectory(Path root) {
   public static final String PLAN = "plan.json";
-  private static final int PLAN_BYTES_MAX = 256 * 1024;
+  private static final int KEY_BYTES_MAX = 256 * 1024;
 
   /** Returns the public plan, which each operator approves. */
   public Path plan() {
@@ -60,7 +57,7 @@ public record ChangeDirectory(Path root) {
   public SigningKey readCoordinatorKey() throws CommandFailure {
     try {
       return KeyDocument.read(
-          SavedText.decode(InputFile.read(coordinatorKey(), PLAN_BYTES_MAX)), null);
+          SavedText.decode(InputFile.read(coordinatorKey(), KEY_BYTES_MAX)), null);
     } catch (IOException e) {
       throw CommandFailure.input(
           "IO",
@@ -69,24 +66,6 @@ public record ChangeDirectory(Path root) {
     } catch (KeyDocumentException e) {
       throw CommandFailure.input(
           "BAD_FILE", "key file %s: %s".formatted(coordinatorKey(), e.getMessage()));
-    }
-  }
-
-  /** Reads a plan file. */
-  public static ChangePlan readPlan(Path file) throws CommandFailure {
-    try {
-      byte[] bytes = InputFile.read(file, PLAN_BYTES_MAX + 1);
-      if (bytes.length > PLAN_BYTES_MAX) {
-        throw CommandFailure.input(
-            "BAD_FILE",
-            "plan file %s is invalid: it is larger than %d bytes".formatted(file, PLAN_BYTES_MAX));
-      }
-      return ChangePlanJson.parse(SavedText.decode(bytes));
-    } catch (IOException e) {
-      throw CommandFailure.input("IO", FailureText.unreadable(file, "plan", e));
-    } catch (InvalidChangeException e) {
-      throw CommandFailure.input(
-          "BAD_FILE", "plan file %s is invalid: %s".formatted(file, e.getMessage()));
     }
   }
 }
