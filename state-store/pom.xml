@@ -40,7 +40,7 @@
         <artifactId>build-helper-maven-plugin</artifactId>
         <executions>
           <execution>
-            <id>add-simulated-disk</id>
+            <id>add-simulated-disk-and-fixtures</id>
             <phase>generate-test-sources</phase>
             <goals>
               <goal>add-test-source</goal>
@@ -48,6 +48,7 @@
             <configuration>
               <sources>
                 <source>${root.dir}/state-store/src/testing/java</source>
+                <source>${root.dir}/state-store/src/fixtures/java</source>
               </sources>
             </configuration>
           </execution>

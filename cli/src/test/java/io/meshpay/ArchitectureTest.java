@@ -177,6 +177,8 @@ final class ArchitectureTest {
               "io.meshpay.authority.change..",
               "io.meshpay.core.change..",
               "io.meshpay.client.flow..",
+              "io.meshpay.client.delivery..",
+              "io.meshpay.client.relay..",
               "io.meshpay.state.rules..",
               "io.meshpay.pipeline.request..",
               "io.meshpay.pipeline.admission..",
@@ -259,6 +261,7 @@ final class ArchitectureTest {
               resideInAnyPackage(
                   "io.meshpay.pipeline..",
                   "io.meshpay.state..",
+                  "io.meshpay.authority.index..",
                   "io.meshpay.cluster.log..",
                   "io.meshpay.client.session..",
                   "io.meshpay.client.wallet..",

@@ -1,10 +1,10 @@
 package io.meshpay.authority.history;
 
+import io.meshpay.authority.index.RoleFilter;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.file.FailureText;
 import io.meshpay.protocol.message.ExecutedPayment;
 import io.meshpay.protocol.value.PublicKey;
-import io.meshpay.state.history.RoleFilter;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InterruptedIOException;

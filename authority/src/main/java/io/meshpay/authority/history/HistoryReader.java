@@ -1,5 +1,9 @@
 package io.meshpay.authority.history;
 
+import io.meshpay.authority.index.HistoryFeed;
+import io.meshpay.authority.index.HistoryIndex;
+import io.meshpay.authority.index.IndexEntry;
+import io.meshpay.authority.index.RoleFilter;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.certificate.ThawCertificate;
 import io.meshpay.protocol.file.FailureText;
@@ -14,10 +18,6 @@ import io.meshpay.protocol.sbe.TransferCertificateDecoder;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.state.disk.Disk;
 import io.meshpay.state.disk.ReadableDisk;
-import io.meshpay.state.history.HistoryFeed;
-import io.meshpay.state.history.HistoryIndex;
-import io.meshpay.state.history.IndexEntry;
-import io.meshpay.state.history.RoleFilter;
 import io.meshpay.state.journal.format.JournalIdentity;
 import io.meshpay.state.journal.read.JournalRecord;
 import io.meshpay.state.journal.write.Journal;

@@ -1,5 +1,6 @@
 package io.meshpay.authority.history;
 
+import io.meshpay.authority.index.RoleFilter;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.layout.Layout;
@@ -17,7 +18,6 @@ import io.meshpay.protocol.message.SyncRequest;
 import io.meshpay.protocol.message.SyncResponse;
 import io.meshpay.protocol.sbe.HistoryResponseDecoder;
 import io.meshpay.protocol.sbe.SyncResponseDecoder;
-import io.meshpay.state.history.RoleFilter;
 import io.meshpay.state.rules.AccountView;
 import io.meshpay.state.rules.Ledger;
 import io.meshpay.state.rules.TokenSet;

@@ -5,7 +5,6 @@ import io.meshpay.pipeline.metrics.SingleWriterCounter;
 import io.meshpay.protocol.file.FailureText;
 import io.meshpay.state.disk.Disk;
 import io.meshpay.state.disk.ReadableDisk;
-import io.meshpay.state.disk.UncachedDisk;
 import io.meshpay.state.journal.format.JournalCorruptException;
 import io.meshpay.state.journal.format.JournalIdentity;
 import io.meshpay.state.journal.format.JournalIdentityException;

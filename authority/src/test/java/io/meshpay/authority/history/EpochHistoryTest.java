@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.meshpay.authority.index.RoleFilter;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.protocol.message.ArrivalRequest;
@@ -15,7 +16,6 @@ import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.transport.Link;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.state.disk.FileDisk;
-import io.meshpay.state.history.RoleFilter;
 import io.meshpay.state.journal.format.JournalIdentity;
 import io.meshpay.state.journal.write.Journal;
 import io.meshpay.state.journal.write.JournalEnvironment;

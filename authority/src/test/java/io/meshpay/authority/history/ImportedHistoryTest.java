@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.meshpay.authority.data.EpochDirectories;
+import io.meshpay.authority.index.RoleFilter;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.message.ExecutedPayment;
 import io.meshpay.protocol.value.PublicKey;
-import io.meshpay.state.history.RoleFilter;
 import io.meshpay.testing.TestCommittee;
 import java.io.IOException;
 import java.nio.file.Files;

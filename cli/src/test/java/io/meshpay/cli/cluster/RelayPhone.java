@@ -1,5 +1,10 @@
 package io.meshpay.cli.cluster;
 
+import io.meshpay.client.relay.ReadMessage.ChallengeRequest;
+import io.meshpay.client.relay.ReadMessage.ChallengeResponse;
+import io.meshpay.client.relay.ReadMessage.ProofRequest;
+import io.meshpay.client.relay.ReadMessage.ProofResponse;
+import io.meshpay.client.relay.ReadMessageCodec;
 import io.meshpay.protocol.buffer.Buffers;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.certificate.SignedLeaf;
@@ -24,11 +29,6 @@ import io.meshpay.protocol.message.WithdrawalResponse;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.order.WithdrawalOrder;
-import io.meshpay.protocol.relay.ReadMessage.ChallengeRequest;
-import io.meshpay.protocol.relay.ReadMessage.ChallengeResponse;
-import io.meshpay.protocol.relay.ReadMessage.ProofRequest;
-import io.meshpay.protocol.relay.ReadMessage.ProofResponse;
-import io.meshpay.protocol.relay.ReadMessageCodec;
 import io.meshpay.protocol.value.PublicKey;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -1,5 +1,10 @@
 package io.meshpay.load.flow;
 
+import io.meshpay.client.relay.ReadMessage;
+import io.meshpay.client.relay.ReadMessage.ChallengeRequest;
+import io.meshpay.client.relay.ReadMessage.ChallengeResponse;
+import io.meshpay.client.relay.ReadMessage.ProofRequest;
+import io.meshpay.client.relay.ReadMessageCodec;
 import io.meshpay.mesh.CloseableLink;
 import io.meshpay.mesh.MeshLimits;
 import io.meshpay.mesh.link.LinkConnector;
@@ -12,11 +17,6 @@ import io.meshpay.protocol.layout.MalformedMessageException;
 import io.meshpay.protocol.message.ErrorMessage;
 import io.meshpay.protocol.message.MessageAccount;
 import io.meshpay.protocol.message.MessageCodec;
-import io.meshpay.protocol.relay.ReadMessage;
-import io.meshpay.protocol.relay.ReadMessage.ChallengeRequest;
-import io.meshpay.protocol.relay.ReadMessage.ChallengeResponse;
-import io.meshpay.protocol.relay.ReadMessage.ProofRequest;
-import io.meshpay.protocol.relay.ReadMessageCodec;
 import io.meshpay.protocol.sbe.ErrorDecoder;
 import io.meshpay.protocol.transport.FrameReceiver;
 import io.meshpay.protocol.value.Digest;

@@ -1,7 +1,4 @@
-/**
- * Delivery of missing certificates to a lagging authority, by clients or by its peers. These
- * classes have no access to a clock or the network.
- */
+/** What clients and servers share for retries and for delivering certificates. */
 @NullMarked
 package io.meshpay.protocol.delivery;
 

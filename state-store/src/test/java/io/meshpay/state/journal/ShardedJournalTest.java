@@ -19,10 +19,6 @@ import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.state.disk.DiskFile;
 import io.meshpay.state.disk.ReadableFile;
 import io.meshpay.state.disk.SimulatedDisk;
-import io.meshpay.state.history.HistoryFeed;
-import io.meshpay.state.history.HistoryIndex;
-import io.meshpay.state.history.IndexEntry;
-import io.meshpay.state.history.RoleFilter;
 import io.meshpay.state.journal.format.ChangeKind;
 import io.meshpay.state.journal.format.JournalCorruptException;
 import io.meshpay.state.journal.format.JournalFormat;
@@ -51,8 +47,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
-import java.util.stream.Stream;
-import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Tag;
@@ -123,11 +117,6 @@ final class ShardedJournalTest {
     JournalIdentity own = destination.identity;
     SimulatedDisk snapshots = new SimulatedDisk(random.split());
     var _ = new SnapshotStore(snapshots, own).write(new HeapAccountStore(1), 4, own.committeeId());
-    SimulatedDisk history = new SimulatedDisk(random.split());
-    try (HistoryIndex index = indexOf(destination, history)) {
-      index.flush();
-      assertEquals(4, index.addedPosition());
-    }
     for (JournalIdentity wrong :
         List.of(
             source.identity,
@@ -138,59 +127,8 @@ final class ShardedJournalTest {
               JournalIdentityException.class, () -> JournalReader.open(destination.disk, wrong));
       assertTrue(String.valueOf(refusal.getMessage()).contains("it belongs to shard 0 of 2"));
       assertThrows(IOException.class, () -> new SnapshotStore(snapshots, wrong).describe(4));
-      try (HistoryIndex index =
-          HistoryIndex.open(history.copy(random.split()), wrong, 4, Runnable::run, 16)) {
-        assertEquals(0, index.addedPosition());
-      }
     }
     assertEquals(4, new SnapshotStore(snapshots, own).describe(4).position());
-    try (HistoryIndex index = HistoryIndex.open(history, own, 4, Runnable::run, 16)) {
-      assertEquals(4, index.addedPosition());
-    }
-  }
-
-  @Test
-  void eachShardIndexesItsOwnSideOfATransfer() throws IOException {
-    try (HistoryIndex payers = indexOf(source, new SimulatedDisk(random.split()));
-        HistoryIndex payees = indexOf(destination, new SimulatedDisk(random.split()));
-        JournalReader reader = JournalReader.open(destination.disk, destination.identity)) {
-      assertEquals(4, payers.newest(PAYER, RoleFilter.SENT, Long.MAX_VALUE, 9).size());
-      assertEquals(List.of(), payers.newest(PAYEE, RoleFilter.BOTH, Long.MAX_VALUE, 9));
-      assertEquals(List.of(), payees.newest(PAYER, RoleFilter.BOTH, Long.MAX_VALUE, 9));
-      List<DirectBuffer> received = new ArrayList<>();
-      for (IndexEntry entry : payees.newest(PAYEE, RoleFilter.RECEIVED, Long.MAX_VALUE, 9)) {
-        DirectBuffer certificate = reader.read(entry.position(), entry.offset()).certificate();
-        byte[] copy = new byte[certificate.capacity()];
-        certificate.getBytes(0, copy);
-        received.add(new UnsafeBuffer(copy));
-      }
-      assertEquals(
-          Stream.of(THAWED, TRANSFER)
-              .map(order -> new UnsafeBuffer(source.certificate(order).toBytes()))
-              .toList(),
-          received);
-    }
-  }
-
-  @Test
-  void payeesShardListsTheCreditOfAThawUntilEveryReceiptHasArrived() throws IOException {
-    try (HistoryIndex payees = indexOf(destination, new SimulatedDisk(random.split()))) {
-      assertEquals(1, payees.newest(PAYEE, RoleFilter.THAWED, Long.MAX_VALUE, 9).size());
-    }
-    assertNull(source.execute(pay(PAYER, PAYEE, 2, 2)));
-    shards.quiesce();
-    try (HistoryIndex payees = indexOf(destination, new SimulatedDisk(random.split()))) {
-      assertEquals(List.of(), payees.newest(PAYEE, RoleFilter.THAWED, Long.MAX_VALUE, 9));
-    }
-  }
-
-  private static HistoryIndex indexOf(TestShard shard, SimulatedDisk disk) throws IOException {
-    long position = shard.journal().position();
-    HistoryIndex index = HistoryIndex.open(disk, shard.identity, position, Runnable::run, 16);
-    try (JournalReader reader = JournalReader.open(shard.disk, shard.identity)) {
-      new HistoryFeed(index).feed(reader, position);
-    }
-    return index;
   }
 
   @Test

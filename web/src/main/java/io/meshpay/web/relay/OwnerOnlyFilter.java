@@ -1,5 +1,6 @@
 package io.meshpay.web.relay;
 
+import io.meshpay.client.relay.ReadMessage;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.certificate.ThawCertificate;
 import io.meshpay.protocol.error.ErrorCode;
@@ -9,7 +10,6 @@ import io.meshpay.protocol.message.RecertifyRequest;
 import io.meshpay.protocol.message.SyncRequest;
 import io.meshpay.protocol.message.SyncResponse;
 import io.meshpay.protocol.order.TransferOrder;
-import io.meshpay.protocol.relay.ReadMessage;
 import io.meshpay.protocol.value.PublicKey;
 import java.util.EnumSet;
 import java.util.List;

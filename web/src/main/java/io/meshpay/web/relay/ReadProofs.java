@@ -1,15 +1,15 @@
 package io.meshpay.web.relay;
 
+import io.meshpay.client.relay.ReadMessage;
+import io.meshpay.client.relay.ReadMessage.ChallengeRequest;
+import io.meshpay.client.relay.ReadMessage.ChallengeResponse;
+import io.meshpay.client.relay.ReadMessage.ProofRequest;
+import io.meshpay.client.relay.ReadMessage.ProofResponse;
+import io.meshpay.client.relay.ReadMessageCodec;
 import io.meshpay.mesh.fair.FairQueue;
 import io.meshpay.protocol.crypto.SignatureVerifier;
 import io.meshpay.protocol.crypto.SignatureVerifiers;
 import io.meshpay.protocol.crypto.SigningContext;
-import io.meshpay.protocol.relay.ReadMessage;
-import io.meshpay.protocol.relay.ReadMessage.ChallengeRequest;
-import io.meshpay.protocol.relay.ReadMessage.ChallengeResponse;
-import io.meshpay.protocol.relay.ReadMessage.ProofRequest;
-import io.meshpay.protocol.relay.ReadMessage.ProofResponse;
-import io.meshpay.protocol.relay.ReadMessageCodec;
 import io.meshpay.protocol.value.Digest;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;

@@ -1,5 +1,7 @@
 package io.meshpay.web.relay;
 
+import io.meshpay.client.relay.ReadMessage;
+import io.meshpay.client.relay.ReadMessageCodec;
 import io.meshpay.protocol.buffer.Buffers;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.layout.Layout;
@@ -17,8 +19,6 @@ import io.meshpay.protocol.order.PayoutDetails;
 import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.order.WithdrawalOrder;
-import io.meshpay.protocol.relay.ReadMessage;
-import io.meshpay.protocol.relay.ReadMessageCodec;
 import io.meshpay.protocol.sbe.ConfirmationResponseDecoder;
 import io.meshpay.protocol.sbe.PayoutRequestDecoder;
 import io.meshpay.protocol.value.PublicKey;

@@ -2,6 +2,8 @@ package io.meshpay.web.relay;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.meshpay.client.relay.ReadMessage;
+import io.meshpay.client.relay.ReadMessageCodec;
 import io.meshpay.protocol.buffer.Buffers;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.error.ErrorCode;
@@ -10,8 +12,6 @@ import io.meshpay.protocol.message.ErrorMessage;
 import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.message.MessageCodec;
 import io.meshpay.protocol.message.SettlementRequest;
-import io.meshpay.protocol.relay.ReadMessage;
-import io.meshpay.protocol.relay.ReadMessageCodec;
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.testing.TestCommittee;

@@ -6,12 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.meshpay.client.relay.ReadMessage;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.message.ErrorMessage;
 import io.meshpay.protocol.message.LinkResponse;
 import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.message.MessageCodec;
-import io.meshpay.protocol.relay.ReadMessage;
 import io.meshpay.testing.Seed;
 import io.meshpay.testing.TestCommittee;
 import io.meshpay.web.SecurityDocument;

@@ -45,9 +45,6 @@ public final class CertificateCompressor {
   static final int FORM_WHOLE = 0;
   static final int FORM_TRANSFER = 1;
 
-  /** The bytes that precede the order and the votes in form 1. */
-  static final int TRANSFER_PREFIX_BYTES = PREFIX_BYTES + 2 + 4;
-
   static final int VOTE_BYTES = 10;
   static final int VOTE_ITEMS = 6;
   static final int ITEM_BITS = 2;

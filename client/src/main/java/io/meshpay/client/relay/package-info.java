@@ -1,0 +1,8 @@
+/**
+ * The messages with which a client proves to a web node that it may read an account. They never
+ * reach an authority or a gateway. See "Private reads" in docs/protocol.md.
+ */
+@NullMarked
+package io.meshpay.client.relay;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,0 @@
-package io.meshpay.state.history;
-
-/** Whether an account was the sender or the recipient of a payment. */
-public enum HistoryRole {
-  SENT,
-  RECEIVED
-}
