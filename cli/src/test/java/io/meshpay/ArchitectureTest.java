@@ -1,26 +1,44 @@
 package io.meshpay;
 
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.AccessTarget.CodeUnitAccessTarget;
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
+import javax.xml.parsers.DocumentBuilderFactory;
+import javax.xml.xpath.XPath;
+import javax.xml.xpath.XPathFactory;
+import javax.xml.xpath.XPathNodes;
+import org.w3c.dom.Document;
+import org.w3c.dom.Node;
 
 /**
  * Enforces the module structure of {@code docs/architecture.md} with ArchUnit: dependencies point
@@ -234,14 +252,176 @@ final class ArchitectureTest {
           .haveNameMatching(
               "java\\.time\\.(Clock|InstantSource)|java\\.util\\.concurrent\\.ThreadLocalRandom");
 
+  /** The modules that hold everything that decides a vote, which an auditor must read. */
+  private static final List<String> CORE_MODULES =
+      List.of("protocol", "state-store", "ingest-pipeline", "authority-core");
+
+  private static final int CORE_LINES_MAX = 30_000;
+
+  private static final DescribedPredicate<JavaClass> CORE =
+      resideInAnyPackage(
+              "io.meshpay.protocol..",
+              "io.meshpay.state..",
+              "io.meshpay.pipeline..",
+              "io.meshpay.core..")
+          .as("are in the core modules");
+
+  /** The Maven group and the Java package of each library that the core may use. */
+  private static final Map<String, String> CORE_LIBRARIES =
+      Map.of(
+          "com.google.crypto.tink", "com.google.crypto.tink..",
+          "com.lmax", "com.lmax.disruptor..",
+          "net.openhft", "net.openhft..",
+          "org.agrona", "org.agrona..",
+          "org.bouncycastle", "org.bouncycastle..",
+          "org.conscrypt", "org.conscrypt..",
+          "org.jspecify", "org.jspecify..",
+          "org.slf4j", "org.slf4j..",
+          "software.amazon.cryptools", "com.amazon.corretto..",
+          "tools.jackson.core", "tools.jackson..");
+
+  private static final Path ROOT = Path.of(System.getProperty("meshpay.root", ".."));
+
+  /** In particular, the core uses no Vert.x, Netty, picocli, Micrometer or mesh code. */
   @ArchTest
-  static final ArchRule ledgerIsIndependentOfItsDriver =
+  static final ArchRule coreUsesOnlyItsListedLibraries =
+      classes()
+          .that(CORE)
+          .should()
+          .onlyDependOnClassesThat(
+              CORE.or(
+                      resideInAnyPackage(
+                          "java..", "javax.crypto..", "jdk..", "com.sun.management.."))
+                  .or(resideInAnyPackage(CORE_LIBRARIES.values().toArray(String[]::new))));
+
+  @ArchTest
+  static void corePomsDeclareOnlyTheListedLibraries(JavaClasses unused) throws Exception {
+    XPath xpath = XPathFactory.newInstance().newXPath();
+    // Every module inherits the dependencies of the parent.
+    for (String module : Stream.concat(Stream.of("."), CORE_MODULES.stream()).toList()) {
+      Document pom =
+          DocumentBuilderFactory.newInstance()
+              .newDocumentBuilder()
+              .parse(ROOT.resolve(module).resolve("pom.xml").toFile());
+      XPathNodes dependencies =
+          xpath.evaluateExpression(
+              "(/project|//profile)/dependencies/dependency[not(scope='test')]",
+              pom,
+              XPathNodes.class);
+      assertNotEquals(0, dependencies.size(), module);
+      for (Node dependency : dependencies) {
+        String group = xpath.evaluate("groupId", dependency);
+        String artifact = xpath.evaluate("artifactId", dependency);
+        assertTrue(
+            group.equals("io.meshpay")
+                ? CORE_MODULES.contains(artifact)
+                : CORE_LIBRARIES.containsKey(group),
+            "%s/pom.xml brings %s:%s into the core".formatted(module, group, artifact));
+      }
+    }
+  }
+
+  @ArchTest
+  static void coreStaysSmallEnoughToAudit(JavaClasses unused) throws IOException {
+    long lines = 0;
+    for (String module : CORE_MODULES) {
+      try (Stream<Path> files = Files.walk(ROOT.resolve(module).resolve("src/main/java"))) {
+        for (Path file : files.filter(path -> path.toString().endsWith(".java")).toList()) {
+          lines += codeLines(Files.readString(file));
+        }
+      }
+    }
+    assertTrue(
+        lines <= CORE_LINES_MAX,
+        "the core has %d code lines, more than %d; move out or delete what decides no vote"
+            .formatted(lines, CORE_LINES_MAX));
+  }
+
+  /** Counts the lines of a formatted source file, without comments, imports and blank lines. */
+  private static long codeLines(String source) {
+    return source
+        .replaceAll("(?ms)^ */\\*.*?\\*/", "")
+        .lines()
+        .map(String::strip)
+        .filter(line -> !line.isEmpty() && !line.matches("(//|import |package ).*"))
+        .count();
+  }
+
+  /**
+   * Classes in the core modules that decide no vote, which an auditor may skip. They stay there
+   * because they are released API, several other modules share them, or they read a format whose
+   * details are private to its package.
+   */
+  private static final DescribedPredicate<JavaClass> FENCED_OFF =
+      resideInAPackage("io.meshpay..")
+          .and(
+              nameMatching(
+                  "io\\.meshpay\\.(protocol\\.(certificate\\.Receipt"
+                      + "|crypto\\.(KeyDocument(Exception)?|PassphraseKdf)"
+                      + "|delivery\\.CertificateSource|file\\.CommitteeUpdater|text\\.Html"
+                      + "|treehead\\.(ShardTreeHead|SignedTreeHead|TreeHeadJson))"
+                      + "|state\\.(epoch\\.StateFileIndex"
+                      + "|journal\\.(JournalBackup|PrunableSegment|SegmentArchive)"
+                      + "|journal\\.read\\.(ArchiveReader|InclusionProof(Builder)?|JournalMerkleVerifier)))"
+                      + "(\\$.*)?"))
+          .as("are fenced off");
+
+  @ArchTest
+  static final ArchRule coreDoesNotUseFencedOffClasses =
       noClasses()
-          .that()
-          .resideInAnyPackage("io.meshpay.protocol..", "io.meshpay.state..")
+          .that(CORE.and(not(FENCED_OFF)))
+          .and()
+          // Its method prove is the entry to the inclusion proofs, and nothing in the core calls
+          // it.
+          .doNotHaveFullyQualifiedName("io.meshpay.state.journal.read.JournalReader")
+          .should()
+          .dependOnClassesThat(FENCED_OFF)
+          .orShould()
+          .callMethod("io.meshpay.state.journal.read.JournalReader", "prove", "long", "long");
+
+  /** The stages only write their counters and histograms, so no vote depends on a metric. */
+  @ArchTest
+  static final ArchRule coreNeverReadsItsMetrics =
+      noClasses()
+          .that(CORE)
+          .and()
+          .resideOutsideOfPackage("io.meshpay.pipeline.metrics..")
+          .should()
+          .accessTargetWhere(
+              describe(
+                  "a metric is read",
+                  access ->
+                      access.getTargetOwner().getPackageName().equals("io.meshpay.pipeline.metrics")
+                          && !access.getTargetOwner().isEnum()
+                          && access.getTarget() instanceof CodeUnitAccessTarget target
+                          && !target.getRawReturnType().isEquivalentTo(void.class)
+                          // The clock, whose readings are passed back as the ends of intervals.
+                          && !target.getName().equals("now")));
+
+  /** Only a member's driver sends requests; the rules of a committee change are plain functions. */
+  @ArchTest
+  static final ArchRule rulesOfACommitteeChangeUseNoNetwork =
+      noClasses()
+          .that(CORE)
+          .and()
+          .resideOutsideOfPackages(
+              "io.meshpay.core.change.net..", "io.meshpay.core.change.member..")
           .should()
           .dependOnClassesThat()
-          .resideInAnyPackage("io.vertx..", "io.netty..", "com.lmax..", "io.micrometer..");
+          .resideInAPackage("io.meshpay.core.change.net..");
+
+  @ArchTest
+  static final ArchRule paymentRulesSeeShardsOnlyThroughTheirPort =
+      noClasses()
+          .that()
+          .haveNameMatching(
+              "io\\.meshpay\\.state\\.rules\\.(PaymentRules|PaymentChange|ThawRules"
+                  + "|Ledger(Thaws|Withdrawals|Initializer)|SupplyLimit|VoteLimiter)(\\$.*)?")
+          .should()
+          .dependOnClassesThat()
+          .haveNameMatching(
+              "io\\.meshpay\\.state\\.(shard\\..*|rules\\.(CapacityMessage|CrossShardCredits"
+                  + "|ForeignCapacity|PayeeReservations|ShardEntries).*)");
 
   @ArchTest
   static final ArchRule disruptorIsUsedOnlyByDrivers =
