@@ -22,7 +22,7 @@ import io.meshpay.protocol.crypto.SignatureVerifier;
 import io.meshpay.protocol.transport.FrameReceiver;
 import io.meshpay.protocol.treehead.TreeHead;
 import io.meshpay.state.journal.write.Journal;
-import io.meshpay.state.replication.ChangeBatch;
+import io.meshpay.state.recovery.ChangeBatch;
 import io.meshpay.state.rules.Ledger;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

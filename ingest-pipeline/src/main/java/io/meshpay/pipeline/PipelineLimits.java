@@ -13,13 +13,6 @@ package io.meshpay.pipeline;
  */
 public record PipelineLimits(
     int slots, int messageBytesMax, int batchSlotsMax, int leavesMax, boolean journalHasThread) {
-  /**
-   * Returns limits with a ring of 4,096 slots, batches of at most 256 requests, and one signature
-   * per vote.
-   */
-  public static PipelineLimits forMessagesUpTo(int messageBytesMax) {
-    return new PipelineLimits(4096, messageBytesMax, 256, 1, false);
-  }
 
   public PipelineLimits {
     if (Integer.bitCount(slots) != 1) {

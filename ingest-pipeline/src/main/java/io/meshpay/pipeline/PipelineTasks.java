@@ -9,7 +9,7 @@ import io.meshpay.pipeline.request.PipelineTask;
 import io.meshpay.protocol.treehead.TreeHead;
 import io.meshpay.state.journal.format.JournalMerkleTree;
 import io.meshpay.state.journal.write.Journal;
-import io.meshpay.state.replication.ChangeBatch;
+import io.meshpay.state.recovery.ChangeBatch;
 import io.meshpay.state.rules.Ledger;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;

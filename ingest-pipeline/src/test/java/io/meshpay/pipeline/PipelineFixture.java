@@ -44,6 +44,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PipelineFixture implements AutoCloseable {
   static final int MESSAGE_BYTES_MAX = 4096;
+
+  /** A ring of 4,096 slots, batches of at most 256 requests, and one signature per vote. */
+  static final PipelineLimits USUAL_LIMITS =
+      new PipelineLimits(4096, MESSAGE_BYTES_MAX, 256, 1, false);
+
   private static final TokenSet TOKENS = TokenSet.of(TestCommittee.USD);
 
   /** The index of the payer whose key is also the gateway's. */
@@ -62,12 +67,12 @@ public final class PipelineFixture implements AutoCloseable {
   private final Journal journal;
 
   PipelineFixture() {
-    this(PipelineLimits.forMessagesUpTo(MESSAGE_BYTES_MAX), new HeapAccountStore(1000));
+    this(USUAL_LIMITS, new HeapAccountStore(1000));
   }
 
   PipelineFixture(PipelineTimings timings) {
     this(
-        PipelineLimits.forMessagesUpTo(MESSAGE_BYTES_MAX),
+        USUAL_LIMITS,
         new HeapAccountStore(1000),
         new TempJournalDirectory(UnaryOperator.identity()),
         TempJournalDirectory::open,
@@ -97,7 +102,7 @@ public final class PipelineFixture implements AutoCloseable {
   /** Starts a pipeline whose threads come from the given factory. */
   static PipelineFixture withThreads(ThreadFactory threads) {
     return new PipelineFixture(
-        PipelineLimits.forMessagesUpTo(MESSAGE_BYTES_MAX),
+        USUAL_LIMITS,
         new HeapAccountStore(1000),
         new TempJournalDirectory(UnaryOperator.identity()),
         TempJournalDirectory::open,
@@ -108,7 +113,7 @@ public final class PipelineFixture implements AutoCloseable {
   /** Starts a pipeline whose journal fsyncs only at intervals of the given clock. */
   static PipelineFixture withIntervals(LongSupplier nanoClock) {
     return new PipelineFixture(
-        PipelineLimits.forMessagesUpTo(MESSAGE_BYTES_MAX),
+        USUAL_LIMITS,
         new HeapAccountStore(1000),
         new TempJournalDirectory(UnaryOperator.identity()),
         (folder, identity) -> folder.open(identity, JournalSync.INTERVAL, nanoClock),

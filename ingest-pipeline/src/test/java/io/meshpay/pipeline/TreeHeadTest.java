@@ -85,7 +85,7 @@ final class TreeHeadTest {
     FaultInjectingDisk.Faults faults = new FaultInjectingDisk.Faults();
     try (PipelineFixture running =
         new PipelineFixture(
-            PipelineLimits.forMessagesUpTo(PipelineFixture.MESSAGE_BYTES_MAX),
+            PipelineFixture.USUAL_LIMITS,
             new HeapAccountStore(1000),
             folder -> new FaultInjectingDisk(folder, faults))) {
       assertInstanceOf(TransferResponse.class, vote(running, order(running, 0)));

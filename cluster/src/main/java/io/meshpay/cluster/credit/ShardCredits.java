@@ -6,7 +6,7 @@ import io.meshpay.protocol.committee.ShardMap;
 import io.meshpay.protocol.transport.FrameReceiver;
 import io.meshpay.state.journal.read.JournalReader;
 import io.meshpay.state.journal.write.Journal;
-import io.meshpay.state.replication.ChangeBatch;
+import io.meshpay.state.recovery.ChangeBatch;
 import io.meshpay.state.rules.CrossShardCredits;
 import io.meshpay.state.rules.Ledger;
 import io.meshpay.state.shard.ShardCredit;

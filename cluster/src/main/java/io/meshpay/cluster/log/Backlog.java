@@ -2,7 +2,7 @@ package io.meshpay.cluster.log;
 
 import io.meshpay.pipeline.Pipeline;
 import io.meshpay.pipeline.request.PipelineTask;
-import io.meshpay.state.replication.ChangeBatch;
+import io.meshpay.state.recovery.ChangeBatch;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.meshpay.cluster.log;
 
-import io.meshpay.state.replication.ChangeBatch;
+import io.meshpay.state.recovery.ChangeBatch;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;

@@ -15,7 +15,7 @@ import io.meshpay.pipeline.commit.Role;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.sbe.OrderKind;
 import io.meshpay.state.disk.ReadableFile;
-import io.meshpay.state.replication.ChangeBatch;
+import io.meshpay.state.recovery.ChangeBatch;
 import io.meshpay.state.rules.Ledger;
 import io.meshpay.testing.TestCommittee;
 import java.io.IOException;

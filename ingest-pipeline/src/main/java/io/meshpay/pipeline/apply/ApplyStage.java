@@ -8,7 +8,7 @@ import io.meshpay.pipeline.request.PipelineTask;
 import io.meshpay.pipeline.request.Slot;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.state.journal.write.Journal;
-import io.meshpay.state.replication.ChangeBatch;
+import io.meshpay.state.recovery.ChangeBatch;
 import io.meshpay.state.rules.Ledger;
 import org.jspecify.annotations.Nullable;
 

@@ -4,7 +4,7 @@ import io.meshpay.pipeline.request.PipelineTask;
 import io.meshpay.pipeline.request.Slot;
 import io.meshpay.protocol.sbe.OrderKind;
 import io.meshpay.state.journal.write.ChangeSink;
-import io.meshpay.state.replication.ChangeBatch;
+import io.meshpay.state.recovery.ChangeBatch;
 
 /** Writes the ledger changes that a slot has caused to a journal or to a batch for replication. */
 public final class SlotChanges {

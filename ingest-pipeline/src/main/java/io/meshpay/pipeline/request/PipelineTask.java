@@ -1,7 +1,7 @@
 package io.meshpay.pipeline.request;
 
 import io.meshpay.state.journal.write.Journal;
-import io.meshpay.state.replication.ChangeBatch;
+import io.meshpay.state.recovery.ChangeBatch;
 import io.meshpay.state.rules.Ledger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;

@@ -5,7 +5,7 @@ import io.meshpay.pipeline.request.RequestKind;
 import io.meshpay.pipeline.request.Slot;
 import io.meshpay.protocol.sbe.TransferOrderDecoder;
 import io.meshpay.protocol.value.PublicKey;
-import io.meshpay.state.replication.ChangeBatch;
+import io.meshpay.state.recovery.ChangeBatch;
 import java.util.concurrent.atomic.AtomicLongArray;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;

@@ -14,11 +14,11 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Repeats a recorded change on a ledger, for recovery and for replication. */
-public final class ChangeRestorer {
+final class ChangeRestorer {
   private final Ledger ledger;
   private final TransferOrderDecoder transfer = new TransferOrderDecoder();
 
-  public ChangeRestorer(Ledger ledger) {
+  ChangeRestorer(Ledger ledger) {
     this.ledger = ledger;
   }
 
@@ -29,7 +29,7 @@ public final class ChangeRestorer {
    * @param postings the change's recorded postings for other shards
    * @throws IllegalStateException if the change is impossible in the ledger's state
    */
-  public void restore(
+  void restore(
       ChangeKind kind,
       OrderKind orderKind,
       DirectBuffer bytes,

@@ -109,11 +109,6 @@ public final class Int128 implements Comparable<Int128> {
     return set(differenceHigh, differenceLow);
   }
 
-  /** Returns whether this number is negative. */
-  public boolean isNegative() {
-    return high < 0;
-  }
-
   /** Returns whether this number is zero. */
   public boolean isZero() {
     return (high | low) == 0;

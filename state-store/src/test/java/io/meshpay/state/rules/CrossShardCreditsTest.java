@@ -20,7 +20,7 @@ import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.sbe.Outcome;
 import io.meshpay.protocol.sbe.TransferOrderDecoder;
 import io.meshpay.protocol.value.PublicKey;
-import io.meshpay.state.replication.ChangeBatch;
+import io.meshpay.state.recovery.ChangeBatch;
 import io.meshpay.state.shard.CreditResult;
 import io.meshpay.state.shard.Shard;
 import io.meshpay.state.shard.ShardCredit;

@@ -68,7 +68,7 @@ final class Int128Test {
     BigInteger x = a.toBigInteger();
     BigInteger y = b.toBigInteger();
     assertEquals(Integer.signum(x.compareTo(y)), Integer.signum(a.compareTo(b)));
-    assertEquals(x.signum() < 0, a.isNegative());
+
     assertEquals(x.signum() == 0, a.isZero());
     assertEquals(x.equals(y), a.equals(b));
     checkResult(x.add(y), a, () -> new Int128().set(a).add(b));

@@ -1,4 +1,4 @@
-package io.meshpay.state.replication;
+package io.meshpay.state.recovery;
 
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.sbe.OrderKind;
@@ -7,7 +7,6 @@ import io.meshpay.state.journal.format.CertificateLayout;
 import io.meshpay.state.journal.format.ChangeKind;
 import io.meshpay.state.journal.format.JournalFormat;
 import io.meshpay.state.journal.write.ChangeSink;
-import io.meshpay.state.recovery.ChangeRestorer;
 import io.meshpay.state.rules.Ledger;
 import io.meshpay.state.shard.ShardCredit;
 import io.meshpay.state.shard.ShardPostings;
