@@ -135,6 +135,20 @@ async function payUnconfirmed(world: World, wallet: p.Wallet, id: string): Promi
   world.intercept = ({ forward }) => forward();
 }
 
+test('a repeated payment follows a change although no response names an epoch', async () => {
+  const world = new World();
+  const { wallet } = world.device(world.fundedKey());
+  const payment = { ...transfer(10n), id: p.randomOrderId() };
+  await world.run(wallet.pay(payment));
+  world.change();
+  await world.run(wallet.state());
+  await world.elapse(5_000);
+  world.change({ replaced: [0, 1, 2] });
+  expect(await world.run(wallet.pay(payment))).toMatchObject({ status: 'paid', repeated: true });
+  await world.elapse(1_000);
+  expect([wallet.committee.epoch, balanceOf(world, payee)]).toEqual([3n, 10n]);
+});
+
 test('an old certificate wins among several carried orders', async () => {
   const world = new World();
   const key = world.fundedKey();
