@@ -5,7 +5,6 @@ import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.authority.config.AuthorityFiles;
 import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.authority.data.LedgerStats;
-import io.meshpay.authority.data.OpenedStorage;
 import io.meshpay.authority.data.TextFileWriter;
 import io.meshpay.authority.epoch.EpochStore;
 import io.meshpay.authority.epoch.Membership;
@@ -26,6 +25,8 @@ import io.meshpay.authority.state.ServiceState;
 import io.meshpay.authority.status.AuthorityInfo;
 import io.meshpay.authority.status.MeshMetrics;
 import io.meshpay.authority.status.Telemetry;
+import io.meshpay.core.data.OpenedStorage;
+import io.meshpay.core.lifecycle.Lifecycle;
 import io.meshpay.mesh.MeshNetwork;
 import io.meshpay.mesh.MeshServer;
 import io.meshpay.mesh.discovery.MeshDiscovery;
@@ -54,9 +55,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Wires a member's components together in dependency order: data directory, HTTP, ledger, pipeline,
- * network. They are closed in reverse order. This class defines only the order; the details are in
- * {@link StorageComponent}, {@link HttpComponent}, {@link PipelineComponent}, {@link
- * NetworkComponent}, {@link MaintenanceComponent} and {@link ChangeComponent}.
+ * network. They are closed in reverse order. The {@link Lifecycle} decides when the key may vote.
+ * The details are in {@link StorageComponent}, {@link HttpComponent}, {@link PipelineComponent},
+ * {@link NetworkComponent}, {@link MaintenanceComponent} and {@link ChangeComponent}.
  */
 final class AuthorityAssembly implements Assembly {
   private final int cores = Runtime.getRuntime().availableProcessors();
@@ -75,7 +76,7 @@ final class AuthorityAssembly implements Assembly {
   private volatile int httpPort;
   private volatile int meshPort;
   private volatile @Nullable MeshNetwork network;
-  private volatile @Nullable Pipeline pipeline;
+  private volatile @Nullable PipelineVoter voter;
 
   AuthorityAssembly(
       EpochContext context, Membership membership, StartKind startKind, boolean isReadOnly) {
@@ -107,10 +108,10 @@ final class AuthorityAssembly implements Assembly {
 
   @Override
   public void halt() {
-    Pipeline failed = pipeline;
+    PipelineVoter failed = voter;
     if (failed != null) {
-      failed.setVoting(false);
-      failed.close();
+      failed.lifecycle().halt();
+      failed.pipeline().close();
     }
   }
 
@@ -118,7 +119,13 @@ final class AuthorityAssembly implements Assembly {
   public void open() throws OperatorException, InterruptedException {
     AuthorityFiles files =
         AuthorityFiles.of(config, membership.committee(), context.keys().load(membership.key()));
-    StorageComponent storage = openStorage(files);
+    Lifecycle lifecycle =
+        membership.lifecycle(
+            context.config(),
+            files.key().publicKey(),
+            isReadOnly ? Lifecycle.Mode.READ_ONLY : Lifecycle.Mode.SINGLE,
+            startKind == StartKind.WITNESSED);
+    StorageComponent storage = openStorage(files, lifecycle);
 
     PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     MeshVertx mesh = NetworkComponent.openVertx(config.mesh(), registry, cores);
@@ -135,7 +142,7 @@ final class AuthorityAssembly implements Assembly {
     this.network = network;
     ChangeComponent change = new ChangeComponent(context, membership, network);
     MeshSecurity security = NetworkComponent.security(config, files.committee());
-    boolean isStopped = ChangeComponent.isStopped(context.config(), membership);
+
     int messageBytesMax = MessageLimits.of(files.committee()).messageBytesMax();
     Map<AuxiliaryService, MessageHandler> services =
         new EnumMap<>(change.services(storage.isReadOnly()));
@@ -158,11 +165,12 @@ final class AuthorityAssembly implements Assembly {
         "state",
         _ -> {
           stages.requireStopped();
-          storage.closeState(
-              state, serviceState.now().state() == AuthorityState.FAILED, change.hasEnded());
+          storage.closeState(state, serviceState.now().state() == AuthorityState.FAILED);
         });
     Pipeline pipeline = stages.open(files, context.verifier().verifier(), state);
-    this.pipeline = pipeline;
+    PipelineVoter voter = new PipelineVoter(config.name(), lifecycle, pipeline, serviceState);
+    this.voter = voter;
+    lifecycle.attach(voter);
     shutdownSteps.add("network", millis -> VertxFutures.await(network.close(), millis));
     shutdownSteps.add("pipeline", millis -> stages.drain(pipeline, millis));
     LedgerStatsCache ledger = new LedgerStatsCache(pipeline, opened);
@@ -172,9 +180,7 @@ final class AuthorityAssembly implements Assembly {
         network,
         ledger,
         new TreeHeadSigner(pipeline::treeHead, files.key(), files.committee(), System::nanoTime));
-    if (isStopped) {
-      var _ = pipeline.stopEpoch(() -> {});
-    } else if (!storage.isReadOnly() && startKind == StartKind.PROCESS) {
+    if (!pipeline.isStopped() && !storage.isReadOnly() && startKind == StartKind.PROCESS) {
       stages.expectSigners(pipeline, state); // In a later start, the verifier still has its tables.
     }
     pipeline.start();
@@ -186,7 +192,7 @@ final class AuthorityAssembly implements Assembly {
     shutdownSteps.add("history", history::close);
     history.followCommits(pipeline::onDurable);
     history.start();
-    VotingGuard votingGuard = new VotingGuard(config.name(), storage, pipeline, serviceState);
+
     security.expireKeysOn(network);
     PeerComponent peers =
         new PeerComponent(
@@ -201,12 +207,12 @@ final class AuthorityAssembly implements Assembly {
                     messageBytesMax,
                     files.index(),
                     thread,
-                    lost -> votingGuard.revoke(LedgerQueries.describeLostVote(lost))),
+                    lost -> voter.revoke(LedgerQueries.describeLostVote(lost))),
             storage.directory().folder(),
             TextFileWriter.LOCAL,
             network,
             security,
-            votingGuard::revoke);
+            voter::revoke);
     shutdownSteps.add("peer links", millis -> VertxFutures.await(peers.close(), millis));
     history.reserveFor(peers.inbox()::memberOf);
     QueueMetrics.register(registry, peers.inbox(), history, change.service());
@@ -215,7 +221,7 @@ final class AuthorityAssembly implements Assembly {
     services.put(AuxiliaryService.CHAINS, peers.chainMessages());
     FrameReceiver requests = pipeline.receiver(services);
     if (early != null) {
-      votingGuard.finishStartup();
+      voter.finishStartup(storage.directory());
     }
     front.attach(requests);
     MeshServer tcp =
@@ -245,8 +251,9 @@ final class AuthorityAssembly implements Assembly {
       telemetry.add(peers::view, peers::equivocators);
       // Not in read-only mode: another process may be running as this authority.
       peers.start(meshPort);
-      if (early == null && !membership.isSuperseded()) {
+      if (lifecycle.awaitsPeers()) {
         peers.awaitPeerEvidence();
+        lifecycle.onPeersHeard();
       }
     }
     String interfaceName = config.mesh().networkInterface();
@@ -267,7 +274,7 @@ final class AuthorityAssembly implements Assembly {
     }
     if (early == null) {
       // Done last, so that a failed first start leaves the data directory marked as new.
-      votingGuard.finishStartup();
+      voter.finishStartup(storage.directory());
     }
     NodeConnector connector =
         new NodeConnector(
@@ -280,7 +287,9 @@ final class AuthorityAssembly implements Assembly {
     telemetry.add(endpoint);
     log(mesh, telemetry.info(), files, opened);
     if (!storage.isReadOnly()) {
-      ChangingMember member = new ChangingMember(context, storage, pipeline, peers, ledger);
+      ChangeComponent.Member member =
+          new ChangeComponent.Member(
+              lifecycle, peers, ledger, new ChangeReadiness(context, System::nanoTime));
       change.start(member, files.key(), pipeline, security, peers.discovery());
       MaintenanceComponent.watchCommitteeFile(
           mesh.vertx(), context, files.committee(), peers::moveTo, change::adopt);
@@ -288,15 +297,14 @@ final class AuthorityAssembly implements Assembly {
   }
 
   /** Locks the directories and the key, and completes an interrupted move to this epoch. */
-  private StorageComponent openStorage(AuthorityFiles files) throws OperatorException {
+  private StorageComponent openStorage(AuthorityFiles files, Lifecycle lifecycle)
+      throws OperatorException {
     if (!files.isGenesis()) {
       DirectoryLock root = DataDirectory.lockRoot(context.config().data());
       shutdownSteps.add("data directory of all epochs", _ -> root.close());
     }
-    StorageComponent storage = StorageComponent.openDirectory(config, files, isReadOnly);
-    shutdownSteps.add("data directory", _ -> storage.closeDirectory());
-    storage.lockKey();
-    shutdownSteps.add("key", _ -> storage.unlockKey());
+    StorageComponent storage =
+        new StorageComponent(config, files, lifecycle, isReadOnly, shutdownSteps);
     if (!storage.isReadOnly()) {
       EpochStore.finish(context.config(), membership, context.keys());
     }

@@ -203,8 +203,8 @@ public final class AuthorityCheck {
     if (config.cluster() != null) {
       return AssemblyProvider.load().preflight(config, membership, files, warnings);
     }
-    String text = StorageComponent.preflight(membership.inEpoch(config), files, warnings);
-    return ChangeComponent.isStopped(config, membership)
+    String text = StorageComponent.preflight(config, membership, files, warnings);
+    return membership.isStopped(config)
         ? text + "; a committee change has stopped its epoch"
         : text;
   }

@@ -2,10 +2,10 @@ package io.meshpay.authority;
 
 import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.authority.data.DataDirectory;
-import io.meshpay.authority.data.EpochDirectories;
 import io.meshpay.authority.epoch.ChangeLinks;
 import io.meshpay.authority.epoch.Membership;
 import io.meshpay.authority.history.HistoryBackfill;
+import io.meshpay.core.data.EpochDirectories;
 import io.meshpay.mesh.MeshNetwork;
 import io.meshpay.mesh.discovery.MeshDiscovery;
 import io.meshpay.mesh.security.MeshSecurity;

@@ -2,11 +2,12 @@ package io.meshpay.authority;
 
 import io.meshpay.authority.EpochContext.StartKind;
 import io.meshpay.authority.config.AuthorityConfig;
+import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.authority.epoch.ChangeLinks;
 import io.meshpay.authority.epoch.ChangeService;
-import io.meshpay.authority.epoch.EpochStore;
 import io.meshpay.authority.epoch.LinkService;
 import io.meshpay.authority.epoch.Membership;
+import io.meshpay.authority.maintenance.LedgerStatsCache;
 import io.meshpay.core.change.member.ApprovalFiles;
 import io.meshpay.core.change.member.ChangeHost;
 import io.meshpay.core.change.member.ChangeLedger;
@@ -17,6 +18,7 @@ import io.meshpay.core.change.message.MemberHealth;
 import io.meshpay.core.change.message.MemberHealth.Sync;
 import io.meshpay.core.change.message.MemberPhase;
 import io.meshpay.core.change.opening.Opening;
+import io.meshpay.core.lifecycle.Lifecycle;
 import io.meshpay.mesh.MeshNetwork;
 import io.meshpay.mesh.discovery.MeshDiscovery;
 import io.meshpay.mesh.security.MeshSecurity;
@@ -52,18 +54,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class ChangeComponent implements ChangeHost, ChangeService.Listener {
   /** The parts of a member that a change uses. */
-  interface Member {
-    MemberHealth health();
-
-    /** Updates the ledger statistics in {@link #health}. */
-    void refresh();
-
-    /** Stops voting for the rest of the epoch. */
-    void stop();
-
-    /** Makes earlier copies of the data unusable for voting. */
-    void renewDataId() throws OperatorException;
-  }
+  record Member(
+      Lifecycle lifecycle,
+      PeerComponent peers,
+      LedgerStatsCache ledger,
+      ChangeReadiness readiness) {}
 
   private final EpochContext context;
   private final AuthorityConfig config;
@@ -85,6 +80,7 @@ final class ChangeComponent implements ChangeHost, ChangeService.Listener {
     this.membership = membership;
     this.network = network;
     config = context.config();
+
     service = new ChangeService(config.name(), network.loops(), context.onFailure());
   }
 
@@ -111,15 +107,6 @@ final class ChangeComponent implements ChangeHost, ChangeService.Listener {
   /** Returns whether the next epoch is stored, so that this one is being closed permanently. */
   boolean hasEnded() {
     return hasEnded;
-  }
-
-  /** Returns whether a change had already stopped the member's epoch before this start. */
-  static boolean isStopped(AuthorityConfig config, Membership membership) throws OperatorException {
-    try {
-      return membership.isSuperseded() || EpochStore.isStopped(config, membership);
-    } catch (IOException e) {
-      throw StorageComponent.unusable(e);
-    }
   }
 
   private Path folder() {
@@ -155,7 +142,7 @@ final class ChangeComponent implements ChangeHost, ChangeService.Listener {
               ? ChangeParticipant.retired(membership.committee(), ports)
               : ChangeParticipant.standby(membership.committee(), membership.plan(), key, ports));
     } catch (IOException e) {
-      throw StorageComponent.unusable(e);
+      throw DataDirectory.unusable(e);
     }
   }
 
@@ -219,7 +206,7 @@ final class ChangeComponent implements ChangeHost, ChangeService.Listener {
   public void beforeStatusQuery() {
     Member own = member;
     if (own != null && phase == MemberPhase.VOTING) {
-      own.refresh();
+      var _ = own.ledger().refresh().join();
     }
   }
 
@@ -233,13 +220,12 @@ final class ChangeComponent implements ChangeHost, ChangeService.Listener {
     hasSeenStop |= before == MemberPhase.VOTING && now == MemberPhase.STOPPED;
     context.changeProgress().set(ChangeReadiness.progress(now));
     Member own = member;
-    if (own != null && now != MemberPhase.VOTING) {
-      own.stop();
-      if (!hasEnded && now != MemberPhase.FOLLOWING) {
-        EpochStore.markStopped(config, membership);
-        // Invalidates earlier copies of the data, which lack the stop or the seal.
-        own.renewDataId();
+    try {
+      if (own != null) {
+        own.lifecycle().onChangeStep(now);
       }
+    } catch (IOException e) {
+      throw DataDirectory.unusable(e);
     }
   }
 
@@ -247,7 +233,8 @@ final class ChangeComponent implements ChangeHost, ChangeService.Listener {
   public MemberHealth health() {
     Member own = member;
     return own != null
-        ? own.health()
+        ? own.readiness()
+            .health(own.peers().view(), own.peers().hasHeardOfLaterEpoch(), own.ledger().last())
         : new MemberHealth(false, false, false, Sync.IN_SYNC, 0, config.limits().accountsMax(), "");
   }
 
@@ -289,26 +276,26 @@ final class ChangeComponent implements ChangeHost, ChangeService.Listener {
     } catch (OperatorException e) {
       throw new IOException(e.getMessage(), e);
     }
-    endEpoch(isHistoryComplete);
-    EpochStore.install(config.data(), next, opening, state);
+    Member own = member;
+    if (own == null) {
+      membership.directories(config).install(next, opening, state);
+    } else {
+      own.lifecycle().endEpoch(isHistoryComplete);
+      own.lifecycle().switchEpoch(next, opening, state);
+    }
     moveOn();
   }
 
   @Override
   public void retire(Committee next, boolean isHistoryComplete) throws IOException {
-    endEpoch(isHistoryComplete);
-    EpochStore.install(config.data(), next);
-    moveOn();
-  }
-
-  private void endEpoch(boolean isHistoryComplete) throws IOException {
     Member own = member;
-    if (own != null) {
-      own.stop();
-      membership
-          .directories(config)
-          .markComplete(membership.committee().epoch(), isHistoryComplete);
+    if (own == null) {
+      membership.directories(config).install(next);
+    } else {
+      own.lifecycle().endEpoch(isHistoryComplete);
+      own.lifecycle().retire(next);
     }
+    moveOn();
   }
 
   private void moveOn() {

@@ -3,7 +3,6 @@ package io.meshpay.authority;
 import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.authority.config.AuthorityFiles;
 import io.meshpay.authority.data.DataDirectory;
-import io.meshpay.authority.data.OpenedStorage;
 import io.meshpay.authority.history.HistoryService;
 import io.meshpay.authority.maintenance.DiskFullMonitor;
 import io.meshpay.authority.maintenance.JournalScrubber;
@@ -16,6 +15,7 @@ import io.meshpay.authority.probe.CommitteeFileWatcher;
 import io.meshpay.authority.state.ServiceState;
 import io.meshpay.authority.status.ClockSkewMonitor;
 import io.meshpay.authority.status.Telemetry;
+import io.meshpay.core.data.OpenedStorage;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.pipeline.Pipeline;
 import io.meshpay.pipeline.apply.SigningTime;
@@ -188,7 +188,7 @@ public final class MaintenanceComponent {
     try {
       snapshots.open();
     } catch (IOException e) {
-      throw StorageComponent.unusable(e);
+      throw DataDirectory.unusable(e);
     }
     scheduler = snapshots;
     telemetry.add(snapshots);

@@ -2,9 +2,9 @@ package io.meshpay.authority;
 
 import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.authority.config.AuthorityFiles;
-import io.meshpay.authority.data.OpenedStorage;
 import io.meshpay.authority.state.AuthorityState;
 import io.meshpay.authority.state.ServiceState;
+import io.meshpay.core.data.OpenedStorage;
 import io.meshpay.pipeline.AuthorityIdentity;
 import io.meshpay.pipeline.FailureListeners;
 import io.meshpay.pipeline.Pipeline;

@@ -2,64 +2,77 @@ package io.meshpay.authority;
 
 import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.authority.config.AuthorityFiles;
-import io.meshpay.authority.data.CleanStop;
 import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.authority.data.DataIdentity;
-import io.meshpay.authority.data.DataLossGuard;
-import io.meshpay.authority.data.OpenedStorage;
-import io.meshpay.authority.data.StateLoader;
+import io.meshpay.authority.data.LocalLedgerHost;
 import io.meshpay.authority.data.StoragePreflight;
+import io.meshpay.authority.epoch.Membership;
 import io.meshpay.authority.history.EarlierEpochs;
 import io.meshpay.authority.history.HistoryReader;
 import io.meshpay.authority.history.HistoryService;
 import io.meshpay.authority.maintenance.SegmentRetention;
 import io.meshpay.authority.maintenance.SegmentStats;
 import io.meshpay.authority.status.ClockSkewMonitor;
+import io.meshpay.core.data.OpenedStorage;
+import io.meshpay.core.lifecycle.Lifecycle;
 import io.meshpay.node.run.OperatorException;
+import io.meshpay.node.run.ShutdownSteps;
 import io.meshpay.pipeline.Pipeline;
-import io.meshpay.protocol.file.FailureText;
+import io.meshpay.state.shard.Shard;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.Objects;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
-/**
- * Opens and closes an authority's persistent storage: the data directory with its state and
- * history, and the data-loss marker next to the key file.
- */
+/** Runs the {@link Lifecycle} on the data directory of a single machine, and opens its history. */
 public final class StorageComponent {
   private final AuthorityConfig config;
   private final AuthorityFiles files;
   private final DataIdentity identity;
-  private final DataLossGuard dataLossGuard;
+  private final Lifecycle lifecycle;
   private final DataDirectory directory;
   private final long writtenMicros;
-  private volatile boolean hasBegunVoting;
+  private @Nullable LocalLedgerHost ledger;
 
-  private StorageComponent(
+  /**
+   * Locks the data directory and the key.
+   *
+   * @param config the configuration with the directories of the epoch
+   * @param steps receives the steps that release the locks, also if this constructor fails
+   */
+  public StorageComponent(
       AuthorityConfig config,
       AuthorityFiles files,
-      DataIdentity identity,
-      DataLossGuard dataLossGuard,
-      DataDirectory directory) {
+      Lifecycle lifecycle,
+      boolean isReadOnly,
+      ShutdownSteps steps)
+      throws OperatorException {
     this.config = config;
     this.files = files;
-    this.identity = identity;
-    this.dataLossGuard = dataLossGuard;
-    this.directory = directory;
+    this.lifecycle = lifecycle;
+    identity = identity(config, files);
+    try {
+      directory = lifecycle.open(() -> lockDirectory(isReadOnly, steps));
+    } catch (IOException e) {
+      throw DataDirectory.unusable(e);
+    }
+    steps.add("key", _ -> lifecycle.close());
     writtenMicros = ClockSkewMonitor.writtenMicros(directory.journalDirectory());
   }
 
-  /** Opens and locks the data directory. */
-  public static StorageComponent openDirectory(
-      AuthorityConfig config, AuthorityFiles files, boolean isReadOnly) throws OperatorException {
-    DataIdentity identity = identity(config, files);
-    DataLossGuard dataLossGuard = new DataLossGuard(config.key(), files.key().publicKey());
-    DataDirectory directory =
+  private DataDirectory lockDirectory(boolean isReadOnly, ShutdownSteps steps)
+      throws OperatorException {
+    if (!isReadOnly && DataDirectory.isUninitialised(config.data())) {
+      requireGenesis(config, files);
+    }
+    DataDirectory locked =
         isReadOnly
             ? DataDirectory.openToRead(config.data(), identity)
-            : openToVote(config, files, identity, dataLossGuard);
-    return new StorageComponent(config, files, identity, dataLossGuard, directory);
+            : DataDirectory.open(config.data(), identity);
+    steps.add("data directory", _ -> locked.close());
+    return locked;
   }
 
   /**
@@ -69,56 +82,33 @@ public final class StorageComponent {
    * @return a human-readable description of the data
    */
   public static String preflight(
-      AuthorityConfig config, AuthorityFiles files, Consumer<String> warnings)
+      AuthorityConfig root, Membership membership, AuthorityFiles files, Consumer<String> warnings)
       throws OperatorException {
-    DataLossGuard dataLossGuard = new DataLossGuard(config.key(), files.key().publicKey());
-    StoragePreflight storagePreflight = new StoragePreflight(config, files, warnings);
-    return isVacant(config, files, dataLossGuard)
-        ? storagePreflight.checkFirstStart()
-        : storagePreflight.checkExistingData(identity(config, files), dataLossGuard);
+    AuthorityConfig config = membership.inEpoch(root);
+    Lifecycle lifecycle =
+        membership.lifecycle(root, files.key().publicKey(), Lifecycle.Mode.SINGLE, false);
+    StoragePreflight checks = new StoragePreflight(config, files, warnings);
+    try {
+      if (!lifecycle.isFirstStart()) {
+        return checks.checkExistingData(identity(config, files), lifecycle);
+      }
+    } catch (IOException e) {
+      throw DataDirectory.unusable(e);
+    }
+    requireGenesis(config, files);
+    return checks.checkFirstStart();
   }
 
   public static DataIdentity identity(AuthorityConfig config, AuthorityFiles files) {
     return new DataIdentity(files.committee().id(), config.name(), files.key().publicKey());
   }
 
-  private static DataDirectory openToVote(
-      AuthorityConfig config,
-      AuthorityFiles files,
-      DataIdentity identity,
-      DataLossGuard dataLossGuard)
+  private static void requireGenesis(AuthorityConfig config, AuthorityFiles files)
       throws OperatorException {
-    // Check before creating anything, because new files would obstruct a restore.
-    var _ = isVacant(config, files, dataLossGuard);
-    return DataDirectory.open(config.data(), identity);
-  }
-
-  /** Returns whether this is a first start, and if so checks its preconditions. */
-  private static boolean isVacant(
-      AuthorityConfig config, AuthorityFiles files, DataLossGuard dataLossGuard)
-      throws OperatorException {
-    boolean isVacant = DataDirectory.isUninitialised(config.data());
-    dataLossGuard.requireDataIfVoted(isVacant, config.data());
-    if (isVacant && files.isGenesis() && !Files.exists(config.genesis())) {
+    if (files.isGenesis() && !Files.exists(config.genesis())) {
       throw OperatorException.configuration(
           "genesis " + config.genesis() + " does not exist; it is required for the first start");
     }
-    return isVacant;
-  }
-
-  public void closeDirectory() throws IOException {
-    directory.close();
-  }
-
-  /** Prevents other processes from voting with the key. Does nothing in read-only mode. */
-  public void lockKey() throws OperatorException {
-    if (!isReadOnly()) {
-      dataLossGuard.lock();
-    }
-  }
-
-  public void unlockKey() throws IOException {
-    dataLossGuard.close();
   }
 
   public DataDirectory directory() {
@@ -131,7 +121,7 @@ public final class StorageComponent {
 
   /** Returns whether the data was opened read-only or is a backup. */
   public boolean isReadOnly() {
-    return directory.isReadOnly();
+    return lifecycle.isReadOnly();
   }
 
   /** Returns the time of the last journal write before this start; see {@link ClockSkewMonitor}. */
@@ -148,38 +138,18 @@ public final class StorageComponent {
 
   public OpenedStorage openState() throws OperatorException {
     Authority.LOG.info("opening the state in {}", config.data());
-    return StateLoader.open(directory, files, config, dataLossGuard);
+    try {
+      ledger = new LocalLedgerHost(directory, files, config, Shard.WHOLE, config.data());
+      lifecycle.checkForRollback(ledger);
+      return lifecycle.recover(ledger);
+    } catch (IOException e) {
+      throw LocalLedgerHost.explain(config, e);
+    }
   }
 
-  /**
-   * Closes the state, which must no longer be in use.
-   *
-   * @param hasFailed whether a bug or a hardware failure caused the shutdown; if so, the next start
-   *     trusts only the journal
-   * @param hasEnded whether the epoch is over, so that the account map is not needed again
-   */
-  public void closeState(OpenedStorage state, boolean hasFailed, boolean hasEnded)
-      throws IOException, OperatorException {
-    boolean isTrusted = !isReadOnly() && !hasFailed && state.isConsistent();
-    try {
-      state.journal().close();
-      // An older copy that its peers stopped before it could vote must not displace the newest
-      // data.
-      if (isTrusted && !hasEnded && hasBegunVoting) {
-        // Done first, because a service manager may kill the process while a large map is saved.
-        renewDataId();
-      }
-    } catch (IOException | OperatorException | RuntimeException e) {
-      state.store().discard();
-      throw e;
-    }
-    CleanStop stop = state.closeStore(isTrusted, hasEnded);
-    if (hasEnded) {
-      directory.deleteMap(directory.accounts());
-    }
-    if (stop != null) {
-      directory.markCleanStop(stop);
-    }
+  /** See {@link Lifecycle#stop}. */
+  public void closeState(OpenedStorage state, boolean hasFailed) throws IOException {
+    lifecycle.stop(Objects.requireNonNull(ledger), state, hasFailed);
   }
 
   /**
@@ -211,7 +181,7 @@ public final class StorageComponent {
           messageBytesMax,
           System::nanoTime);
     } catch (IOException e) {
-      throw unusable(e);
+      throw DataDirectory.unusable(e);
     }
   }
 
@@ -225,30 +195,5 @@ public final class StorageComponent {
         state.journal(),
         Executors.newSingleThreadExecutor(
             Thread.ofPlatform().name(config.name() + "-index").factory()));
-  }
-
-  /** Durably records that this data may contain votes from now on. */
-  public void beginVoting() throws OperatorException {
-    try {
-      directory.beginVoting();
-      // Done second, so that a crash between the two steps does not look like data loss.
-      dataLossGuard.recordNextId(directory);
-      hasBegunVoting = true;
-    } catch (IOException e) {
-      throw unusable(e);
-    }
-  }
-
-  /**
-   * Gives the data a new id, so that no earlier copy of it can start; see {@link DataLossGuard}.
-   */
-  public void renewDataId() throws OperatorException {
-    if (!directory.isNew()) {
-      dataLossGuard.recordNextId(directory);
-    }
-  }
-
-  public static OperatorException unusable(IOException failure) {
-    return OperatorException.refused("data directory: " + FailureText.describe(failure));
   }
 }

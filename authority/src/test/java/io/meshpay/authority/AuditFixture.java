@@ -160,7 +160,7 @@ public final class AuditFixture {
           journal.commit();
         }
       }
-      directory.beginVoting();
+      directory.markers().markVoting();
     }
   }
 

@@ -120,7 +120,7 @@ final class AuditScaleTest {
             folder.resolve("data"),
             new DataIdentity(committee.id(), "authority-1", members.memberKey(0).publicKey()))) {
       write(directory.journal());
-      directory.beginVoting();
+      directory.markers().markVoting();
     }
   }
 

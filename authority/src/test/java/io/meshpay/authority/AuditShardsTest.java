@@ -126,7 +126,7 @@ final class AuditShardsTest {
         }
         journal.commit();
       }
-      directory.beginVoting();
+      directory.markers().markVoting();
     }
     return replica;
   }

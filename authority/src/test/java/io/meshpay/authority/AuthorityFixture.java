@@ -8,9 +8,10 @@ import io.meshpay.authority.config.AuthorityFiles;
 import io.meshpay.authority.config.JournalConfig;
 import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.authority.data.DataIdentity;
-import io.meshpay.authority.data.DataLossGuard;
-import io.meshpay.authority.data.OpenedStorage;
-import io.meshpay.authority.data.StateLoader;
+import io.meshpay.authority.data.LocalLedgerHost;
+import io.meshpay.core.data.EpochDirectories;
+import io.meshpay.core.data.OpenedStorage;
+import io.meshpay.core.lifecycle.Lifecycle;
 import io.meshpay.mesh.FreePorts;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Committee;
@@ -21,6 +22,7 @@ import io.meshpay.protocol.committee.OpeningBalance;
 import io.meshpay.protocol.crypto.KeyDocument;
 import io.meshpay.protocol.crypto.SignatureVerifiers;
 import io.meshpay.protocol.crypto.SigningKey;
+import io.meshpay.state.shard.Shard;
 import io.meshpay.testing.TestCommittee;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -144,9 +146,29 @@ public final class AuthorityFixture {
 
   /** Opens the state as startup does. The caller closes the journal and the store. */
   public OpenedStorage openState(DataDirectory directory, AuthorityConfig config)
-      throws OperatorException {
-    DataLossGuard dataLossGuard = new DataLossGuard(config.key(), authorityKey.publicKey());
-    return StateLoader.open(directory, AuthorityFiles.read(config, null), config, dataLossGuard);
+      throws OperatorException, IOException {
+    AuthorityFiles files = AuthorityFiles.read(config, null);
+    LocalLedgerHost ledger =
+        new LocalLedgerHost(directory, files, config, Shard.WHOLE, config.data());
+    Lifecycle lifecycle = lifecycle();
+    try {
+      var _ = lifecycle.open(() -> directory);
+      lifecycle.checkForRollback(ledger);
+      return lifecycle.recover(ledger);
+    } finally {
+      lifecycle.close();
+    }
+  }
+
+  /** Returns the lifecycle of a run that need not wait for its peers. */
+  public Lifecycle lifecycle() {
+    return new Lifecycle(
+        Lifecycle.Mode.SINGLE,
+        Lifecycle.Start.WITNESSED,
+        config.name(),
+        new EpochDirectories(DataDirectory.DISK, config.data(), committee.genesisEpoch()),
+        committee,
+        DataDirectory.guard(config.key(), authorityKey.publicKey()));
   }
 
   public Authority start() throws OperatorException, InterruptedException {

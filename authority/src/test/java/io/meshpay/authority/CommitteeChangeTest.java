@@ -19,9 +19,10 @@ import io.meshpay.authority.change.coordinator.ChangeStep;
 import io.meshpay.authority.config.JournalConfig;
 import io.meshpay.authority.config.SegmentPolicy;
 import io.meshpay.authority.data.DataBackup;
-import io.meshpay.authority.data.EpochDirectories;
+import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.authority.state.AuthorityState;
 import io.meshpay.core.change.plan.ChangePlan;
+import io.meshpay.core.data.EpochDirectories;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.error.ErrorCode;
@@ -194,7 +195,8 @@ final class CommitteeChangeTest {
         Await.until(() -> absent.balance(PAYER.publicKey()) == (isFileReplaced ? 980 : 990));
         assertEquals(3, next.indexOf(absent.readKey()));
         assertTrue(
-            new EpochDirectories(absent.config.data(), next.genesisEpoch()).isComplete(before));
+            new EpochDirectories(DataDirectory.DISK, absent.config.data(), next.genesisEpoch())
+                .isComplete(before));
       }
     }
   }

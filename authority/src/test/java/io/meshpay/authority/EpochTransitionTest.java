@@ -23,9 +23,9 @@ import io.meshpay.authority.config.SegmentPolicy;
 import io.meshpay.authority.data.DataBackup;
 import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.authority.data.DataIdentity;
-import io.meshpay.authority.data.EpochDirectories;
 import io.meshpay.core.change.plan.Approval;
 import io.meshpay.core.change.plan.ChangePlan;
+import io.meshpay.core.data.EpochDirectories;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.CommitteeJson;
@@ -71,7 +71,7 @@ final class EpochTransitionTest {
     committee = new ChangingCommittee(temporary, 1);
     member = committee.machine(0);
     first = committee.genesis.epoch();
-    directories = new EpochDirectories(member.config.data(), first);
+    directories = new EpochDirectories(DataDirectory.DISK, member.config.data(), first);
   }
 
   @AfterEach

@@ -1,7 +1,7 @@
 package io.meshpay.authority.audit;
 
-import io.meshpay.authority.data.CleanStop;
 import io.meshpay.authority.data.OfflineDataDirectory;
+import io.meshpay.core.data.CleanStop;
 import io.meshpay.node.http.JsonTrees;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Token;

@@ -1,8 +1,9 @@
 package io.meshpay.authority.audit;
 
-import io.meshpay.authority.data.EpochDirectories;
+import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.authority.data.JournalCopy;
 import io.meshpay.authority.data.OfflineDataDirectory;
+import io.meshpay.core.data.EpochDirectories;
 import io.meshpay.node.config.CommitteeFiles;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Committee;
@@ -55,8 +56,9 @@ final class AuditSource {
 
   private static Committee follow(Committee given, Path root)
       throws OperatorException, IOException {
-    EpochDirectories directories = new EpochDirectories(root, given.genesisEpoch());
-    for (long later : EpochDirectories.laterEpochs(root).reversed()) {
+    EpochDirectories directories =
+        new EpochDirectories(DataDirectory.DISK, root, given.genesisEpoch());
+    for (long later : EpochDirectories.laterEpochs(DataDirectory.DISK, root).reversed()) {
       Path file = directories.folder(later).resolve(EpochDirectories.COMMITTEE);
       if (later > given.epoch() && Files.exists(file)) {
         try {
@@ -94,7 +96,8 @@ final class AuditSource {
       List<Path> folders = new ArrayList<>();
       List<JournalCopy> copies = new ArrayList<>();
       for (Path given : new LinkedHashSet<>(data)) {
-        EpochDirectories directories = new EpochDirectories(rootOf(given), newest.genesisEpoch());
+        EpochDirectories directories =
+            new EpochDirectories(DataDirectory.DISK, rootOf(given), newest.genesisEpoch());
         if (copies.addAll(copiesIn(given, directories, each.epoch()))) {
           folders.add(directories.folder(each.epoch()));
           unused.remove(given);
@@ -147,7 +150,9 @@ final class AuditSource {
     long number = each.epoch();
     List<EpochDirectories> roots =
         data.stream()
-            .map(given -> new EpochDirectories(rootOf(given), newest.genesisEpoch()))
+            .map(
+                given ->
+                    new EpochDirectories(DataDirectory.DISK, rootOf(given), newest.genesisEpoch()))
             .toList();
     Path archived = archive == null ? null : roots.getFirst().archive(archive, number);
     // An existing archive has no directory for an epoch in which nothing was archived.

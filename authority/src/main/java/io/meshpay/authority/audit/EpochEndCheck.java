@@ -1,8 +1,8 @@
 package io.meshpay.authority.audit;
 
-import io.meshpay.authority.data.EpochDirectories;
 import io.meshpay.authority.data.JournalCopy;
 import io.meshpay.core.change.member.ShardHeads;
+import io.meshpay.core.data.EpochDirectories;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.sbe.OrderKind;
 import io.meshpay.state.epoch.EpochState;

@@ -1,9 +1,9 @@
 package io.meshpay.authority.audit;
 
-import io.meshpay.authority.data.CleanStop;
-import io.meshpay.authority.data.EpochDirectories;
 import io.meshpay.authority.data.JournalCopy;
 import io.meshpay.authority.data.OfflineDataDirectory;
+import io.meshpay.core.data.CleanStop;
+import io.meshpay.core.data.EpochDirectories;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Genesis;

@@ -1,10 +1,10 @@
 package io.meshpay.authority.audit;
 
-import io.meshpay.authority.data.EpochDirectories;
 import io.meshpay.core.change.InvalidChangeException;
 import io.meshpay.core.change.codec.BlobId;
 import io.meshpay.core.change.codec.VotingPower;
 import io.meshpay.core.change.opening.Opening;
+import io.meshpay.core.data.EpochDirectories;
 import io.meshpay.protocol.certificate.CertificateCheck;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.AccountKeys;

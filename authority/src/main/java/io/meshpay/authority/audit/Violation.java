@@ -1,8 +1,8 @@
 package io.meshpay.authority.audit;
 
 import io.meshpay.authority.data.DataDirectory;
-import io.meshpay.authority.data.EpochDirectories;
 import io.meshpay.authority.data.JournalCopy;
+import io.meshpay.core.data.EpochDirectories;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.state.journal.format.JournalCorruptException;
 import io.meshpay.state.journal.read.JournalRecord;

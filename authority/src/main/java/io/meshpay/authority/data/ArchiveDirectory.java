@@ -1,5 +1,6 @@
 package io.meshpay.authority.data;
 
+import io.meshpay.core.data.EpochDirectories;
 import io.meshpay.node.file.DirectoryLock;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.file.DurableFiles;
@@ -55,7 +56,7 @@ public final class ArchiveDirectory implements AutoCloseable {
         DurableFiles.createFolders(wanted);
       }
       Path folder = realPath(wanted, data);
-      var _ = find(folder, data.markers().archive(), owner);
+      var _ = find(folder, data.archive(), owner);
       return DirectoryLock.exclusive(folder, WHAT)
           .openOrRelease(lock -> open(folder, lock, data, owner));
     } catch (AccessDeniedException e) {
@@ -69,14 +70,14 @@ public final class ArchiveDirectory implements AutoCloseable {
       throws OperatorException, IOException {
     // A killed process may have left a directory entry that was never fsynced.
     DurableFiles.forceFolder(folder);
-    ArchiveIdentity known = data.markers().archive();
+    ArchiveIdentity known = data.archive();
     ArchiveIdentity found = find(folder, known, owner);
     if (found == null) {
       found = new ArchiveIdentity(owner, newId());
       DurableFiles.replace(folder.resolve(ArchiveIdentity.FILE), found.toToml());
     }
     if (known == null) {
-      data.markers().writeArchive(found);
+      data.markers().write(ArchiveIdentity.FILE, found.toToml());
     }
     return new ArchiveDirectory(lock, FileDisk.existing(folder));
   }
@@ -93,7 +94,7 @@ public final class ArchiveDirectory implements AutoCloseable {
       return;
     }
     Path folder = realPath(wanted, data);
-    var _ = find(folder, data.markers().archive(), owner);
+    var _ = find(folder, data.archive(), owner);
     String lockHolder = DirectoryLock.holder(folder);
     if (lockHolder != null) {
       throw OperatorException.refused(
@@ -112,7 +113,7 @@ public final class ArchiveDirectory implements AutoCloseable {
       throws OperatorException, IOException {
     if (Files.isDirectory(wanted)
         || !Files.exists(data.folder().resolve(EpochDirectories.OPENING))
-        || data.markers().archive() != null) {
+        || data.archive() != null) {
       return false;
     }
     Path archive = EpochDirectories.rootOf(wanted);
@@ -125,14 +126,15 @@ public final class ArchiveDirectory implements AutoCloseable {
 
   /** Returns whether any epoch in a data directory or an archive has an archive identity. */
   private static boolean hasIdentity(Path root) throws IOException {
-    return Stream.concat(Stream.of(root), EpochDirectories.laterFolders(root).stream())
+    return Stream.concat(
+            Stream.of(root), EpochDirectories.laterFolders(DataDirectory.DISK, root).stream())
         .anyMatch(folder -> Files.exists(folder.resolve(ArchiveIdentity.FILE)));
   }
 
   private static Path realPath(Path wanted, DataDirectory data)
       throws OperatorException, IOException {
     if (!Files.isDirectory(wanted)) {
-      if (data.markers().archive() == null) {
+      if (data.archive() == null) {
         throw OperatorException.configuration(
             "archive %s does not exist: create the directory on the intended disk"
                 .formatted(wanted));

@@ -1,5 +1,7 @@
 package io.meshpay.authority.data;
 
+import io.meshpay.core.data.DataMarkerFiles;
+import io.meshpay.core.data.EpochDirectories;
 import io.meshpay.node.file.DirectoryLock;
 import io.meshpay.node.file.FileOwnership;
 import io.meshpay.node.run.OperatorException;
@@ -40,11 +42,6 @@ public record DataBackup(Path folder, long epoch, SequencedMap<JournalCopy, Long
   private static final int SNAPSHOTS_KEPT = 2;
   private static final String SHARD_COUNT = "shards.toml";
   private static final String EPOCH_END = "end";
-  private static final String MARKER_TEXT =
-      """
-      This directory is a backup, or was restored from one, so later votes are missing. The
-      authority must not vote with this data, and will not vote while this file exists.
-      """;
 
   /** The only files that an interrupted first backup can leave before it writes the marker. */
   private static final Set<String> FILES_BEFORE_MARKER =
@@ -71,22 +68,24 @@ public record DataBackup(Path folder, long epoch, SequencedMap<JournalCopy, Long
    */
   public static DataBackup update(Path data, Path to, Committee committee)
       throws OperatorException, IOException {
-    EpochDirectories source = new EpochDirectories(data, committee.genesisEpoch());
+    EpochDirectories source =
+        new EpochDirectories(DataDirectory.DISK, data, committee.genesisEpoch());
     SequencedMap<Committee, DataIdentity> owners = owners(source, committee);
     requireBackup(to);
     requireOutside(data, to);
     DurableFiles.createFolders(to);
     Path folder = to.toRealPath();
     try (DirectoryLock _ = DirectoryLock.exclusive(folder, "backup")) {
-      mark(folder);
-      EpochDirectories target = new EpochDirectories(folder, committee.genesisEpoch());
+      new DataMarkerFiles(DataDirectory.DISK, folder, true).markBackup();
+      EpochDirectories target =
+          new EpochDirectories(DataDirectory.DISK, folder, committee.genesisEpoch());
       SequencedMap<JournalCopy, Long> positions = new LinkedHashMap<>();
       for (Map.Entry<Committee, DataIdentity> each : owners.entrySet()) {
         long epoch = each.getKey().epoch();
         positions = updateEpoch(source.folder(epoch), target.folder(epoch), epoch, each.getValue());
       }
       long last = owners.lastEntry().getKey().epoch();
-      for (long epoch : EpochDirectories.laterEpochs(data)) {
+      for (long epoch : EpochDirectories.laterEpochs(DataDirectory.DISK, data)) {
         if (epoch > last && !Files.exists(source.opening(epoch))) {
           // The member has retired. A later start has no key, and must be able to detect that.
           DurableFiles.createFolders(target.folder(epoch));
@@ -105,7 +104,7 @@ public record DataBackup(Path folder, long epoch, SequencedMap<JournalCopy, Long
     for (Committee each : newest.chain().committees()) {
       Path folder = source.folder(each.epoch());
       boolean isLoading =
-          each.epoch() != newest.genesisEpoch() && DataMarkerFiles.readOnly(folder).isNew();
+          each.epoch() != newest.genesisEpoch() && DataDirectory.markers(folder).isNew();
       if (JournalCopy.isCluster(folder)) {
         for (JournalCopy replica : JournalCopy.in(folder)) {
           owners.putIfAbsent(each, OfflineDataDirectory.identity(replica.folder(), each));
@@ -260,14 +259,9 @@ public record DataBackup(Path folder, long epoch, SequencedMap<JournalCopy, Long
     }
   }
 
-  /** Marks a data directory as a backup, which disables voting from the next start. */
-  public static void mark(Path data) throws IOException {
-    DurableFiles.replace(data.resolve(DataDirectory.BACKUP), MARKER_TEXT);
-  }
-
   /** Writes the marker before anything else, so that an interrupted backup has it too. */
   private static void mark(Path folder, DataIdentity owner) throws OperatorException, IOException {
-    mark(folder);
+    new DataMarkerFiles(DataDirectory.DISK, folder, true).markBackup();
     Path identity = folder.resolve(DataDirectory.IDENTITY);
     if (!Files.exists(identity)) {
       DurableFiles.replace(identity, owner.toToml());

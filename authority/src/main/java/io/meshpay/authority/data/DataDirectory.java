@@ -1,13 +1,21 @@
 package io.meshpay.authority.data;
 
+import io.meshpay.core.data.CleanStop;
+import io.meshpay.core.data.DataLossGuard;
+import io.meshpay.core.data.DataMarkerFiles;
+import io.meshpay.core.data.DataRefusedException;
+import io.meshpay.core.data.DiskTree;
+import io.meshpay.core.data.EpochDirectories;
+import io.meshpay.node.config.TomlTable;
 import io.meshpay.node.file.DirectoryLock;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.file.DurableFiles;
 import io.meshpay.protocol.file.FailureText;
+import io.meshpay.protocol.value.Digest;
+import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.state.disk.FileDisk;
 import io.meshpay.state.journal.write.DurableMark;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.FileAlreadyExistsException;
@@ -16,9 +24,9 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -54,27 +62,21 @@ import org.slf4j.LoggerFactory;
  */
 public final class DataDirectory implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(DataDirectory.class);
-  static final String ACCOUNTS = "accounts.map";
+  public static final DiskTree DISK = new LocalDiskTree();
+  static final String ACCOUNTS = DataMarkerFiles.ACCOUNTS;
   private static final String SNAPSHOT_MAP = "snapshot.map";
-  public static final String JOURNAL = "journal";
+  public static final String JOURNAL = DataMarkerFiles.JOURNAL;
   public static final String SNAPSHOTS = "snapshots";
-  public static final String IDENTITY = "identity.toml";
+  public static final String IDENTITY = DataMarkerFiles.IDENTITY;
   public static final String HISTORY = "history";
-  public static final String CLEAN_STOP = "clean-stop.toml";
+  public static final String CLEAN_STOP = DataMarkerFiles.CLEAN_STOP;
 
-  public static final String BACKUP = "backup";
+  public static final String BACKUP = DataMarkerFiles.BACKUP;
 
   /** Marks one replica's directory in the data of a cluster's machine. */
   public static final String REPLICA = "replica";
 
   public static final String READ_ONLY = "read-only";
-
-  /** Refers to the recovery procedure for lost data. */
-  static final String SEE_RECOVERY_DOC =
-      "see \"When an authority's data is lost\" in docs/recovery.md";
-
-  public static final String DATA_LOSS_ADVICE =
-      "If the newest data is lost, a backup can still serve reads: " + SEE_RECOVERY_DOC;
 
   private final Path folder;
   private final DirectoryLock lock;
@@ -96,16 +98,22 @@ public final class DataDirectory implements AutoCloseable {
     this.lock = lock;
     this.isInspectOnly = isInspectOnly;
     derived = isReadOnly ? folder.resolve(READ_ONLY) : folder;
-    markers =
-        isReadOnly || isInspectOnly
-            ? DataMarkerFiles.readOnly(folder)
-            : DataMarkerFiles.writable(folder);
+    markers = new DataMarkerFiles(DISK, folder, !isReadOnly && !isInspectOnly);
+  }
+
+  /** Returns the guard for the marker beside a key file. */
+  public static DataLossGuard guard(Path keyFile, PublicKey key) {
+    return new DataLossGuard(DISK, keyFile, key, UUID::randomUUID);
+  }
+
+  /** Returns the markers of a directory that is not open, for reading. */
+  public static DataMarkerFiles markers(Path folder) {
+    return new DataMarkerFiles(DISK, folder, false);
   }
 
   /** Returns whether the directory shows no sign of ever having held data. */
   public static boolean isUninitialised(Path wanted) {
-    return Stream.of(IDENTITY, ACCOUNTS, JOURNAL)
-        .noneMatch(name -> Files.exists(wanted.resolve(name)));
+    return markers(wanted).isUninitialised();
   }
 
   /**
@@ -222,6 +230,7 @@ public final class DataDirectory implements AutoCloseable {
 
   static OperatorException unusable(Path wanted, IOException failure) {
     return switch (failure) {
+      case DataRefusedException _ -> unusable(failure);
       case AccessDeniedException _ ->
           OperatorException.configuration("data directory " + wanted + ": no write permission");
       case FileAlreadyExistsException e -> invalidPath(wanted, e);
@@ -233,6 +242,17 @@ public final class DataDirectory implements AutoCloseable {
           OperatorException.refused(
               "data directory " + wanted + ": " + FailureText.describe(failure));
     };
+  }
+
+  /** Converts a refusal or a disk failure into the error that the operator sees. */
+  public static OperatorException unusable(IOException failure) {
+    if (failure instanceof DataRefusedException refusal) {
+      String message = String.valueOf(refusal.getMessage());
+      return refusal.isTransient()
+          ? OperatorException.refused(message)
+          : OperatorException.configuration(message);
+    }
+    return OperatorException.refused("data directory: " + FailureText.describe(failure));
   }
 
   private static OperatorException invalidPath(Path wanted, IOException failure) {
@@ -261,8 +281,7 @@ public final class DataDirectory implements AutoCloseable {
                   + " the owner. %s")
               .formatted(folder, identity.restoreAdvice()));
     } else {
-      markers.markNew();
-      DurableFiles.replace(file, identity.toToml());
+      markers.initialise(identity.toToml());
     }
   }
 
@@ -285,7 +304,7 @@ public final class DataDirectory implements AutoCloseable {
 
   /** Returns whether a directory is marked as a backup, and so may be missing later votes. */
   public static boolean isBackup(Path folder) {
-    return Files.isRegularFile(folder.resolve(BACKUP));
+    return markers(folder).isBackup();
   }
 
   /**
@@ -307,7 +326,7 @@ public final class DataDirectory implements AutoCloseable {
   }
 
   /** Returns the marker files that the next start reads. */
-  DataMarkerFiles markers() {
+  public DataMarkerFiles markers() {
     return markers;
   }
 
@@ -316,29 +335,30 @@ public final class DataDirectory implements AutoCloseable {
     return markers.isNew();
   }
 
-  /** Returns {@link #isNew()} for a directory that is not open. */
-  public static boolean isNew(Path folder) {
-    return DataMarkerFiles.readOnly(folder).isNew();
-  }
-
-  /** Durably records that voting is enabled, so the directory is no longer new. */
-  public void beginVoting() throws IOException {
-    markers.markVoting();
-  }
-
-  /**
-   * Fsyncs the account map and durably records a clean stop.
-   *
-   * @param stop describes the account map, which must be closed
-   */
-  public void markCleanStop(CleanStop stop) throws IOException {
-    if (Files.exists(accounts())) {
-      try (FileChannel map = FileChannel.open(accounts(), StandardOpenOption.WRITE)) {
-        map.force(true);
-      }
+  /** Returns the clean-stop marker in a directory, or null if there is none. */
+  static @Nullable CleanStop cleanStop(Path folder) throws IOException {
+    Path file = folder.resolve(CLEAN_STOP);
+    if (!Files.exists(file)) {
+      return null;
     }
-    markers.writeCleanStop(stop);
-    Files.deleteIfExists(folder.resolve(DurableMark.FILE));
+    try {
+      TomlTable table = TomlTable.read(file);
+      return new CleanStop(
+          table.number("journalPosition", 0, Long.MAX_VALUE, null),
+          Digest.fromHex(table.text("stateDigest", "64 hexadecimal digits", "[0-9a-f]{64}")),
+          // The default for a marker without a checksum matches no map.
+          Long.parseUnsignedLong(
+              table.text("records", "16 hexadecimal digits", "[0-9a-f]{16}", "0".repeat(16)), 16));
+    } catch (OperatorException corrupt) {
+      throw new DataRefusedException(
+          corrupt.getMessage() + ". Delete the file; the next start rebuilds the account map");
+    }
+  }
+
+  /** Returns the archive in use, or null if there is none. */
+  @Nullable ArchiveIdentity archive() throws OperatorException, IOException {
+    Path file = folder.resolve(ArchiveIdentity.FILE);
+    return Files.exists(file) ? ArchiveIdentity.read(file) : null;
   }
 
   /** Returns the journal directory, creating it if necessary. */
@@ -418,8 +438,7 @@ public final class DataDirectory implements AutoCloseable {
     if (!isNew()) {
       throw new IllegalStateException(folder + " is not new");
     }
-    markers.removeCleanStop();
-    FileDisk.existing(folder).delete(DurableMark.FILE);
+
     deleteMap(accounts());
     for (String subdirectory : List.of(JOURNAL, SNAPSHOTS, HISTORY)) {
       for (Path file : files(Files.createDirectories(folder.resolve(subdirectory)))) {

@@ -2,6 +2,7 @@ package io.meshpay.authority.data;
 
 import io.meshpay.core.change.InvalidChangeException;
 import io.meshpay.core.change.opening.Opening;
+import io.meshpay.core.data.EpochDirectories;
 import io.meshpay.node.config.CommitteeFiles;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Committee;

@@ -1,5 +1,7 @@
 package io.meshpay.authority.data;
 
+import io.meshpay.core.data.CleanStop;
+import io.meshpay.core.data.DataRefusedException;
 import io.meshpay.node.file.DirectoryLock;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Committee;
@@ -149,7 +151,7 @@ public final class OfflineDataDirectory implements AutoCloseable {
     }
     FileDisk disk = FileDisk.existing(journal);
     boolean isInArchive = archive != null && !JournalReader.isEmpty(archive.segments());
-    if (!markers().isNew() && JournalReader.isEmpty(disk) && !isInArchive) {
+    if (!DataDirectory.markers(folder).isNew() && JournalReader.isEmpty(disk) && !isInArchive) {
       throw OperatorException.configuration(
           "data directory " + folder + " has been used, but its journal is missing");
     }
@@ -166,11 +168,11 @@ public final class OfflineDataDirectory implements AutoCloseable {
 
   /** Returns the clean-stop marker, or null after an unclean stop. */
   public @Nullable CleanStop cleanStop() throws OperatorException, IOException {
-    return markers().cleanStop();
-  }
-
-  private DataMarkerFiles markers() {
-    return DataMarkerFiles.readOnly(folder);
+    try {
+      return DataDirectory.cleanStop(folder);
+    } catch (DataRefusedException corrupt) {
+      throw DataDirectory.unusable(corrupt);
+    }
   }
 
   @Override

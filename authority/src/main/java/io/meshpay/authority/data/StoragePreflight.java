@@ -3,12 +3,14 @@ package io.meshpay.authority.data;
 import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.authority.config.AuthorityFiles;
 import io.meshpay.authority.config.OpeningBalances;
+import io.meshpay.core.lifecycle.Lifecycle;
 import io.meshpay.node.file.DirectoryLock;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.file.FailureText;
 import io.meshpay.state.recovery.StateRebuilder;
 import io.meshpay.state.rules.TokenSet;
+import io.meshpay.state.shard.Shard;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -85,7 +87,7 @@ public final class StoragePreflight {
    *
    * @throws OperatorException if the start would fail
    */
-  public String checkExistingData(DataIdentity identity, DataLossGuard dataLossGuard)
+  public String checkExistingData(DataIdentity identity, Lifecycle lifecycle)
       throws OperatorException {
     for (String name : List.of("", DataDirectory.JOURNAL, DataDirectory.SNAPSHOTS)) {
       requireWritable(config.data().resolve(name));
@@ -94,10 +96,7 @@ public final class StoragePreflight {
       requireWritable(config.data().resolve(name));
     }
     try (DataDirectory directory = DataDirectory.inspect(config.data(), identity)) {
-      if (!directory.isReadOnly()) {
-        dataLossGuard.requireUnlocked();
-      }
-      long position = StateLoader.preflight(directory, files, config, dataLossGuard);
+      long position = verify(directory, lifecycle);
       if (directory.isNew()) {
         requireGenesis();
       }
@@ -117,6 +116,18 @@ public final class StoragePreflight {
                   position);
     } catch (IOException e) {
       throw DataDirectory.unusable(config.data(), e);
+    }
+  }
+
+  private long verify(DataDirectory directory, Lifecycle lifecycle) throws OperatorException {
+    try {
+      lifecycle.inspect();
+      LocalLedgerHost ledger =
+          new LocalLedgerHost(directory, files, config, Shard.WHOLE, config.data());
+      lifecycle.checkForRollback(ledger);
+      return lifecycle.verify(ledger);
+    } catch (IOException e) {
+      throw LocalLedgerHost.explain(config, e);
     }
   }
 

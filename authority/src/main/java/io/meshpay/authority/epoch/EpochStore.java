@@ -4,20 +4,14 @@ import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.authority.config.ClusterSection;
 import io.meshpay.authority.config.KeyRing;
 import io.meshpay.authority.data.DataDirectory;
-import io.meshpay.authority.data.EpochDirectories;
-import io.meshpay.core.change.member.ChangeParticipant;
-import io.meshpay.core.change.opening.Opening;
+import io.meshpay.core.data.EpochDirectories;
 import io.meshpay.node.config.CommitteeFiles;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Committee;
-import io.meshpay.protocol.committee.CommitteeJson;
 import io.meshpay.protocol.committee.InvalidCommitteeException;
 import io.meshpay.protocol.committee.InvalidLinkException;
 import io.meshpay.protocol.file.CommitteeUpdater;
-import io.meshpay.protocol.file.DurableFiles;
 import io.meshpay.protocol.file.FailureText;
-import io.meshpay.state.disk.FileDisk;
-import io.meshpay.state.epoch.EpochState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,8 +23,8 @@ import org.slf4j.LoggerFactory;
  * The epochs that an authority has stored, and the crash-safe steps that add one:
  *
  * <ol>
- *   <li>{@link #install} writes the opening and the state to the epoch's directory, unless the
- *       member retires;
+ *   <li>{@link EpochDirectories#install} writes the opening and the state to the epoch's directory,
+ *       unless the member retires;
  *   <li>it then writes {@code committee.json} there, which is the commit point;
  *   <li>{@link #finish} updates the configured committee file, replaces or erases the key, and
  *       deletes the account maps of ended epochs.
@@ -47,7 +41,7 @@ public final class EpochStore {
   private final long storedEpoch;
 
   private EpochStore(Path data, Committee newest, @Nullable Committee stored) {
-    directories = new EpochDirectories(data, newest.genesisEpoch());
+    directories = new EpochDirectories(DataDirectory.DISK, data, newest.genesisEpoch());
     this.newest = newest;
     storedEpoch = stored == null ? newest.genesisEpoch() : stored.epoch();
   }
@@ -90,7 +84,7 @@ public final class EpochStore {
   private static @Nullable Path storedFile(AuthorityConfig config) throws OperatorException {
     Path data = config.data();
     try {
-      return EpochDirectories.laterFolders(data).reversed().stream()
+      return EpochDirectories.laterFolders(DataDirectory.DISK, data).reversed().stream()
           // An epoch with data was stored, even if its committee file has been lost since.
           .filter(
               folder ->
@@ -133,61 +127,7 @@ public final class EpochStore {
 
   /** Returns whether the newest stored epoch is one of which this authority is not a member. */
   boolean hasRetired() {
-    return storedEpoch != newest.genesisEpoch()
-        && !Files.exists(directories.opening(storedEpoch))
-        && !directories.hasData(storedEpoch);
-  }
-
-  /** Records a member's stop beside its journal, so that a loss of {@code change/} is noticed. */
-  public static void markStopped(AuthorityConfig config, Membership membership)
-      throws OperatorException {
-    Path marker = membership.directories(config).stopped(membership.committee().epoch());
-    try {
-      if (!Files.exists(marker)) {
-        DurableFiles.replace(marker, "A committee change has stopped this epoch for good.\n");
-      }
-    } catch (IOException e) {
-      throw OperatorException.refused("cannot write " + marker + ": " + FailureText.describe(e));
-    }
-  }
-
-  /**
-   * Returns whether a change has stopped the member's epoch.
-   *
-   * @throws OperatorException if it has, but the member's promises and seals are missing
-   */
-  public static boolean isStopped(AuthorityConfig config, Membership membership)
-      throws OperatorException, IOException {
-    EpochDirectories directories = membership.directories(config);
-    Committee committee = membership.committee();
-    if (ChangeParticipant.isStopped(FileDisk.forInspection(directories.change()), committee)) {
-      return true;
-    }
-    if (Files.exists(directories.stopped(committee.epoch()))) {
-      throw OperatorException.configuration(
-          ("a committee change has stopped epoch %d, but its record in %s is missing, so this"
-                  + " member could seal two successors. Put that directory back. Otherwise complete"
-                  + " the change without this member, then give it the new committee file")
-              .formatted(committee.epoch(), directories.change()));
-    }
-    return false;
-  }
-
-  /** Durably stores an epoch of which this authority is a member. */
-  public static void install(Path data, Committee next, Opening opening, EpochState state)
-      throws IOException {
-    EpochDirectories directories = new EpochDirectories(data, next.genesisEpoch());
-    DurableFiles.createFolders(directories.folder(next.epoch()));
-    DurableFiles.replace(directories.state(next.epoch()), state.bytes());
-    DurableFiles.replace(directories.opening(next.epoch()), opening.toBytes());
-    install(data, next);
-  }
-
-  /** Durably stores an epoch of which this authority is not a member. */
-  public static void install(Path data, Committee next) throws IOException {
-    EpochDirectories directories = new EpochDirectories(data, next.genesisEpoch());
-    DurableFiles.createFolders(directories.folder(next.epoch()));
-    DurableFiles.replace(directories.committee(next.epoch()), CommitteeJson.write(next));
+    return directories.hasRetired(storedEpoch);
   }
 
   /** Stores the newest epoch if only the committee file has it, and erases the member's keys. */
@@ -196,7 +136,7 @@ public final class EpochStore {
     Committee newest = membership.newest();
     try {
       if (!Files.exists(membership.directories(config).committee(newest.epoch()))) {
-        install(config.data(), newest);
+        membership.directories(config).install(newest);
       }
     } catch (IOException e) {
       throw OperatorException.refused(

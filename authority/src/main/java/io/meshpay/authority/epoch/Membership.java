@@ -4,11 +4,13 @@ import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.authority.config.ClusterSection;
 import io.meshpay.authority.config.KeyRing;
 import io.meshpay.authority.data.DataDirectory;
-import io.meshpay.authority.data.DataLossGuard;
-import io.meshpay.authority.data.EpochDirectories;
 import io.meshpay.core.change.InvalidChangeException;
 import io.meshpay.core.change.plan.ChangePlan;
 import io.meshpay.core.change.plan.ChangePlanJson;
+import io.meshpay.core.data.DataLossGuard;
+import io.meshpay.core.data.DataRefusedException;
+import io.meshpay.core.data.EpochDirectories;
+import io.meshpay.core.lifecycle.Lifecycle;
 import io.meshpay.node.config.CommitteeFiles;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.AuthorityMember;
@@ -97,8 +99,7 @@ public record Membership(
     for (AuthorityMember member : store.newest().members()) {
       if (member.name().equals(config.name())) {
         // The data may merely be unmounted, but the marker beside the key knows the current key.
-        new DataLossGuard(config.key(), member.key())
-            .requireDataIfVoted(joined == null, config.data());
+        requireDataIfVoted(config, member.key(), joined == null);
       }
     }
 
@@ -158,19 +159,47 @@ public record Membership(
                   + " docs/committee-change.md#a-dead-machine")
               .formatted(config.data(), config.key()));
     }
+    requireDataIfVoted(config, key, true);
+  }
+
+  private static void requireDataIfVoted(AuthorityConfig config, PublicKey key, boolean isNew)
+      throws OperatorException {
     try {
-      new DataLossGuard(config.key(), key).requireDataIfVoted(true, config.data());
-    } catch (OperatorException lost) {
+      DataDirectory.guard(config.key(), key).requireDataIfVoted(isNew, config.data());
+    } catch (DataRefusedException lost) {
       throw config.cluster() == null
-          ? lost
+          ? DataDirectory.unusable(lost)
           : OperatorException.configuration(
               DataLossGuard.reasonOf(lost) + ". " + ClusterSection.REPLACE_ADVICE);
     }
   }
 
+  /** Creates the lifecycle of the member's key in its epoch. */
+  public Lifecycle lifecycle(
+      AuthorityConfig config, PublicKey own, Lifecycle.Mode mode, boolean isWitnessed) {
+    Lifecycle.Start start = isWitnessed ? Lifecycle.Start.WITNESSED : Lifecycle.Start.NORMAL;
+    return new Lifecycle(
+        mode,
+        // A cluster learns of the end of its epoch from its replicated log.
+        isSuperseded() && mode != Lifecycle.Mode.CLUSTER ? Lifecycle.Start.SUPERSEDED : start,
+        config.name(),
+        directories(config),
+        committee,
+        DataDirectory.guard(config.key(), own));
+  }
+
+  /** Returns whether a change has stopped a single machine's epoch. */
+  public boolean isStopped(AuthorityConfig config) throws OperatorException {
+    try {
+      return isSuperseded() || directories(config).isStopped(committee);
+    } catch (IOException e) {
+      throw DataDirectory.unusable(e);
+    }
+  }
+
   /** Returns the layout of the authority's data directory. */
   public EpochDirectories directories(AuthorityConfig config) {
-    return new EpochDirectories(config.data(), newest.genesisEpoch());
+    return new EpochDirectories(DataDirectory.DISK, config.data(), newest.genesisEpoch());
   }
 
   /** Returns the configuration with the data directory and the archive of the member's epoch. */

@@ -1,13 +1,13 @@
 package io.meshpay.authority.history;
 
-import io.meshpay.authority.data.DataLossGuard;
-import io.meshpay.authority.data.EpochDirectories;
 import io.meshpay.core.change.InvalidChangeException;
 import io.meshpay.core.change.codec.BlobId;
 import io.meshpay.core.change.net.AuthoritySender;
 import io.meshpay.core.change.net.ChangeNetwork;
 import io.meshpay.core.change.net.Requests;
 import io.meshpay.core.change.opening.Opening;
+import io.meshpay.core.data.DataMarkerFiles;
+import io.meshpay.core.data.EpochDirectories;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.certificate.CertificateCheck;
 import io.meshpay.protocol.committee.AuthorityMember;
@@ -89,7 +89,7 @@ public final class HistoryBackfill {
 
   private static boolean isDeletedByOperator(EpochDirectories directories, long epoch) {
     return !directories.hasData(epoch)
-        && Files.exists(directories.folder(epoch).resolve(DataLossGuard.IDS));
+        && Files.exists(directories.folder(epoch).resolve(DataMarkerFiles.IDS));
   }
 
   /** Passes on a peer's response. Thread-safe. */

@@ -1,7 +1,7 @@
 package io.meshpay.authority.history;
 
 import io.meshpay.authority.data.DataDirectory;
-import io.meshpay.authority.data.EpochDirectories;
+import io.meshpay.core.data.EpochDirectories;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.file.DurableFiles;

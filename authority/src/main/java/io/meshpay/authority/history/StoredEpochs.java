@@ -2,7 +2,7 @@ package io.meshpay.authority.history;
 
 import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.authority.data.DataIdentity;
-import io.meshpay.authority.data.EpochDirectories;
+import io.meshpay.core.data.EpochDirectories;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.value.PublicKey;

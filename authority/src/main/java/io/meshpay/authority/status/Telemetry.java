@@ -2,7 +2,6 @@ package io.meshpay.authority.status;
 
 import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.authority.data.LedgerStats;
-import io.meshpay.authority.data.OpenedStorage;
 import io.meshpay.authority.history.HistoryService;
 import io.meshpay.authority.history.TreeHeadSigner;
 import io.meshpay.authority.maintenance.JournalScrubber;
@@ -15,6 +14,7 @@ import io.meshpay.authority.probe.EndpointMonitor;
 import io.meshpay.authority.state.AuthorityState;
 import io.meshpay.authority.state.ChangeProgress;
 import io.meshpay.authority.state.ServiceState;
+import io.meshpay.core.data.OpenedStorage;
 import io.meshpay.mesh.MeshNetwork;
 import io.meshpay.node.http.NodeHealth;
 import io.meshpay.node.http.PrometheusExposition;

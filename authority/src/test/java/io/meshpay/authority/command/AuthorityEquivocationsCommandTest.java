@@ -4,9 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.authority.AuthorityFixture;
-import io.meshpay.authority.data.EpochDirectories;
+import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.authority.data.EquivocationFile;
 import io.meshpay.authority.peer.equivocation.Equivocation;
+import io.meshpay.core.data.EpochDirectories;
 import io.meshpay.node.http.JsonTrees;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.committee.Committee;
@@ -77,7 +78,8 @@ final class AuthorityEquivocationsCommandTest {
     assertTrue(out.toString().contains("80.00"), out.toString());
 
     Path later =
-        new EpochDirectories(folder.config.data(), next.genesisEpoch()).folder(next.epoch());
+        new EpochDirectories(DataDirectory.DISK, folder.config.data(), next.genesisEpoch())
+            .folder(next.epoch());
     new EquivocationFile(Files.createDirectories(later))
         .write(List.of(new Equivocation(Equivocation.Pair.of(order(125), order(900)), 2_000_000)));
     out.getBuffer().setLength(0);

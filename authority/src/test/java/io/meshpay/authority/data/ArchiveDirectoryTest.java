@@ -75,21 +75,21 @@ final class ArchiveDirectoryTest {
   @Test
   void initialisesAndReusesEmptyDirectory() throws Exception {
     use(archive);
-    ArchiveIdentity noted = data.markers().archive();
+    ArchiveIdentity noted = data.archive();
     assertNotNull(noted);
     assertEquals(OURS, noted.owner());
     assertEquals(noted, ArchiveIdentity.read(archive.resolve("archive.toml")));
     use(archive);
-    assertEquals(noted, data.markers().archive());
+    assertEquals(noted, data.archive());
   }
 
   @Test
   void adoptsArchiveNotRecordedInDataDirectory() throws Exception {
     use(archive);
-    ArchiveIdentity noted = data.markers().archive();
+    ArchiveIdentity noted = data.archive();
     Files.delete(temporary.resolve("data/archive.toml"));
     use(archive);
-    assertEquals(noted, data.markers().archive());
+    assertEquals(noted, data.archive());
   }
 
   @Test

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.authority.LockHolder;
+import io.meshpay.core.data.CleanStop;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.protocol.value.PublicKey;
@@ -39,9 +40,9 @@ final class DataDirectoryTest {
   void staysNewUntilVotingBegins() throws Exception {
     try (DataDirectory data = DataDirectory.open(temporary, OURS)) {
       Files.writeString(data.accounts(), "map");
-      data.beginVoting();
+      data.markers().markVoting();
       assertFalse(data.isNew());
-      data.beginVoting();
+      data.markers().markVoting();
       assertThrows(IllegalStateException.class, data::clear);
     }
     try (DataDirectory data = DataDirectory.open(temporary, OURS)) {
@@ -68,14 +69,14 @@ final class DataDirectoryTest {
   void keepsCleanStopMarkerUntilRemoved() throws Exception {
     CleanStop stop = new CleanStop(7, Digest.of(filled(5)), -9);
     try (DataDirectory data = DataDirectory.open(temporary, OURS)) {
-      assertNull(data.markers().cleanStop());
+      assertNull(DataDirectory.cleanStop(temporary));
       Files.writeString(data.accounts(), "map");
-      data.markCleanStop(stop);
+      data.markers().writeCleanStop(stop);
     }
     try (DataDirectory data = DataDirectory.open(temporary, OURS)) {
-      assertEquals(stop, data.markers().cleanStop());
+      assertEquals(stop, DataDirectory.cleanStop(temporary));
       data.markers().removeCleanStop();
-      assertNull(data.markers().cleanStop());
+      assertNull(DataDirectory.cleanStop(temporary));
       data.markers().removeCleanStop();
     }
   }

@@ -13,7 +13,12 @@ import io.meshpay.authority.StorageComponent;
 import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.authority.config.AuthorityFiles;
 import io.meshpay.authority.state.AuthorityState;
+import io.meshpay.core.data.DataLossGuard;
+import io.meshpay.core.data.DataRefusedException;
+import io.meshpay.core.data.OpenedStorage;
+import io.meshpay.core.lifecycle.Lifecycle;
 import io.meshpay.node.run.OperatorException;
+import io.meshpay.node.run.ShutdownSteps;
 import io.meshpay.protocol.crypto.KeyDocument;
 import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.state.store.AccountStore;
@@ -61,6 +66,40 @@ final class DataLossGuardTest {
     authority.terminated().get();
   }
 
+  /** An authority's storage without a pipeline, opened up to the point of voting. */
+  private final class Run implements Lifecycle.Voter {
+    private final ShutdownSteps locks = new ShutdownSteps();
+    private final Lifecycle lifecycle = folder.lifecycle();
+    private final StorageComponent storage;
+    private final OpenedStorage state;
+
+    Run() throws OperatorException {
+      storage =
+          new StorageComponent(
+              folder.config, AuthorityFiles.read(folder.config, null), lifecycle, false, locks);
+      state = storage.openState();
+    }
+
+    void beginVoting() throws Exception {
+      lifecycle.attach(this);
+      assertTrue(lifecycle.beginVoting());
+    }
+
+    void stop(OpenedStorage closing, boolean hasFailed) throws Exception {
+      try {
+        storage.closeState(closing, hasFailed);
+      } finally {
+        assertTrue(locks.close(1_000));
+      }
+    }
+
+    @Override
+    public void setVoting(boolean isVoting) {}
+
+    @Override
+    public void stopEpoch() {}
+  }
+
   private static boolean isMarked(Path mark, SigningKey key) throws Exception {
     String line = key.publicKey().toString();
     return Files.readAllLines(mark).stream().anyMatch(each -> each.startsWith(line));
@@ -97,11 +136,9 @@ final class DataLossGuardTest {
   @Test
   void rejectsCopyOfRunningAuthorityWhoseStopWasInterrupted() throws Exception {
     Path data = folder.config.data();
-    StorageComponent storage =
-        StorageComponent.openDirectory(
-            folder.config, AuthorityFiles.read(folder.config, null), false);
-    OpenedStorage state = storage.openState();
-    storage.beginVoting();
+    Run run = new Run();
+    OpenedStorage state = run.state;
+    run.beginVoting();
     copy(data, elsewhere);
 
     InvocationHandler failsDuringScan =
@@ -117,9 +154,7 @@ final class DataLossGuardTest {
                 getClass().getClassLoader(), new Class<?>[] {AccountStore.class}, failsDuringScan);
     OpenedStorage interrupted =
         new OpenedStorage(state.ledger(), store, state.journal(), state.tokens(), state.rebuild());
-    assertThrows(CancellationException.class, () -> storage.closeState(interrupted, false, false));
-    storage.closeDirectory();
-    storage.unlockKey();
+    assertThrows(CancellationException.class, () -> run.stop(interrupted, false));
 
     Path newest = temporary.resolve("newest");
     Files.move(data, newest);
@@ -134,21 +169,15 @@ final class DataLossGuardTest {
   @Test
   void acceptsNewestDataAfterCopyWasStoppedBeforeVoting() throws Exception {
     Path data = folder.config.data();
-    AuthorityFiles files = AuthorityFiles.read(folder.config, null);
-    StorageComponent crashing = StorageComponent.openDirectory(folder.config, files, false);
-    OpenedStorage state = crashing.openState();
+    Run crashing = new Run();
     crashing.beginVoting();
     copy(data, elsewhere);
-    crashing.closeState(state, true, false);
-    crashing.closeDirectory();
-    crashing.unlockKey();
+    crashing.stop(crashing.state, true);
 
     Path newest = Files.move(data, temporary.resolve("newest"));
     Files.move(elsewhere, data);
-    StorageComponent older = StorageComponent.openDirectory(folder.config, files, false);
-    older.closeState(older.openState(), false, false);
-    older.closeDirectory();
-    older.unlockKey();
+    Run older = new Run();
+    older.stop(older.state, false);
 
     Files.move(data, elsewhere);
     Files.move(newest, data);
@@ -231,8 +260,9 @@ final class DataLossGuardTest {
     } finally {
       other.destroyForcibly().waitFor();
     }
-    DataLossGuard second = new DataLossGuard(folder.config.key(), folder.authorityKey.publicKey());
-    assertThrows(OperatorException.class, second::lock);
+    DataLossGuard second =
+        DataDirectory.guard(folder.config.key(), folder.authorityKey.publicKey());
+    assertThrows(DataRefusedException.class, second::lock);
     assertTrue(authority.stop());
     second.lock();
     second.close();

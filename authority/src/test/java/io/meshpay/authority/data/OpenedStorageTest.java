@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.authority.AuditFixture;
 import io.meshpay.authority.AuthorityFixture;
+import io.meshpay.core.data.CleanStop;
+import io.meshpay.core.data.OpenedStorage;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.sbe.OrderKind;
 import io.meshpay.protocol.sbe.TransferOrderDecoder;

@@ -9,9 +9,9 @@ import io.meshpay.authority.AuditFixture;
 import io.meshpay.authority.AuthorityFixture;
 import io.meshpay.authority.FailingDisk;
 import io.meshpay.authority.data.DataDirectory;
-import io.meshpay.authority.data.EpochDirectories;
-import io.meshpay.authority.data.OpenedStorage;
 import io.meshpay.authority.peer.sync.AntiEntropy;
+import io.meshpay.core.data.EpochDirectories;
+import io.meshpay.core.data.OpenedStorage;
 import io.meshpay.node.run.RetrySchedule;
 import io.meshpay.pipeline.commit.NotLeaderException;
 import io.meshpay.protocol.certificate.TransferCertificate;
@@ -107,7 +107,10 @@ final class HistoryServiceTest {
             "authority-1",
             readers,
             new StoredEpochs(
-                folder.committee, new EpochDirectories(folder.config.data(), 1), null, false),
+                folder.committee,
+                new EpochDirectories(DataDirectory.DISK, folder.config.data(), 1),
+                null,
+                false),
             this::read,
             () -> isStopped,
             state.tokens(),

@@ -5,8 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.meshpay.authority.data.EpochDirectories;
+import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.authority.index.RoleFilter;
+import io.meshpay.core.data.EpochDirectories;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.message.ExecutedPayment;
@@ -29,7 +30,7 @@ final class ImportedHistoryTest {
   @TempDir Path data;
 
   private EpochDirectories directories() {
-    return new EpochDirectories(data, THIRD.genesisEpoch());
+    return new EpochDirectories(DataDirectory.DISK, data, THIRD.genesisEpoch());
   }
 
   private static Certificate paid(int payer, long number) {

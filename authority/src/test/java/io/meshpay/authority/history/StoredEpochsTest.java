@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.meshpay.authority.AuditFixture;
 import io.meshpay.authority.AuthorityFixture;
 import io.meshpay.authority.data.DataDirectory;
-import io.meshpay.authority.data.EpochDirectories;
-import io.meshpay.authority.data.OpenedStorage;
+import io.meshpay.core.data.EpochDirectories;
+import io.meshpay.core.data.OpenedStorage;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.state.epoch.EpochState;
@@ -38,7 +38,7 @@ final class StoredEpochsTest {
     folder = new AuthorityFixture(temporary);
     AuditFixture fixture = new AuditFixture(folder);
     paid = fixture.certificate(fixture.order(folder.payer, 1, 0), folder.authorityKey);
-    directories = new EpochDirectories(folder.config.data(), 1);
+    directories = new EpochDirectories(DataDirectory.DISK, folder.config.data(), 1);
     next = TestCommittee.of(1).openedWith(folder.genesis).next().committee();
     try (DataDirectory directory = folder.openData()) {
       OpenedStorage state = folder.openState(directory, folder.config);

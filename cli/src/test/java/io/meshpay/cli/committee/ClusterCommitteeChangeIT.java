@@ -13,7 +13,7 @@ import io.meshpay.authority.change.coordinator.ChangeListener;
 import io.meshpay.authority.change.coordinator.ChangeStep;
 import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.authority.config.KeyRing;
-import io.meshpay.authority.data.EpochDirectories;
+import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.authority.epoch.Membership;
 import io.meshpay.authority.state.AuthorityState;
 import io.meshpay.cli.CommandRun;
@@ -28,6 +28,7 @@ import io.meshpay.core.change.member.EpochEnd;
 import io.meshpay.core.change.net.ChangeNetwork;
 import io.meshpay.core.change.opening.Opening;
 import io.meshpay.core.change.plan.ChangePlan;
+import io.meshpay.core.data.EpochDirectories;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.buffer.Buffers;
 import io.meshpay.protocol.certificate.SignedLeaf;
@@ -273,7 +274,9 @@ final class ClusterCommitteeChangeIT {
     assertShardsAndOneKey(cluster, 3);
     AuthorityConfig config = AuthorityConfig.read(machines.getLast().config());
     Opening opening =
-        Opening.parse(Files.readAllBytes(new EpochDirectories(config.data(), 1).opening(3)));
+        Opening.parse(
+            Files.readAllBytes(
+                new EpochDirectories(DataDirectory.DISK, config.data(), 1).opening(3)));
     assertEquals(
         List.of(Address.parse(address(2))), opening.carried().stream().map(Order::payer).toList());
     assertEquals(
@@ -423,7 +426,8 @@ final class ClusterCommitteeChangeIT {
       assertEquals(
           shards,
           ClusterLayout.readShards(
-              new EpochDirectories(config.data(), current.genesisEpoch()).folder(current.epoch())));
+              new EpochDirectories(DataDirectory.DISK, config.data(), current.genesisEpoch())
+                  .folder(current.epoch())));
       try (Stream<Path> files = Files.list(config.key().resolveSibling("."))) {
         assertTrue(files.noneMatch(file -> file.toString().contains(".next-")));
       }

@@ -1,7 +1,7 @@
 package io.meshpay.cluster.change;
 
 import io.meshpay.authority.EpochContext;
-import io.meshpay.authority.StorageComponent;
+import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.authority.epoch.ChangeService;
 import io.meshpay.authority.epoch.LinkService;
 import io.meshpay.authority.state.ChangeProgress;
@@ -69,7 +69,7 @@ public final class ClusterChange implements LeaderService {
             Thread.ofPlatform().daemon().name(context.config().name() + "-change-shards").factory(),
             new ThreadPoolExecutor.DiscardPolicy());
     context.shutdownSteps().add("committee change", _ -> worker.shutdown());
-    sync = EpochSync.open(context, machine.membership(), new SyncHost());
+    sync = EpochSync.open(context, machine.membership(), machine.lifecycle(), new SyncHost());
     if (machine.membership().isSuperseded()) {
       sync.markStopped();
     }
@@ -105,7 +105,7 @@ public final class ClusterChange implements LeaderService {
       };
     } catch (IOException e) {
       leaders.remove(leader.shard(), shard);
-      throw StorageComponent.unusable(e);
+      throw DataDirectory.unusable(e);
     }
   }
 
@@ -184,11 +184,6 @@ public final class ClusterChange implements LeaderService {
   /** Returns whether this machine knows that a change has stopped the epoch. */
   public boolean isStopped() {
     return sync.isStopped();
-  }
-
-  /** Returns whether the next epoch is stored, so that this one is being closed permanently. */
-  public boolean hasEnded() {
-    return sync.epochs().next() != null;
   }
 
   private final class SyncHost implements EpochSync.Host {

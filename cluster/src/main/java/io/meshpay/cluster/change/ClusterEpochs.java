@@ -2,13 +2,13 @@ package io.meshpay.cluster.change;
 
 import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.authority.data.DataDirectory;
-import io.meshpay.authority.data.EpochDirectories;
 import io.meshpay.authority.epoch.Membership;
 import io.meshpay.authority.history.EarlierEpochs;
 import io.meshpay.authority.history.HistoryReader;
 import io.meshpay.authority.history.StoredEpochs;
 import io.meshpay.cluster.config.ClusterLayout;
 import io.meshpay.core.change.member.EpochEnd;
+import io.meshpay.core.data.EpochDirectories;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.ShardMap;

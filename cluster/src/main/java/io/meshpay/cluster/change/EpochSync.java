@@ -1,7 +1,7 @@
 package io.meshpay.cluster.change;
 
 import io.meshpay.authority.EpochContext;
-import io.meshpay.authority.StorageComponent;
+import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.authority.epoch.Membership;
 import io.meshpay.cluster.change.EpochRequest.Kind;
 import io.meshpay.cluster.config.Machine;
@@ -11,6 +11,7 @@ import io.meshpay.cluster.net.MachineCalls;
 import io.meshpay.core.change.member.ApprovalFiles;
 import io.meshpay.core.change.member.ChangeStorage;
 import io.meshpay.core.change.plan.Approval;
+import io.meshpay.core.lifecycle.Lifecycle;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.file.FailureText;
 import io.meshpay.protocol.value.Digest;
@@ -110,18 +111,19 @@ final class EpochSync {
   }
 
   /** Creates the service of a machine from its configuration. */
-  static EpochSync open(EpochContext context, Membership membership, Host host)
+  static EpochSync open(
+      EpochContext context, Membership membership, @Nullable Lifecycle lifecycle, Host host)
       throws OperatorException {
     MachineConfig machine = MachineConfig.read(context.config());
     try {
       return new EpochSync(
-          new MachineEpochs(context.config(), membership, context.keys()),
+          new MachineEpochs(context.config(), membership, context.keys(), lifecycle),
           machine.index(),
           machine.cluster().machines().stream().map(Machine::name).toList(),
           machine.cluster().replicas(),
           host);
     } catch (IOException e) {
-      throw StorageComponent.unusable(e);
+      throw DataDirectory.unusable(e);
     }
   }
 

@@ -1,6 +1,5 @@
 package io.meshpay.cluster.change;
 
-import io.meshpay.authority.data.EpochDirectories;
 import io.meshpay.cluster.change.EpochRequest.Kind;
 import io.meshpay.cluster.config.ClusterLayout;
 import io.meshpay.core.change.InvalidChangeException;
@@ -8,6 +7,7 @@ import io.meshpay.core.change.codec.FieldWriter;
 import io.meshpay.core.change.member.ChangeFiles;
 import io.meshpay.core.change.member.EpochEnd;
 import io.meshpay.core.change.opening.Opening;
+import io.meshpay.core.data.EpochDirectories;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.CommitteeJson;

@@ -71,6 +71,7 @@ public final class IdleAssembly implements Assembly {
         EpochSync.open(
             context,
             membership,
+            null,
             () -> context.onEpochStored().accept(EpochContext.StartKind.FOLLOWED));
     connector.connect(vertx, calls -> sync.start(context, calls));
   }

@@ -3,7 +3,6 @@ package io.meshpay.cluster.change;
 import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.authority.config.KeyRing;
 import io.meshpay.authority.data.DataDirectory;
-import io.meshpay.authority.data.EpochDirectories;
 import io.meshpay.authority.epoch.EpochStore;
 import io.meshpay.authority.epoch.Membership;
 import io.meshpay.cluster.config.ClusterLayout;
@@ -12,6 +11,8 @@ import io.meshpay.core.change.member.ChangeStorage;
 import io.meshpay.core.change.member.EpochEnd;
 import io.meshpay.core.change.member.OpeningBlobs;
 import io.meshpay.core.change.opening.Opening;
+import io.meshpay.core.data.EpochDirectories;
+import io.meshpay.core.lifecycle.Lifecycle;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.ShardMap;
@@ -41,13 +42,18 @@ final class MachineEpochs {
   private final KeyRing keys;
   private final EpochDirectories directories;
   private final ChangeStorage changeFiles;
+  private final @Nullable Lifecycle lifecycle;
   private final @Nullable Stored opened;
   private volatile @Nullable Stored next;
 
   /**
    * @param config the configuration with the root data directory
+   * @param lifecycle null if the machine runs no replicas
    */
-  MachineEpochs(AuthorityConfig config, Membership membership, KeyRing keys) throws IOException {
+  MachineEpochs(
+      AuthorityConfig config, Membership membership, KeyRing keys, @Nullable Lifecycle lifecycle)
+      throws IOException {
+    this.lifecycle = lifecycle;
     this.config = config;
     this.membership = membership;
     this.keys = keys;
@@ -137,7 +143,11 @@ final class MachineEpochs {
     OpeningBlobs.save(changeFiles, committee, opening, state);
     endEpoch(end);
     ClusterLayout.writeShards(directories.folder(committee.epoch()), shards);
-    EpochStore.install(config.data(), committee, opening, state);
+    if (lifecycle == null) {
+      directories.install(committee, opening, state);
+    } else {
+      lifecycle.switchEpoch(committee, opening, state);
+    }
     next = new Stored(committee, key);
   }
 
@@ -172,7 +182,11 @@ final class MachineEpochs {
       OpeningBlobs.copy(FileDisk.forInspection(replicated), changeFiles, committee);
     }
     endEpoch(end);
-    EpochStore.install(config.data(), committee);
+    if (lifecycle == null) {
+      directories.install(committee);
+    } else {
+      lifecycle.retire(committee);
+    }
     next = new Stored(committee, null);
   }
 
@@ -182,7 +196,11 @@ final class MachineEpochs {
       if (end != null) {
         end.save(FileDisk.existing(directories.folder(epoch)));
       }
-      directories.markComplete(epoch, end != null);
+      if (lifecycle == null) {
+        directories.markComplete(epoch, end != null);
+      } else {
+        lifecycle.endEpoch(end != null);
+      }
     }
   }
 

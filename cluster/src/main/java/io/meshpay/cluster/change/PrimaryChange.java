@@ -2,6 +2,7 @@ package io.meshpay.cluster.change;
 
 import io.meshpay.authority.ChangeReadiness;
 import io.meshpay.authority.EpochContext;
+import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.authority.data.LedgerStats;
 import io.meshpay.authority.epoch.ChangeLinks;
 import io.meshpay.authority.epoch.ChangeService;
@@ -164,10 +165,12 @@ final class PrimaryChange implements ChangeHost, ChangeService.Listener {
     }
     phase = now;
     context.changeProgress().set(ChangeReadiness.progress(now));
-    if (now != MemberPhase.FOLLOWING && !waiter.isClosed()) {
-      machine
-          .replicas()
-          .renewDataId(); // Invalidates earlier copies of the data, which lack this step.
+    try {
+      if (!waiter.isClosed()) {
+        machine.lifecycle().onChangeStep(now);
+      }
+    } catch (IOException e) {
+      throw DataDirectory.unusable(e);
     }
   }
 

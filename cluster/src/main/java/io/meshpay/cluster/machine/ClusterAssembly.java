@@ -7,7 +7,6 @@ import io.meshpay.authority.EpochContext.StartKind;
 import io.meshpay.authority.HttpComponent;
 import io.meshpay.authority.MaintenanceComponent;
 import io.meshpay.authority.NetworkComponent;
-import io.meshpay.authority.StorageComponent;
 import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.authority.config.AuthorityFiles;
 import io.meshpay.authority.data.DataDirectory;
@@ -35,6 +34,7 @@ import io.meshpay.cluster.replica.ReplicaHost;
 import io.meshpay.cluster.shard.MachineContext;
 import io.meshpay.cluster.shard.ShardLeader;
 import io.meshpay.cluster.transfer.TransferService;
+import io.meshpay.core.lifecycle.Lifecycle;
 import io.meshpay.mesh.MeshNetwork;
 import io.meshpay.mesh.MeshServer;
 import io.meshpay.mesh.security.MeshSecurity;
@@ -84,7 +84,7 @@ final class ClusterAssembly implements Assembly {
   private volatile int httpPort;
   private volatile int meshPort;
   private volatile @Nullable MeshNetwork network;
-  private volatile @Nullable ReplicaGuard guard;
+  private volatile @Nullable Lifecycle running;
 
   ClusterAssembly(
       EpochContext process, MachineConfig machine, Membership membership, StartKind startKind) {
@@ -113,7 +113,7 @@ final class ClusterAssembly implements Assembly {
 
   @Override
   public void halt() {
-    ReplicaGuard opened = guard;
+    Lifecycle opened = running;
     if (opened != null) {
       opened.halt();
     }
@@ -127,7 +127,7 @@ final class ClusterAssembly implements Assembly {
               process.config(), membership.committee(), process.keys().load(membership.key()));
       open(files, new MachinePorts(machine, MachinePorts.readTls(machine), steps));
     } catch (IOException e) {
-      throw StorageComponent.unusable(e);
+      throw DataDirectory.unusable(e);
     }
     if (machine.cluster().replicas() > 1) {
       ClassPreloader.start();
@@ -136,7 +136,14 @@ final class ClusterAssembly implements Assembly {
 
   private void open(AuthorityFiles files, MachinePorts ports)
       throws OperatorException, IOException, InterruptedException {
-    MachineStorage storage = openStorage(files);
+    Lifecycle lifecycle =
+        membership.lifecycle(
+            process.config(),
+            files.key().publicKey(),
+            Lifecycle.Mode.CLUSTER,
+            startKind == StartKind.WITNESSED);
+    running = lifecycle;
+    MachineStorage storage = openStorage(files, lifecycle);
     AuthorityConfig config = storage.config();
     Committee committee = files.committee();
     int self = machine.index();
@@ -173,8 +180,7 @@ final class ClusterAssembly implements Assembly {
             .route("/status"::equals, pages::serveStatus)
             .listen(config.http().host(), config.http().port());
 
-    ReplicaGuard voting = new ReplicaGuard(storage, shards);
-    guard = voting;
+    lifecycle.attach(shards);
     MachineContext context =
         new MachineContext(
             process,
@@ -185,17 +191,14 @@ final class ClusterAssembly implements Assembly {
             names,
             calls,
             shards,
-            voting,
+            lifecycle,
             mesh.vertx(),
             clients,
             security,
             registry);
     MachineServices services = new MachineServices(context, calls, shards, ledger);
-    if (startKind == StartKind.WITNESSED) {
-      voting.onInformed();
-    } else {
-      var _ = services.member().informed().thenRun(voting::onInformed);
-    }
+    var _ = services.member().informed().thenRun(lifecycle::onPeersHeard);
+
     RaftNode raft =
         ports.raft(ClusterLayout.raft(config.data()), storage.peerId(), committee.epoch());
     loadReplicas(
@@ -206,14 +209,12 @@ final class ClusterAssembly implements Assembly {
             telemetry,
             services.leaderServices(),
             shard -> new ClusterEpochs(membership, process.config(), shard, map.shards()),
-            shards::copySources,
-            voting::mayVote,
-            services.change()::hasEnded),
+            shards::copySources),
         raft,
         shards);
     // Also done before the replicas close: a service manager may kill the process while they save.
     // The renewal after they close is still needed, because they accept Raft entries until then.
-    renewDataIdOnStop(storage);
+    renewDataIdOnStop(lifecycle);
 
     AdminService admin = new AdminService(machine.cluster(), shards, peers);
     TransferService transfer = new TransferService(config.name() + "-transfer", shards::replica);
@@ -251,7 +252,8 @@ final class ClusterAssembly implements Assembly {
                 new LeaderPlacement(shards, calls, storage.peerId(), isFirstStart),
                 new MachineHealth(
                     shards,
-                    voting,
+                    config.name(),
+                    lifecycle,
                     services.change()::isStopped,
                     ELECTION_TIMEOUTS * electionNanos)));
     steps.add("supervisor", supervisor::close);
@@ -261,25 +263,29 @@ final class ClusterAssembly implements Assembly {
   }
 
   /** Locks and checks the data and the key, and completes an interrupted move to this epoch. */
-  private MachineStorage openStorage(AuthorityFiles files) throws OperatorException, IOException {
-    DirectoryLock root = DataDirectory.lockRoot(process.config().data());
-    steps.add("data directory", _ -> root.close());
-    MachineStorage storage = new MachineStorage(machine, membership, files);
-    storage.dataLossGuard().lock();
-    steps.add("key", _ -> storage.dataLossGuard().close());
+  private MachineStorage openStorage(AuthorityFiles files, Lifecycle lifecycle)
+      throws OperatorException, IOException {
+    MachineStorage storage =
+        lifecycle.open(
+            () -> {
+              DirectoryLock root = DataDirectory.lockRoot(process.config().data());
+              steps.add("data directory", _ -> root.close());
+              return new MachineStorage(machine, membership, files, lifecycle);
+            });
+    steps.add("key", _ -> lifecycle.close());
     storage.check();
     EpochStore.finish(process.config(), membership, process.keys());
-    renewDataIdOnStop(storage);
+    renewDataIdOnStop(lifecycle);
     return storage;
   }
 
   /** Adds the shutdown step that keeps copies made during this run from starting. */
-  private void renewDataIdOnStop(MachineStorage storage) {
+  private void renewDataIdOnStop(Lifecycle lifecycle) {
     steps.add(
         "data id",
         _ -> {
           if (isStopping()) {
-            storage.renewDataId();
+            lifecycle.renewDataId();
           }
         });
   }

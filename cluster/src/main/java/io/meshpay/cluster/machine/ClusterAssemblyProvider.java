@@ -4,9 +4,9 @@ import io.meshpay.authority.Assembly;
 import io.meshpay.authority.AssemblyProvider;
 import io.meshpay.authority.EpochContext;
 import io.meshpay.authority.EpochContext.StartKind;
-import io.meshpay.authority.StorageComponent;
 import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.authority.config.AuthorityFiles;
+import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.authority.epoch.Membership;
 import io.meshpay.authority.state.ServiceState;
 import io.meshpay.cluster.admin.MachineStatus;
@@ -15,6 +15,7 @@ import io.meshpay.cluster.config.MachineConfig;
 import io.meshpay.cluster.config.MachineIdentity;
 import io.meshpay.cluster.net.MachineCalls.Service;
 import io.meshpay.cluster.net.MachineNetwork;
+import io.meshpay.core.lifecycle.Lifecycle;
 import io.meshpay.node.run.BuildVersion;
 import io.meshpay.node.run.OperatorException;
 import java.io.IOException;
@@ -62,7 +63,7 @@ public final class ClusterAssemblyProvider implements AssemblyProvider {
     try {
       return RunLog.read(machine.authority().data(), machine.index(), identity.incarnation());
     } catch (IOException e) {
-      throw StorageComponent.unusable(e);
+      throw DataDirectory.unusable(e);
     }
   }
 
@@ -100,9 +101,11 @@ public final class ClusterAssemblyProvider implements AssemblyProvider {
           .formatted(config.data(), identity.machine());
     }
     try {
-      return new MachineStorage(machine, membership, files).preflight(warnings);
+      Lifecycle lifecycle =
+          membership.lifecycle(config, files.key().publicKey(), Lifecycle.Mode.CLUSTER, false);
+      return new MachineStorage(machine, membership, files, lifecycle).preflight(warnings);
     } catch (IOException e) {
-      throw StorageComponent.unusable(e);
+      throw DataDirectory.unusable(e);
     }
   }
 }

@@ -6,6 +6,7 @@ import io.meshpay.authority.state.ServiceState.Current;
 import io.meshpay.cluster.admin.ReplicaRole;
 import io.meshpay.cluster.admin.ReplicaStatus;
 import io.meshpay.cluster.replica.Replica;
+import io.meshpay.core.lifecycle.Lifecycle;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class MachineHealth {
   private final MachineShards shards;
-  private final ReplicaGuard guard;
+  private final String member;
+  private final Lifecycle lifecycle;
   private final BooleanSupplier isEpochStopped;
   private final long electionNanos;
   private final boolean[] hasCaughtUp;
@@ -28,11 +30,13 @@ final class MachineHealth {
    */
   MachineHealth(
       MachineShards shards,
-      ReplicaGuard guard,
+      String member,
+      Lifecycle lifecycle,
       BooleanSupplier isEpochStopped,
       long electionNanos) {
     this.shards = shards;
-    this.guard = guard;
+    this.member = member;
+    this.lifecycle = lifecycle;
     this.isEpochStopped = isEpochStopped;
     this.electionNanos = electionNanos;
     hasCaughtUp = new boolean[shards.map().shards()];
@@ -76,15 +80,16 @@ final class MachineHealth {
     }
     hasStarted |= waitReason == null;
 
-    if (!guard.revocation().isEmpty()) {
-      return new Current(AuthorityState.RECOVERING, guard.revocation());
+    if (!lifecycle.revocation().isEmpty()) {
+      return new Current(
+          AuthorityState.RECOVERING, ServiceState.lostDataReason(lifecycle.revocation(), member));
     } else if (fault != null) {
       return fault;
     } else if (isEpochStopped.getAsBoolean()) {
       return new Current(AuthorityState.CHANGING, ServiceState.CHANGING_REASON);
     } else if (!hasStarted && waitReason != null) {
       return new Current(AuthorityState.STARTING, waitReason);
-    } else if (!guard.mayVote()) {
+    } else if (!lifecycle.isEnabled()) {
       return new Current(AuthorityState.STARTING, "it is waiting to hear from the other members");
     } else if (leaderless != null && nowNanos - ledNanos > electionNanos) {
       return new Current(AuthorityState.NO_LEADER, leaderless);

@@ -6,6 +6,7 @@ import io.meshpay.cluster.config.Placement;
 import io.meshpay.cluster.replica.Replica;
 import io.meshpay.cluster.shard.ShardLeader;
 import io.meshpay.cluster.shard.Shards;
+import io.meshpay.core.lifecycle.Lifecycle;
 import io.meshpay.protocol.committee.ShardMap;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * A machine's replicas and its view of all shards. It knows the leader of a local shard from Raft,
  * and that of any other from the machines' status. Thread-safe.
  */
-final class MachineShards implements Shards {
+final class MachineShards implements Shards, Lifecycle.Voter {
   private final ShardMap map;
   private final Placement placement;
   private final int self;
@@ -159,5 +160,16 @@ final class MachineShards implements Shards {
   public @Nullable ShardLeader local(int shard) {
     Replica replica = byShard.get(shard);
     return replica == null ? null : replica.leader();
+  }
+
+  @Override
+  public void setVoting(boolean isVoting) {
+    // A replica that wakes enables its pipeline if it leads.
+    replicas().forEach(isVoting ? Replica::wake : Replica::stopVoting);
+  }
+
+  @Override
+  public void stopEpoch() {
+    // The replicated log of each shard stops its leader.
   }
 }

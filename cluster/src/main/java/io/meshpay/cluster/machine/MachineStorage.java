@@ -5,9 +5,8 @@ import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.authority.config.AuthorityFiles;
 import io.meshpay.authority.config.ClusterSection;
 import io.meshpay.authority.data.DataDirectory;
-import io.meshpay.authority.data.DataLossGuard;
 import io.meshpay.authority.data.EpochOpening;
-import io.meshpay.authority.data.StateLoader;
+import io.meshpay.authority.data.LocalLedgerHost;
 import io.meshpay.authority.data.StoragePreflight;
 import io.meshpay.authority.epoch.Membership;
 import io.meshpay.authority.status.ClockSkewMonitor;
@@ -21,6 +20,10 @@ import io.meshpay.cluster.ratis.DamagedLogException;
 import io.meshpay.cluster.ratis.GroupFiles;
 import io.meshpay.cluster.transfer.FileChecksums;
 import io.meshpay.cluster.transfer.ReplicaDirectory;
+import io.meshpay.core.data.DataLossGuard;
+import io.meshpay.core.data.DataMarkerFiles;
+import io.meshpay.core.data.DataRefusedException;
+import io.meshpay.core.lifecycle.Lifecycle;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.ShardMap;
 import io.meshpay.protocol.file.DurableFiles;
@@ -48,7 +51,6 @@ import java.util.stream.Stream;
 final class MachineStorage {
   private static final String JOINED = "joined";
   private static final String OUTDATED = "outdated";
-  private static final String REVOKED = "revoked";
 
   private final ClusterFile cluster;
   private final Path data;
@@ -58,12 +60,13 @@ final class MachineStorage {
   private final MachineIdentity identity;
   private final Placement placement;
   private final List<ReplicaDirectory> replicas;
-  private final DataLossGuard dataLossGuard;
-  private boolean hasBegun;
+  private final Lifecycle lifecycle;
 
-  MachineStorage(MachineConfig machine, Membership membership, AuthorityFiles files)
+  MachineStorage(
+      MachineConfig machine, Membership membership, AuthorityFiles files, Lifecycle lifecycle)
       throws OperatorException, IOException {
     this.files = files;
+    this.lifecycle = lifecycle;
     cluster = machine.cluster();
     data = machine.authority().data();
     config = membership.inEpoch(machine.authority());
@@ -78,7 +81,6 @@ final class MachineStorage {
         placement.shardsOf(machine.index()).stream()
             .map(shard -> new ReplicaDirectory(config.data(), shard))
             .toList();
-    dataLossGuard = new DataLossGuard(config.key(), files.key().publicKey());
   }
 
   /** Returns the configuration with the epoch's folder. */
@@ -100,10 +102,6 @@ final class MachineStorage {
 
   Placement placement() {
     return placement;
-  }
-
-  DataLossGuard dataLossGuard() {
-    return dataLossGuard;
   }
 
   /** Returns whether this machine has never been in any of the epoch's groups. */
@@ -133,7 +131,10 @@ final class MachineStorage {
       }
     }
     // A founder has all its replicas before it is admitted, and a replacement once it has joined.
-    boolean hasRun = isFounder() ? hasIds(config.data()) : Files.exists(data.resolve(JOINED));
+    boolean hasRun =
+        isFounder()
+            ? Files.exists(config.data().resolve(DataMarkerFiles.IDS))
+            : Files.exists(data.resolve(JOINED));
     long started = 0;
     for (ReplicaDirectory replica : replicas) {
       if (replica.hasStarted() && !replica.hasData()) {
@@ -152,14 +153,11 @@ final class MachineStorage {
     if (started > 0 && (!Files.isDirectory(raft) || countEntries(raft) < started)) {
       throw unusable("a Raft log is missing from " + raft + ", so this machine has lost votes");
     }
-    Path ids = idsFolder();
-    boolean isNew = !hasIds(ids) && replicas.stream().noneMatch(ReplicaDirectory::hasData);
     try {
-      dataLossGuard.requireDataIfVoted(isNew, config.data());
-      if (!isNew) {
-        dataLossGuard.requireNewest(ids);
-      }
-    } catch (OperatorException e) {
+      lifecycle.checkForRollback(
+          replicas.stream().anyMatch(ReplicaDirectory::hasData),
+          ClusterLayout.shard(config.data(), 0));
+    } catch (DataRefusedException e) {
       throw unusable(DataLossGuard.reasonOf(e));
     }
   }
@@ -219,41 +217,18 @@ final class MachineStorage {
     return OperatorException.configuration(reason + ". " + ClusterSection.REPLACE_ADVICE);
   }
 
-  /** Until its first start, a converted authority has its ids in the replica that it became. */
-  private Path idsFolder() {
-    Path converted = ClusterLayout.shard(config.data(), 0);
-    return !hasIds(config.data()) && hasIds(converted) ? converted : config.data();
-  }
-
-  private static boolean hasIds(Path folder) {
-    return Files.exists(folder.resolve(DataLossGuard.IDS));
-  }
-
   /**
    * Durably records that this data is about to be used. Call it only once the other machines have
    * accepted the data: from then on, the key refuses every other copy, even a newer one.
    */
-  synchronized void beginRun() throws OperatorException {
+  void beginRun() throws OperatorException {
     try {
       if (!identity.equals(stored)) {
         identity.write(ClusterLayout.identity(data));
       }
-      if (!idsFolder().equals(config.data())) {
-        DurableFiles.replace(
-            config.data().resolve(DataLossGuard.IDS),
-            Files.readAllBytes(idsFolder().resolve(DataLossGuard.IDS)));
-      }
+      var _ = lifecycle.beginVoting();
     } catch (IOException e) {
-      throw StorageComponent.unusable(e);
-    }
-    hasBegun = true;
-    renewDataId();
-  }
-
-  /** Invalidates earlier copies of the data, unless this run has not been admitted. */
-  synchronized void renewDataId() throws OperatorException {
-    if (hasBegun) {
-      dataLossGuard.recordNextId(config.data());
+      throw DataDirectory.unusable(e);
     }
   }
 
@@ -282,22 +257,12 @@ final class MachineStorage {
     return unusable("data directory " + data + " " + evidence);
   }
 
-  /** Returns why voting is disabled permanently, or an empty string. */
-  String readRevocation() throws IOException {
-    Path file = config.data().resolve(REVOKED);
-    return Files.exists(file) ? "voting is disabled: " + Files.readString(file).strip() : "";
-  }
-
-  void writeRevocation(String reason) throws IOException {
-    DurableFiles.replace(config.data().resolve(REVOKED), reason + "\n");
-  }
-
   /** Runs the checks of a start, and describes the data. */
   String preflight(Consumer<String> warnings) throws OperatorException, IOException {
+    lifecycle.inspect();
     check();
-    dataLossGuard.requireUnlocked();
-    if (!readRevocation().isEmpty()) {
-      warnings.accept(readRevocation());
+    if (!lifecycle.revocation().isEmpty()) {
+      warnings.accept(lifecycle.revocation());
     }
     if (!files.isGenesis()) {
       checkOpeningState(warnings);
@@ -343,10 +308,14 @@ final class MachineStorage {
     }
     try (DataDirectory directory =
         DataDirectory.inspect(replica.folder(), StorageComponent.identity(own, files))) {
-      long position =
-          StateLoader.ofReplica(
-                  directory, files, own, Shard.of(map, replica.shard()), config.data())
-              .check();
+      long position;
+      try {
+        Shard part = Shard.of(map, replica.shard());
+        position =
+            lifecycle.verify(new LocalLedgerHost(directory, files, own, part, config.data()));
+      } catch (IOException e) {
+        throw LocalLedgerHost.explain(own, e);
+      }
       Checkpoint checkpoint = replica.readCheckpoint();
       if (checkpoint != null) {
         replica.requireReached(checkpoint, position);

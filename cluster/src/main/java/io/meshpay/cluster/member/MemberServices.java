@@ -68,7 +68,7 @@ public final class MemberServices implements LeaderService, AutoCloseable {
             TimeUnit.MILLISECONDS.toMicros(context.config().mesh().heartbeatMillis()), false);
     lease = new DirectiveLease(System::nanoTime, TimeUnit.MICROSECONDS.toNanos(leaseMicros()));
     echoes = new EchoedHeartbeats(context.files());
-    alarm = new DataLossAlarm(client, context.machines().size(), context.replicas()::revokeVoting);
+    alarm = new DataLossAlarm(client, context.machines().size(), context.lifecycle()::revoke);
 
     LedgerService service = new LedgerService();
     ShardQueries.serve(service, this::queriesOf);

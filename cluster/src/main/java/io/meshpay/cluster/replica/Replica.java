@@ -1,6 +1,6 @@
 package io.meshpay.cluster.replica;
 
-import io.meshpay.authority.StorageComponent;
+import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.cluster.admin.JournalRoots;
 import io.meshpay.cluster.admin.ReplicaRole;
 import io.meshpay.cluster.admin.ReplicaStatus;
@@ -14,6 +14,7 @@ import io.meshpay.cluster.shard.ShardLeader;
 import io.meshpay.cluster.shard.Shards;
 import io.meshpay.cluster.transfer.ReplicaDirectory;
 import io.meshpay.cluster.transfer.TransferService;
+import io.meshpay.core.lifecycle.Lifecycle;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.node.run.RetrySchedule;
 import io.meshpay.node.run.ShutdownSteps;
@@ -137,7 +138,7 @@ public final class Replica implements TransferService.Source {
     return roots;
   }
 
-  /** Makes the replica notice a change at once, such as of {@link ReplicaHost#mayVote}. */
+  /** Makes the replica notice a change at once, such as of {@link Lifecycle#isEnabled}. */
   public void wake() {
     wakeUps.release();
   }
@@ -161,7 +162,7 @@ public final class Replica implements TransferService.Source {
         member.drain(DRAIN_MILLIS);
       }
     } catch (OperatorException | IOException | InterruptedException | RuntimeException | Error e) {
-      Throwable failure = e instanceof IOException io ? StorageComponent.unusable(io) : e;
+      Throwable failure = e instanceof IOException io ? DataDirectory.unusable(io) : e;
       if (failure instanceof OperatorException refusal) {
         failure = ReplicaDirectory.withReplaceAdvice(refusal);
       }
@@ -292,12 +293,12 @@ public final class Replica implements TransferService.Source {
     synchronized (this) {
       current
           .pipeline()
-          .setVoting(served != null && conflict == null && host.mayVote().getAsBoolean());
+          .setVoting(served != null && conflict == null && context.lifecycle().isEnabled());
     }
     serving = served;
   }
 
-  /** Stops voting before it returns. Call it after {@link ReplicaHost#mayVote} has become false. */
+  /** Stops voting before it returns. Call it after {@link Lifecycle#isEnabled} has become false. */
   public synchronized void stopVoting() {
     ReplicaPipeline current = opened;
     if (current != null) {

@@ -7,7 +7,6 @@ import io.meshpay.cluster.config.Placement;
 import io.meshpay.cluster.shard.LeaderService;
 import io.meshpay.cluster.shard.MachineContext;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 
 /**
@@ -17,8 +16,6 @@ import java.util.function.IntFunction;
  * @param services started in this order for each leadership, and stopped in reverse
  * @param earlierEpochs creates a shard's view of the history before this epoch
  * @param copySources returns the machines from which a shard can be copied, best first
- * @param mayVote whether leaders may vote now
- * @param hasEnded whether the next epoch is stored, so that this one is being closed for good
  */
 public record ReplicaHost(
     MachineContext context,
@@ -27,9 +24,7 @@ public record ReplicaHost(
     Telemetry telemetry,
     List<LeaderService> services,
     IntFunction<EarlierEpochs> earlierEpochs,
-    IntFunction<List<Integer>> copySources,
-    BooleanSupplier mayVote,
-    BooleanSupplier hasEnded) {
+    IntFunction<List<Integer>> copySources) {
   Placement placement() {
     return cluster.placement(context.shards().map().shards());
   }

@@ -3,11 +3,9 @@ package io.meshpay.cluster.replica;
 import io.meshpay.authority.PipelineComponent;
 import io.meshpay.authority.StorageComponent;
 import io.meshpay.authority.config.AuthorityConfig;
-import io.meshpay.authority.data.CleanStop;
 import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.authority.data.DataIdentity;
-import io.meshpay.authority.data.OpenedStorage;
-import io.meshpay.authority.data.StateLoader;
+import io.meshpay.authority.data.LocalLedgerHost;
 import io.meshpay.authority.history.HistoryService;
 import io.meshpay.authority.history.TreeHeadSigner;
 import io.meshpay.authority.maintenance.JournalScrubber;
@@ -23,6 +21,7 @@ import io.meshpay.cluster.log.ReplicatedFiles;
 import io.meshpay.cluster.shard.MachineContext;
 import io.meshpay.cluster.shard.ShardLeader;
 import io.meshpay.cluster.transfer.ReplicaDirectory;
+import io.meshpay.core.data.OpenedStorage;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.node.run.ShutdownSteps;
 import io.meshpay.pipeline.Pipeline;
@@ -93,16 +92,21 @@ public final class ReplicaPipeline {
             context.process().serviceState(),
             context.process().onFailure(),
             Math.max(1, Runtime.getRuntime().availableProcessors() / local.size()));
-    storage =
-        StateLoader.ofReplica(directory, context.files(), config, part, files.epochFolder()).load();
+    LocalLedgerHost ledger;
+    try {
+      ledger = new LocalLedgerHost(directory, context.files(), config, part, files.epochFolder());
+      storage = context.lifecycle().recover(ledger);
+    } catch (IOException e) {
+      throw LocalLedgerHost.explain(config, e);
+    }
     steps.add(
         "state of shard " + shard,
         _ -> {
           stages.requireStopped();
-          closeState();
+          context.lifecycle().stop(ledger, storage, isSuspect || hasProcessFailed());
         });
     roots = JournalRoots.of(storage.journal().tree());
-    directory.beginVoting();
+
     ReplicaStateMachine stateMachine = stateMachines.get(storage.journal().position());
     pipeline =
         stages.open(
@@ -195,24 +199,6 @@ public final class ReplicaPipeline {
 
   private boolean hasProcessFailed() {
     return host.context().process().serviceState().now().state() == AuthorityState.FAILED;
-  }
-
-  private void closeState() throws IOException {
-    boolean hasEnded = host.hasEnded().getAsBoolean();
-    boolean isTrusted = !isSuspect && !hasProcessFailed() && storage.isConsistent();
-    try {
-      storage.journal().close();
-    } catch (IOException | RuntimeException e) {
-      storage.store().discard();
-      throw e;
-    }
-    CleanStop stop = storage.closeStore(isTrusted, hasEnded);
-    if (hasEnded) {
-      directory.deleteMap(directory.accounts());
-    }
-    if (stop != null) {
-      directory.markCleanStop(stop);
-    }
   }
 
   /** Returns the journal's roots as of the last {@link #refreshRoots}. */

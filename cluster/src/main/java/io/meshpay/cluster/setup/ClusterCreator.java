@@ -6,7 +6,6 @@ import io.meshpay.authority.config.AuthorityFiles;
 import io.meshpay.authority.config.ClusterSection;
 import io.meshpay.authority.config.KeyRing;
 import io.meshpay.authority.data.DataDirectory;
-import io.meshpay.authority.data.DataLossGuard;
 import io.meshpay.authority.epoch.EpochStore;
 import io.meshpay.authority.epoch.Membership;
 import io.meshpay.cluster.config.ClusterFile;
@@ -16,6 +15,7 @@ import io.meshpay.cluster.config.MachineIdentity;
 import io.meshpay.cluster.config.ShardCapacity;
 import io.meshpay.cluster.tls.ClusterTls;
 import io.meshpay.command.ProgressReporter;
+import io.meshpay.core.data.DataLossGuard;
 import io.meshpay.node.config.CommitteeFiles;
 import io.meshpay.node.config.TomlTable;
 import io.meshpay.node.config.TomlText;
@@ -149,7 +149,7 @@ public final class ClusterCreator {
     if (!data.isConversionStarted()) {
       progress.start();
       progress.update("checking the data");
-      var _ = StorageComponent.preflight(membership.inEpoch(config), files, _ -> {});
+      var _ = StorageComponent.preflight(config, membership, files, _ -> {});
     }
     // An authority locks the data directory in every epoch.
     try (var _ = DataDirectory.lockRoot(config.data())) {
@@ -183,14 +183,14 @@ public final class ClusterCreator {
     }
   }
 
-  private void requireSettledMember(Membership membership) throws OperatorException, IOException {
+  private void requireSettledMember(Membership membership) throws OperatorException {
     if (membership.role() != Membership.Role.MEMBER) {
       throw OperatorException.refused(
           ("%s is not a member of the current committee. A new member joins on a single machine,"
                   + " and can become a cluster after the change")
               .formatted(config.name()));
     }
-    if (membership.isSuperseded() || EpochStore.isStopped(config, membership)) {
+    if (membership.isStopped(config)) {
       throw OperatorException.refused(
           ("a committee change is in progress. Run %s until it has moved to the new epoch, stop"
                   + " it, then run this command again")

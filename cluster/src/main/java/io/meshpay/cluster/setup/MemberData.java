@@ -1,8 +1,8 @@
 package io.meshpay.cluster.setup;
 
 import io.meshpay.authority.data.DataDirectory;
-import io.meshpay.authority.data.EpochDirectories;
 import io.meshpay.cluster.config.ClusterLayout;
+import io.meshpay.core.data.EpochDirectories;
 import io.meshpay.protocol.file.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -64,7 +64,7 @@ record MemberData(EpochDirectories directories, long epoch) {
   private List<Long> epochs() throws IOException {
     return Stream.concat(
             Stream.of(directories.genesisEpoch()),
-            EpochDirectories.laterEpochs(directories.data()).stream())
+            EpochDirectories.laterEpochs(DataDirectory.DISK, directories.data()).stream())
         .distinct()
         .toList()
         .reversed();
@@ -110,7 +110,8 @@ record MemberData(EpochDirectories directories, long epoch) {
    * @param hasReplica whether the machine has a replica of shard 0
    */
   void copyTo(Path data, int shards, boolean hasReplica) throws IOException {
-    EpochDirectories target = new EpochDirectories(data, directories.genesisEpoch());
+    EpochDirectories target =
+        new EpochDirectories(DataDirectory.DISK, data, directories.genesisEpoch());
     ClusterLayout.fence(data);
     FileTrees.copyIfExists(directories.change(), target.change());
     for (long each : epochs()) {

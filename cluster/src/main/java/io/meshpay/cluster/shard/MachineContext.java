@@ -6,6 +6,7 @@ import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.authority.config.AuthorityFiles;
 import io.meshpay.authority.epoch.Membership;
 import io.meshpay.cluster.net.MachineCalls;
+import io.meshpay.core.lifecycle.Lifecycle;
 import io.meshpay.mesh.MeshNetwork;
 import io.meshpay.mesh.security.MeshSecurity;
 import io.meshpay.protocol.message.MessageLimits;
@@ -30,7 +31,7 @@ public record MachineContext(
     List<String> machines,
     MachineCalls calls,
     Shards shards,
-    LocalReplicas replicas,
+    Lifecycle lifecycle,
     Vertx vertx,
     MeshNetwork network,
     MeshSecurity security,

@@ -1,8 +1,8 @@
 package io.meshpay.cluster.shard;
 
-import io.meshpay.authority.data.OpenedStorage;
 import io.meshpay.authority.history.HistoryService;
 import io.meshpay.cluster.log.ReplicatedFiles;
+import io.meshpay.core.data.OpenedStorage;
 import io.meshpay.pipeline.Pipeline;
 import io.meshpay.protocol.transport.FrameReceiver;
 

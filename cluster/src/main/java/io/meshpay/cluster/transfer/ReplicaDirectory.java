@@ -85,7 +85,7 @@ public record ReplicaDirectory(Path epochFolder, int shard) {
   /** Returns whether the replica has a complete state, or a complete copy that waits to be used. */
   public boolean hasData() {
     return hasPendingCopy()
-        || (!DataDirectory.isUninitialised(folder()) && !DataDirectory.isNew(folder()));
+        || (!DataDirectory.isUninitialised(folder()) && !DataDirectory.markers(folder()).isNew());
   }
 
   public boolean hasPendingCopy() {

@@ -10,7 +10,6 @@ import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.authority.config.ClusterSection;
 import io.meshpay.authority.config.JournalConfig;
 import io.meshpay.authority.config.KeyRing;
-import io.meshpay.authority.data.EpochDirectories;
 import io.meshpay.authority.epoch.EpochStore;
 import io.meshpay.authority.epoch.Membership;
 import io.meshpay.cluster.config.ClusterLayout;
@@ -21,6 +20,7 @@ import io.meshpay.core.change.member.EpochEnd;
 import io.meshpay.core.change.member.OpeningBlobs;
 import io.meshpay.core.change.opening.Opening;
 import io.meshpay.core.change.plan.ChangePlan;
+import io.meshpay.core.data.EpochDirectories;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.buffer.Buffers;
 import io.meshpay.protocol.committee.AuthorityMember;
@@ -110,7 +110,8 @@ final class EpochSyncTest {
         EpochStore.finish(config, membership, keys);
       }
       hasMoved = false;
-      sync = new EpochSync(new MachineEpochs(config, membership, keys), index, NAMES, 3, this);
+      sync =
+          new EpochSync(new MachineEpochs(config, membership, keys, null), index, NAMES, 3, this);
       sync.connect(this, Runnable::run);
       return membership;
     }

@@ -1,22 +1,17 @@
-package io.meshpay.authority.data;
+package io.meshpay.core.data;
 
-import io.meshpay.node.run.OperatorException;
-import io.meshpay.protocol.file.DurableFiles;
 import io.meshpay.protocol.file.FailureText;
 import io.meshpay.protocol.text.SavedText;
 import io.meshpay.protocol.text.Spelling;
 import io.meshpay.protocol.value.PublicKey;
 import java.io.IOException;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * stops cleanly. The new and previous ids are written to the data directory first; then the new id
  * is written to the marker. So even after a crash at any point, the newest data contains the
  * marker's id, while copies made before the last start or stop do not. The marker is fsynced before
- * it is relied on; see {@link DurableFiles#writeAndForce}.
+ * it is relied on; see {@link DiskTree.LockedFile#write}.
  *
  * <p>The marker is locked while the authority votes, so that no other process on this machine votes
  * with the same key, for example on a copy of the data.
@@ -48,14 +43,20 @@ import org.slf4j.LoggerFactory;
 public final class DataLossGuard implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(DataLossGuard.class);
 
-  /** The file with the ids, in the data directory. */
-  public static final String IDS = "ids";
+  /** Refers to the recovery procedure for lost data. */
+  public static final String SEE_RECOVERY_DOC =
+      "see \"When an authority's data is lost\" in docs/recovery.md";
+
+  public static final String DATA_LOSS_ADVICE =
+      "If the newest data is lost, a backup can still serve reads: " + SEE_RECOVERY_DOC;
 
   private static final String RESTORE_ADVICE = "Restore the newest data";
   private static final String SUFFIX = ".used";
-  private static final String ID = " [0-9a-f-]{36}";
+  private static final Pattern ID = Pattern.compile(" [0-9a-f-]{36}");
   private static final int ID_LENGTH = 1 + 36;
 
+  private final DiskTree disk;
+  private final Supplier<UUID> newIds;
   private final Path file;
 
   /**
@@ -69,17 +70,20 @@ public final class DataLossGuard implements AutoCloseable {
   private record Marker(Path file, String text) {}
 
   /**
-   * The locked marker file, or null. All reads must use this channel, because closing any other
+   * The locked marker file, or null. All reads must use this handle, because closing any other
    * descriptor of the file would release the process's lock.
    */
-  private @Nullable FileChannel locked;
+  private DiskTree.@Nullable LockedFile locked;
 
   /**
    * @param keyFile the key file, or a link to it
    * @param key the public key whose votes are tracked
+   * @param newIds supplies ids that no other data has
    */
-  public DataLossGuard(Path keyFile, PublicKey key) {
-    Path target = DurableFiles.target(keyFile);
+  public DataLossGuard(DiskTree disk, Path keyFile, PublicKey key, Supplier<UUID> newIds) {
+    this.disk = disk;
+    this.newIds = newIds;
+    Path target = disk.target(keyFile);
     file = beside(target);
     markerBesideLink = target.equals(keyFile) ? null : beside(keyFile);
     line = key.toString();
@@ -90,19 +94,19 @@ public final class DataLossGuard implements AutoCloseable {
   }
 
   /** Returns why this guard refused, without the advice that suits only a single machine. */
-  public static String reasonOf(OperatorException refusal) {
+  public static String reasonOf(Exception refusal) {
     return String.valueOf(refusal.getMessage())
         .replace(". " + RESTORE_ADVICE, "")
-        .replace(". " + DataDirectory.DATA_LOSS_ADVICE, "");
+        .replace(". " + DATA_LOSS_ADVICE, "");
   }
 
   /** Rejects a new data directory if the key has already voted. */
-  public void requireDataIfVoted(boolean isNew, Path data) throws OperatorException {
+  public void requireDataIfVoted(boolean isNew, Path data) throws DataRefusedException {
     if (isNew && (!lines().isEmpty() || !corruptLines().isEmpty())) {
-      throw OperatorException.configuration(
+      throw new DataRefusedException(
           ("this key has voted according to %s, but data directory %s is new: mount its"
                   + " disk, or correct the \"data\" setting. %s")
-              .formatted(effectiveMarker().file(), data, DataDirectory.DATA_LOSS_ADVICE));
+              .formatted(effectiveMarker().file(), data, DATA_LOSS_ADVICE));
     }
   }
 
@@ -110,98 +114,79 @@ public final class DataLossGuard implements AutoCloseable {
    * Prevents other processes on this machine from voting with the key until this is closed. If the
    * file is not writable, no lock is taken and {@link #recordNextId} logs a warning.
    *
-   * @throws OperatorException if another authority is voting with the key
+   * @throws DataRefusedException if another authority is voting with the key
    */
-  public void lock() throws OperatorException {
+  public void lock() throws DataRefusedException {
     try {
       var _ = open();
+    } catch (DataRefusedException inUse) {
+      throw inUse;
     } catch (IOException e) {
       LOG.debug("cannot lock {}", file, e);
     }
   }
 
   /** Performs the check of {@link #lock} without keeping the lock. */
-  public void requireUnlocked() throws OperatorException {
-    if (!Files.exists(file)) {
-      return;
-    }
-    try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-      if (isLocked(channel)) {
-        throw keyInUse();
-      }
+  public void requireUnlocked() throws DataRefusedException {
+    boolean isLocked = false;
+    try {
+      isLocked = disk.exists(file) && disk.isLocked(file);
     } catch (IOException e) {
       LOG.debug("cannot lock {}", file, e);
     }
+    if (isLocked) {
+      throw keyInUse();
+    }
   }
 
-  private OperatorException keyInUse() {
-    return OperatorException.refused(
+  private DataRefusedException keyInUse() {
+    return new DataRefusedException(
         "another authority is voting with this key and has locked %s. Stop it first"
-            .formatted(file));
+            .formatted(file),
+        true);
   }
 
-  private FileChannel open() throws OperatorException, IOException {
-    FileChannel channel = locked;
-    if (channel != null) {
-      return channel;
+  private DiskTree.LockedFile open() throws IOException {
+    locked = locked != null ? locked : disk.tryLock(file);
+    if (locked == null) {
+      throw keyInUse();
     }
-    channel =
-        FileChannel.open(
-            file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
-    try {
-      if (isLocked(channel)) {
-        throw keyInUse();
-      }
-    } catch (OperatorException | IOException failure) {
-      channel.close();
-      throw failure;
-    }
-    locked = channel;
-    return channel;
-  }
-
-  /** Tries to take the lock, and returns true if another owner holds it. */
-  private static boolean isLocked(FileChannel channel) throws IOException {
-    try {
-      return channel.tryLock() == null;
-    } catch (OverlappingFileLockException e) {
-      return true; // Another authority in this process.
-    }
+    return locked;
   }
 
   /** Rejects existing data unless it is the copy with which the key last voted. */
-  public void requireNewest(Path data) throws OperatorException, IOException {
-    List<String> ids = DataMarkerFiles.readOnly(data).ids();
+  public void requireNewest(Path data) throws IOException {
+    List<String> ids = new DataMarkerFiles(disk, data, false).ids();
     String last = lastId();
     boolean isOther = last != null && !ids.contains(last);
-    if (isOther && !ids.stream().allMatch(id -> (" " + id).matches(ID))) {
-      throw OperatorException.configuration(
+    if (isOther && !ids.stream().allMatch(id -> ID.matcher(" " + id).matches())) {
+      throw new DataRefusedException(
           "%s is corrupt. %s. %s"
-              .formatted(data.resolve(IDS), idsAdvice(data), DataDirectory.DATA_LOSS_ADVICE));
+              .formatted(data.resolve(DataMarkerFiles.IDS), idsAdvice(data), DATA_LOSS_ADVICE));
     }
     requireIntactMarker(ids, data);
     if (isOther) {
       // Missing ids and a truncated marker look like an older copy.
       boolean mayBeDamage = ids.isEmpty() || !effectiveMarker().text().endsWith("\n");
-      throw OperatorException.configuration(
+      throw new DataRefusedException(
           ("data directory %s is an older copy: this key has voted since, according to"
                   + " %s. %s. %s%s")
               .formatted(
                   data,
                   effectiveMarker().file(),
                   RESTORE_ADVICE,
-                  DataDirectory.DATA_LOSS_ADVICE,
+                  DATA_LOSS_ADVICE,
                   mayBeDamage ? ". Or a file was damaged. " + idsAdvice(data) : ""));
     }
   }
 
-  private String idsAdvice(Path data) throws OperatorException {
+  private String idsAdvice(Path data) throws DataRefusedException {
     return "Only if this data has all votes of the key, write the line \"%s\" to %s"
-        .formatted(lastId(), data.resolve(IDS));
+        .formatted(lastId(), data.resolve(DataMarkerFiles.IDS));
   }
 
   /** Rejects a corrupt or missing marker, so that it is not misreported as outdated data. */
-  private void requireIntactMarker(List<String> ids, Path data) throws OperatorException {
+  private void requireIntactMarker(List<String> ids, Path data) throws DataRefusedException {
     if (ids.isEmpty()) {
       return; // No marker was written at the last vote: the version had none, or the file was not
       // writable.
@@ -213,7 +198,7 @@ public final class DataLossGuard implements AutoCloseable {
       damaged = List.of(line + " " + last);
     }
     if (!damaged.isEmpty()) {
-      throw OperatorException.configuration(
+      throw new DataRefusedException(
           ("%s is corrupt: it has the line \"%s\". If data directory %s has all votes of"
                   + " this key, correct the line to \"%s\". %s")
               .formatted(
@@ -221,51 +206,44 @@ public final class DataLossGuard implements AutoCloseable {
                   damaged.getLast(),
                   data,
                   correctLine,
-                  DataDirectory.DATA_LOSS_ADVICE));
+                  DATA_LOSS_ADVICE));
     }
     if (lines().isEmpty()) {
-      throw OperatorException.configuration(
+      throw new DataRefusedException(
           ("%s has no entry for this key, although the key has voted with data directory"
                   + " %s. Without the entry, that data cannot be confirmed as the newest. Restore"
                   + " the file. If the file is lost and no copy of the data has voted since, add"
                   + " the line \"%s\" to it. %s")
-              .formatted(file, data, correctLine, DataDirectory.DATA_LOSS_ADVICE));
+              .formatted(file, data, correctLine, DATA_LOSS_ADVICE));
     }
   }
 
   /**
    * Durably assigns a new id to the data. Call before the first vote and after the last.
    *
-   * @throws OperatorException if the key has voted or is voting with other data; the evidence is
+   * @throws DataRefusedException if the key has voted or is voting with other data; the evidence is
    *     preserved
    */
-  public void recordNextId(DataDirectory directory) throws OperatorException {
-    recordNextId(directory.markers(), directory.folder());
-  }
-
-  /** Records the next id in the data of a cluster's machine, which the caller has locked. */
-  public void recordNextId(Path folder) throws OperatorException {
-    recordNextId(DataMarkerFiles.writable(folder), folder);
-  }
-
-  private void recordNextId(DataMarkerFiles markers, Path folder) throws OperatorException {
+  public void recordNextId(DataMarkerFiles markers) throws DataRefusedException {
     try {
-      FileChannel channel = open();
+      DiskTree.LockedFile marker = open();
       String last = lastId();
       if (last != null && !markers.ids().contains(last)) {
-        throw OperatorException.configuration(
+        throw new DataRefusedException(
             ("this key has voted with other data in the meantime, according to %s: votes"
                     + " are missing from %s; %s")
-                .formatted(file, folder, DataDirectory.SEE_RECOVERY_DOC));
+                .formatted(file, markers.folder(), SEE_RECOVERY_DOC));
       }
-      write(channel, effectiveMarker().text());
+      marker.write(effectiveMarker().text().getBytes(StandardCharsets.ISO_8859_1));
       if (lines().isEmpty()) {
         // Write this first: data with an id and an empty marker would look like a lost marker.
-        append(channel, line);
+        append(marker, line);
       }
-      String next = UUID.randomUUID().toString();
+      String next = newIds.get().toString();
       markers.writeIds(last == null ? List.of(next) : List.of(last, next));
-      append(channel, line + " " + next);
+      append(marker, line + " " + next);
+    } catch (DataRefusedException refusal) {
+      throw refusal;
     } catch (IOException e) {
       LOG.warn(
           "cannot record in {} which data this key votes with, so lost or outdated data"
@@ -278,7 +256,7 @@ public final class DataLossGuard implements AutoCloseable {
   }
 
   /** Returns the id of the data with which the key last voted, or null if unknown. */
-  private @Nullable String lastId() throws OperatorException {
+  private @Nullable String lastId() throws DataRefusedException {
     return lines().reversed().stream()
         .filter(each -> each.length() > line.length())
         .map(each -> each.substring(line.length() + 1))
@@ -287,16 +265,17 @@ public final class DataLossGuard implements AutoCloseable {
   }
 
   /** Returns this key's valid lines, ignoring torn writes. */
-  private List<String> lines() throws OperatorException {
+  private List<String> lines() throws DataRefusedException {
     return allLines().stream().filter(this::isValidLine).toList();
   }
 
   private boolean isValidLine(String each) {
-    return each.startsWith(line) && each.substring(line.length()).matches("(" + ID + ")?");
+    return each.equals(line)
+        || (each.startsWith(line) && ID.matcher(each.substring(line.length())).matches());
   }
 
   /** Returns this key's corrupt lines that no later valid line supersedes. */
-  private List<String> corruptLines() throws OperatorException {
+  private List<String> corruptLines() throws DataRefusedException {
     List<String> damaged = new ArrayList<>();
     for (String each : allLines()) {
       if (isValidLine(each)) {
@@ -320,36 +299,37 @@ public final class DataLossGuard implements AutoCloseable {
     return !line.startsWith(each) && Spelling.nearest(line, List.of(key)) != null;
   }
 
-  private List<String> allLines() throws OperatorException {
+  private List<String> allLines() throws DataRefusedException {
     return SavedText.withoutMark(effectiveMarker().text()).lines().toList();
   }
 
   /** Returns the more recent marker, which is the one that contains the other's last valid line. */
-  private Marker effectiveMarker() throws OperatorException {
+  private Marker effectiveMarker() throws DataRefusedException {
     Marker here = new Marker(file, readable(file, this::text));
     Path link = markerBesideLink;
-    if (link == null || !Files.exists(link) || isSame(link)) {
+    if (link == null || !disk.exists(link) || isSame(link)) {
       return here;
     }
     Marker there =
-        new Marker(link, readable(link, () -> Files.readString(link, StandardCharsets.ISO_8859_1)));
+        new Marker(
+            link, readable(link, () -> new String(disk.read(link), StandardCharsets.ISO_8859_1)));
     if (here.text().contains(lastValidLine(there))) {
       return here;
     }
     if (there.text().contains(lastValidLine(here))) {
       return there;
     }
-    throw OperatorException.configuration(
+    throw new DataRefusedException(
         ("this key has voted with two copies of its data, according to %s and %s:"
                 + " neither has all votes; %s")
-            .formatted(file, link, DataDirectory.SEE_RECOVERY_DOC));
+            .formatted(file, link, SEE_RECOVERY_DOC));
   }
 
   /**
    * Returns whether the path is the key's own marker. Reopening that file would release the lock.
    */
-  private boolean isSame(Path link) throws OperatorException {
-    return Files.exists(file) && readable(link, () -> Files.isSameFile(file, link));
+  private boolean isSame(Path link) throws DataRefusedException {
+    return disk.exists(file) && readable(link, () -> disk.isSameFile(file, link));
   }
 
   /** Returns the last valid line, or an empty string. */
@@ -361,42 +341,32 @@ public final class DataLossGuard implements AutoCloseable {
     T read() throws IOException;
   }
 
-  private static <T> T readable(Path file, ReadAction<T> action) throws OperatorException {
+  private static <T> T readable(Path file, ReadAction<T> action) throws DataRefusedException {
     try {
       return action.read();
     } catch (IOException e) {
-      throw OperatorException.configuration(file + " cannot be read: " + FailureText.describe(e));
+      throw new DataRefusedException(file + " cannot be read: " + FailureText.describe(e));
     }
   }
 
   private String text() throws IOException {
-    FileChannel channel = locked;
-    if (channel != null) {
-      byte[] bytes = Channels.newInputStream(channel.position(0)).readAllBytes();
-      return new String(bytes, StandardCharsets.ISO_8859_1);
-    }
-    return Files.exists(file) ? Files.readString(file, StandardCharsets.ISO_8859_1) : "";
+    byte[] bytes =
+        locked != null ? locked.read() : disk.exists(file) ? disk.read(file) : new byte[0];
+    return new String(bytes, StandardCharsets.ISO_8859_1);
   }
 
-  private void append(FileChannel channel, String added) throws IOException {
+  private void append(DiskTree.LockedFile marker, String added) throws IOException {
     // Start a new line after a torn line or a manual edit without a line break.
     String before = text();
     String begin = before.isEmpty() || before.endsWith("\n") ? "" : "\n";
-    write(channel, before + begin + added + "\n");
-  }
-
-  private void write(FileChannel channel, String text) throws IOException {
-    DurableFiles.writeAndForce(channel, StandardCharsets.ISO_8859_1.encode(text));
-    DurableFiles.forceFolderOf(file);
+    marker.write((before + begin + added + "\n").getBytes(StandardCharsets.ISO_8859_1));
   }
 
   /** Releases the lock on the key. */
   @Override
   public void close() throws IOException {
-    FileChannel channel = locked;
-    locked = null;
-    if (channel != null) {
-      channel.close();
+    try (var _ = locked) {
+      locked = null;
     }
   }
 }

@@ -1,14 +1,10 @@
-package io.meshpay.authority.data;
+package io.meshpay.core.data;
 
-import io.meshpay.node.config.TomlTable;
-import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.state.recovery.StateRebuilder;
 import io.meshpay.state.rules.AccountStoreChecksum;
 import io.meshpay.state.rules.Ledger;
 import io.meshpay.state.store.AccountStore;
-import java.io.IOException;
-import java.nio.file.Path;
 
 /**
  * The clean-shutdown marker. It records the state of the account map at a shutdown with no requests
@@ -20,9 +16,6 @@ import java.nio.file.Path;
  *     digest omits
  */
 public record CleanStop(long journalPosition, Digest stateDigest, long records) {
-  /** The default for a marker without a checksum. It matches no map. */
-  private static final String NO_RECORDS = "0000000000000000";
-
   public static CleanStop of(Ledger ledger, AccountStore store) {
     return new CleanStop(
         ledger.journalPosition(), StateRebuilder.digestOf(ledger), AccountStoreChecksum.of(store));
@@ -41,14 +34,5 @@ public record CleanStop(long journalPosition, Digest stateDigest, long records) 
     records = "%016x"
     """
         .formatted(journalPosition, stateDigest.toHex(), records);
-  }
-
-  static CleanStop read(Path file) throws OperatorException, IOException {
-    TomlTable table = TomlTable.read(file);
-    return new CleanStop(
-        table.number("journalPosition", 0, Long.MAX_VALUE, null),
-        Digest.fromHex(table.text("stateDigest", "64 hexadecimal digits", "[0-9a-f]{64}")),
-        Long.parseUnsignedLong(
-            table.text("records", "16 hexadecimal digits", "[0-9a-f]{16}", NO_RECORDS), 16));
   }
 }

@@ -1,4 +1,4 @@
-package io.meshpay.authority.data;
+package io.meshpay.core.data;
 
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.state.journal.write.Journal;
