@@ -1,7 +1,6 @@
 package io.meshpay.protocol.certificate;
 
 import static io.meshpay.protocol.layout.Layout.GROUP_DIMENSION_BYTES;
-import static io.meshpay.protocol.layout.Layout.TRUNCATED;
 import static io.meshpay.protocol.layout.Layout.VAR_DATA_LENGTH_BYTES;
 
 import io.meshpay.protocol.layout.Layout;
@@ -29,10 +28,8 @@ public final class LeafGroup {
     }
     int count = Layout.groupCount(buffer, position);
     for (int i = 0; i < count && next >= 0; i++) {
-      next =
-          end - next < SignedLeaf.BYTES
-              ? TRUNCATED
-              : CertificateShape.path(buffer, next + SignedLeaf.BYTES, end);
+      // A path that starts beyond the end is truncated, so this also checks the fixed part.
+      next = CertificateShape.path(buffer, next + SignedLeaf.BYTES, end);
     }
     return next;
   }
