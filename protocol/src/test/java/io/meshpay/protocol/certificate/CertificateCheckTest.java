@@ -7,6 +7,7 @@ import static io.meshpay.protocol.example.Example.TRANSFER;
 import static io.meshpay.protocol.example.Example.WITHDRAWAL;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.protocol.committee.Committee;
@@ -18,17 +19,26 @@ import io.meshpay.protocol.crypto.Signer;
 import io.meshpay.protocol.crypto.VerifiedSignatures;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.example.Example;
+import io.meshpay.protocol.example.ExampleEpochs;
 import io.meshpay.protocol.example.ExampleKeys;
+import io.meshpay.protocol.layout.Layout;
 import io.meshpay.protocol.layout.MalformedMessageException;
+import io.meshpay.protocol.merkle.MerklePath;
+import io.meshpay.protocol.order.OrderRules;
+import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.order.TransferOrder;
+import io.meshpay.protocol.sbe.MessageHeaderDecoder;
+import io.meshpay.protocol.sbe.ThawCertificateDecoder;
+import io.meshpay.protocol.sbe.WithdrawalCertificateDecoder;
+import io.meshpay.protocol.sbe.WithdrawalOrderDecoder;
 import io.meshpay.protocol.value.Digest;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("slow")
 final class CertificateCheckTest {
   private final CertificateCheck check = new CertificateCheck(COMMITTEE, SignatureVerifiers.best());
 
@@ -82,6 +92,7 @@ final class CertificateCheckTest {
   @Test
   void rejectsNonMemberVoteEvenWithQuorum() {
     refuses(ErrorCode.UNKNOWN_AUTHORITY, 4, Example.certificate(TRANSFER, 0, 1, 2, 4));
+    refuses(ErrorCode.UNKNOWN_AUTHORITY, 4, Example.certificate(WITHDRAWAL, 0, 1, 2, 4));
     List<SignedLeaf> votes = new ArrayList<>(Example.transferCertificate().votes());
     SignedLeaf vote = votes.getFirst();
     votes.add(new SignedLeaf(65_535, 0, 1, vote.rootSignature(), List.of()));
@@ -264,6 +275,19 @@ final class CertificateCheckTest {
         ErrorCode.UNKNOWN_TOKEN, 0xffff_ffffL, Example.certificate(transferOf(-1, 0), 0, 1, 2, 3));
   }
 
+  @Test
+  void reportsTheFirstViolatedRuleOfAnyOrderInAThaw() {
+    assertEquals(ErrorCode.UNKNOWN_TOKEN, OrderRules.refusalOfCertificate(false, 1, -1));
+    for (int token : new int[] {0, 3}) {
+      // The orders of a thaw are sorted, so the invalid one comes first and then last.
+      ThawOrder thaw =
+          ThawOrder.sign(
+              ExampleKeys.ALICE, Example.CONTEXT, List.of(TRANSFER, transferOf(token, 1)));
+      assertEquals(
+          ErrorCode.UNKNOWN_TOKEN, OrderRules.refusalOfCertificate(ExampleEpochs.SECOND, thaw));
+    }
+  }
+
   private static TransferOrder transferOf(int token, long amount) {
     return TransferOrder.sign(
         ExampleKeys.ALICE,
@@ -381,6 +405,114 @@ final class CertificateCheckTest {
     assertEquals(6, verified[0]);
     assertFalse(second.checkAcknowledgement(TRANSFER.digest(), Example.batchVote()).isValid());
     assertEquals(7, verified[0], "what was found bad isn't remembered");
+  }
+
+  @Test
+  void cachedTreeOutlivesItsSignatureAndIsBuiltOnlyFromValidOnes() {
+    int[] verified = new int[1];
+    CertificateCheck small =
+        new CertificateCheck(COMMITTEE, counting(verified), new VerifiedSignatures(1));
+    SignedLeaf good = Example.batchVote();
+    SignedLeaf forged = new SignedLeaf(1, 3, 5, TRANSFER.signature(), good.path());
+    for (int again = 0; again < 2; again++) {
+      assertFalse(small.checkVote(TRANSFER.digest(), forged).isValid());
+      assertTrue(small.checkVote(TRANSFER.digest(), good).isValid());
+    }
+    assertTrue(small.checkOrder(TRANSFER).isValid());
+    assertTrue(small.checkVote(TRANSFER.digest(), good).isValid());
+    assertEquals(4, verified[0], "the forged root twice, the valid root and the order");
+  }
+
+  @Test
+  void readAheadVerifiesOnlyFullBatchesAndSkipsWhatCannotBeValid() {
+    int[] verified = new int[1];
+    CertificateCheck ahead = new CertificateCheck(COMMITTEE, counting(verified), remembered, 5);
+    ahead.readAhead(Example.certificate(TRANSFER, 0, 1, 2, 3, 4));
+    ahead.readAhead(new TransferCertificate(2, TRANSFER, Example.transferCertificate().votes()));
+    ahead.readAhead(Example.certificate(TRANSFER, 4));
+    ahead.readAhead(TRANSFER);
+    ahead.readAhead(DEPOSIT);
+    assertEquals(0, verified[0]);
+    ahead.readAhead(Example.certificate(WITHDRAWAL, 0, 1, 2));
+    assertEquals(2, verified[0]);
+    ahead.readAhead(Example.certificate(Example.transfer(1, 1), 0, 1, 2, 3));
+    assertEquals(6, verified[0]);
+    ahead.readAhead(Example.transfer(2, 1));
+    ahead.readAhead(Example.certificate(Example.transfer(3, 1), 0, 1, 2));
+    assertEquals(11, verified[0]);
+  }
+
+  @Test
+  void checkDiscardsSignaturesThatAreStillQueued() {
+    TransferOrder unsigned = TRANSFER.withSignature(DEPOSIT.signature());
+    int[] verified = new int[1];
+    CertificateCheck ahead = new CertificateCheck(COMMITTEE, counting(verified), remembered);
+    ahead.readAhead(TRANSFER);
+    assertFalse(ahead.checkOrder(unsigned).isValid());
+    assertEquals(1, verified[0]);
+  }
+
+  @Test
+  void malformedPathIsReportedBeforeAnySignatureIsVerified() {
+    SignedLeaf forged = leaf(Example.vote(1, TRANSFER), 0, 0, 1, List.of());
+    SignedLeaf malformed = leaf(Example.vote(2, TRANSFER), 0, 2, List.of());
+    refuses(ErrorCode.BAD_VOTE, 2, withVotes(List.of(forged, Example.batchVote(), malformed)));
+  }
+
+  @Test
+  void historyIsCheckedAgainstTheCommitteeOfEachEpoch() {
+    CertificateCheck third = new CertificateCheck(ExampleEpochs.THIRD, SignatureVerifiers.best());
+    for (Committee signers : List.of(COMMITTEE, COMMITTEE, ExampleEpochs.SECOND, COMMITTEE)) {
+      assertTrue(
+          third.checkAnyEpoch(ExampleEpochs.certificate(signers, TRANSFER, 0, 1, 2)).isValid());
+    }
+  }
+
+  @Test
+  void signedLeafRejectsWhatTheWireCannotCarry() {
+    SignedLeaf vote = Example.vote(1, TRANSFER);
+    List<Digest> path = Collections.nCopies(MerklePath.NODES_MAX + 1, TRANSFER.digest());
+    assertThrows(IllegalArgumentException.class, () -> leaf(vote, 0, 1, path));
+    for (int bad : new int[] {-1, 65_536}) {
+      assertThrows(IllegalArgumentException.class, () -> leaf(vote, bad, 0, 1, List.of()));
+      assertThrows(IllegalArgumentException.class, () -> leaf(vote, bad, 1, List.of()));
+      assertThrows(IllegalArgumentException.class, () -> leaf(vote, 0, bad, List.of()));
+    }
+    assertEquals(
+        MerklePath.NODES_MAX, leaf(vote, 0, 1, path.subList(1, path.size())).path().size());
+  }
+
+  @Test
+  void truncatedExtendedAndInconsistentCertificatesAreMalformed() {
+    for (Certificate certificate :
+        List.of(
+            Example.transferCertificate(),
+            Example.withdrawalCertificate(),
+            Example.depositCertificate(),
+            ExampleEpochs.acknowledgedThaw())) {
+      byte[] bytes = certificate.toBytes();
+      for (int length = 0; length < bytes.length; length++) {
+        assertEquals(Layout.TRUNCATED, shape(Arrays.copyOf(bytes, length)));
+      }
+      assertEquals(Layout.TRAILING_BYTES, shape(Arrays.copyOf(bytes, bytes.length + 1)));
+    }
+    byte[] withdrawal = Example.withdrawalCertificate().toBytes();
+    int order = Layout.HEADER_BYTES + WithdrawalCertificateDecoder.orderEncodingOffset();
+    withdrawal[order + WithdrawalOrderDecoder.signatureEncodingOffset() - 1] = 1;
+    assertEquals(Layout.BAD_TEXT, shape(withdrawal));
+    byte[] thaw = ExampleEpochs.acknowledgedThaw().toBytes();
+    thaw[
+            Layout.HEADER_BYTES
+                + ThawCertificateDecoder.orderEncodingOffset()
+                + ThawOrder.PAYER_OFFSET] ^=
+        1;
+    assertEquals(Layout.INCONSISTENT, shape(thaw));
+    thaw[MessageHeaderDecoder.templateIdEncodingOffset()] = 0;
+    assertEquals(Layout.UNKNOWN_TEMPLATE, shape(thaw));
+  }
+
+  private static int shape(byte[] certificate) {
+    return CertificateShape.check(new UnsafeBuffer(certificate), 0, certificate.length);
   }
 
   private void refuses(ErrorCode code, long detail, Certificate certificate) {

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.meshpay.protocol.crypto.Domain;
 import io.meshpay.protocol.crypto.SigningContext;
 import io.meshpay.protocol.example.Example;
+import io.meshpay.protocol.example.ExampleEpochs;
 import io.meshpay.protocol.example.ExampleKeys;
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.protocol.value.PublicKey;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class CommitteeTest {
@@ -139,6 +141,42 @@ final class CommitteeTest {
     refuses(
         "not an acceptable",
         () -> withSecond(new AuthorityMember("other", SMALL_ORDER, new Endpoint("host", 1), 1)));
+  }
+
+  @Test
+  void gatewaysAreLimitedNamedAndTheOnlyIssuers() {
+    Committee base = Example.COMMITTEE;
+    List<GatewayMember> gateways =
+        IntStream.rangeClosed(0, Committee.GATEWAYS_MAX)
+            .mapToObj(i -> new GatewayMember("gateway-" + i, ExampleKeys.key(0x50 + i).publicKey()))
+            .toList();
+    refuses("17 gateways", () -> with(base.members(), gateways, base.tokens()));
+    List<GatewayMember> most = gateways.subList(0, Committee.GATEWAYS_MAX);
+    assertEquals(
+        most.stream().map(GatewayMember::key).toList(),
+        with(base.members(), most, base.tokens()).issuers());
+    List<GatewayMember> misnamed = List.of(new GatewayMember("", ExampleKeys.GATEWAY.publicKey()));
+    refuses("gateway name", () -> with(base.members(), misnamed, base.tokens()));
+  }
+
+  @Test
+  void equalityCoversTheIdAndAllEndpoints() {
+    Committee base = Example.COMMITTEE;
+    assertEquals(base.id().hashCode(), base.hashCode());
+    assertNotEquals(base, new Object());
+    assertNotEquals(base, with(base.members(), base.gateways(), base.tokens().subList(0, 1)));
+    Endpoint elsewhere = new Endpoint("elsewhere", 1);
+    List<AuthorityMember> moved = new ArrayList<>(base.members());
+    moved.set(0, new AuthorityMember(moved.get(0).name(), moved.get(0).key(), elsewhere, 1));
+    assertNotEquals(base, with(moved, base.gateways(), base.tokens()));
+    GatewayMember gateway = base.gateways().getFirst();
+    GatewayMember movedGateway = new GatewayMember(gateway.name(), gateway.key(), elsewhere);
+    assertNotEquals(base, with(base.members(), List.of(movedGateway), base.tokens()));
+  }
+
+  @Test
+  void laterCommitteeKeepsItsChainWhenEpochsAreRequiredAgain() {
+    assertEquals(1, ExampleEpochs.SECOND.withEpochs().genesisEpoch());
   }
 
   private static AuthorityMember member(String name, int seed, long power) {

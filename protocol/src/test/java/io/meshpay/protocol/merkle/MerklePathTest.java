@@ -12,7 +12,6 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("slow")
 final class MerklePathTest {
   private final MerklePath path = new MerklePath();
 
@@ -32,6 +31,7 @@ final class MerklePathTest {
   }
 
   @Test
+  @Tag("slow")
   void flippedBitInPathOrLeafYieldsDifferentRoot() {
     for (int count : new int[] {1, 2, 3, 7, 16, 21}) {
       List<byte[]> leaves = MerkleTreeTest.leaves(count);
@@ -53,6 +53,7 @@ final class MerklePathTest {
   }
 
   @Test
+  @Tag("slow")
   void wrongIndexIsRejectedOrYieldsDifferentRoot() {
     for (int count = 1; count <= 130; count++) {
       List<byte[]> leaves = MerkleTreeTest.leaves(count);
@@ -72,6 +73,7 @@ final class MerklePathTest {
 
   /** An authority signs leaf count and root together, so it is the pair that must not match. */
   @Test
+  @Tag("slow")
   void wrongLeafCountNeverMatchesSignedBody() {
     int sameRoot = 0;
     for (int count = 1; count <= 64; count++) {
@@ -105,6 +107,7 @@ final class MerklePathTest {
       }
     }
     assertFalse(path.computeRoot(leaf, 0, 2, 5, bytes, 0, -Digest.BYTES, root, 0));
+    assertFalse(path.computeRoot(leaf, 0, 5, 5, bytes, 0, -Digest.BYTES, root, 0));
     assertEquals(Digest.of(new byte[Digest.BYTES]), Digest.read(root, 0));
   }
 

@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("slow")
 final class MerkleTreeTest {
   @Test
+  @Tag("slow")
   void rootsAndPathsMatchRfc6962ForEveryCountAndIndex() {
     MerkleTree tree = new MerkleTree(130);
     for (int count = 1; count <= 130; count++) {
@@ -64,6 +64,11 @@ final class MerkleTreeTest {
     tree.build();
     assertEquals(
         "36642e73c2540ab121e3a6bf9545b0a24982cd830eb13d3cd19de3ce6c021ec1", tree.root().toHex());
+    UnsafeBuffer frame = new UnsafeBuffer(new byte[100]);
+    tree.copyRoot(frame, 5);
+    assertEquals(tree.root(), Digest.read(frame, 5));
+    assertEquals(Digest.BYTES, tree.copyPath(2, frame, 40));
+    assertArrayEquals(path(tree, 2), Digest.read(frame, 40).toBytes());
   }
 
   @Test
@@ -81,6 +86,14 @@ final class MerkleTreeTest {
   }
 
   @Test
+  void aLeafHashStaysWithinItsSliceOfAnArray() {
+    MerkleHasher hasher = new MerkleHasher();
+    UnsafeBuffer slice = new UnsafeBuffer(new byte[] {1, 2, 3, 4}, 1, 2);
+    assertArrayEquals(NaiveMerkleTree.leafHash(new byte[] {3}), hasher.leaf(slice, 1, 1).toBytes());
+    assertThrows(IndexOutOfBoundsException.class, () -> hasher.leaf(slice, 1, 2));
+  }
+
+  @Test
   void rejectsInvalidCapacityStateAndIndex() {
     assertThrows(IllegalArgumentException.class, () -> new MerkleTree(0));
     assertThrows(IllegalArgumentException.class, () -> new MerkleTree(MerkleTree.LEAVES_MAX + 1));
@@ -90,7 +103,10 @@ final class MerkleTreeTest {
     tree.addLeaf(leaf, 0);
     assertThrows(IllegalStateException.class, tree::root);
     assertThrows(IllegalStateException.class, () -> tree.addLeaf(leaf, 0));
+    assertThrows(IllegalStateException.class, () -> tree.copyRoot(leaf, 0));
+    assertThrows(IllegalStateException.class, () -> tree.copyPath(0, leaf, 0));
     assertEquals(1, tree.size());
+    assertEquals(1, tree.capacity());
     tree.build();
     assertEquals(Digest.read(leaf, 0), tree.root());
     assertThrows(IndexOutOfBoundsException.class, () -> tree.pathBytes(1));
@@ -98,6 +114,7 @@ final class MerkleTreeTest {
   }
 
   @Test
+  @Tag("slow")
   void doesNotAllocate() {
     MerkleTree tree = new MerkleTree(64);
     MerklePath path = new MerklePath();

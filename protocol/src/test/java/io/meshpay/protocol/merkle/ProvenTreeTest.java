@@ -20,7 +20,6 @@ import org.junit.jupiter.api.Test;
  * Checks that {@link ProvenTree} agrees with {@link MerklePath} on every path, regardless of what
  * it has cached.
  */
-@Tag("slow")
 final class ProvenTreeTest {
   private static final int CAPACITY = 130;
 
@@ -58,6 +57,7 @@ final class ProvenTreeTest {
 
   /** Interleaves forged and valid paths; neither may affect the result for the other. */
   @Test
+  @Tag("slow")
   void forgedPathsAreRejectedAndNotCached() {
     for (int round = 0; round < 20_000; round++) {
       int count = 1 + random.nextInt(round % 10 == 0 ? CAPACITY : 9);
@@ -90,6 +90,24 @@ final class ProvenTreeTest {
   }
 
   @Test
+  void everyByteOfALeafAndItsPathIsComparedWithTheCache() {
+    reset(7);
+    List<byte[]> leaves = MerkleTreeTest.leaves(7);
+    for (int index : new int[] {0, 1, 6, 4, 2}) {
+      byte[] leaf = leaves.get(index);
+      byte[] path = MerkleTreeTest.path(tree, index);
+      for (byte[] part : List.of(leaf, path)) {
+        for (int at = 0; at < part.length; at++) {
+          part[at] ^= 1;
+          assertFalse(leadsToRoot(leaf, index, path));
+          part[at] ^= 1;
+        }
+      }
+      assertTrue(leadsToRoot(leaf, index, path));
+    }
+  }
+
+  @Test
   void rejectsAllPathsForWrongRoot() {
     reset(64);
     proven.reset(64, new UnsafeBuffer(new byte[Digest.BYTES]), 0);
@@ -110,6 +128,8 @@ final class ProvenTreeTest {
     }
     assertFalse(leadsToRoot(leaf, 5, new byte[0]));
     assertFalse(leadsToRoot(leaf, -1, new byte[0]));
+    UnsafeBuffer root = new UnsafeBuffer(tree.root().toBytes());
+    assertFalse(proven.leadsToRoot(root, 0, 10, root, 0, -Digest.BYTES));
   }
 
   @Test
@@ -127,8 +147,14 @@ final class ProvenTreeTest {
     UnsafeBuffer root = new UnsafeBuffer(new byte[Digest.BYTES]);
     assertThrows(IllegalArgumentException.class, () -> proven.reset(CAPACITY + 1, root, 0));
     assertThrows(IllegalArgumentException.class, () -> proven.reset(0, root, 0));
-    assertThrows(
-        IllegalArgumentException.class,
-        () -> new ProvenTree(MerkleTree.LEAVES_MAX + 1, new MerkleHasher()));
+    for (int capacity : new int[] {0, MerkleTree.LEAVES_MAX + 1}) {
+      assertThrows(
+          IllegalArgumentException.class, () -> new ProvenTree(capacity, new MerkleHasher()));
+    }
+    for (int capacity : new int[] {1, MerkleTree.LEAVES_MAX}) {
+      ProvenTree full = new ProvenTree(capacity, new MerkleHasher());
+      full.reset(capacity, root, 0);
+      assertEquals(capacity, full.leafCount());
+    }
   }
 }

@@ -17,6 +17,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class MessageShapeTest {
@@ -164,6 +165,7 @@ final class MessageShapeTest {
   }
 
   @Test
+  @Tag("slow")
   void validationDoesNotAllocate() {
     ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     List<UnsafeBuffer> buffers =
