@@ -4,11 +4,14 @@ import static io.meshpay.state.rules.EpochLedger.ALICE;
 import static io.meshpay.state.rules.EpochLedger.BOB;
 import static io.meshpay.state.rules.EpochLedger.CAROL;
 import static io.meshpay.state.rules.EpochLedger.GATEWAY;
+import static io.meshpay.state.rules.EpochLedger.GENESIS;
 import static io.meshpay.state.rules.EpochLedger.OTHER_GATEWAY;
 import static io.meshpay.state.rules.EpochLedger.pay;
 import static io.meshpay.state.rules.EpochLedger.receipt;
 import static io.meshpay.state.rules.EpochLedger.thaw;
 import static io.meshpay.state.rules.EpochLedger.withdrawal;
+import static io.meshpay.testing.TestCommittee.BEANS;
+import static io.meshpay.testing.TestCommittee.USD;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -25,6 +28,8 @@ import io.meshpay.protocol.sbe.Outcome;
 import io.meshpay.state.epoch.EpochState;
 import io.meshpay.state.store.AccountStore;
 import io.meshpay.state.store.HeapAccountStore;
+import io.meshpay.testing.TestCommittee;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -182,5 +187,68 @@ final class CarriedOrdersTest {
     assertEquals(voided, next.ledger.withdrawals().receipt(ALICE, 0));
     assertEquals(1, next.ledger.withdrawals().conflicts());
     assertEquals(100, next.balance(ALICE));
+  }
+
+  @Test
+  void listsCarriedOrdersUntilTheirNumberIsSpent() {
+    EpochLedger next = old.change(NEXT, A, B, A);
+    assertEquals(
+        Stream.of(A, B).sorted(CanonicalOrder.ORDERS).toList(), next.ledger.carriedOrders(ALICE));
+    assertEquals(List.of(), next.ledger.carriedOrders(BOB));
+    assertEquals(List.of(), next.executed(A).ledger.carriedOrders(ALICE));
+  }
+
+  @Test
+  void pendingOrdersAreSortedByPayer() {
+    List<Order> orders = new ArrayList<>(List.of(W));
+    for (int i = 10; i < 16; i++) {
+      old.credit(TestOrder.account(i), USD, 1);
+      orders.add(pay(TestOrder.account(i), BOB, 1, 0));
+    }
+    orders.forEach(order -> assertNull(old.vote(order)));
+    orders.sort(CanonicalOrder.ORDERS);
+    assertEquals(orders, old.ledger.pendingOrders());
+  }
+
+  @Test
+  void supplyLimitCountsCarriedCreditsButNoOtherToken() {
+    long half = Long.MAX_VALUE / 2;
+    EpochLedger next = old.change(NEXT, pay(GATEWAY, BOB, half, 0), pay(GATEWAY, CAROL, half, 0));
+    assertEquals(ErrorCode.INSUFFICIENT_BALANCE, next.vote(pay(OTHER_GATEWAY, BOB, 2, 0)));
+    assertNull(next.vote(pay(OTHER_GATEWAY, BOB, 1, 0)));
+
+    TransferOrder all = pay(OTHER_GATEWAY, BOB, Long.MAX_VALUE, 0);
+    assertNull(old.change(NEXT, pay(GATEWAY, BOB, BEANS, 1, 0)).vote(all));
+  }
+
+  @Test
+  void gatewaysOwnFundsAreOutsideTheSupplyLimitAndDoNotRaiseIt() {
+    old.executed(pay(ALICE, GATEWAY, 10, 0), pay(OTHER_GATEWAY, BOB, Long.MAX_VALUE, 0));
+    assertEquals(ErrorCode.INSUFFICIENT_BALANCE, old.vote(pay(GATEWAY, BOB, 11, 0)));
+    // Other members have certified a credit beyond the limit.
+    old.executed(pay(OTHER_GATEWAY, BOB, 1, 1));
+    assertEquals(ErrorCode.INSUFFICIENT_BALANCE, old.vote(thaw(pay(GATEWAY, BOB, 11, 0))));
+    assertNull(old.change(GENESIS).vote(thaw(pay(GATEWAY, BOB, 10, 0))));
+    assertNull(old.vote(pay(GATEWAY, BOB, 10, 0)));
+  }
+
+  @Test
+  void anyGatewayCanBeRetired() {
+    TestCommittee first = TestCommittee.of(1).withGateways(GATEWAY, OTHER_GATEWAY);
+    EpochLedger next =
+        old.change(first.next(GENESIS.gateways(), Set.of(1), GENESIS.tokens()).committee());
+    LedgerVerdict verdict = new LedgerVerdict();
+    next.ledger.thaws().vote(thaw(pay(OTHER_GATEWAY, BOB, 7, 0)), verdict);
+    assertEquals(ErrorCode.UNKNOWN_GATEWAY, verdict.error());
+    assertEquals(1, verdict.detail());
+    assertNull(next.vote(pay(GATEWAY, BOB, 7, 0)));
+  }
+
+  @Test
+  void retiredGatewaysContradictionIsAnsweredIfItChangesNothing() {
+    Settlement settled = receipt(W, 0, Outcome.SETTLED, 1);
+    assertNull(old.executed(W).settle(receipt(W, 1, Outcome.VOIDED, 1)));
+    assertEquals(ErrorCode.UNKNOWN_WITHDRAWAL, old.settle(settled));
+    assertEquals(ErrorCode.UNKNOWN_WITHDRAWAL, old.change(NEXT).settle(settled));
   }
 }

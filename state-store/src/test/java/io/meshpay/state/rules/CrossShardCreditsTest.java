@@ -13,6 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.committee.ShardMap;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.order.Order;
@@ -25,6 +26,7 @@ import io.meshpay.state.shard.CreditResult;
 import io.meshpay.state.shard.Shard;
 import io.meshpay.state.shard.ShardCredit;
 import io.meshpay.state.shard.ShardPostings;
+import io.meshpay.state.store.AccountRecord;
 import io.meshpay.state.store.AccountStore;
 import io.meshpay.state.store.HeapAccountStore;
 import io.meshpay.state.store.WriteBackAccountStore;
@@ -33,7 +35,10 @@ import java.io.IOException;
 import java.nio.ByteOrder;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class CrossShardCreditsTest {
   private static final PublicKey PAYER = account(1, 1);
@@ -111,6 +116,100 @@ final class CrossShardCreditsTest {
     assertEquals(997, shards.balance(PAYER));
   }
 
+  /** Returns the first credit of a source, which pays this amount to the order's recipient. */
+  static ShardCredit credit(
+      int source, int destination, TransferOrder order, long amount, boolean hasCertificate) {
+    ShardPostings postings = new ShardPostings();
+    postings.add(destination, 0, TestOrder.buffer(order.recipient()), 0, order.token(), amount);
+    UnsafeBuffer certificate =
+        new UnsafeBuffer(Certificate.of(GENESIS, order, List.of(), 0).toBytes());
+    int certificateLength = hasCertificate ? certificate.capacity() : 0;
+    UnsafeBuffer bytes = new UnsafeBuffer(new byte[1000]);
+    int length =
+        ShardCredit.write(
+            source, 1, destination, postings, certificate, certificateLength, bytes, 0);
+    // A relay's buffer may still hold the certificate of an earlier credit.
+    bytes.putBytes(length, certificate.byteArray());
+    return new ShardCredit().wrap(bytes, 0, length);
+  }
+
+  @Test
+  void creditsApplyOnceAndInOrder() throws IOException {
+    TransferOrder toThird = pay(PAYER, account(0, 3), 4, 1);
+    assertNull(source.execute(pay(PAYER, PAYEE, 1, 0)));
+    assertNull(source.execute(thaw(pay(PAYER, PAYEE, 2, 1), pay(PAYER, PAYEE, 3, 1), toThird)));
+    List<byte[]> credits = shards.undelivered(1, 2);
+    TestShard destination = shards.get(2);
+    assertEquals(CreditResult.GAP, destination.apply(credits.get(1)));
+    for (byte[] credit : credits) {
+      assertEquals(CreditResult.APPLIED, destination.apply(credit));
+      assertEquals(CreditResult.DUPLICATE, destination.apply(credit));
+      assertEquals(CreditResult.DUPLICATE, destination.apply(credits.getFirst()));
+    }
+    assertEquals(2, destination.ledger().credits().watermark(1));
+    assertEquals(2, source.ledger().credits().lastSent(2));
+    assertEquals(1, destination.ledger().accounts());
+    shards.quiesce();
+    assertEquals(6, shards.balance(PAYEE));
+    assertEquals(4, shards.balance(toThird.recipient()));
+
+    ShardPostings none = ShardPostings.NONE;
+    String message =
+        assertThrows(
+                IllegalStateException.class, () -> source.ledger().credits().requireOutgoing(none))
+            .getMessage();
+    assertEquals("the postings at position 2 do not follow from the change", message);
+  }
+
+  @Test
+  void refusesACreditWithAnUnknownSourceDestinationAccountOrToken() {
+    CrossShardCredits credits = shards.get(2).ledger().credits();
+    LedgerState before = shards.get(2).state();
+    TransferOrder order = pay(PAYER, PAYEE, 1, 0);
+    for (ShardCredit wrong :
+        List.of(
+            credit(3, 2, order, 1, true),
+            credit(1, 0, order, 1, true),
+            credit(1, 2, pay(PAYER, PAYER, 1, 0), 1, true),
+            credit(1, 2, pay(PAYER, PAYEE, 9, 1, 0), 1, true))) {
+      assertThrows(IllegalArgumentException.class, () -> credits.apply(wrong));
+      assertEquals(
+          "no credit is possible at position 1",
+          assertThrows(IllegalStateException.class, () -> credits.restore(wrong)).getMessage());
+    }
+    assertEquals(before, shards.get(2).state());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"5, true, 64, 1", "5, false, 0, 1", "0, true, 0, 0"})
+  void gatewaysCreditGrantsQuotaOnceIfItHasACertificateAndMovesMoney(
+      long amount, boolean hasCertificate, int quota, int accounts) {
+    ShardCredit credit = credit(0, 2, pay(GATEWAY, PAYEE, 5, 0), amount, hasCertificate);
+    TestShard destination = shards.get(2);
+    assertEquals(CreditResult.APPLIED, destination.ledger().credits().apply(credit));
+    assertEquals(CreditResult.DUPLICATE, destination.ledger().credits().apply(credit));
+    assertEquals(quota, EntryQuotaTest.quota(destination.store(), PAYEE));
+    assertEquals(accounts, destination.ledger().accounts());
+
+    AccountStore store = new HeapAccountStore(1000);
+    Ledger.open(store, GENESIS, List.of(), KEYS, () -> 7, destination.ledger().shard())
+        .credits()
+        .restore(credit);
+    assertEquals(quota, EntryQuotaTest.quota(store, PAYEE));
+  }
+
+  @Test
+  void refusesToOpenAStoreWithAnAccountOfAnotherShard() {
+    AccountRecord head = new AccountRecord();
+    head.reset(TestCommittee.USD);
+    source.store().store(TestOrder.buffer(PAYEE), 0, AccountStore.HEAD_SLOT, head);
+    assertThrows(
+        IllegalStateException.class,
+        () ->
+            Ledger.open(
+                source.store(), GENESIS, List.of(), KEYS, () -> 7, source.ledger().shard()));
+  }
+
   @Test
   void refusesToOpenTheStoreOfAnotherShard() {
     LedgerState before = source.state();
@@ -145,6 +244,7 @@ final class CrossShardCreditsTest {
   }
 
   @Test
+  @Tag("slow")
   void paymentAcrossShardsDoesNotAllocate() {
     Ledger payers = cachedLedger(1);
     Ledger payees = cachedLedger(2);

@@ -23,7 +23,6 @@ import org.junit.jupiter.api.Test;
 /**
  * Votes that create accounts are refused early enough that executions never run out of capacity.
  */
-@Tag("slow")
 final class LedgerCapacityTest {
   private static final PublicKey ALICE = account(1);
   private static final PublicKey BOB = account(2);
@@ -100,6 +99,7 @@ final class LedgerCapacityTest {
    * certify more new accounts than any single authority would, but never twice as many.
    */
   @Test
+  @Tag("slow")
   void aCommitteeWithAByzantineMemberStaysWithinTwiceTheMaximum() {
     SplittableRandom random = Seed.splittable();
     int most = 0;

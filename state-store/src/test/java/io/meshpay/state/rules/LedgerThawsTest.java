@@ -9,19 +9,23 @@ import static io.meshpay.state.rules.EpochLedger.pay;
 import static io.meshpay.state.rules.EpochLedger.thaw;
 import static io.meshpay.state.rules.EpochLedger.withdrawal;
 import static io.meshpay.testing.TestCommittee.BEANS;
+import static io.meshpay.testing.TestCommittee.USD;
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.protocol.value.Digest;
+import io.meshpay.state.store.HeapAccountStore;
 import io.meshpay.testing.Seed;
+import io.meshpay.testing.TestCommittee;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -31,6 +35,8 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@link EpochLedger} also asserts that refusals and repetitions change nothing. */
@@ -263,8 +269,61 @@ final class LedgerThawsTest {
         authority.executed(A).export().hash());
   }
 
+  @Test
+  void listedTransferGetsAReceiptVoteOnlyAfterTheThaw() {
+    assertEquals(ErrorCode.MISSING_PREDECESSOR, voteForReceipt(AB));
+    authority.executed(A);
+    assertEquals(ErrorCode.MISSING_PREDECESSOR, voteForReceipt(AB));
+    authority.executed(AB);
+    assertNull(voteForReceipt(AB));
+    assertEquals(ErrorCode.INVALID_AMOUNT, voteForReceipt(thaw(A, pay(ALICE, BOB, 0, 0))));
+  }
+
+  private @Nullable ErrorCode voteForReceipt(ThawOrder thaw) {
+    LedgerVerdict verdict = new LedgerVerdict();
+    verdict.refuse(ErrorCode.MALFORMED, 0);
+    authority.ledger.thaws().voteForReceipt(thaw, B.digest(), verdict);
+    assertFalse(verdict.hasChanged());
+    return verdict.error();
+  }
+
+  @Test
+  void needsACommitteeWithEpochsAndANumberAfterItsOwn() {
+    Committee released = TestCommittee.of(1, 1, 1, 1).committee();
+    EpochLedger without =
+        new EpochLedger(new HeapAccountStore(100), released, List.of()).credit(ALICE, USD, 100);
+    assertEquals(ErrorCode.UNSUPPORTED, without.vote(AB));
+    assertEquals(ErrorCode.UNSUPPORTED, without.execute(AB));
+    ThawOrder last = thaw(pay(ALICE, BOB, 1, Long.MAX_VALUE - 1));
+    assertEquals(ErrorCode.SEQUENCE_TOO_HIGH, authority.execute(last));
+  }
+
+  @Test
+  void laterThawNeedsRoomOnlyForNewPayeesAndNewSlots() {
+    EpochLedger full = EpochLedger.funded(14);
+    assertNull(full.vote(AB));
+    full.executed(AB, pay(GATEWAY, TestOrder.account(9), 1, 0));
+    assertEquals(ErrorCode.ACCOUNTS_FULL, full.vote(thaw(pay(ALICE, TestOrder.account(8), 1, 2))));
+    assertNull(full.vote(thaw(pay(ALICE, BOB, 1, 2), pay(ALICE, CAROL, 1, 2))));
+  }
+
+  @Test
+  void existingRecipientNeedsNoKeyCheck() {
+    authority.executed(pay(GATEWAY, EpochLedger.UNACCEPTABLE, 1, 0));
+    assertNull(authority.vote(thaw(pay(ALICE, EpochLedger.UNACCEPTABLE, 1, 0))));
+    assertNull(authority.ledger.thaws().voted(BOB));
+  }
+
+  @Test
+  void olderCertificateIsADuplicateWhateverWasExecutedSince() {
+    authority.executed(A, NEXT);
+    assertNull(authority.execute(A));
+    assertEquals(69, authority.balance(ALICE));
+  }
+
   /** Three honest authorities get requests in random order; the fourth member signs anything. */
   @Test
+  @Tag("slow")
   void everyCertifiedOrderIsPaidExactlyOnce() {
     Random random = Seed.random();
     List<Order> orders =

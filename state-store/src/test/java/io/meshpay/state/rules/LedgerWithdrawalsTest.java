@@ -33,6 +33,7 @@ import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class LedgerWithdrawalsTest {
@@ -395,6 +396,20 @@ final class LedgerWithdrawalsTest {
     settle(receipt(order, Outcome.SETTLED, 0)).to(upgraded);
     assertNull(upgraded.verdict.error());
     assertEquals(before, upgraded.state());
+
+    LedgerWithdrawals withdrawals = upgraded.ledger.withdrawals();
+    assertTrue(withdrawals.lacksReceipts());
+    Settlement first = receipt(order, Outcome.SETTLED, 0).withRequestId(0);
+    withdrawals.recordEarlierReceipt(order, first, 2);
+    withdrawals.recordEarlierReceipt(order, receipt(order, Outcome.VOIDED, 0), 2);
+    assertEquals(first, withdrawals.receipt(ALICE, 0));
+    for (LedgerFixture complete :
+        List.of(
+            upgraded,
+            new LedgerFixture(withoutReceipts, GATEWAYS),
+            new LedgerFixture(authority(100).store, GATEWAYS))) {
+      assertFalse(complete.ledger.withdrawals().lacksReceipts());
+    }
   }
 
   @Test
@@ -445,6 +460,59 @@ final class LedgerWithdrawalsTest {
     authority.assertExecute(pay(ALICE, BOB, 1000, 0));
     assertEquals("0", authority.balance(ALICE, USD));
     accepts(vote(withdraw(ALICE, EUR, 50, 1, "x")));
+  }
+
+  @Test
+  void preferredTransferBlocksAWithdrawalOfTheWholeBalance() {
+    TransferOrder preferred = EpochLedger.pay(ALICE, BOB, 1, 0);
+    authority.ledger.prefer(List.of(preferred));
+    refuses(ErrorCode.CONFLICTING_ORDER, 0, vote(withdraw(ALICE, 1000, 0)));
+    authority.ledger.prefer(List.of());
+    accepts(vote(withdraw(ALICE, 1000, 0)));
+  }
+
+  @Test
+  void executedWithdrawalGetsNoVoteInACommitteeWithoutEpochs() {
+    accepts(execute(withdraw(ALICE, 400, 0)));
+    refuses(ErrorCode.SEQUENCE_ALREADY_USED, 1, vote(withdraw(ALICE, 400, 0)));
+  }
+
+  @Test
+  void executionChecksTheOrderAndKeepsTheCounters() {
+    refuses(ErrorCode.UNKNOWN_TOKEN, 3, execute(withdraw(ALICE, 3, 1, 0, "x")));
+    refuses(ErrorCode.MISSING_PREDECESSOR, 0, execute(withdraw(ALICE, 1, 1)));
+    authority.assertVote(pay(ALICE, account(5), 1, 0));
+    accepts(execute(withdraw(ALICE, 1, 0)));
+    accepts(vote(withdraw(BOB, EUR, 1, 0, "x")));
+    accepts(execute(withdraw(BOB, EUR, 1, 0, "x")));
+    accepts(execute(withdraw(account(6), 1, 0)));
+    assertEquals(new LedgerFixture(authority.store, GATEWAYS).state(), authority.state());
+    assertEquals(1, authority.ledger.equivocations().seen());
+  }
+
+  @Test
+  void receiptForATransferIsAcknowledgedOnlyBehindALaterWithdrawal() {
+    authority.assertExecute(pay(ALICE, BOB, 1, 0));
+    Request stray = settle(receipt(withdraw(ALICE, 1, 0), Outcome.SETTLED, 0));
+    refuses(ErrorCode.UNKNOWN_WITHDRAWAL, 0, stray);
+    accepts(execute(withdraw(ALICE, 1, 1)));
+    LedgerState before = authority.state();
+    authority.verdict.refuse(ErrorCode.MALFORMED, 0);
+    stray.to(authority);
+    assertNull(authority.verdict.error());
+    assertEquals(before, authority.state());
+  }
+
+  @Test
+  void withdrawalWithSeveralContradictionsCountsAsOneConflict() {
+    WithdrawalOrder order = withdraw(ALICE, 400, 0);
+    accepts(execute(order));
+    accepts(settle(receipt(order, Outcome.SETTLED, 1)));
+    for (Outcome outcome : List.of(Outcome.SETTLED, Outcome.VOIDED)) {
+      settle(receipt(order, outcome, 0)).to(authority);
+      assertTrue(authority.verdict.hasChanged());
+      assertEquals(1, authority.ledger.withdrawals().conflicts());
+    }
   }
 
   @Test
@@ -508,6 +576,7 @@ final class LedgerWithdrawalsTest {
 
   /** Each ledger receives the same messages, and retries those that it cannot apply yet. */
   @Test
+  @Tag("slow")
   void stateConvergesInAnyArrivalOrder() {
     SplittableRandom random = Seed.splittable();
     for (int round = 0; round < 20 * Seed.ROUNDS; round++) {

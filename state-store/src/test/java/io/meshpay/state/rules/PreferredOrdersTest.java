@@ -49,6 +49,16 @@ final class PreferredOrdersTest {
   }
 
   @Test
+  void accountWhoseKeyStartsLikeAnotherIsUnaffected() {
+    byte[] key = ALICE.toBytes();
+    key[PublicKey.BYTES - 1] ^= 1;
+    PublicKey similar = PublicKey.of(key);
+    authority.credit(similar, USD, 10);
+    favour(favourite);
+    authority.assertVote(pay(similar, BOB, 1, 0));
+  }
+
+  @Test
   void unvotablePreferredOrderBlocksNothing() {
     favour(pay(ALICE, BOB, 1001, 0));
     authority.assertVote(other);

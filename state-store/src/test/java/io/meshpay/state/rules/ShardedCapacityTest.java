@@ -152,6 +152,7 @@ final class ShardedCapacityTest {
   }
 
   @Test
+  @Tag("slow")
   void abandonedVotesCountLikeEntriesAndLeaveTheReserves() throws IOException {
     int entriesMax = 1000;
     List<PublicKey> many = IntStream.range(0, 300).mapToObj(i -> account(0, 1000 + i)).toList();
@@ -312,6 +313,7 @@ final class ShardedCapacityTest {
   }
 
   @Test
+  @Tag("slow")
   void arbitraryCapacityMessageIsRefusedOrAnsweredWithoutAChange() {
     CrossShardCredits credits = shards.get(1).ledger().credits();
     LedgerState before = shards.get(1).state();

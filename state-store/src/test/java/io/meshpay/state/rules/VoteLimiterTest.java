@@ -2,6 +2,7 @@ package io.meshpay.state.rules;
 
 import static io.meshpay.protocol.error.ErrorCode.ACCOUNTS_FULL;
 import static io.meshpay.protocol.error.ErrorCode.OVERLOADED;
+import static io.meshpay.state.rules.EntryQuotaTest.quota;
 import static io.meshpay.state.rules.EpochLedger.ALICE;
 import static io.meshpay.state.rules.EpochLedger.BOB;
 import static io.meshpay.state.rules.EpochLedger.GATEWAY;
@@ -22,7 +23,6 @@ import io.meshpay.protocol.sbe.Outcome;
 import io.meshpay.protocol.sbe.TransferOrderDecoder;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.state.store.AccountCursor;
-import io.meshpay.state.store.AccountStore;
 import io.meshpay.state.store.HeapAccountStore;
 import java.io.IOException;
 import java.time.Duration;
@@ -33,6 +33,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class VoteLimiterTest {
@@ -113,13 +114,8 @@ final class VoteLimiterTest {
     return chain;
   }
 
-  private static int quota(AccountStore store, PublicKey account) {
-    AccountCursor cursor = new AccountCursor();
-    cursor.load(store, TestOrder.buffer(account), 0, USD);
-    return cursor.balance().quota();
-  }
-
   @Test
+  @Tag("slow")
   void oneCentLeavesRoomForTopUpsFirstSalesAndCashOuts() {
     PublicKey regular = toppedUp(5000);
     List<PublicKey> chain = chain(toppedUp(1));
@@ -184,6 +180,45 @@ final class VoteLimiterTest {
   }
 
   @Test
+  void aFullQueueForgetsDueTurnsAtMostOncePerSecond() {
+    TurnQueue queue = new TurnQueue(1000, 0);
+    for (int claimant = 1; claimant <= TurnQueue.CLAIMANTS_MAX; claimant++) {
+      assertEquals(claimant * 1000L, queue.waitMicros(claimant, 1, 0));
+    }
+    assertEquals(4_096_000, queue.waitMicros(-1, 1, 1000));
+    assertEquals(1_000_000, queue.waitMicros(-2, 1, 1_000_999));
+    assertEquals(3_097_000, queue.waitMicros(-2, 1, 1_001_000));
+    assertEquals(3_095_000, queue.waitMicros(TurnQueue.CLAIMANTS_MAX, 1, 1_001_000));
+  }
+
+  @Test
+  void everyKindOfVoteIsLimitedButNoCarriedWithdrawal() {
+    QuotaSettings closed = new QuotaSettings(0, 1_000_000, 0, 1_000_000, 0, 1_000_000);
+    EpochLedger ledger = limited(EpochLedger.funded(), closed);
+    TransferOrder transfer = pay(ALICE, BOB, 1, 0);
+    Order withdrawal = withdrawal(ALICE, 1, 0);
+    for (Order order : List.of(transfer, withdrawal, thaw(transfer))) {
+      assertEquals(OVERLOADED, ledger.vote(order));
+    }
+    EpochLedger later = ledger.change(EpochLedger.REVOKED, transfer, withdrawal);
+    assertNull(limited(later, closed).recertify(withdrawal));
+  }
+
+  @Test
+  void payerWithoutQuotaPaysOnlyKnownPayeesOfAnotherShard() throws IOException {
+    PublicKey payer = TestShards.account(0, 1);
+    PublicKey known = TestShards.account(1, 2);
+    TestShards shards = TestShards.funding(2, known);
+    assertNull(shards.get(1).execute(pay(known, payer, 10, 0)));
+    shards.quiesce();
+    TestShard source = shards.get(0);
+    QuotaSettings noEntries = new QuotaSettings(0, 1, 100, 1, 0, 1_000_000_000);
+    source.ledger().limiter().enforce(noEntries, 1000, () -> clockMicros, () -> 7);
+    assertEquals(ACCOUNTS_FULL, source.vote(pay(payer, TestShards.account(1, 3), 1, 0)));
+    assertNull(source.vote(pay(payer, known, 1, 0)));
+  }
+
+  @Test
   void aClockThatIsSetBackDelaysNoTurn() {
     PublicKey last = chain(toppedUp(1)).getLast();
     Duration wait = Duration.ofMillis(verdict.detail());
@@ -220,6 +255,7 @@ final class VoteLimiterTest {
   }
 
   @Test
+  @Tag("slow")
   void ordinaryVisitorsAndStallsNeverNeedTheSharedQueues() {
     site = limited(empty(), withoutSharedQueues());
     PublicKey stall = fresh();
@@ -254,6 +290,7 @@ final class VoteLimiterTest {
   }
 
   @Test
+  @Tag("slow")
   void theDescendantsOfOneCreditHaveABoundedRateOfOrders() {
     List<PublicKey> chain = chain(toppedUp(1));
     assertTrue(pays(chain.getLast(), chain.getFirst(), 1));
@@ -284,6 +321,7 @@ final class VoteLimiterTest {
   }
 
   @Test
+  @Tag("slow")
   void votesForWithdrawalsThatAreNeverCertifiedUseUpTheQuota() {
     PublicKey payer = toppedUp(1);
     long number = 0;
@@ -340,6 +378,7 @@ final class VoteLimiterTest {
   }
 
   @Test
+  @Tag("slow")
   void reservationsInAnotherShardAreLimitedAlthoughNoVoteFollows() throws IOException {
     List<PublicKey> payers = IntStream.range(0, 9).mapToObj(i -> TestShards.account(0, i)).toList();
     TestShards shards =
@@ -369,6 +408,7 @@ final class VoteLimiterTest {
   }
 
   @Test
+  @Tag("slow")
   void aVoteWithinTheLimitsAllocatesNothing() {
     PublicKey payer = toppedUp(1000);
     UnsafeBuffer bytes = new UnsafeBuffer(pay(payer, payer, 1, 0).toBytes());
