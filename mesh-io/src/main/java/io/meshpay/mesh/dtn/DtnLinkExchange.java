@@ -3,8 +3,6 @@ package io.meshpay.mesh.dtn;
 import io.meshpay.mesh.dtn.DtnNode.NeighbourSender;
 import io.meshpay.mesh.fair.BoundedMap;
 import io.meshpay.protocol.committee.Committee;
-import io.meshpay.protocol.committee.CommitteeLink;
-import io.meshpay.protocol.committee.InvalidLinkException;
 import io.meshpay.protocol.crypto.SignatureVerifier;
 import io.meshpay.protocol.message.CarriedList;
 import io.meshpay.protocol.message.LinkDownload;
@@ -95,14 +93,7 @@ final class DtnLinkExchange<N> {
       case IGNORED -> {}
       case COMPLETE -> {
         downloads.remove(from);
-        try {
-          return committee
-              .chain()
-              .extend(CommitteeLink.parse(download.bytes()), verifier)
-              .current();
-        } catch (InvalidLinkException forged) {
-          return null;
-        }
+        return download.successor(committee, verifier);
       }
     }
     return null;

@@ -1,7 +1,6 @@
 package io.meshpay.mesh.link;
 
 import io.meshpay.protocol.committee.Committee;
-import io.meshpay.protocol.committee.CommitteeLink;
 import io.meshpay.protocol.committee.GatewayMember;
 import io.meshpay.protocol.committee.InvalidLinkException;
 import io.meshpay.protocol.crypto.SignatureVerifier;
@@ -150,18 +149,7 @@ public final class LinkPoller {
   }
 
   private void onLink(Source source, long nowMicros) throws InvalidLinkException {
-    Committee next;
-    try {
-      CommitteeLink link = CommitteeLink.parse(source.download.bytes());
-      // Only a link from the current epoch counts. Otherwise leaked keys of a past epoch could
-      // forge a fork, and stop clients that have long moved on.
-      next =
-          link.epoch() == committee.epoch() + 1
-              ? committee.chain().extend(link, verifier).current()
-              : null;
-    } catch (InvalidLinkException _) {
-      next = null;
-    }
+    Committee next = source.download.successor(committee, verifier);
     if (next == null) {
       penalize(source, nowMicros);
       return;

@@ -1,12 +1,16 @@
 package io.meshpay.protocol.message;
 
+import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.CommitteeLink;
+import io.meshpay.protocol.committee.InvalidLinkException;
+import io.meshpay.protocol.crypto.SignatureVerifier;
 import java.io.ByteArrayOutputStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reassembles the link from one epoch out of one peer's chunks. Use one instance per peer, so that
- * a Byzantine peer cannot corrupt another peer's download. The result is untrusted until {@code
- * CommitteeChain.extend} accepts it.
+ * a Byzantine peer cannot corrupt another peer's download. The result is untrusted until {@link
+ * #successor} has verified it.
  *
  * <p>Not thread-safe.
  */
@@ -77,6 +81,22 @@ public final class LinkDownload {
       throw new IllegalStateException("the link from epoch " + epoch + " is incomplete");
     }
     return received.toByteArray();
+  }
+
+  /**
+   * Verifies the complete link, and returns the committee that succeeds {@code current}, or null if
+   * the link is invalid. Only a link from the current epoch counts: otherwise leaked keys of a past
+   * epoch could forge a fork, and stop clients that have long moved on.
+   */
+  public @Nullable Committee successor(Committee current, SignatureVerifier verifier) {
+    try {
+      CommitteeLink link = CommitteeLink.parse(bytes());
+      return link.epoch() == current.epoch() + 1
+          ? current.chain().extend(link, verifier).current()
+          : null;
+    } catch (InvalidLinkException _) {
+      return null;
+    }
   }
 
   private boolean isComplete() {

@@ -3,7 +3,7 @@ package io.meshpay.core.change.member;
 import io.meshpay.core.change.InvalidChangeException;
 import io.meshpay.core.change.codec.FieldReader;
 import io.meshpay.core.change.codec.FieldWriter;
-import io.meshpay.core.change.net.LinkPoller;
+import io.meshpay.core.change.net.ChainDownload;
 import io.meshpay.core.change.net.Requests;
 import io.meshpay.core.change.net.Scope;
 import io.meshpay.core.change.opening.Opening;
@@ -53,7 +53,7 @@ final class EpochFollower {
   private final BlobLoader loader;
   private final @Nullable ClosingLedger ledger;
   private final Supplier<Collection<AuthorityMember>> plannedPeers;
-  private final LinkPoller links;
+  private final ChainDownload links;
   private final Scope polling = new Scope();
   private Scope transition = new Scope();
   private long nextWakeMicros;
@@ -79,7 +79,7 @@ final class EpochFollower {
     this.plannedPeers = plannedPeers;
     loader = new BlobLoader(requests, blobs, ledger);
     chain = storedChain(base, ports);
-    links = new LinkPoller(requests, ports.verifier(), chain, this::onLonger);
+    links = new ChainDownload(requests, ports.verifier(), chain, this::onLonger);
     nextWakeMicros = requests.nowMicros();
   }
 

@@ -10,7 +10,7 @@ import io.meshpay.core.change.message.Answer;
 import io.meshpay.core.change.message.Command;
 import io.meshpay.core.change.message.CommandChunk;
 import io.meshpay.core.change.net.BlobDownload;
-import io.meshpay.core.change.net.LinkPoller;
+import io.meshpay.core.change.net.ChainDownload;
 import io.meshpay.core.change.net.Requests;
 import io.meshpay.core.change.net.Scope;
 import io.meshpay.core.change.plan.Mandate;
@@ -44,7 +44,7 @@ final class BallotSession {
   private final Committee base;
   private final SignedBallot ballot;
   private final BallotHistory history;
-  private final LinkPoller links;
+  private final ChainDownload links;
   private final long deadlineMicros;
   private final Scope scope = new Scope();
   private final List<CommandSender> senders = new ArrayList<>();
@@ -64,7 +64,7 @@ final class BallotSession {
       SignedBallot ballot,
       List<CommandSender> senders,
       BallotHistory history,
-      LinkPoller links,
+      ChainDownload links,
       long deadlineMicros) {
     this.loop = loop;
     this.signatures = signatures;

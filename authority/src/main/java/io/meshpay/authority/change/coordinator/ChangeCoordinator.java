@@ -5,8 +5,8 @@ import io.meshpay.core.change.ballot.Ballot;
 import io.meshpay.core.change.ballot.SignedBallot;
 import io.meshpay.core.change.codec.ChangeSignatures;
 import io.meshpay.core.change.message.MemberStatus;
+import io.meshpay.core.change.net.ChainDownload;
 import io.meshpay.core.change.net.ChangeNetwork;
-import io.meshpay.core.change.net.LinkPoller;
 import io.meshpay.core.change.net.Scope;
 import io.meshpay.core.change.opening.Opening;
 import io.meshpay.core.change.plan.ChangePlan;
@@ -46,7 +46,7 @@ public final class ChangeCoordinator {
   private final RandomGenerator random;
   private final ChangeListener listener;
   private final EventLoop loop;
-  private final LinkPoller links;
+  private final ChainDownload links;
   private final BallotHistory history;
   private Mandate mandate;
   private @Nullable Opening derived;
@@ -72,7 +72,7 @@ public final class ChangeCoordinator {
     plan.validate(base);
     signatures = new ChangeSignatures(base, verifier);
     loop = new EventLoop(network);
-    links = new LinkPoller(loop.requests(), verifier, known.chain(), _ -> {});
+    links = new ChainDownload(loop.requests(), verifier, known.chain(), _ -> {});
     history = new BallotHistory(signatures, plan.id());
     mandate = new Mandate(plan, List.of());
   }
@@ -86,7 +86,7 @@ public final class ChangeCoordinator {
       Committee known, @Nullable ChangePlan plan, ChangeNetwork network, SignatureVerifier verifier)
       throws InterruptedException {
     EventLoop loop = new EventLoop(network);
-    LinkPoller links = new LinkPoller(loop.requests(), verifier, known.chain(), _ -> {});
+    ChainDownload links = new ChainDownload(loop.requests(), verifier, known.chain(), _ -> {});
     while (true) {
       Committee committee = links.chain().current();
       boolean isForIt = plan != null && plan.committeeId().equals(committee.id());

@@ -9,7 +9,7 @@ import io.meshpay.core.change.message.Answer;
 import io.meshpay.core.change.message.MemberStatus;
 import io.meshpay.core.change.message.Query;
 import io.meshpay.core.change.net.BlobDownload;
-import io.meshpay.core.change.net.LinkPoller;
+import io.meshpay.core.change.net.ChainDownload;
 import io.meshpay.core.change.net.Scope;
 import io.meshpay.core.change.plan.Approval;
 import io.meshpay.core.change.plan.ChangePlan;
@@ -41,7 +41,7 @@ final class CommitteeSurvey {
   private final Committee committee;
   private final ChangeSignatures signatures;
   private final @Nullable ChangePlan plan;
-  private final LinkPoller links;
+  private final ChainDownload links;
   private final Scope scope = new Scope();
   private final List<AuthorityMember> peers = new ArrayList<>();
   private final Map<Integer, MemberStatus> statuses = new TreeMap<>();
@@ -55,7 +55,7 @@ final class CommitteeSurvey {
    * @param plan a valid plan for {@code committee}, or null
    */
   CommitteeSurvey(
-      EventLoop loop, ChangeSignatures signatures, @Nullable ChangePlan plan, LinkPoller links) {
+      EventLoop loop, ChangeSignatures signatures, @Nullable ChangePlan plan, ChainDownload links) {
     this.loop = loop;
     this.signatures = signatures;
     this.plan = plan;

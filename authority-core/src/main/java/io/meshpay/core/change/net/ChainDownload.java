@@ -1,8 +1,8 @@
 package io.meshpay.core.change.net;
 
 import io.meshpay.protocol.committee.AuthorityMember;
+import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.CommitteeChain;
-import io.meshpay.protocol.committee.CommitteeLink;
 import io.meshpay.protocol.committee.InvalidLinkException;
 import io.meshpay.protocol.crypto.SignatureVerifier;
 import io.meshpay.protocol.message.LinkDownload;
@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Extends a chain of committees with the links that untrusted peers serve. */
-public final class LinkPoller {
-  private static final Logger LOG = LoggerFactory.getLogger(LinkPoller.class);
+public final class ChainDownload {
+  private static final Logger LOG = LoggerFactory.getLogger(ChainDownload.class);
 
   private final Requests requests;
   private final SignatureVerifier verifier;
@@ -28,7 +28,7 @@ public final class LinkPoller {
   /**
    * @param onLonger called whenever the chain has grown
    */
-  public LinkPoller(
+  public ChainDownload(
       Requests requests,
       SignatureVerifier verifier,
       CommitteeChain chain,
@@ -55,10 +55,14 @@ public final class LinkPoller {
   public void adopt(CommitteeChain other) throws InvalidLinkException {
     CommitteeChain merged = chain.merge(other);
     if (merged.current().epoch() > chain.current().epoch()) {
-      chain = merged;
-      downloads.clear();
-      onLonger.accept(merged);
+      grow(merged);
     }
+  }
+
+  private void grow(CommitteeChain longer) {
+    chain = longer;
+    downloads.clear();
+    onLonger.accept(longer);
   }
 
   private void request(AuthorityMember peer, LinkDownload download) {
@@ -78,12 +82,12 @@ public final class LinkPoller {
       request(peer, download);
     } else if (result == LinkDownload.Result.COMPLETE) {
       downloads.remove(peer);
-      try {
-        adopt(chain.extend(CommitteeLink.parse(download.bytes()), verifier));
-      } catch (InvalidLinkException e) {
-        LOG.debug("Ignoring a link from {}: {}", peer.name(), e.getMessage());
+      Committee next = download.successor(chain.current(), verifier);
+      if (next == null) {
+        LOG.debug("Ignoring an invalid link from {}", peer.name());
         return;
       }
+      grow(next.chain());
       if (chunk.epoch() > chain.current().epoch()) {
         poll(List.of(peer));
       }
