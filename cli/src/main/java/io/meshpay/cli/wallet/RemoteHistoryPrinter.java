@@ -11,7 +11,6 @@ import io.meshpay.client.wallet.WalletException;
 import io.meshpay.command.CommandFailure;
 import io.meshpay.command.Launcher;
 import io.meshpay.command.Output;
-import io.meshpay.command.client.CommitteePages;
 import io.meshpay.command.client.Connection;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.certificate.ThawCertificate;
@@ -102,7 +101,7 @@ final class RemoteHistoryPrinter {
   }
 
   private CommandFailure failure(HistoryQuestion request, HistoryOutcome.NoAnswer none) {
-    boolean isUnavailable = CommitteePages.isPruned(none);
+    boolean isUnavailable = none.hasError(ErrorCode.HISTORY_UNAVAILABLE);
     String unavailable =
         isUnavailable ? new PrunedHistoryMessages(committee, request).describe(none) : "";
     if (isUnavailable && PrunedHistoryMessages.isFinal(none)) {

@@ -2,6 +2,7 @@ package io.meshpay.cli.wallet;
 
 import io.meshpay.client.flow.HistoryOutcome;
 import io.meshpay.client.flow.HistoryQuestion;
+import io.meshpay.client.history.HistoryPager;
 import io.meshpay.client.net.NoTransportException;
 import io.meshpay.client.wallet.DiskWalletStorage;
 import io.meshpay.client.wallet.Wallet;
@@ -9,7 +10,6 @@ import io.meshpay.client.wallet.WalletException;
 import io.meshpay.command.CommandFailure;
 import io.meshpay.command.Output;
 import io.meshpay.command.client.CommitteeOption;
-import io.meshpay.command.client.CommitteePages;
 import io.meshpay.command.client.Connection;
 import io.meshpay.command.client.NetworkOptions;
 import io.meshpay.protocol.committee.Committee;
@@ -110,7 +110,7 @@ final class WalletHistoryCommand extends WalletSubcommand {
     try (Connection connection = Connection.open(stored, network, spec.commandLine().getErr())) {
       outcome =
           range.isUnlimited()
-              ? CommitteePages.ask(connection.calls(), request, range.day::includes)
+              ? HistoryPager.readAll(connection.calls()::history, request, range.day::includes)
               : connection.calls().history(request);
       committee = connection.committee();
     }

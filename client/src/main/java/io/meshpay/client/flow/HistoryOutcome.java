@@ -1,5 +1,6 @@
 package io.meshpay.client.flow;
 
+import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.message.ExecutedPayment;
 import java.util.List;
 
@@ -28,6 +29,11 @@ public sealed interface HistoryOutcome {
   record NoAnswer(List<AuthorityAnswer> answers) implements HistoryOutcome {
     public NoAnswer {
       answers = List.copyOf(answers);
+    }
+
+    /** Returns whether any authority responded with this error. */
+    public boolean hasError(ErrorCode code) {
+      return answers.stream().anyMatch(answer -> answer.code() == code);
     }
   }
 }

@@ -3,12 +3,12 @@ package io.meshpay.client.session;
 import io.meshpay.client.flow.HistoryOutcome;
 import io.meshpay.client.flow.HistoryQuestion;
 import io.meshpay.client.flow.QueryOutcome;
+import io.meshpay.client.history.HistoryPager;
 import io.meshpay.client.wallet.Wallet;
 import io.meshpay.client.wallet.WalletException;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.certificate.ThawCertificate;
 import io.meshpay.protocol.committee.Committee;
-import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.message.ExecutedPayment;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.sbe.HistoryRoles;
@@ -37,9 +37,6 @@ public final class IncomingPayments {
    * An authority that reported a payment is queried alone for the timeout divided by this value.
    */
   private static final int NOTIFIER_TIMEOUT_DIVISOR = 10;
-
-  /** Bounds memory use, at about 1 KiB per payment. */
-  private static final int PAYMENTS_MAX = 50_000;
 
   /**
    * An authority is skipped, or a quorum check abandoned, after the timeout divided by this value.
@@ -170,9 +167,9 @@ public final class IncomingPayments {
         authority == HistoryQuestion.ANY || authority >= calls.committee().members().size()
             ? null
             : fetch(
-                query(authority, 0, NOTIFIED_PAGE_PAYMENTS), NOTIFIER_TIMEOUT_DIVISOR, UNTIL_KNOWN);
+                query(authority, NOTIFIED_PAGE_PAYMENTS), NOTIFIER_TIMEOUT_DIVISOR, UNTIL_KNOWN);
     if (fetched == null) {
-      fetched = fetch(query(HistoryQuestion.ANY, 0, PAGE_PAYMENTS), 1, UNTIL_KNOWN);
+      fetched = fetch(query(HistoryQuestion.ANY, PAGE_PAYMENTS), 1, UNTIL_KNOWN);
     }
     if (fetched == null) {
       return null;
@@ -195,7 +192,7 @@ public final class IncomingPayments {
     int paymentsMax = sinceMicros == UNTIL_KNOWN ? PAGE_PAYMENTS : HistoryQuestion.PAYMENTS_MAX;
     long answeredPower = 0;
     for (int i = 0; i < committee.members().size() && answeredPower < committee.quorum(); i++) {
-      Fetched fetched = fetch(query(i, 0, paymentsMax), CHECK_TIMEOUT_DIVISOR, sinceMicros);
+      Fetched fetched = fetch(query(i, paymentsMax), CHECK_TIMEOUT_DIVISOR, sinceMicros);
       if (calls.committee().epoch() != committee.epoch()) {
         return takeInFromQuorum(
             sinceMicros, nowMicros); // The quorum must be one of a single epoch.
@@ -229,35 +226,29 @@ public final class IncomingPayments {
   private @Nullable Fetched fetch(HistoryQuestion first, int timeoutDivisor, long sinceMicros)
       throws IOException, WalletException {
     List<Certificate> newestFirst = new ArrayList<>();
-    HistoryQuestion query = first;
-    for (int seen = 0; ; ) {
-      switch (calls.begin().history(query, timeoutDivisor)) {
-        case HistoryOutcome.Answered page -> {
-          if (page.payments().isEmpty() && page.nextBeforePosition() != 0) {
-            return null; // The deadline passed without progress.
-          }
-          List<Certificate> paid = paidByOthers(query, page);
-          List<Certificate> unknown = wallet.read(view -> view.history().lacking(paid));
-          newestFirst.addAll(unknown);
-          seen += page.payments().size();
-          boolean isFarEnough =
-              sinceMicros == UNTIL_KNOWN
-                  ? unknown.size() < paid.size()
-                  : isBefore(page, sinceMicros);
-          boolean isComplete = isFarEnough || page.nextBeforePosition() == 0;
-          if (isComplete || seen > PAYMENTS_MAX - PAGE_PAYMENTS) {
-            return new Fetched(newestFirst.reversed(), isComplete, page.nextBeforePosition() == 0);
-          }
-          int paymentsMax = Math.max(PAGE_PAYMENTS, first.paymentsMax());
-          query = query(page.authority(), page.nextBeforePosition(), paymentsMax);
-        }
-        case HistoryOutcome.NoAnswer none -> {
-          // One authority may have archived its history while the others still serve theirs.
-          boolean isEnd = query.authority() != HistoryQuestion.ANY && isArchived(none);
-          return isEnd ? new Fetched(newestFirst.reversed(), false, false) : null;
-        }
+    HistoryPager pager =
+        new HistoryPager(
+            question -> calls.begin().history(question, timeoutDivisor),
+            first,
+            Math.max(PAGE_PAYMENTS, first.paymentsMax()));
+    int seen = 0;
+    while (pager.next() instanceof HistoryOutcome.Answered page) {
+      boolean isOldest = page.nextBeforePosition() == 0;
+      if (page.payments().isEmpty() && !isOldest) {
+        return null; // The deadline passed without progress.
+      }
+      List<Certificate> paid = paidByOthers(first, page);
+      List<Certificate> unknown = wallet.read(view -> view.history().lacking(paid));
+      newestFirst.addAll(unknown);
+      seen += page.payments().size();
+      boolean isFarEnough =
+          sinceMicros == UNTIL_KNOWN ? unknown.size() < paid.size() : isBefore(page, sinceMicros);
+      if (isFarEnough || isOldest || seen > HistoryPager.PAYMENTS_MAX - PAGE_PAYMENTS) {
+        return new Fetched(newestFirst.reversed(), isFarEnough || isOldest, isOldest);
       }
     }
+    // One authority may have archived its history while the others still serve theirs.
+    return pager.isPruned() ? new Fetched(newestFirst.reversed(), false, false) : null;
   }
 
   /** Returns whether the whole page is older, because a single payer's clock may be wrong. */
@@ -266,9 +257,8 @@ public final class IncomingPayments {
         .allMatch(each -> each.certificate().order().timestampMicros() < micros);
   }
 
-  private HistoryQuestion query(int authority, long beforePosition, int paymentsMax) {
-    return new HistoryQuestion(
-        account, HistoryRoles.RECEIVED, authority, beforePosition, paymentsMax);
+  private HistoryQuestion query(int authority, int paymentsMax) {
+    return new HistoryQuestion(account, HistoryRoles.RECEIVED, authority, 0, paymentsMax);
   }
 
   private static List<Certificate> paidByOthers(
@@ -279,11 +269,5 @@ public final class IncomingPayments {
             certificate ->
                 !query.isSent(certificate.order()) && !(certificate instanceof ThawCertificate))
         .toList();
-  }
-
-  /** Returns whether the authority has pruned the older payments. */
-  private static boolean isArchived(HistoryOutcome.NoAnswer none) {
-    return none.answers().stream()
-        .anyMatch(answer -> answer.code() == ErrorCode.HISTORY_UNAVAILABLE);
   }
 }

@@ -3,6 +3,7 @@ package io.meshpay.client.session;
 import io.meshpay.client.flow.HistoryOutcome;
 import io.meshpay.client.flow.HistoryQuestion;
 import io.meshpay.client.flow.QueryOutcome;
+import io.meshpay.client.history.HistoryPager;
 import io.meshpay.client.wallet.History;
 import io.meshpay.client.wallet.HistoryEntry;
 import io.meshpay.client.wallet.PendingOrder;
@@ -90,16 +91,15 @@ final class SentHistoryRecovery {
   /** Pages backwards through one authority's history until no gap is left. */
   private void fetch(int authority, LongHashSet known, long end)
       throws IOException, WalletException {
-    long before = 0;
+    HistoryPager pager =
+        new HistoryPager(
+            calls::history,
+            new HistoryQuestion(
+                wallet.account(), HistoryRoles.SENT, authority, 0, HistoryQuestion.PAYMENTS_MAX));
     long oldestSeen = Long.MAX_VALUE;
-    do {
-      HistoryQuestion request =
-          new HistoryQuestion(
-              wallet.account(), HistoryRoles.SENT, authority, before, HistoryQuestion.PAYMENTS_MAX);
-      if (!(calls.history(request) instanceof HistoryOutcome.Answered page)
-          || page.payments().isEmpty()) {
-        return;
-      }
+    while (known.size() < end
+        && pager.next() instanceof HistoryOutcome.Answered page
+        && !page.payments().isEmpty()) {
       List<Certificate> missing = new ArrayList<>();
       long previousOldest = oldestSeen;
       for (ExecutedPayment payment : page.payments().reversed()) {
@@ -112,8 +112,9 @@ final class SentHistoryRecovery {
       }
       Long unconfirmed = wallet.unconfirmedFrom();
       wallet.takeIn(calls.committee(), missing, unconfirmed == null ? end : unconfirmed);
-      // A Byzantine authority could repeat a page forever.
-      before = oldestSeen < previousOldest ? page.nextBeforePosition() : 0;
-    } while (before != 0 && known.size() < end);
+      if (oldestSeen == previousOldest) {
+        return; // A Byzantine authority could repeat the same payments at ever lower positions.
+      }
+    }
   }
 }

@@ -69,8 +69,8 @@ final class ThawedArrivals {
       }
       // Versions without this query respond with MALFORMED.
       case HistoryOutcome.NoAnswer none ->
-          hasError(none, ErrorCode.MALFORMED)
-              || (hasError(none, ErrorCode.HISTORY_UNAVAILABLE)
+          none.hasError(ErrorCode.MALFORMED)
+              || (none.hasError(ErrorCode.HISTORY_UNAVAILABLE)
                   && !needsAll
                   && lacksOldHistory(authority));
     };
@@ -86,11 +86,7 @@ final class ThawedArrivals {
     }
     HistoryQuestion oldest = new HistoryQuestion(account, HistoryRoles.RECEIVED, authority, 2, 1);
     return calls.begin().history(oldest, TIMEOUT_DIVISOR) instanceof HistoryOutcome.NoAnswer none
-        && hasError(none, ErrorCode.HISTORY_UNAVAILABLE);
-  }
-
-  private static boolean hasError(HistoryOutcome.NoAnswer none, ErrorCode code) {
-    return none.answers().stream().anyMatch(answer -> answer.code() == code);
+        && none.hasError(ErrorCode.HISTORY_UNAVAILABLE);
   }
 
   private boolean takeIn(ThawCertificate thaw, long nowMicros) throws IOException, WalletException {

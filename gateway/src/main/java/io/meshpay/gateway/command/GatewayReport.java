@@ -3,11 +3,11 @@ package io.meshpay.gateway.command;
 import io.meshpay.client.MeshPay;
 import io.meshpay.client.NotPaidException;
 import io.meshpay.client.flow.HistoryOutcome;
+import io.meshpay.client.history.HistoryPager;
 import io.meshpay.client.wallet.WalletException;
 import io.meshpay.client.wallet.WalletException.Reason;
 import io.meshpay.command.CommandFailure;
 import io.meshpay.command.Output;
-import io.meshpay.command.client.CommitteePages;
 import io.meshpay.command.client.Connection;
 import io.meshpay.command.client.DayOption;
 import io.meshpay.gateway.deposit.DepositProcessor;
@@ -182,7 +182,8 @@ final class GatewayReport extends GatewaySubcommand {
             new TakingsQuery(
                 committee,
                 (request, isWanted) -> {
-                  HistoryOutcome page = CommitteePages.ask(connection.calls(), request, isWanted);
+                  HistoryOutcome page =
+                      HistoryPager.readAll(connection.calls()::history, request, isWanted);
                   // Authority indexes of another epoch would mislead the query.
                   return connection.committee().epoch() == committee.epoch()
                       ? page

@@ -1,10 +1,10 @@
 package io.meshpay.gateway.deposit;
 
 import io.meshpay.client.NotPaidException;
-import io.meshpay.client.flow.AuthorityAnswer;
 import io.meshpay.client.flow.HistoryOutcome;
 import io.meshpay.client.flow.HistoryQuestion;
 import io.meshpay.client.flow.QueryOutcome;
+import io.meshpay.client.history.HistoryPager;
 import io.meshpay.client.session.ClientCalls;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.committee.Committee;
@@ -140,34 +140,20 @@ public record MeshAccountReader(ClientCalls calls) {
   private ReadResult read(
       PublicKey account, HistoryRoles roles, int authority, Predicate<Certificate> reader)
       throws IOException {
-    long position = 0;
-    while (true) {
-      HistoryQuestion request =
-          new HistoryQuestion(account, roles, authority, position, HistoryQuestion.PAYMENTS_MAX);
-      switch (calls.history(request)) {
-        case HistoryOutcome.NoAnswer none -> {
-          return none.answers().stream()
-                  .noneMatch(
-                      each ->
-                          each.authority() == authority
-                              && each.state() == AuthorityAnswer.State.SILENT)
-              ? ReadResult.PARTIAL
-              : ReadResult.SILENT;
-        }
-        case HistoryOutcome.Answered page -> {
-          for (ExecutedPayment payment : page.payments()) {
-            if (!reader.test(payment.certificate())) {
-              return ReadResult.PARTIAL;
-            }
-          }
-          long next = page.nextBeforePosition();
-          boolean isProgress = !page.payments().isEmpty() && (position == 0 || next < position);
-          if (next == 0 || page.lacksOlder() || !isProgress) {
-            return next == 0 && !page.lacksOlder() ? ReadResult.COMPLETE : ReadResult.PARTIAL;
-          }
-          position = next;
+    HistoryPager pager =
+        new HistoryPager(
+            calls::history,
+            new HistoryQuestion(account, roles, authority, 0, HistoryQuestion.PAYMENTS_MAX));
+    while (pager.next() instanceof HistoryOutcome.Answered page) {
+      for (ExecutedPayment payment : page.payments()) {
+        if (!reader.test(payment.certificate())) {
+          return ReadResult.PARTIAL;
         }
       }
+      if (page.lacksOlder() || page.nextBeforePosition() == 0) {
+        return page.lacksOlder() ? ReadResult.PARTIAL : ReadResult.COMPLETE;
+      }
     }
+    return pager.silentAuthorities().contains(authority) ? ReadResult.SILENT : ReadResult.PARTIAL;
   }
 }

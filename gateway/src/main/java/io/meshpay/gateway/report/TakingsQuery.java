@@ -1,8 +1,8 @@
 package io.meshpay.gateway.report;
 
-import io.meshpay.client.flow.AuthorityAnswer;
 import io.meshpay.client.flow.HistoryOutcome;
 import io.meshpay.client.flow.HistoryQuestion;
+import io.meshpay.client.history.HistoryPager;
 import io.meshpay.gateway.desk.PayeeList.Payee;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.address.InvalidAddressException;
@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.LongPredicate;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Queries the authorities for the payments that payees received and refunded on one day.
@@ -167,28 +166,19 @@ public final class TakingsQuery {
   private AuthorityHistory fetchHistory(PublicKey account, int queried) throws IOException {
     AuthorityHistory history = new AuthorityHistory(queried);
     DayScan day = new DayScan();
-    @Nullable HistoryQuestion request = request(account, queried, 0);
-    while (request != null) {
-      HistoryOutcome outcome = histories.query(request, day);
-      request = null;
-      switch (outcome) {
-        case HistoryOutcome.Answered answered -> {
-          history.authority = answered.authority();
-          answered.payments().forEach(each -> history.add(account, each));
-          long next = answered.nextBeforePosition();
-          history.isPruned = answered.lacksOlder();
-          // Read to the end: a payment that this report does not date is taken for a new one later.
-          history.isComplete = answered.lacksOlder() ? day.isOver() : next == 0;
-          if (!history.isComplete && !answered.lacksOlder() && !answered.payments().isEmpty()) {
-            request = request(account, answered.authority(), next);
-          }
-        }
-        case HistoryOutcome.NoAnswer none ->
-            none.answers().stream()
-                .filter(each -> each.state() == AuthorityAnswer.State.SILENT)
-                .forEach(each -> silent.add(each.authority()));
-      }
+    HistoryPager pager =
+        new HistoryPager(
+            question -> histories.query(question, day),
+            new HistoryQuestion(
+                account, HistoryRoles.BOTH, queried, 0, HistoryQuestion.PAYMENTS_MAX));
+    // Read to the end: a payment that this report does not date is taken for a new one later.
+    while (!history.isPruned && pager.next() instanceof HistoryOutcome.Answered page) {
+      history.authority = page.authority();
+      page.payments().forEach(each -> history.add(account, each));
+      history.isPruned = page.lacksOlder();
+      history.isComplete = page.lacksOlder() ? day.isOver() : page.nextBeforePosition() == 0;
     }
+    silent.addAll(pager.silentAuthorities());
     return history;
   }
 
@@ -207,18 +197,9 @@ public final class TakingsQuery {
           }
           // Versions without this query respond with MALFORMED.
           case HistoryOutcome.NoAnswer none ->
-              none.answers().stream()
-                  .anyMatch(
-                      each ->
-                          each.code() == ErrorCode.MALFORMED
-                              || (each.code() == ErrorCode.HISTORY_UNAVAILABLE
-                                  && history.isPruned));
+              none.hasError(ErrorCode.MALFORMED)
+                  || (none.hasError(ErrorCode.HISTORY_UNAVAILABLE) && history.isPruned);
         };
-  }
-
-  private static HistoryQuestion request(PublicKey account, int authority, long beforePosition) {
-    return new HistoryQuestion(
-        account, HistoryRoles.BOTH, authority, beforePosition, HistoryQuestion.PAYMENTS_MAX);
   }
 
   /**
