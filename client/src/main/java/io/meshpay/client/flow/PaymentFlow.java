@@ -3,7 +3,6 @@ package io.meshpay.client.flow;
 import io.meshpay.client.delivery.Courier;
 import io.meshpay.client.flow.Progress.Step;
 import io.meshpay.protocol.certificate.Certificate;
-import io.meshpay.protocol.certificate.ThawCertificate;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.message.ChainResponse;
@@ -37,14 +36,17 @@ import org.jspecify.annotations.Nullable;
  *       counts only when there is nothing left to send.
  *   <li>Acknowledgements that arrive after success was reported only end the delivery to their
  *       sender, and are not verified.
- *   <li>An {@linkplain #ofChain airtime-saving} payment first sends one request to a single
- *       authority, which performs these steps with its peers. Any steps that remain are then
- *       performed as above.
- *   <li>A certificate of an earlier epoch is never executed. The flow shows it to obtain new votes.
- *   <li>If the committee has epochs, a spent sequence number is not yet a rejection, because this
- *       very order may have used it; see {@link SpentNumberRound}. Once a quorum has responded
- *       without proof, a flow that holds no certificate waits half of its remaining time for the
- *       other authorities.
+ * </ul>
+ *
+ * <p>This class holds the ordinary case. A certificate of an earlier epoch is never executed; the
+ * flow shows it to obtain new votes. Two other cases have their own classes:
+ *
+ * <ul>
+ *   <li>{@link ChainRound}: an {@linkplain #ofChain airtime-saving} payment first sends one request
+ *       to a single authority, which performs these steps with its peers. Any steps that remain are
+ *       then performed as above.
+ *   <li>{@link SpentNumberResolver}: if the committee has epochs, a spent sequence number is not
+ *       yet a rejection, because this very order may have used it.
  * </ul>
  */
 public final class PaymentFlow implements Flow {
@@ -74,9 +76,7 @@ public final class PaymentFlow implements Flow {
   private @Nullable ChainRound chain;
 
   /** Null until an authority of a committee with epochs reports the number as spent. */
-  private @Nullable SpentNumberRound spent;
-
-  private @Nullable ThawReceiptRound thawReceipt;
+  private @Nullable SpentNumberResolver spent;
 
   private Phase phase = Phase.VOTING;
 
@@ -91,16 +91,19 @@ public final class PaymentFlow implements Flow {
   private long certifiedMicros;
   private long deadlineMicros = NEVER;
 
-  /** When the flow stops waiting for proof of the order that has used its sequence number. */
-  private long proofDeadlineMicros = NEVER;
-
-  private PaymentFlow(PaymentContext context, Evidence evidence, long firstRequestId) {
-    this.context = context;
+  private PaymentFlow(
+      Committee committee,
+      AnswerCheck check,
+      Evidence evidence,
+      FlowSettings settings,
+      long firstRequestId,
+      Order order) {
+    this.committee = committee;
     this.evidence = evidence;
+    this.settings = settings;
     this.firstRequestId = firstRequestId;
-    committee = context.committee();
-    order = context.order();
-    settings = context.settings();
+    this.order = order;
+    context = new PaymentContext(committee, check, settings, order);
     peers = new AuthorityPaymentState[committee.members().size()];
     for (int i = 0; i < peers.length; i++) {
       peers[i] = new AuthorityPaymentState(i, committee.members().get(i).votingPower());
@@ -133,8 +136,7 @@ public final class PaymentFlow implements Flow {
       FlowSettings settings,
       long firstRequestId,
       TransferOrder order) {
-    return new PaymentFlow(
-        new PaymentContext(committee, check, settings, order), evidence, firstRequestId);
+    return new PaymentFlow(committee, check, evidence, settings, firstRequestId, order);
   }
 
   /**
@@ -151,9 +153,8 @@ public final class PaymentFlow implements Flow {
       long firstRequestId,
       TransferOrder order,
       AuthorityHealth health) {
-    PaymentContext context = new PaymentContext(committee, check, settings, order);
-    PaymentFlow flow = new PaymentFlow(context, evidence, firstRequestId);
-    flow.chain = new ChainRound(context, order, health, firstRequestId, flow.effects);
+    PaymentFlow flow = new PaymentFlow(committee, check, evidence, settings, firstRequestId, order);
+    flow.chain = new ChainRound(flow, flow.context, order, health, flow.effects);
     return flow;
   }
 
@@ -171,8 +172,7 @@ public final class PaymentFlow implements Flow {
       FlowSettings settings,
       long firstRequestId,
       WithdrawalOrder order) {
-    return new PaymentFlow(
-        new PaymentContext(committee, check, settings, order), evidence, firstRequestId);
+    return new PaymentFlow(committee, check, evidence, settings, firstRequestId, order);
   }
 
   /**
@@ -189,8 +189,7 @@ public final class PaymentFlow implements Flow {
       FlowSettings settings,
       long firstRequestId,
       ThawOrder order) {
-    return new PaymentFlow(
-        new PaymentContext(committee, check, settings, order), evidence, firstRequestId);
+    return new PaymentFlow(committee, check, evidence, settings, firstRequestId, order);
   }
 
   /**
@@ -207,10 +206,8 @@ public final class PaymentFlow implements Flow {
       FlowSettings settings,
       long firstRequestId,
       Certificate certificate) {
-    Order order = certificate.order();
     PaymentFlow flow =
-        new PaymentFlow(
-            new PaymentContext(committee, check, settings, order), evidence, firstRequestId);
+        new PaymentFlow(committee, check, evidence, settings, firstRequestId, certificate.order());
     flow.isPayer = false;
     flow.resume(certificate);
     return flow;
@@ -235,9 +232,7 @@ public final class PaymentFlow implements Flow {
     FlowSettings remaining = next.until(settings, deadlineMicros);
     PaymentFlow flow =
         new PaymentFlow(
-            new PaymentContext(next.committee(), next.check(), remaining, order),
-            evidence,
-            next.firstRequestId());
+            next.committee(), next.check(), evidence, remaining, next.firstRequestId(), order);
     flow.isPayer = isPayer;
     flow.isReported = isReported;
     flow.startedMicros = startedMicros;
@@ -267,7 +262,7 @@ public final class PaymentFlow implements Flow {
     return Effect.take(effects);
   }
 
-  private void sendToAll(long nowMicros) {
+  void sendToAll(long nowMicros) {
     for (AuthorityPaymentState peer : peers) {
       // An authority that is catching up gets the request after its missing certificates.
       if (awaitsResponse(peer)
@@ -287,11 +282,13 @@ public final class PaymentFlow implements Flow {
     peer.isAwaitingResponse = false;
     long id = message.requestId() - firstRequestId;
     if (chain != null && chain.isAwaited()) {
-      if (id == RequestSender.CHAIN_ID && chain.isAwaitedFrom(authority)) {
-        onChainAnswer(chain, message, nowMicros);
+      if (id == RequestSender.CHAIN_ID) {
+        chain.onChainAnswer(authority, message, nowMicros);
       }
     } else if (chain != null && id == RequestSender.CERTIFICATE_ID) {
-      onCertificateAnswer(chain, peer, message, nowMicros);
+      if (phase == Phase.VOTING) {
+        chain.onCertificateAnswer(peer, message, nowMicros);
+      }
     } else if (id == RequestSender.VOTE_ID) {
       if (phase == Phase.VOTING) {
         onVoteAnswer(peer, message, nowMicros);
@@ -301,31 +298,24 @@ public final class PaymentFlow implements Flow {
         onConfirmationAnswer(peer, message, nowMicros);
       }
     } else if (id >= RequestSender.SPENT_ID) {
-      onSpentNumberAnswer(authority, id, message, nowMicros);
+      SpentNumberResolver resolver = resolving();
+      if (resolver != null) {
+        resolver.onAnswer(authority, message, nowMicros);
+      }
     } else if (phase != Phase.THAWED && peer.delivery.isAnswer(message.requestId())) {
       sender.onCatchUpAnswer(peer, message, nowMicros);
     }
     return Effect.take(effects);
   }
 
-  /**
-   * Handles a chain's response. The chain's last authority forwards the certificate to those
-   * outside the chain.
-   */
-  private void onChainAnswer(ChainRound awaited, Message.Response message, long nowMicros) {
-    if (message instanceof ChainResponse response) {
-      votes.onChain(response.votes());
-      if (votes.isQuorum()) {
-        certify(votes.certificate(nowMicros), nowMicros);
-        confirmations.onChain(response.acknowledgements(), peers);
-      }
+  /** Counts what a chain has collected, and returns whether that completes the payment. */
+  boolean countChain(ChainResponse response, long nowMicros) {
+    votes.onChain(response.votes());
+    if (votes.isQuorum()) {
+      certify(votes.certificate(nowMicros), nowMicros);
+      confirmations.onChain(response.acknowledgements(), peers);
     }
-    awaited.end(confirmations.isQuorum(), nowMicros);
-    if (confirmations.isQuorum()) {
-      end(new PaymentOutcome.Confirmed(certificate(), times(nowMicros)));
-    } else {
-      sendToAll(nowMicros);
-    }
+    return confirmations.isQuorum();
   }
 
   private void onVoteAnswer(AuthorityPaymentState peer, Message.Response message, long nowMicros) {
@@ -334,116 +324,73 @@ public final class PaymentFlow implements Flow {
       countVote(peer, message, nowMicros);
     } else if (committee.requiresEpochs()) {
       if (spent == null) {
-        spent = new SpentNumberRound(context, firstRequestId, effects);
+        spent = new SpentNumberResolver(this, context, isPayer, effects);
       }
-      peer.lastRefusal = error.code();
-      peer.sendAtMicros = nowMicros + settings.retryMaxMicros();
-      spent.onSpent(peer.authority, error.detail(), nowMicros);
-      decide(spent, nowMicros);
+      spent.onSpent(peer, error, nowMicros);
     } else if (chain != null) {
-      peer.spent = error;
-      chain.requestCertificate(peer);
+      chain.requestCertificate(peer, error);
     } else {
       countVote(peer, message, nowMicros);
     }
   }
 
-  private void onSpentNumberAnswer(
-      int authority, long id, Message.Response message, long nowMicros) {
-    if (phase == Phase.VOTING && spent != null) {
-      spent.onAnswer(authority, message, nowMicros);
-      decide(spent, nowMicros);
-    } else if (phase == Phase.THAWED
-        && thawReceipt != null
-        && id == RequestSender.THAW_RECEIPT_ID) {
-      Certificate made = thawReceipt.onAnswer(authority, message, nowMicros);
-      if (made != null) {
-        certify(made, nowMicros);
-        sendToAll(nowMicros);
-      } else if (thawReceipt.isThawFinal() && thawReceipt.thaw().order().isMerged(order)) {
-        endAsPaidBy(thawReceipt.thaw(), nowMicros);
-      }
-    }
+  /** Returns the resolver of a spent sequence number while the flow depends on it. */
+  private @Nullable SpentNumberResolver resolving() {
+    return phase == Phase.VOTING || phase == Phase.THAWED ? spent : null;
   }
 
-  /** Acts on what is known about the spent sequence number, if that is conclusive. */
-  private void decide(SpentNumberRound round, long nowMicros) {
-    Certificate found = round.certificate();
-    ThawCertificate thaw = round.thaw();
-    Certificate executed = round.executedEarlier(isPayer);
-    if (found != null) {
-      certify(found, nowMicros);
-      sendToAll(nowMicros);
-    } else if (thaw != null) {
-      phase = Phase.THAWED;
-      thawReceipt = new ThawReceiptRound(context, thaw, firstRequestId, effects);
-      thawReceipt.authorities().onTime(nowMicros);
-    } else if (executed != null) {
-      if (certificate == null && executed.order().equals(order)) {
-        persist(executed);
-      }
-      endAsPaidBy(executed, nowMicros);
-    } else if (round.isOtherOrder()) {
-      end(round.refusal());
-    } else if (round.isExhausted()) {
-      end(withoutVotes(nowMicros));
-    } else if (round.hasQuorum() && certificate == null && proofDeadlineMicros == NEVER) {
-      // The caller needs time to act on the rejection, so a faulty authority must not use it all.
-      proofDeadlineMicros = nowMicros + (deadlineMicros - nowMicros) / 2;
-    }
+  /** Stops collecting votes, because a thaw has paid the order. */
+  void onThawed() {
+    phase = Phase.THAWED;
+  }
+
+  boolean hasCertificate() {
+    return certificate != null;
+  }
+
+  long deadlineMicros() {
+    return deadlineMicros;
   }
 
   private long phaseDeadlineMicros() {
-    return phase == Phase.VOTING ? Math.min(deadlineMicros, proofDeadlineMicros) : deadlineMicros;
+    return phase == Phase.VOTING && spent != null
+        ? Math.min(deadlineMicros, spent.proofDeadlineMicros())
+        : deadlineMicros;
   }
 
-  private void endAsPaidBy(Certificate executed, long nowMicros) {
+  /** Reports success with the flow's own certificate, or else with the one that paid the order. */
+  void endAsPaidBy(Certificate executed, long nowMicros) {
     end(
         new PaymentOutcome.Confirmed(
             certificate != null ? certificate : executed, times(nowMicros)));
   }
 
-  /** Returns the outcome of a flow that has obtained no certificate in this epoch. */
-  private PaymentOutcome withoutVotes(long nowMicros) {
+  /**
+   * Ends a flow that has obtained no certificate in this epoch.
+   *
+   * @param refusal the outcome unless the flow holds an earlier certificate; null for no quorum
+   */
+  void endWithoutVotes(PaymentOutcome.@Nullable Refused refusal, long nowMicros) {
     if (certificate != null) {
-      return isPayer ? certified(nowMicros) : votes.noQuorum();
-    }
-    boolean isSpent = phase == Phase.VOTING && spent != null && spent.isSpent();
-    return spent != null && isSpent ? spent.refusal() : votes.noQuorum();
-  }
-
-  /** Returns the requests about a spent sequence number that are being retried, if any. */
-  private @Nullable RetryingBroadcast spentNumberRequests() {
-    if (phase == Phase.THAWED && thawReceipt != null) {
-      return thawReceipt.authorities();
-    }
-    return phase == Phase.VOTING && spent != null ? spent.authorities() : null;
-  }
-
-  private void onCertificateAnswer(
-      ChainRound asked, AuthorityPaymentState peer, Message.Response message, long nowMicros) {
-    ErrorMessage refusal = peer.spent;
-    if (phase != Phase.VOTING || refusal == null) {
-      return;
-    }
-    peer.spent = null;
-    Certificate found = asked.certificateIn(message);
-    if (found == null) {
-      countVote(peer, refusal, nowMicros);
+      end(isPayer ? certified(nowMicros) : votes.noQuorum());
     } else {
-      certify(found, nowMicros);
-      sendToAll(nowMicros);
+      end(refusal != null ? refusal : votes.noQuorum());
     }
   }
 
-  private void countVote(AuthorityPaymentState peer, Message.Response message, long nowMicros) {
+  void countVote(AuthorityPaymentState peer, Message.Response message, long nowMicros) {
     PaymentOutcome.Refused refused = votes.onAnswer(peer, message, nowMicros);
     if (refused != null) {
       end(refused);
     } else if (votes.isQuorum()) {
-      certify(votes.certificate(nowMicros), nowMicros);
-      sendToAll(nowMicros);
+      broadcast(votes.certificate(nowMicros), nowMicros);
     }
+  }
+
+  /** Has the order's certificate of this epoch persisted, and sends it to the authorities. */
+  void broadcast(Certificate made, long nowMicros) {
+    certify(made, nowMicros);
+    sendToAll(nowMicros);
   }
 
   private void certify(Certificate made, long nowMicros) {
@@ -457,7 +404,7 @@ public final class PaymentFlow implements Flow {
     }
   }
 
-  private void persist(Certificate made) {
+  void persist(Certificate made) {
     if (!isReported) {
       effects.add(new Effect.Persist(made));
     }
@@ -481,7 +428,7 @@ public final class PaymentFlow implements Flow {
     report(outcome);
   }
 
-  private void end(PaymentOutcome outcome) {
+  void end(PaymentOutcome outcome) {
     phase = Phase.ENDED;
     report(outcome);
   }
@@ -498,18 +445,17 @@ public final class PaymentFlow implements Flow {
     if (nowMicros >= phaseDeadlineMicros()) {
       onDeadline(nowMicros);
     }
-    if (chain != null && chain.isAwaited() && chain.untilMicros() <= nowMicros) {
-      chain.end(false, nowMicros);
-      sendToAll(nowMicros);
+    if (chain != null) {
+      chain.onTime(nowMicros);
     }
     for (AuthorityPaymentState peer : peers) {
       if (dueAtMicros(peer) <= nowMicros) {
         sender.resend(peer, nowMicros);
       }
     }
-    RetryingBroadcast requests = spentNumberRequests();
-    if (requests != null) {
-      requests.onTime(nowMicros);
+    SpentNumberResolver resolver = resolving();
+    if (resolver != null) {
+      resolver.requests().onTime(nowMicros);
     }
     return Effect.take(effects);
   }
@@ -517,10 +463,10 @@ public final class PaymentFlow implements Flow {
   private void onDeadline(long nowMicros) {
     switch (phase) {
       case VOTING, THAWED -> {
-        if (thawReceipt != null && thawReceipt.isThawFinal()) {
-          endAsPaidBy(thawReceipt.thaw(), nowMicros);
+        if (spent != null) {
+          spent.giveUp(nowMicros);
         } else {
-          end(withoutVotes(nowMicros));
+          endWithoutVotes(null, nowMicros);
         }
       }
       case CONFIRMING -> deliver(certified(nowMicros), nowMicros);
@@ -545,9 +491,9 @@ public final class PaymentFlow implements Flow {
       peer.resetAttempts();
       sender.resend(peer, nowMicros);
     }
-    RetryingBroadcast requests = spentNumberRequests();
-    if (requests != null) {
-      requests.onReachable(authority, nowMicros);
+    SpentNumberResolver resolver = resolving();
+    if (resolver != null) {
+      resolver.requests().onReachable(authority, nowMicros);
     }
     return Effect.take(effects);
   }
@@ -606,8 +552,8 @@ public final class PaymentFlow implements Flow {
     for (AuthorityPaymentState peer : peers) {
       earliest = Math.min(earliest, dueAtMicros(peer));
     }
-    RetryingBroadcast requests = spentNumberRequests();
-    return requests == null ? earliest : Math.min(earliest, requests.wakeAtMicros());
+    SpentNumberResolver resolver = resolving();
+    return resolver != null ? Math.min(earliest, resolver.requests().wakeAtMicros()) : earliest;
   }
 
   /**
@@ -666,7 +612,7 @@ public final class PaymentFlow implements Flow {
     return new PaymentTimes(startedMicros, certifiedMicros, nowMicros);
   }
 
-  private Certificate certificate() {
+  Certificate certificate() {
     if (certificate == null) {
       throw new IllegalStateException("no certificate in phase " + phase);
     }
