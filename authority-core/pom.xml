@@ -56,6 +56,7 @@
             <configuration>
               <sources>
                 <source>${root.dir}/state-store/src/testing/java</source>
+                <source>${root.dir}/authority-core/src/fixtures/java</source>
                 <source>${root.dir}/authority-core/src/testing/java</source>
               </sources>
             </configuration>

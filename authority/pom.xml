@@ -87,6 +87,7 @@
             <configuration>
               <sources>
                 <source>${root.dir}/state-store/src/testing/java</source>
+                <source>${root.dir}/authority-core/src/fixtures/java</source>
                 <source>${root.dir}/state-store/src/fixtures/java</source>
               </sources>
             </configuration>

@@ -1,11 +1,11 @@
 package io.meshpay.authority.change;
 
-import static io.meshpay.authority.change.TestNetwork.ALICE;
-import static io.meshpay.authority.change.TestNetwork.BOB;
-import static io.meshpay.authority.change.TestNetwork.CAROL;
-import static io.meshpay.authority.change.TestNetwork.COORDINATOR;
-import static io.meshpay.authority.change.TestNetwork.GATEWAY;
-import static io.meshpay.authority.change.TestNetwork.assertContains;
+import static io.meshpay.core.change.TestNetwork.ALICE;
+import static io.meshpay.core.change.TestNetwork.BOB;
+import static io.meshpay.core.change.TestNetwork.CAROL;
+import static io.meshpay.core.change.TestNetwork.COORDINATOR;
+import static io.meshpay.core.change.TestNetwork.GATEWAY;
+import static io.meshpay.core.change.TestNetwork.assertContains;
 import static io.meshpay.testing.TestCommittee.USD;
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -21,6 +21,8 @@ import io.meshpay.authority.change.coordinator.ChangeStep;
 import io.meshpay.authority.change.coordinator.CommitteeStatus;
 import io.meshpay.authority.change.coordinator.Preflight;
 import io.meshpay.core.change.InvalidChangeException;
+import io.meshpay.core.change.TestNetwork;
+import io.meshpay.core.change.TestNode;
 import io.meshpay.core.change.ballot.Ballot;
 import io.meshpay.core.change.ballot.SignedBallot;
 import io.meshpay.core.change.codec.BlobId;
@@ -33,6 +35,7 @@ import io.meshpay.core.change.opening.Report;
 import io.meshpay.core.change.plan.ChangePlan;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.certificate.WithdrawalCertificate;
+import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.Signer;
 import io.meshpay.protocol.message.ChangeResponse;
 import io.meshpay.protocol.message.LinkResponse;
@@ -90,6 +93,22 @@ class ChangeCoordinatorTest {
     return requireNonNull(network.node(indexes[0]).openingState);
   }
 
+  private static ChangeCoordinator coordinator(TestNetwork on, Committee known, ChangePlan plan)
+      throws InvalidChangeException {
+    on.dropReplies();
+    return new ChangeCoordinator(
+        known,
+        plan,
+        on,
+        on.verifier,
+        on.random,
+        (step, detail) -> on.progress.add(step + " " + detail));
+  }
+
+  private static ChangeOutcome apply(TestNetwork on, ChangePlan plan) throws Exception {
+    return coordinator(on, on.genesis.committee(), plan).apply(COORDINATOR, Duration.ofMinutes(2));
+  }
+
   @Test
   void replacesADeadMemberAndKeepsEveryPayment() throws Exception {
     network.node(3).isUp = false;
@@ -101,7 +120,7 @@ class ChangeCoordinatorTest {
     ChangePlan plan = network.replacing(3, 1);
     network.approve(plan, 0, 1, 2);
 
-    ChangeOutcome outcome = network.apply(plan);
+    ChangeOutcome outcome = apply(network, plan);
 
     EpochState state = started(network, outcome, 0, 1, 2, 4);
     assertTrue(outcome.isOwnPlan());
@@ -123,7 +142,7 @@ class ChangeCoordinatorTest {
   void levelsAMinoritySoThatItsHistoryIsComplete() throws Exception {
     pay(ALICE, 10, 0, 0, 1, 2);
 
-    started(network, network.apply(approvedRotation()), 0, 1, 2, 3);
+    started(network, apply(network, approvedRotation()), 0, 1, 2, 3);
 
     assertTrue(network.nodes.stream().allMatch(node -> node.isHistoryComplete));
   }
@@ -139,7 +158,7 @@ class ChangeCoordinatorTest {
       assertTrue(network.node(index).vote(index < 3 ? firstDeposit : withOneVote));
     }
 
-    ChangeOutcome outcome = network.apply(approvedRotation());
+    ChangeOutcome outcome = apply(network, approvedRotation());
 
     started(network, outcome, 0, 1, 2, 3);
     assertEquals(Set.of(first, second, firstDeposit), Set.copyOf(outcome.opening().carried()));
@@ -148,7 +167,7 @@ class ChangeCoordinatorTest {
     ChangePlan again = network.rotation(outcome.next(), 1);
     network.approve(again, 0, 1, 2, 3);
     ChangeOutcome later =
-        network.coordinator(outcome.next(), again).apply(COORDINATOR, Duration.ofMinutes(1));
+        coordinator(network, outcome.next(), again).apply(COORDINATOR, Duration.ofMinutes(1));
 
     started(network, later, 0, 1, 2, 3);
     assertEquals(outcome.opening().carried(), later.opening().carried());
@@ -171,7 +190,7 @@ class ChangeCoordinatorTest {
     }
     ChangePlan plan = approvedRotation();
 
-    EpochState state = started(network, network.apply(plan), 0, 1, 2, 3);
+    EpochState state = started(network, apply(network, plan), 0, 1, 2, 3);
 
     assertEquals(100, state.balance(ALICE.publicKey(), USD).longValueExact());
     assertTrue(requireNonNull(state.ended(ALICE.publicKey(), 0)).contested());
@@ -191,7 +210,7 @@ class ChangeCoordinatorTest {
     ChangePlan plan = network.replacing(3, 1);
     network.approve(plan, 0, 1, 2);
 
-    EpochState state = started(network, network.apply(plan), 0, 1, 2, 4);
+    EpochState state = started(network, apply(network, plan), 0, 1, 2, 4);
 
     assertTrue(requireNonNull(state.ended(ALICE.publicKey(), 0)).contested());
   }
@@ -211,7 +230,7 @@ class ChangeCoordinatorTest {
     ChangePlan plan = network.replacing(3, 1);
     network.approve(plan, 0, 1, 2);
 
-    EpochState state = started(network, network.apply(plan), 0, 1, 2, 4);
+    EpochState state = started(network, apply(network, plan), 0, 1, 2, 4);
 
     assertEquals(new EndedWithdrawal(receipt, USD, 10, false), state.ended(ALICE.publicKey(), 0));
   }
@@ -228,7 +247,7 @@ class ChangeCoordinatorTest {
     network.node(2).isUp = false;
     network.node(4).isUp = false;
 
-    Preflight preflight = network.coordinator(genesis.committee(), plan).dryRun();
+    Preflight preflight = coordinator(network, genesis.committee(), plan).dryRun();
 
     assertEquals(3, preflight.problems().size());
     assertContains(
@@ -250,7 +269,7 @@ class ChangeCoordinatorTest {
     assertTrue(network.nodes.stream().noneMatch(node -> node.isLedgerStopped));
 
     network.node(1).sync = Sync.CATCHING_UP;
-    Preflight preflight = network.coordinator(genesis.committee(), plan).dryRun();
+    Preflight preflight = coordinator(network, genesis.committee(), plan).dryRun();
     assertTrue(preflight.isReady());
     assertContains(preflight.warnings().getFirst(), "authority-2 is still catching up");
   }
@@ -269,7 +288,7 @@ class ChangeCoordinatorTest {
 
   private void assertFails(ChangePlan plan, ChangeFailedException.Reason reason) {
     assertEquals(
-        reason, assertThrows(ChangeFailedException.class, () -> network.apply(plan)).reason());
+        reason, assertThrows(ChangeFailedException.class, () -> apply(network, plan)).reason());
   }
 
   private CommitteeStatus status() throws InterruptedException {
@@ -285,7 +304,7 @@ class ChangeCoordinatorTest {
     }
 
     assertContains(
-        assertThrows(ChangeFailedException.class, () -> network.apply(plan)).getMessage(),
+        assertThrows(ChangeFailedException.class, () -> apply(network, plan)).getMessage(),
         "authority-3: no answer; authority-4: no answer");
     assertContains(status().summary(), "A change is in progress");
     assertContains(status().members().getFirst().describe(), "stopped by plan 1");
@@ -293,12 +312,12 @@ class ChangeCoordinatorTest {
     // The approval of the member that stays silent now comes from the others' mandate.
     network.node(2).tamper = (_, response) -> response;
     network.node(3).tamper = (_, _) -> null;
-    ChangeOutcome outcome = network.apply(plan);
+    ChangeOutcome outcome = apply(network, plan);
 
     assertEquals(List.of("authority-4"), outcome.notStarted());
     started(network, outcome, 0, 1, 2, 3);
     assertEquals(outcome.next().id(), status().newest().id());
-    assertEquals(outcome.opening().digest(), network.apply(plan).opening().digest());
+    assertEquals(outcome.opening().digest(), apply(network, plan).opening().digest());
   }
 
   @Test
@@ -313,7 +332,7 @@ class ChangeCoordinatorTest {
     ChangePlan second = network.replacing(3, 2);
     network.approve(second, 0, 1, 2);
 
-    ChangeOutcome outcome = network.apply(second);
+    ChangeOutcome outcome = apply(network, second);
 
     assertFalse(outcome.isOwnPlan());
     assertTrue(first.isFulfilledBy(outcome.next()));
@@ -371,7 +390,7 @@ class ChangeCoordinatorTest {
   private void assertANewPlanFinishesTheChange() throws Exception {
     ChangePlan rescue = network.rotation(genesis.committee(), 2);
     network.approve(rescue, 0, 1, 2, 3);
-    ChangeOutcome outcome = network.apply(rescue);
+    ChangeOutcome outcome = apply(network, rescue);
     assertTrue(outcome.isOwnPlan());
     assertEquals(
         10, started(network, outcome, 0, 1, 2, 3).balance(CAROL.publicKey(), USD).longValueExact());
@@ -385,7 +404,7 @@ class ChangeCoordinatorTest {
     interruptAt(plan, interrupted);
     setNewMembersUp(false);
 
-    Preflight preflight = network.coordinator(genesis.committee(), plan).dryRun();
+    Preflight preflight = coordinator(network, genesis.committee(), plan).dryRun();
     assertContains(preflight.problems().getFirst(), "apply a new plan without them");
     assertFails(plan, ChangeFailedException.Reason.NOT_READY);
     assertEquals(Collections.nCopies(4, MemberPhase.STOPPED), phases());
@@ -441,13 +460,13 @@ class ChangeCoordinatorTest {
     network.approve(later, 0, 1, 2, 3);
 
     assertContains(
-        assertThrows(ChangeFailedException.class, () -> network.apply(later)).getMessage(),
+        assertThrows(ChangeFailedException.class, () -> apply(network, later)).getMessage(),
         "so start its members");
     assertEquals(2, Collections.frequency(phases(), MemberPhase.LOCKED));
     assertEquals(2, Collections.frequency(phases(), MemberPhase.STOPPED));
 
     setNewMembersUp(true);
-    ChangeOutcome outcome = network.apply(later);
+    ChangeOutcome outcome = apply(network, later);
     assertTrue(plan.isFulfilledBy(outcome.next()));
     started(network, outcome, 0, 1, 4, 5);
   }
@@ -471,14 +490,14 @@ class ChangeCoordinatorTest {
         TestNode victim = faulty.node(random.nextInt(faulty.nodes.size()));
         faulty.after(random.nextLong(500_000), victim::restart);
         try {
-          var _ = faulty.apply(plan);
+          var _ = apply(faulty, plan);
         } catch (InterruptedException expected) {
           faulty.run(random.nextLong(1_000_000));
         }
       }
       faulty.requestsLeft = Long.MAX_VALUE;
 
-      ChangeOutcome outcome = faulty.apply(plan);
+      ChangeOutcome outcome = apply(faulty, plan);
 
       faulty.loss = 0;
       EpochState state = started(faulty, outcome, 0, 1, 2, 4, 5);
@@ -526,7 +545,7 @@ class ChangeCoordinatorTest {
         };
     long startMicros = network.nowMicros();
 
-    ChangeOutcome outcome = network.apply(plan);
+    ChangeOutcome outcome = apply(network, plan);
 
     assertTrue(network.nowMicros() - startMicros < 6_000_000);
     EpochState state = started(network, outcome, 0, 1, 2, 4);

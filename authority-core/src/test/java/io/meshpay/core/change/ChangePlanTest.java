@@ -1,10 +1,9 @@
-package io.meshpay.authority.change;
+package io.meshpay.core.change;
 
-import static io.meshpay.authority.change.TestNetwork.assertContains;
+import static io.meshpay.core.change.TestNetwork.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.meshpay.core.change.InvalidChangeException;
 import io.meshpay.core.change.plan.ChangePlan;
 import io.meshpay.core.change.plan.ChangePlanJson;
 import io.meshpay.protocol.committee.Committee;

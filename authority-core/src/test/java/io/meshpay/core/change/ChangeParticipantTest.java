@@ -1,10 +1,10 @@
-package io.meshpay.authority.change;
+package io.meshpay.core.change;
 
-import static io.meshpay.authority.change.TestNetwork.ALICE;
-import static io.meshpay.authority.change.TestNetwork.BOB;
-import static io.meshpay.authority.change.TestNetwork.CAROL;
-import static io.meshpay.authority.change.TestNetwork.COORDINATOR;
-import static io.meshpay.authority.change.TestNetwork.assertContains;
+import static io.meshpay.core.change.TestNetwork.ALICE;
+import static io.meshpay.core.change.TestNetwork.BOB;
+import static io.meshpay.core.change.TestNetwork.CAROL;
+import static io.meshpay.core.change.TestNetwork.COORDINATOR;
+import static io.meshpay.core.change.TestNetwork.assertContains;
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -12,7 +12,6 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.meshpay.core.change.InvalidChangeException;
 import io.meshpay.core.change.ballot.Accept;
 import io.meshpay.core.change.ballot.AcceptQuorum;
 import io.meshpay.core.change.ballot.Ballot;

@@ -1,6 +1,6 @@
-package io.meshpay.authority.change;
+package io.meshpay.core.change;
 
-import static io.meshpay.authority.change.TestNetwork.assertContains;
+import static io.meshpay.core.change.TestNetwork.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 

@@ -1,0 +1,114 @@
+package io.meshpay.core.lifecycle;
+
+import static io.meshpay.core.lifecycle.LifecycleFixture.DATA;
+import static io.meshpay.core.lifecycle.LifecycleFixture.JOURNAL;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import io.meshpay.core.data.SimulatedDiskTree;
+import io.meshpay.core.lifecycle.Lifecycle.Mode;
+import io.meshpay.core.lifecycle.Lifecycle.Phase;
+import io.meshpay.core.lifecycle.Lifecycle.Start;
+import io.meshpay.core.lifecycle.LifecycleFixture.Run;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests that recovery keeps every durable vote, and refuses a journal that has lost one. */
+final class StateLoaderTest {
+  private final LifecycleFixture machine = new LifecycleFixture();
+
+  private long verify() throws IOException {
+    Run run = machine.runTo(Phase.INSPECTING);
+    run.lifecycle.checkForRollback(run.host);
+    return run.lifecycle.verify(run.host);
+  }
+
+  @Test
+  void reusesAccountMapOnlyAfterCleanStop() throws IOException {
+    machine.runAndStop(1);
+    assertFalse(machine.has("durable"));
+    byte[] cleanStop = machine.disk.read(DATA.resolve("clean-stop.toml"));
+
+    Run run = machine.runTo(Phase.RUNNING);
+    assertEquals(List.of("reuse", "loaded"), run.host.calls);
+    assertFalse(machine.has("clean-stop.toml"));
+    run.vote();
+    machine.disk.crash();
+    assertEquals(List.of("rebuild", "loaded"), machine.runTo(Phase.RECOVERED).host.calls);
+
+    machine.disk.crash();
+    machine.disk.replace(DATA.resolve("clean-stop.toml"), cleanStop);
+    Run afterStaleMarker = machine.runTo(Phase.RECOVERED);
+    assertEquals(List.of("rebuild", "loaded"), afterStaleMarker.host.calls);
+    assertEquals(2, afterStaleMarker.state().ledger().journalPosition());
+  }
+
+  @Test
+  void verificationChangesNothing() throws IOException {
+    var _ = machine.runTo(Phase.OPEN);
+    machine.disk.kill();
+    assertEquals(0, verify());
+    machine.runAndStop(2);
+    Map<Path, ByteBuffer> before = machine.disk.contents();
+    assertEquals(2, verify());
+    assertEquals(before, machine.disk.contents());
+  }
+
+  @Test
+  void firstStartSnapshotsGenesisAndDiscardsLeftovers() throws IOException {
+    var _ = machine.runTo(Phase.RECOVERED);
+    machine.disk.crash();
+    machine.disk.replace(JOURNAL.resolve("leftover"), "half a file");
+    Run run = machine.runTo(Phase.RECOVERED);
+    assertFalse(machine.disk.exists(JOURNAL.resolve("leftover")));
+    assertEquals(List.of(0L), run.state().rebuild().snapshots().positions());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void refusesVotesInDirectoryThatIsMarkedAsNew(boolean wasClean) throws IOException {
+    Run run = machine.runTo(Phase.RUNNING);
+    run.vote();
+    run.stop(!wasClean);
+    run.lifecycle.close();
+    machine.disk.replace(DATA.resolve("new"), "copied");
+    machine.assertStartRefused("contains votes, but also the file \"new\"");
+  }
+
+  @Test
+  void readerRefusesNewDirectory() throws IOException {
+    Run run = machine.new Run(Mode.READ_ONLY, Start.NORMAL).advanceTo(Phase.OPEN);
+    var _ = machine.assertRefused(() -> run.advanceTo(Phase.CHECKED), "nothing to read");
+  }
+
+  @Test
+  void refusesUsedDirectoryWithoutJournal() throws IOException {
+    SimulatedDiskTree empty = machine.backup();
+    machine.runAndStop(1);
+    machine.disk.restore(empty, JOURNAL);
+    machine.assertStartRefused("its journal is missing");
+  }
+
+  /** The clean-stop marker or the durable mark shows how far the journal had come. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void refusesJournalThatHasLostItsLastVote(boolean wasClean) throws IOException {
+    Run run = machine.runTo(Phase.RUNNING);
+    run.vote();
+    SimulatedDiskTree shorter = machine.backup();
+    run.vote();
+    run.stop(!wasClean);
+    machine.disk.kill();
+    machine.disk.restore(shorter, JOURNAL);
+
+    String backup = wasClean ? "that reaches position 2" : "taken after the last vote";
+    var _ = machine.assertRefused(this::verify, backup + ". If there is none, see");
+    machine.assertStartRefused(backup + ". If there is none, see");
+  }
+}
