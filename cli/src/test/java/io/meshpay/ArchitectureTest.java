@@ -487,6 +487,17 @@ final class ArchitectureTest {
           .haveNameMatching(
               "java\\.(security\\.SecureRandom|util\\.concurrent\\.ThreadLocalRandom)");
 
+  /** Vert.x brings its own JSON classes and Jackson 2; MeshPay's code uses Jackson 3. */
+  @ArchTest
+  static final ArchRule oneJsonLibrary =
+      noClasses()
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage(
+              "io.vertx.core.json..",
+              "com.fasterxml.jackson.core..",
+              "com.fasterxml.jackson.databind..");
+
   @ArchTest
   static final ArchRule ratisStaysBehindTheReplicatedLog =
       noClasses()
