@@ -9,10 +9,8 @@ import org.jspecify.annotations.Nullable;
  * What a stopped member has promised and signed. Each new state must be durable before the reply
  * that depends on it is sent.
  *
- * <p>A link of ballot b shows that honest members with more than f power are locked on its
- * successor since b. Every accept quorum of a later ballot includes one of them, and that member
- * accepts another successor only when shown an earlier such quorum above b. By induction, no such
- * quorum can be the first, so all links name the same successor.
+ * <p>{@code docs/safety.md} shows why these rules give every link the same successor, and {@code
+ * authority-core/src/model/ballots.pml} model-checks them. Change the model when you change a rule.
  *
  * @param promise the highest ballot seen; the member signs nothing for a lower one
  * @param accepted the digest of the successor accepted in the promised ballot, if any
