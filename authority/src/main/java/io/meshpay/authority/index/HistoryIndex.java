@@ -53,13 +53,6 @@ public final class HistoryIndex implements AutoCloseable {
     addedPosition = parts.view().indexedPosition();
   }
 
-  /** Opens the index with {@link #MEMORY_ENTRIES} entries per memtable. */
-  public static HistoryIndex open(
-      Disk disk, JournalIdentity identity, long journalPosition, Executor background)
-      throws IOException {
-    return open(disk, identity, journalPosition, background, MEMORY_ENTRIES);
-  }
-
   /** Opens the index for a journal that starts at position 1. */
   public static HistoryIndex open(
       Disk disk,

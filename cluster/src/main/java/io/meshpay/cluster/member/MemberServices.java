@@ -221,11 +221,6 @@ public final class MemberServices implements LeaderService, AutoCloseable {
     return lease.current().hasHeardOfLaterEpoch();
   }
 
-  /** Returns the shards that the primary cannot read, or shard 0 if there is no primary. */
-  public List<Integer> unavailableShards() {
-    return lease.current().unavailableShards();
-  }
-
   /** Returns the known equivocations on the primary, and none on any other machine. */
   public synchronized EquivocationView equivocators() {
     return primary == null ? EquivocationView.NONE : primary.peers().equivocators();

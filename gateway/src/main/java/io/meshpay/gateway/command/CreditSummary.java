@@ -107,11 +107,6 @@ final class CreditSummary {
     problems.add(text);
   }
 
-  /** Returns the credits that were not yet in the ledger. */
-  List<PlannedCredit> newCredits() {
-    return newCredits;
-  }
-
   void paidOut(int credits) {
     paidOut = credits;
   }
