@@ -35,9 +35,6 @@ public final class HistoryIndex implements AutoCloseable {
   /** The maximum number of entries per query. */
   public static final int PAGE_ENTRIES_MAX = 1024;
 
-  /** The default number of entries per memtable. */
-  public static final int MEMORY_ENTRIES = 256 * 1024;
-
   private static final int MEMORY_ENTRIES_MAX = 1 << 24;
 
   private final HistoryDirectory folder;
