@@ -2,10 +2,10 @@ package io.meshpay.client.request;
 
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.order.TransferOrder;
+import io.meshpay.protocol.value.Digest;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.UUID;
 
 /**
@@ -45,21 +45,13 @@ public final class RefundId {
    * Returns the part of the id that all refunds of this payment share, without the refund number.
    */
   public static UUID group(Order payment) {
-    MessageDigest sha256 = sha256();
+    MessageDigest sha256 = Digest.newSha256();
     sha256.update(PREFIX);
     sha256.update(payment.digest().toBytes());
     ByteBuffer hash = ByteBuffer.wrap(sha256.digest());
     long most = (hash.getLong() & ~VERSION_MASK) | VERSION_BITS;
     long least = (hash.getLong() & ~VARIANT_MASK & ~NUMBER_MASK) | VARIANT_BITS;
     return new UUID(most, least);
-  }
-
-  private static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java platform has SHA-256", e);
-    }
   }
 
   /** Returns a possible refund's id without its refund number. */

@@ -9,7 +9,6 @@ import io.meshpay.protocol.value.PublicKey;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
@@ -100,14 +99,10 @@ public final class PaymentReferences {
   }
 
   private static Digest key(String name, byte[] payee) {
-    try {
-      MessageDigest sha256 = MessageDigest.getInstance("SHA-256");
-      sha256.update(DOMAIN);
-      sha256.update(name.getBytes(StandardCharsets.US_ASCII));
-      sha256.update(payee);
-      return Digest.finish(sha256);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java platform has SHA-256", e);
-    }
+    MessageDigest sha256 = Digest.newSha256();
+    sha256.update(DOMAIN);
+    sha256.update(name.getBytes(StandardCharsets.US_ASCII));
+    sha256.update(payee);
+    return Digest.finish(sha256);
   }
 }

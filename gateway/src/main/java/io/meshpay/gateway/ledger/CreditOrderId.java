@@ -1,9 +1,8 @@
 package io.meshpay.gateway.ledger;
 
+import io.meshpay.protocol.value.Digest;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.UUID;
 
 /**
@@ -40,10 +39,6 @@ public final class CreditOrderId {
   }
 
   private static byte[] sha256(String text) {
-    try {
-      return MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java platform provides SHA-256", e);
-    }
+    return Digest.newSha256().digest(text.getBytes(StandardCharsets.UTF_8));
   }
 }

@@ -15,7 +15,6 @@ import io.meshpay.protocol.value.Signature;
 import java.nio.ByteOrder;
 import java.security.DigestException;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.List;
 import java.util.zip.CRC32C;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -60,12 +59,7 @@ final class CorpusBlockBuilder {
     this.voters = voters;
     signer = new OrderSigner(accounts);
     message = context.message(Domain.TRANSFER_ORDER, new byte[TransferOrder.SIGNED_BYTES]);
-    try {
-      sha256 = MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException(
-          "SHA-256 is unavailable, although every JDK must provide it", e);
-    }
+    sha256 = Digest.newSha256();
   }
 
   /**

@@ -1,10 +1,10 @@
 package io.meshpay.load.corpus;
 
 import io.meshpay.protocol.crypto.SigningKey;
+import io.meshpay.protocol.value.Digest;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 
 /**
  * Derives the keys of a throwaway load test committee and its accounts. Each key is the SHA-256 of
@@ -32,15 +32,10 @@ public final class SeededKeys {
   }
 
   private byte[] secret(String name, int number) {
-    try {
-      MessageDigest sha256 = MessageDigest.getInstance("SHA-256");
-      sha256.update(name.getBytes(StandardCharsets.US_ASCII));
-      sha256.update(
-          ByteBuffer.allocate(Long.BYTES + Integer.BYTES).putLong(seed).putInt(number).flip());
-      return sha256.digest();
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException(
-          "SHA-256 is unavailable, although every JDK must provide it", e);
-    }
+    MessageDigest sha256 = Digest.newSha256();
+    sha256.update(name.getBytes(StandardCharsets.US_ASCII));
+    sha256.update(
+        ByteBuffer.allocate(Long.BYTES + Integer.BYTES).putLong(seed).putInt(number).flip());
+    return sha256.digest();
   }
 }

@@ -3,11 +3,11 @@ package io.meshpay.load.flow;
 import io.meshpay.protocol.crypto.Signer;
 import io.meshpay.protocol.crypto.SigningContext;
 import io.meshpay.protocol.order.TransferOrder;
+import io.meshpay.protocol.value.Digest;
 import io.meshpay.protocol.value.PublicKey;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.UUID;
 
 /**
@@ -48,7 +48,7 @@ final class RingOrders {
 
   /** Returns a version 8 UUID (RFC 9562, section 5.8) derived from a SHA-256 digest. */
   static UUID orderId(PublicKey payer, long sequenceNumber) {
-    MessageDigest sha256 = sha256();
+    MessageDigest sha256 = Digest.newSha256();
     sha256.update(TAG);
     sha256.update(payer.toBytes());
     sha256.update(ByteBuffer.allocate(Long.BYTES).putLong(sequenceNumber).flip());
@@ -56,14 +56,5 @@ final class RingOrders {
     long high = (digest.getLong() & ~0xf000L) | 0x8000L;
     long low = (digest.getLong() & ~(3L << 62)) | (2L << 62);
     return new UUID(high, low);
-  }
-
-  private static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException(
-          "SHA-256 is unavailable, although every JDK must provide it", e);
-    }
   }
 }

@@ -53,7 +53,7 @@ final class CommitteeId {
     if (committee.requiresEpochs()) {
       putLineage(bytes, committee);
     }
-    return Sha256.of(bytes.flip());
+    return Digest.sha256(bytes.flip());
   }
 
   private static void putLineage(ByteBuffer bytes, Committee committee) {

@@ -80,7 +80,7 @@ public final class CommitteeLink {
 
   private static byte[] sealMessage(Committee previous, Digest ballot, byte[] definition) {
     ByteBuffer body = ByteBuffer.allocate(2 * Digest.BYTES);
-    body.put(ballot.toBytes()).put(Sha256.of(ByteBuffer.wrap(definition)).toBytes());
+    body.put(ballot.toBytes()).put(Digest.sha256(ByteBuffer.wrap(definition)).toBytes());
     return previous.signingContext().message(Domain.COMMITTEE_SEAL, body.array());
   }
 

@@ -125,7 +125,7 @@ public final class Genesis {
   }
 
   private static Digest digest(PackedBalances balances) {
-    MessageDigest sha256 = Sha256.begin();
+    MessageDigest sha256 = Digest.newSha256();
     sha256.update(TAG);
     ByteBuffer count = ByteBuffer.allocate(Integer.BYTES).order(ByteOrder.LITTLE_ENDIAN);
     sha256.update(count.putInt(balances.size()).flip());

@@ -4,7 +4,6 @@ import io.meshpay.protocol.value.Digest;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.protocol.value.Signature;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 
 /**
  * Computes a signature's cache key for {@link VerifiedSignatures}: a SHA-256 over everything that
@@ -16,12 +15,7 @@ public final class SignatureIdentity {
   private final MessageDigest sha256;
 
   public SignatureIdentity() {
-    try {
-      sha256 = MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException(
-          "SHA-256 is unavailable, although every Java platform must provide it", e);
-    }
+    sha256 = Digest.newSha256();
   }
 
   /**

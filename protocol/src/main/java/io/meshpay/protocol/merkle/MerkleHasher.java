@@ -3,7 +3,6 @@ package io.meshpay.protocol.merkle;
 import io.meshpay.protocol.value.Digest;
 import java.security.DigestException;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
@@ -26,12 +25,7 @@ public final class MerkleHasher {
   private final byte[] node = new byte[1 + 2 * Digest.BYTES];
 
   public MerkleHasher() {
-    try {
-      sha256 = MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException(
-          "SHA-256 is unavailable, although every Java platform must provide it", e);
-    }
+    sha256 = Digest.newSha256();
     node[0] = NODE;
   }
 

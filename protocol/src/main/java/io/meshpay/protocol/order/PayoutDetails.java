@@ -5,6 +5,7 @@ import com.google.crypto.tink.subtle.Hkdf;
 import com.google.crypto.tink.subtle.Random;
 import io.meshpay.protocol.crypto.KeyAgreement;
 import io.meshpay.protocol.crypto.SigningKey;
+import io.meshpay.protocol.value.Digest;
 import io.meshpay.protocol.value.PublicKey;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -144,16 +145,12 @@ public record PayoutDetails(String code, String text) {
   }
 
   private static byte[] hash(String label, byte[]... parts) {
-    try {
-      MessageDigest sha256 = MessageDigest.getInstance("SHA-256");
-      sha256.update(label.getBytes(StandardCharsets.US_ASCII));
-      for (byte[] part : parts) {
-        sha256.update(part);
-      }
-      return sha256.digest();
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every Java platform has SHA-256", e);
+    MessageDigest sha256 = Digest.newSha256();
+    sha256.update(label.getBytes(StandardCharsets.US_ASCII));
+    for (byte[] part : parts) {
+      sha256.update(part);
     }
+    return sha256.digest();
   }
 
   /** Omits the details, so that they reach no log. */

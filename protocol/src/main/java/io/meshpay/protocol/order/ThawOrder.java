@@ -5,11 +5,10 @@ import io.meshpay.protocol.crypto.Signer;
 import io.meshpay.protocol.crypto.SigningContext;
 import io.meshpay.protocol.sbe.OrderKind;
 import io.meshpay.protocol.sbe.ThawOrderDecoder;
+import io.meshpay.protocol.value.Digest;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.protocol.value.Signature;
 import java.nio.ByteOrder;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
@@ -261,11 +260,7 @@ public record ThawOrder(
    */
   @Override
   public byte[] signedBody() {
-    try {
-      return MessageDigest.getInstance("SHA-256").digest(Arrays.copyOf(toBytes(), SIGNED_BYTES));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java runtime must provide SHA-256", e);
-    }
+    return Digest.newSha256().digest(Arrays.copyOf(toBytes(), SIGNED_BYTES));
   }
 
   @Override

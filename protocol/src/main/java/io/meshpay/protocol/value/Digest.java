@@ -1,6 +1,8 @@
 package io.meshpay.protocol.value;
 
+import java.nio.ByteBuffer;
 import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import org.agrona.DirectBuffer;
 
@@ -21,6 +23,22 @@ public final class Digest extends FixedBytes {
   /** Completes a SHA-256 computation and returns the result. This resets {@code sha256}. */
   public static Digest finish(MessageDigest sha256) {
     return new Digest(sha256.digest());
+  }
+
+  /** Starts a SHA-256 computation. */
+  public static MessageDigest newSha256() {
+    try {
+      return MessageDigest.getInstance("SHA-256");
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every Java platform must provide SHA-256", e);
+    }
+  }
+
+  /** Returns the SHA-256 of the buffer's remaining bytes, without changing its position. */
+  public static Digest sha256(ByteBuffer bytes) {
+    MessageDigest sha256 = newSha256();
+    sha256.update(bytes.duplicate());
+    return finish(sha256);
   }
 
   /** Reads {@link #BYTES} bytes at {@code offset}. */

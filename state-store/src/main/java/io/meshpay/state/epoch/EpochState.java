@@ -22,8 +22,6 @@ import io.meshpay.state.store.AccountStore;
 import java.math.BigInteger;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -407,12 +405,6 @@ public final class EpochState {
   }
 
   private Digest sha256(int from, int to) {
-    try {
-      MessageDigest sha256 = MessageDigest.getInstance("SHA-256");
-      sha256.update(bytes, from, to - from);
-      return Digest.finish(sha256);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
-    }
+    return Digest.sha256(ByteBuffer.wrap(bytes, from, to - from));
   }
 }

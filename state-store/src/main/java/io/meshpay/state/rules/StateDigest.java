@@ -9,7 +9,6 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.security.DigestException;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.Collection;
 import org.agrona.DirectBuffer;
@@ -58,7 +57,7 @@ public final class StateDigest {
   private static final int BALANCES_FACT_BYTES = BALANCES_OFFSET + 2 * Int128.BYTES;
   private static final int WORDS = BYTES / Long.BYTES;
 
-  private final MessageDigest sha256 = sha256();
+  private final MessageDigest sha256 = Digest.newSha256();
   private final byte[] fact = new byte[BALANCES_FACT_BYTES];
   private final UnsafeBuffer factBuffer = new UnsafeBuffer(fact);
   private final byte[] hash = new byte[BYTES];
@@ -210,13 +209,5 @@ public final class StateDigest {
 
   private static byte[] tag(String text) {
     return text.getBytes(StandardCharsets.US_ASCII);
-  }
-
-  private static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
-    }
   }
 }

@@ -1,8 +1,7 @@
 package io.meshpay.web.desk;
 
+import io.meshpay.protocol.value.Digest;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 
@@ -26,7 +25,8 @@ final class Secrets {
   }
 
   static String loginHash(String code) {
-    return HexFormat.of().formatHex(sha256(code.getBytes(StandardCharsets.UTF_8)));
+    return HexFormat.of()
+        .formatHex(Digest.newSha256().digest(code.getBytes(StandardCharsets.UTF_8)));
   }
 
   /**
@@ -35,14 +35,8 @@ final class Secrets {
    */
   static String cashRecipient(String secret) {
     return CASH_PREFIX
-        + HexFormat.of().formatHex(sha256(HexFormat.of().parseHex(secret)), 0, PICKUP_HASH_BYTES);
-  }
-
-  private static byte[] sha256(byte[] bytes) {
-    try {
-      return MessageDigest.getInstance("SHA-256").digest(bytes);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java platform provides SHA-256", e);
-    }
+        + HexFormat.of()
+            .formatHex(
+                Digest.newSha256().digest(HexFormat.of().parseHex(secret)), 0, PICKUP_HASH_BYTES);
   }
 }

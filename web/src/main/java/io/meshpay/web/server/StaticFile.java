@@ -1,13 +1,12 @@
 package io.meshpay.web.server;
 
+import io.meshpay.protocol.value.Digest;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Objects;
@@ -52,7 +51,10 @@ final class StaticFile {
     contentType = TYPES.getOrDefault(extension, "application/octet-stream");
     cacheControl = name.startsWith("assets/") ? "public, max-age=31536000, immutable" : "no-cache";
     // Weak, because both encodings share it.
-    etag = "W/\"" + HexFormat.of().formatHex(sha256(contents), 0, ETAG_BYTES) + "\"";
+    etag =
+        "W/\""
+            + HexFormat.of().formatHex(Digest.newSha256().digest(contents), 0, ETAG_BYTES)
+            + "\"";
     plain = Buffer.buffer(contents);
     byte[] compressed = gzip(contents);
     gzipped = compressed.length < contents.length ? Buffer.buffer(compressed) : null;
@@ -81,14 +83,6 @@ final class StaticFile {
 
   private static String header(HttpServerRequest request, String name) {
     return Objects.requireNonNullElse(request.getHeader(name), "");
-  }
-
-  private static byte[] sha256(byte[] contents) {
-    try {
-      return MessageDigest.getInstance("SHA-256").digest(contents);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java runtime has SHA-256", e);
-    }
   }
 
   private static byte[] gzip(byte[] contents) {

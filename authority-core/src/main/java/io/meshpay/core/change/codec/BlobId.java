@@ -2,8 +2,6 @@ package io.meshpay.core.change.codec;
 
 import io.meshpay.protocol.value.Digest;
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 
 /**
  * Identifies a byte string by content. The length lets a receiver bound a download before it
@@ -18,13 +16,7 @@ public record BlobId(Digest hash, int bytes) {
 
   /** Identifies the remaining bytes of the buffer, without changing its position. */
   public static BlobId of(ByteBuffer blob) {
-    try {
-      MessageDigest sha256 = MessageDigest.getInstance("SHA-256");
-      sha256.update(blob.duplicate());
-      return new BlobId(Digest.finish(sha256), blob.remaining());
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java platform must provide SHA-256", e);
-    }
+    return new BlobId(Digest.sha256(blob), blob.remaining());
   }
 
   /** Returns the SHA-256 of the bytes. */

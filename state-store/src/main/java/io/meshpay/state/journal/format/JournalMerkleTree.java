@@ -4,7 +4,6 @@ import io.meshpay.protocol.merkle.MerkleHasher;
 import io.meshpay.protocol.value.Digest;
 import java.security.DigestException;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -126,11 +125,7 @@ public final class JournalMerkleTree {
     private final byte[] node = new byte[1 + 2 * Digest.BYTES];
 
     public NodeHasher() {
-      try {
-        sha256 = MessageDigest.getInstance("SHA-256");
-      } catch (NoSuchAlgorithmException e) {
-        throw new IllegalStateException("every Java has SHA-256", e);
-      }
+      sha256 = Digest.newSha256();
       node[0] = 1;
     }
 
