@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,11 +38,7 @@ final class AccountStateMerger {
 
   /** Returns the voting power of the authorities that responded. */
   long answeredPower() {
-    long power = 0;
-    for (int i = 0; i < infos.length; i++) {
-      power += infos[i] != null ? power(i) : 0;
-    }
-    return power;
+    return power(_ -> true);
   }
 
   /**
@@ -115,38 +112,21 @@ final class AccountStateMerger {
   }
 
   private long powerEqualTo(AccountInfo candidate) {
-    long power = 0;
-    for (int i = 0; i < infos.length; i++) {
-      AccountInfo info = infos[i];
-      boolean isEqual =
-          info != null
-              && info.nextSequenceNumber() == candidate.nextSequenceNumber()
-              && nonZeroBalances(info).equals(nonZeroBalances(candidate));
-      power += isEqual ? power(i) : 0;
-    }
-    return power;
+    return power(
+        info ->
+            info.nextSequenceNumber() == candidate.nextSequenceNumber()
+                && nonZeroBalances(info).equals(nonZeroBalances(candidate)));
   }
 
   private long powerAtLeast(long sequenceNumber) {
-    long power = 0;
-    for (int i = 0; i < infos.length; i++) {
-      AccountInfo info = infos[i];
-      power += info != null && info.nextSequenceNumber() >= sequenceNumber ? power(i) : 0;
-    }
-    return power;
+    return power(info -> info.nextSequenceNumber() >= sequenceNumber);
   }
 
   private long powerHolding(long sequenceNumber, int token, BigInteger amount) {
-    long power = 0;
-    for (int i = 0; i < infos.length; i++) {
-      AccountInfo info = infos[i];
-      boolean holds =
-          info != null
-              && info.nextSequenceNumber() >= sequenceNumber
-              && balance(info, token).balance().compareTo(amount) >= 0;
-      power += holds ? power(i) : 0;
-    }
-    return power;
+    return power(
+        info ->
+            info.nextSequenceNumber() >= sequenceNumber
+                && balance(info, token).balance().compareTo(amount) >= 0);
   }
 
   private Set<Integer> tokens() {
@@ -172,7 +152,7 @@ final class AccountStateMerger {
     return balance.balance().signum() == 0 && balance.locked().signum() == 0;
   }
 
-  private long power(int authority) {
-    return committee.members().get(authority).votingPower();
+  private long power(Predicate<AccountInfo> claim) {
+    return committee.power(i -> infos[i] != null && claim.test(infos[i]));
   }
 }

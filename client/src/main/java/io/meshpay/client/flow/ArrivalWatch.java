@@ -156,10 +156,7 @@ public final class ArrivalWatch implements Flow {
   }
 
   private long pollIntervalMicros() {
-    long power = 0;
-    for (WatchedAuthority watched : authorities) {
-      power += watched.isRefusing ? 0 : committee.members().get(watched.authority).votingPower();
-    }
+    long power = committee.power(i -> !authorities.get(i).isRefusing);
     return power > committee.faultyMax() ? SLOW_POLL_MICROS : FAST_POLL_MICROS;
   }
 

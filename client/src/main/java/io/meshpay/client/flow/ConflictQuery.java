@@ -182,12 +182,6 @@ public final class ConflictQuery extends ReceiptInquiry<ConflictOutcome> {
   }
 
   private long power(Predicate<ConflictResponse> claim) {
-    long power = 0;
-    for (int i = 0; i < responses.length; i++) {
-      ConflictResponse response = responses[i];
-      boolean isClaimed = response != null && claim.test(response);
-      power += isClaimed ? committee.members().get(i).votingPower() : 0;
-    }
-    return power;
+    return committee.power(i -> responses[i] != null && claim.test(responses[i]));
   }
 }

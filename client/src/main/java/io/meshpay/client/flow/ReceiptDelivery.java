@@ -85,8 +85,7 @@ final class ReceiptDelivery {
 
   /** Returns whether the gateway was retired before the committee accepted the receipt. */
   boolean isDropped() {
-    long power = rejecting.stream().mapToLong(i -> committee.members().get(i).votingPower()).sum();
-    return power > committee.faultyMax();
+    return committee.power(rejecting::get) > committee.faultyMax();
   }
 
   boolean isComplete() {

@@ -28,11 +28,6 @@ final class RetiredGatewayReceipts {
     }
     Settlement plain = receipt.withRequestId(0);
     shown.put(node, plain);
-    long power =
-        shown.entrySet().stream()
-            .filter(each -> each.getValue().equals(plain))
-            .mapToLong(each -> committee.members().get(each.getKey()).votingPower())
-            .sum();
-    return power > committee.faultyMax();
+    return committee.power(i -> plain.equals(shown.get(i))) > committee.faultyMax();
   }
 }

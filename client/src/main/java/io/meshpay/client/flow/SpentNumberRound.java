@@ -239,10 +239,6 @@ final class SpentNumberRound {
   }
 
   private long power(State state) {
-    long power = 0;
-    for (int i = 0; i < states.length; i++) {
-      power += states[i] == state ? context.committee().members().get(i).votingPower() : 0;
-    }
-    return power;
+    return context.committee().power(i -> states[i] == state);
   }
 }

@@ -120,10 +120,6 @@ final class ThawReceiptRound {
   }
 
   private boolean isQuorum(Map<Integer, SignedLeaf> leaves) {
-    long power = 0;
-    for (int authority : leaves.keySet()) {
-      power += context.committee().members().get(authority).votingPower();
-    }
-    return power >= context.committee().quorum();
+    return context.committee().power(leaves::containsKey) >= context.committee().quorum();
   }
 }

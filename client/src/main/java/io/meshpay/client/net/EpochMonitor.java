@@ -215,8 +215,7 @@ final class EpochMonitor {
   }
 
   private boolean isQuorumHalted() {
-    long power = halted.stream().mapToLong(i -> committee.members().get(i).votingPower()).sum();
-    return committee.totalPower() - power < committee.quorum();
+    return committee.power(i -> !halted.get(i)) < committee.quorum();
   }
 
   /** Returns the verified next committee once it is time to switch to it, or null until then. */

@@ -65,11 +65,7 @@ public final class DiscrepancyChecker {
     List<String> findings = new ArrayList<>();
     TreeMap<String, List<String>> bySources = new TreeMap<>();
     for (Takings each : takings) {
-      long power =
-          each.authorities().stream()
-              .mapToLong(authority -> committee.members().get(authority).votingPower())
-              .sum();
-      if (power <= committee.faultyMax()) {
+      if (committee.power(each.authorities()::contains) <= committee.faultyMax()) {
         bySources
             .computeIfAbsent(names(each.authorities()), _ -> new ArrayList<>())
             .add(each.payee().name());

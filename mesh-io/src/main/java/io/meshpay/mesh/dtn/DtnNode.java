@@ -199,11 +199,7 @@ public final class DtnNode<N> {
   }
 
   private boolean isQuorum(long votes) {
-    long power = 0;
-    for (int i = 0; i < committee.members().size(); i++) {
-      power += (votes & 1L << i) == 0 ? 0 : committee.members().get(i).votingPower();
-    }
-    return power >= committee.quorum();
+    return committee.power(i -> (votes & 1L << i) != 0) >= committee.quorum();
   }
 
   /** Updates the set of neighbours in range, and sends each one the offers that it has not seen. */

@@ -9,6 +9,7 @@ import io.meshpay.protocol.message.LinkRequest;
 import io.meshpay.protocol.message.LinkResponse;
 import io.meshpay.protocol.message.Message;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -190,11 +191,7 @@ public final class LinkPoller {
 
   /** Returns whether a quorum has responded without a link, and no node with one. */
   public boolean isNewest() {
-    long power = 0;
-    for (int node = 0; node < committee.members().size(); node++) {
-      Source source = sources.get(node);
-      power += source != null && source.hasNoLink ? committee.members().get(node).votingPower() : 0;
-    }
+    long power = committee.power(node -> Objects.requireNonNull(sources.get(node)).hasNoLink);
     return successor == null && power >= committee.quorum();
   }
 }

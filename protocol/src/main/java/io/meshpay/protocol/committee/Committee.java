@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -373,6 +374,17 @@ public final class Committee {
   /** Returns W, the total voting power of all authorities. */
   public long totalPower() {
     return totalPower;
+  }
+
+  /** Returns the voting power of the members whose index matches. */
+  public long power(IntPredicate isCounted) {
+    long power = 0;
+    for (int index = 0; index < members.size(); index++) {
+      if (isCounted.test(index)) {
+        power += members.get(index).votingPower();
+      }
+    }
+    return power;
   }
 
   /**

@@ -329,11 +329,7 @@ final class RelayRouter {
 
   RelayStatus status() {
     List<Boolean> reachable = upstreams.stream().map(Upstream::isConnected).toList();
-    long power = 0;
-    for (int node = 0; isAuthority(node); node++) {
-      boolean isUsable = reachable.get(node) && !excludingNodes.get(node);
-      power += isUsable ? committee.members().get(node).votingPower() : 0;
-    }
+    long power = committee.power(node -> reachable.get(node) && !excludingNodes.get(node));
     return new RelayStatus(
         committee,
         phones.size(),

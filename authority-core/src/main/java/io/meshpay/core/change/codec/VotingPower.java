@@ -4,20 +4,9 @@ import io.meshpay.protocol.committee.Committee;
 import java.util.Map;
 import java.util.function.IntPredicate;
 
-/** Adds up the voting power of distinct members. */
+/** Thresholds on the voting power of distinct members. */
 public final class VotingPower {
   private VotingPower() {}
-
-  /** Returns the power of the members whose index matches. */
-  public static long of(Committee committee, IntPredicate isCounted) {
-    long power = 0;
-    for (int index = 0; index < committee.members().size(); index++) {
-      if (isCounted.test(index)) {
-        power += committee.members().get(index).votingPower();
-      }
-    }
-    return power;
-  }
 
   /**
    * Returns the largest value that members with more than f voting power claim or exceed. Byzantine
@@ -38,11 +27,11 @@ public final class VotingPower {
 
   /** Returns whether the members whose index matches are a quorum. */
   public static boolean isQuorum(Committee committee, IntPredicate isCounted) {
-    return of(committee, isCounted) >= committee.quorum();
+    return committee.power(isCounted) >= committee.quorum();
   }
 
   /** Returns whether the members whose index matches include at least one honest member. */
   public static boolean exceedsFaulty(Committee committee, IntPredicate isCounted) {
-    return of(committee, isCounted) > committee.faultyMax();
+    return committee.power(isCounted) > committee.faultyMax();
   }
 }

@@ -1,7 +1,6 @@
 package io.meshpay.core.change.opening;
 
 import io.meshpay.core.change.codec.ChangeSignatures;
-import io.meshpay.core.change.codec.VotingPower;
 import io.meshpay.protocol.certificate.CertificateCheck;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.AccountKeys;
@@ -67,7 +66,7 @@ public final class CarryRule {
 
   /** A member that has not reported may have voted for any order. */
   private long absentPower(ReportQuorum reports) {
-    return VotingPower.of(committee, index -> !reports.includes(index));
+    return committee.power(index -> !reports.includes(index));
   }
 
   /** Byzantine reporters may conceal their votes. */

@@ -132,8 +132,7 @@ public record CommitteeStatus(Committee newest, List<Entry> members) {
 
   /** Returns the power of the current members whose own status matches. */
   long power(Predicate<MemberStatus> matches) {
-    return VotingPower.of(
-        newest,
+    return newest.power(
         index -> {
           MemberStatus status = members.get(index).ownStatus();
           return status != null && matches.test(status);

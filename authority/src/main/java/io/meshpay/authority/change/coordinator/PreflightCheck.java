@@ -2,7 +2,6 @@ package io.meshpay.authority.change.coordinator;
 
 import io.meshpay.core.change.InvalidChangeException;
 import io.meshpay.core.change.ballot.SignedBallot;
-import io.meshpay.core.change.codec.VotingPower;
 import io.meshpay.core.change.message.MemberHealth;
 import io.meshpay.core.change.message.MemberHealth.Sync;
 import io.meshpay.core.change.message.MemberPhase;
@@ -78,7 +77,7 @@ final class PreflightCheck {
       problems.add(
           "the approvals have voting power %d, but %d is needed. These members can also approve: %s"
               .formatted(
-                  VotingPower.of(base, index -> current().get(index).hasApproved()),
+                  base.power(index -> current().get(index).hasApproved()),
                   base.quorum(),
                   String.join(", ", others)));
     } else {

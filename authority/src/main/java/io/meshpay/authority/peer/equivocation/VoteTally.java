@@ -126,10 +126,6 @@ final class VoteTally {
 
   private long power(Order order) {
     int index = orders.indexOf(order);
-    long power = 0;
-    for (int authority = 0; authority < votes.length; authority++) {
-      power += votes[authority] == index ? committee.members().get(authority).votingPower() : 0;
-    }
-    return power;
+    return committee.power(authority -> votes[authority] == index);
   }
 }
