@@ -182,15 +182,6 @@ public final class TcpLink implements CloseableLink {
   }
 
   /**
-   * Shuts down gracefully: stops accepting frames, waits at most {@link MeshLimits#lingerMillis()}
-   * for the peer to read the responses to those in flight, and closes. Thread-safe.
-   */
-  public Future<Void> end() {
-    execute(connection::end);
-    return closeFuture();
-  }
-
-  /**
    * Schedules the event loop to process what the responding thread has handed over. Thread-safe.
    */
   void wake() {

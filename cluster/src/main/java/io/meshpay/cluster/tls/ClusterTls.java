@@ -29,8 +29,6 @@ import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Base64;
 import java.util.Set;
 import javax.net.ssl.KeyManagerFactory;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 import javax.net.ssl.X509KeyManager;
 
@@ -148,17 +146,6 @@ public final class ClusterTls {
   /** Returns a trust manager that accepts only this cluster's certificate. */
   public X509ExtendedTrustManager trustManager() {
     return new PinnedTrustManager(certificate);
-  }
-
-  /** Returns a context for the JDK's sockets. A server must also require client authentication. */
-  public SSLContext sslContext() {
-    try {
-      SSLContext context = SSLContext.getInstance(PROTOCOL);
-      context.init(keyManagerFactory().getKeyManagers(), new TrustManager[] {trustManager()}, null);
-      return context;
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("this Java runtime does not support " + PROTOCOL, e);
-    }
   }
 
   private void requireMatchingKey() throws GeneralSecurityException {

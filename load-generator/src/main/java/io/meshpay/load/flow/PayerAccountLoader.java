@@ -150,7 +150,7 @@ final class PayerAccountLoader {
       number++;
       affordable -= transfer.token() == token ? transfer.amount() : 0;
     }
-    return new PayingAccount(wallet.name(), signer, next.account(), number, affordable);
+    return new PayingAccount(signer, next.account(), number, affordable);
   }
 
   private boolean isPaid(TransferOrder order) throws InterruptedException {

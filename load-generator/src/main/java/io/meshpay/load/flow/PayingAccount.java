@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * flight, and the thread that drives that payment owns the account until it ends.
  */
 final class PayingAccount {
-  private final String name;
+
   private final Signer signer;
   private final PublicKey payee;
   private long nextSequenceNumber;
@@ -20,22 +20,16 @@ final class PayingAccount {
   private int nextOrder;
 
   /**
-   * @param name the name used in messages
    * @param payee the next wallet in the ring
    * @param nextSequenceNumber the sequence number of its next order
    * @param affordable the number of orders that its balance covers
    */
-  PayingAccount(
-      String name, Signer signer, PublicKey payee, long nextSequenceNumber, long affordable) {
-    this.name = name;
+  PayingAccount(Signer signer, PublicKey payee, long nextSequenceNumber, long affordable) {
+
     this.signer = signer;
     this.payee = payee;
     this.nextSequenceNumber = nextSequenceNumber;
     this.affordable = affordable;
-  }
-
-  public String name() {
-    return name;
   }
 
   PublicKey key() {

@@ -24,14 +24,13 @@ public final class LoadThreads implements AutoCloseable {
   private static final long DRAIN_NANOS = 2 * CorpusWorkload.TIMEOUT_NANOS;
 
   private final List<LoadLoop> loops = new ArrayList<>();
-  private final LoadTransport transport;
+
   private final SampledSignatureVerifier samples;
   private final LongSupplier nanoClock;
   private int connections;
 
-  private LoadThreads(
-      LoadTransport transport, SampledSignatureVerifier samples, LongSupplier nanoClock) {
-    this.transport = transport;
+  private LoadThreads(SampledSignatureVerifier samples, LongSupplier nanoClock) {
+
     this.samples = samples;
     this.nanoClock = nanoClock;
   }
@@ -92,7 +91,7 @@ public final class LoadThreads implements AutoCloseable {
       SampledSignatureVerifier samples,
       LongSupplier nanoClock)
       throws IOException, InterruptedException {
-    LoadThreads opened = new LoadThreads(transport, samples, nanoClock);
+    LoadThreads opened = new LoadThreads(samples, nanoClock);
     boolean isOpen = false;
     try {
       for (int i = 0; i < threads; i++) {
@@ -116,10 +115,6 @@ public final class LoadThreads implements AutoCloseable {
 
   public int connections() {
     return connections;
-  }
-
-  public LoadTransport transport() {
-    return transport;
   }
 
   /**

@@ -130,7 +130,7 @@ final class FlowWorkloadTest {
     List<PayingAccount> accounts = new ArrayList<>();
     for (int i = 0; i < ACCOUNTS; i++) {
       SigningKey key = SigningKey.generate();
-      accounts.add(new PayingAccount("wallet " + i, key, key.publicKey(), first, affordable));
+      accounts.add(new PayingAccount(key, key.publicKey(), first, affordable));
     }
     return accounts;
   }

@@ -10,19 +10,12 @@ public record Errno(int number) {
    * From Linux's asm-generic/errno-base.h and errno.h; the values are the same on x86-64 and
    * aarch64.
    */
-  public static final Errno PERM = new Errno(1);
-
   public static final Errno NOENT = new Errno(2);
-  public static final Errno AGAIN = new Errno(11);
-  public static final Errno BUSY = new Errno(16);
-  public static final Errno NODEV = new Errno(19);
+
   public static final Errno INVAL = new Errno(22);
   public static final Errno OPNOTSUPP = new Errno(95);
   public static final Errno NETDOWN = new Errno(100);
-  public static final Errno NOBUFS = new Errno(105);
   public static final Errno NOTCONN = new Errno(107);
-  public static final Errno ALREADY = new Errno(114);
-  public static final Errno RFKILL = new Errno(132);
 
   /** Returns a short description, or the number if the error is not known. */
   public String text() {

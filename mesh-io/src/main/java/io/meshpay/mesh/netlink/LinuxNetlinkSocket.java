@@ -111,7 +111,7 @@ public final class LinuxNetlinkSocket implements NetlinkSocket {
               Syscalls.SOCKET.invokeExact(
                   state, AF_NETLINK, SOCK_RAW | SOCK_CLOEXEC, protocol.number);
     } catch (Throwable thrown) {
-      throw unexpected(thrown);
+      throw failure(thrown);
     }
     check(descriptor, "cannot open a netlink socket");
   }
@@ -145,7 +145,7 @@ public final class LinuxNetlinkSocket implements NetlinkSocket {
           Syscalls.INTERFACE_INDEX.invokeExact(
               call.allocate(Syscalls.STATE), call.allocateFrom(name));
     } catch (Throwable thrown) {
-      throw unexpected(thrown);
+      throw failure(thrown);
     }
   }
 
@@ -161,10 +161,8 @@ public final class LinuxNetlinkSocket implements NetlinkSocket {
       MemorySegment address = call.allocate(ADDRESS_BYTES, Integer.BYTES);
       address.set(JAVA_SHORT, 0, (short) AF_NETLINK);
       check((int) Syscalls.BIND.invokeExact(state, descriptor, address, ADDRESS_BYTES), "bind");
-    } catch (IOException e) {
-      throw e;
     } catch (Throwable thrown) {
-      throw unexpected(thrown);
+      throw failure(thrown);
     }
   }
 
@@ -176,10 +174,8 @@ public final class LinuxNetlinkSocket implements NetlinkSocket {
               Syscalls.SET_OPTION.invokeExact(
                   state, descriptor, level, option, number, Integer.BYTES),
           "cannot set a netlink socket option");
-    } catch (IOException e) {
-      throw e;
     } catch (Throwable thrown) {
-      throw unexpected(thrown);
+      throw failure(thrown);
     }
   }
 
@@ -195,10 +191,8 @@ public final class LinuxNetlinkSocket implements NetlinkSocket {
       MemorySegment bytes = call.allocate(length, Integer.BYTES);
       bytes.copyFrom(MemorySegment.ofBuffer(message));
       check((long) Syscalls.SEND.invokeExact(state, descriptor, bytes, length, 0), "send");
-    } catch (IOException e) {
-      throw e;
     } catch (Throwable thrown) {
-      throw unexpected(thrown);
+      throw failure(thrown);
     }
   }
 
@@ -215,10 +209,8 @@ public final class LinuxNetlinkSocket implements NetlinkSocket {
               (long) Syscalls.RECEIVE.invokeExact(state, descriptor, buffer, buffer.byteSize(), 0),
               "receive");
       return buffer.asSlice(0, length).asByteBuffer().order(ByteOrder.nativeOrder());
-    } catch (IOException e) {
-      throw e;
     } catch (Throwable thrown) {
-      throw unexpected(thrown);
+      throw failure(thrown);
     }
   }
 
@@ -229,12 +221,12 @@ public final class LinuxNetlinkSocket implements NetlinkSocket {
     return result;
   }
 
-  /** Wraps a throwable that method handles declare but these calls never throw. */
-  private static IOException unexpected(Throwable thrown) {
+  /** Passes on a failed check, and wraps what method handles declare but never throw here. */
+  private static IOException failure(Throwable thrown) {
     if (thrown instanceof Error error) {
       throw error;
     }
-    return new IOException(thrown);
+    return thrown instanceof IOException checked ? checked : new IOException(thrown);
   }
 
   @Override

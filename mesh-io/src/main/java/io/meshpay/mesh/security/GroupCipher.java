@@ -41,11 +41,6 @@ public final class GroupCipher {
     this.refusals = refusals;
   }
 
-  /** Returns the number of bytes that encryption adds to a frame. */
-  public static int overheadBytes() {
-    return EnvelopeType.TO_ALL.bytes();
-  }
-
   /** Encrypts a frame. */
   public byte[] encrypt(byte[] frame) {
     MeshKeys.Key key = keys.primary();
