@@ -2,7 +2,6 @@ package io.meshpay.client.flow;
 
 import io.meshpay.client.flow.Progress.Step;
 import io.meshpay.protocol.committee.Committee;
-import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.message.AccountInfo;
 import io.meshpay.protocol.message.AccountInfoRequest;
 import io.meshpay.protocol.message.AccountInfoResponse;
@@ -11,7 +10,6 @@ import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.value.PublicKey;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -54,7 +52,7 @@ public final class AccountQuery implements Flow {
   private final long firstRequestId;
   private final PublicKey account;
   private final @Nullable AccountInfo[] infos;
-  private final AuthorityRetryState[] peers;
+  private final RetryingBroadcast authorities;
   private final List<Effect> effects = new ArrayList<>();
 
   private long deadlineMicros = NEVER;
@@ -82,17 +80,15 @@ public final class AccountQuery implements Flow {
     this.settings = settings;
     this.firstRequestId = firstRequestId;
     this.account = account;
-    peers = new AuthorityRetryState[committee.members().size()];
-    Arrays.setAll(peers, AuthorityRetryState::new);
-    infos = new @Nullable AccountInfo[peers.length];
+    infos = new @Nullable AccountInfo[committee.members().size()];
+    AccountInfoRequest request = new AccountInfoRequest(firstRequestId, account);
+    authorities = new RetryingBroadcast(infos.length, settings, _ -> request, effects);
   }
 
   @Override
   public List<Effect> start(long nowMicros) {
     deadlineMicros = nowMicros + settings.deadlineMicros();
-    for (AuthorityRetryState peer : peers) {
-      sendRequest(peer, nowMicros);
-    }
+    authorities.sendToAll(nowMicros);
     return Effect.take(effects);
   }
 
@@ -113,16 +109,16 @@ public final class AccountQuery implements Flow {
     }
     if (isEnded
         || authority < 0
-        || authority >= peers.length
+        || authority >= infos.length
         || message.requestId() != firstRequestId) {
       return List.of();
     }
-    AuthorityRetryState peer = peers[authority];
+    AuthorityRetryState peer = authorities.peer(authority);
     peer.isAwaitingResponse = false;
     switch (message) {
       case AccountInfoResponse response when isValid(authority, response) ->
           onInfo(peer, response.info(), nowMicros);
-      case ErrorMessage error -> onRefused(peer, error.code(), nowMicros);
+      case ErrorMessage error -> authorities.refused(peer, error.code(), nowMicros);
       default -> peer.countInvalidResponse();
     }
     return Effect.take(effects);
@@ -144,19 +140,9 @@ public final class AccountQuery implements Flow {
     AccountStateMerger standing = new AccountStateMerger(committee, infos);
     AccountInfo agreed = standing.agreed();
     if (agreed != null && (hasAll(standing) || !pendingOrders().isContested())) {
-      report(true, agreed.nextSequenceNumber(), standing, agreed, nowMicros);
+      report(standing, agreed, nowMicros);
     } else if (agreementDeadlineMicros == NEVER && hasQuorum(standing)) {
       agreementDeadlineMicros = nowMicros + settings.patienceMicros();
-    }
-  }
-
-  private void onRefused(AuthorityRetryState peer, ErrorCode code, long nowMicros) {
-    peer.lastRefusal = code;
-    if (code == ErrorCode.MESSAGE_TOO_LARGE && !peer.overStream) {
-      peer.overStream = true;
-      sendRequest(peer, nowMicros);
-    } else {
-      peer.pause(settings, nowMicros);
     }
   }
 
@@ -168,10 +154,8 @@ public final class AccountQuery implements Flow {
     if (!isEnded && nowMicros >= Math.min(deadlineMicros, agreementDeadlineMicros)) {
       conclude(nowMicros);
     }
-    for (AuthorityRetryState peer : peers) {
-      if (!isEnded && conflicts == null && peer.sendAtMicros <= nowMicros) {
-        sendRequest(peer, nowMicros);
-      }
+    if (!isEnded && conflicts == null) {
+      authorities.onTime(nowMicros);
     }
     return Effect.take(effects);
   }
@@ -182,8 +166,7 @@ public final class AccountQuery implements Flow {
       return afterConflicts(conflicts, conflicts.onReachable(authority, nowMicros));
     }
     if (!isEnded && infos[authority] == null) {
-      peers[authority].resetAttempts();
-      sendRequest(peers[authority], nowMicros);
+      authorities.onReachable(authority, nowMicros);
     }
     return Effect.take(effects);
   }
@@ -196,11 +179,7 @@ public final class AccountQuery implements Flow {
     if (conflicts != null) {
       return conflicts.wakeAtMicros();
     }
-    long earliest = Math.min(deadlineMicros, agreementDeadlineMicros);
-    for (AuthorityRetryState peer : peers) {
-      earliest = Math.min(earliest, peer.sendAtMicros);
-    }
-    return earliest;
+    return Math.min(Math.min(deadlineMicros, agreementDeadlineMicros), authorities.wakeAtMicros());
   }
 
   @Override
@@ -221,26 +200,17 @@ public final class AccountQuery implements Flow {
 
   @Override
   public int invalidAnswers() {
-    return Arrays.stream(peers).mapToInt(peer -> peer.invalidAnswers).sum();
-  }
-
-  private void sendRequest(AuthorityRetryState peer, long nowMicros) {
-    AccountInfoRequest request = new AccountInfoRequest(firstRequestId, account);
-    effects.add(new Effect.Send(peer.authority, request, peer.overStream, peer.isAwaitingResponse));
-    peer.onRequestSent(settings, nowMicros);
+    return authorities.invalidAnswers();
   }
 
   /** Ends the query when the wait for responses, or for matching responses, times out. */
   private void conclude(long nowMicros) {
     AccountStateMerger standing = new AccountStateMerger(committee, infos);
     if (hasQuorum(standing)) {
-      AccountInfo agreed = standing.agreed();
-      long next = agreed == null ? standing.provenSequenceNumber() : agreed.nextSequenceNumber();
-      report(agreed != null, next, standing, agreed, nowMicros);
+      report(standing, standing.agreed(), nowMicros);
       return;
     }
-    List<AuthorityAnswer> answers =
-        Arrays.stream(peers).map(peer -> peer.answer(infos[peer.authority] != null)).toList();
+    List<AuthorityAnswer> answers = authorities.answers(authority -> infos[authority] != null);
     end(new QueryOutcome.NoQuorum(standing.answeredPower(), committee.quorum(), answers));
   }
 
@@ -252,17 +222,13 @@ public final class AccountQuery implements Flow {
     return standing.answeredPower() == committee.totalPower();
   }
 
-  private void report(
-      boolean isAgreed,
-      long next,
-      AccountStateMerger standing,
-      @Nullable AccountInfo agreed,
-      long nowMicros) {
+  private void report(AccountStateMerger standing, @Nullable AccountInfo agreed, long nowMicros) {
+    long next = agreed == null ? standing.provenSequenceNumber() : agreed.nextSequenceNumber();
     PendingOrders pending = pendingOrders();
     QueryOutcome.Answered state =
         new QueryOutcome.Answered(
             account,
-            isAgreed,
+            agreed != null,
             next,
             agreed != null
                 ? AccountStateMerger.nonZeroBalances(agreed)

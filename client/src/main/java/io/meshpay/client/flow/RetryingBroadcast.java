@@ -2,11 +2,11 @@ package io.meshpay.client.flow;
 
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.message.Message;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 
 /**
  * Sends a request to several nodes, and repeats it to each node with backoff until the caller marks
@@ -44,6 +44,12 @@ final class RetryingBroadcast {
 
   AuthorityRetryState peer(int index) {
     return peers[index];
+  }
+
+  void sendToAll(long nowMicros) {
+    for (AuthorityRetryState peer : peers) {
+      send(peer, nowMicros);
+    }
   }
 
   void send(AuthorityRetryState peer, long nowMicros) {
@@ -112,10 +118,11 @@ final class RetryingBroadcast {
 
   /** Returns each node's last response, for diagnostics. */
   List<AuthorityAnswer> answers() {
-    List<AuthorityAnswer> answers = new ArrayList<>();
-    for (AuthorityRetryState peer : peers) {
-      answers.add(peer.answer(isDone(peer) && !excluded.get(peer.authority)));
-    }
-    return answers;
+    return answers(node -> isDone(peers[node]) && !excluded.get(node));
+  }
+
+  /** Returns each node's last response, for a caller that keeps asking nodes that have agreed. */
+  List<AuthorityAnswer> answers(IntPredicate hasAgreed) {
+    return Arrays.stream(peers).map(peer -> peer.answer(hasAgreed.test(peer.authority))).toList();
   }
 }

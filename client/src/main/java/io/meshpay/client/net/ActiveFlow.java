@@ -2,22 +2,17 @@ package io.meshpay.client.net;
 
 import io.meshpay.client.flow.AccountQuery;
 import io.meshpay.client.flow.ArrivalWatch;
+import io.meshpay.client.flow.Effect;
 import io.meshpay.client.flow.Flow;
-import io.meshpay.client.flow.HistoryOutcome;
 import io.meshpay.client.flow.PaymentFlow;
-import io.meshpay.client.flow.PaymentOutcome;
 import io.meshpay.client.flow.Progress;
-import io.meshpay.client.flow.QueryOutcome;
 import io.meshpay.client.flow.ReceiptInquiry;
-import io.meshpay.client.flow.SettlementOutcome;
-import io.meshpay.protocol.certificate.Certificate;
-import io.meshpay.protocol.message.Settlement;
 import java.io.IOException;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A running flow together with its listener. */
-abstract class ActiveFlow {
+/** A running flow together with its listener, which must be of the kind that its effects need. */
+final class ActiveFlow {
   /** Replaced when the committee changes. */
   Flow flow;
 
@@ -35,111 +30,29 @@ abstract class ActiveFlow {
 
   long startedMicros;
 
-  private ActiveFlow(Flow flow, FlowListener listener) {
+  ActiveFlow(Flow flow, FlowListener listener) {
     this.flow = flow;
     this.listener = listener;
     lastProgress = flow.progress();
   }
 
-  static ActiveFlow of(Flow flow, PaymentListener listener) {
-    return new ActiveFlow(flow, listener) {
-      @Override
-      void persist(Certificate certificate) throws IOException {
-        listener.onCertified(certificate);
-      }
-
-      @Override
-      void report(PaymentOutcome outcome) {
-        listener.onOutcome(outcome);
-      }
-    };
-  }
-
-  static ActiveFlow of(Flow flow, SettlementListener listener) {
-    return new ActiveFlow(flow, listener) {
-      @Override
-      void persist(Settlement receipt) throws IOException {
-        listener.onReceipt(receipt);
-      }
-
-      @Override
-      void report(SettlementOutcome outcome) {
-        listener.onOutcome(outcome);
-      }
-    };
-  }
-
-  static <T> ActiveFlow of(ReceiptInquiry<T> inquiry, ReceiptListener<T> listener) {
-    return new ActiveFlow(inquiry, listener) {
-      @Override
-      void ended() {
-        @SuppressWarnings("unchecked") // An inquiry restarts as an inquiry of the same class.
-        T outcome = ((ReceiptInquiry<T>) flow).outcome();
-        if (outcome != null) {
-          listener.onOutcome(outcome);
+  /** Passes an effect to the listener. */
+  void report(Effect effect) throws IOException {
+    switch (effect) {
+      case Effect.Persist(var made) -> ((PaymentListener) listener).onCertified(made);
+      case Effect.ReportPayment(var outcome) -> ((PaymentListener) listener).onOutcome(outcome);
+      case Effect.PersistReceipt(var receipt) -> ((SettlementListener) listener).onReceipt(receipt);
+      case Effect.ReportSettlement(var outcome) ->
+          ((SettlementListener) listener).onOutcome(outcome);
+      case Effect.ReportQuery(var outcome) -> ((QueryListener) listener).onOutcome(outcome);
+      case Effect.ReportHistory(var outcome) -> ((HistoryListener) listener).onOutcome(outcome);
+      case Effect.ReportArrival(int authority) -> {
+        if (!((ArrivalListener) listener).onArrival(authority)) {
+          abandon();
         }
-        super.ended();
       }
-    };
-  }
-
-  static ActiveFlow of(Flow flow, QueryListener listener) {
-    return new ActiveFlow(flow, listener) {
-      @Override
-      void report(QueryOutcome outcome) {
-        listener.onOutcome(outcome);
-      }
-    };
-  }
-
-  static ActiveFlow of(Flow flow, HistoryListener listener) {
-    return new ActiveFlow(flow, listener) {
-      @Override
-      void report(HistoryOutcome outcome) {
-        listener.onOutcome(outcome);
-      }
-    };
-  }
-
-  static ActiveFlow of(Flow flow, ArrivalListener listener) {
-    return new ActiveFlow(flow, listener) {
-      @Override
-      boolean reportArrival(int authority) {
-        return listener.onArrival(authority);
-      }
-    };
-  }
-
-  void persist(Certificate certificate) throws IOException {
-    throw new IllegalStateException("this flow does not produce a certificate");
-  }
-
-  void persist(Settlement receipt) throws IOException {
-    throw new IllegalStateException("this flow is not a settlement");
-  }
-
-  void report(SettlementOutcome outcome) {
-    throw new IllegalStateException("this flow is not a settlement");
-  }
-
-  void report(PaymentOutcome outcome) {
-    throw new IllegalStateException("this flow is not a payment");
-  }
-
-  void report(QueryOutcome outcome) {
-    throw new IllegalStateException("this flow is not an account query");
-  }
-
-  void report(HistoryOutcome outcome) {
-    throw new IllegalStateException("this flow is not a history query");
-  }
-
-  /**
-   * Reports a possible incoming payment, and returns whether the listener wants further
-   * notifications.
-   */
-  boolean reportArrival(int authority) {
-    throw new IllegalStateException("this flow is not an arrival watch");
+      case Effect.Send _ -> throw new IllegalArgumentException("a request is not for the listener");
+    }
   }
 
   /** Returns the next payment, which waits wherever an authority is missing this one, or null. */
@@ -202,7 +115,12 @@ abstract class ActiveFlow {
     hasStopped = true;
   }
 
+  @SuppressWarnings("unchecked") // An inquiry restarts as an inquiry of the same class.
   void ended() {
+    Object outcome = flow instanceof ReceiptInquiry<?> inquiry ? inquiry.outcome() : null;
+    if (outcome != null) {
+      ((ReceiptListener<Object>) listener).onOutcome(outcome);
+    }
     hasStopped = true;
     listener.onEnded();
   }

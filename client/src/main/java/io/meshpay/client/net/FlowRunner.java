@@ -227,19 +227,19 @@ public final class FlowRunner implements CommitteeFlows {
   @Override
   public void conflicts(
       PublicKey account, long sequenceNumber, FlowSettings settings, ConflictListener listener) {
-    ConflictQuery flow =
+    begin(
         new ConflictQuery(
-            committee, check, settings, nextFirstRequestId(), account, sequenceNumber);
-    begin(ActiveFlow.of(flow, listener));
+            committee, check, settings, nextFirstRequestId(), account, sequenceNumber),
+        listener);
   }
 
   @Override
   public void thaw(
       ThawOrder order, Evidence evidence, FlowSettings settings, PaymentListener listener) {
-    PaymentFlow flow =
+    begin(
         PaymentFlow.ofThaw(
-            committee, check, share(evidence), settings, nextFirstRequestId(), order);
-    begin(ActiveFlow.of(flow, listener));
+            committee, check, share(evidence), settings, nextFirstRequestId(), order),
+        listener);
   }
 
   @Override
@@ -250,16 +250,16 @@ public final class FlowRunner implements CommitteeFlows {
         health == null
             ? PaymentFlow.ofOrder(committee, check, share(evidence), settings, id, order)
             : PaymentFlow.ofChain(committee, check, share(evidence), settings, id, order, health);
-    begin(ActiveFlow.of(flow, listener));
+    begin(flow, listener);
   }
 
   @Override
   public void withdraw(
       WithdrawalOrder order, Evidence evidence, FlowSettings settings, PaymentListener listener) {
-    PaymentFlow flow =
+    begin(
         PaymentFlow.ofWithdrawal(
-            committee, check, share(evidence), settings, nextFirstRequestId(), order);
-    begin(ActiveFlow.of(flow, listener));
+            committee, check, share(evidence), settings, nextFirstRequestId(), order),
+        listener);
   }
 
   @Override
@@ -268,9 +268,9 @@ public final class FlowRunner implements CommitteeFlows {
       @Nullable Signature voiding,
       FlowSettings settings,
       SettlementListener listener) {
-    SettlementFlow flow =
-        SettlementFlow.of(committee, check, settings, nextFirstRequestId(), withdrawal, voiding);
-    begin(ActiveFlow.of(flow, listener));
+    begin(
+        SettlementFlow.of(committee, check, settings, nextFirstRequestId(), withdrawal, voiding),
+        listener);
   }
 
   @Override
@@ -279,17 +279,17 @@ public final class FlowRunner implements CommitteeFlows {
       PayoutDetails details,
       FlowSettings settings,
       SettlementListener listener) {
-    SettlementFlow flow =
+    begin(
         SettlementFlow.of(
-            committee, check, settings, nextFirstRequestId(), withdrawal, details, null);
-    begin(ActiveFlow.of(flow, listener));
+            committee, check, settings, nextFirstRequestId(), withdrawal, details, null),
+        listener);
   }
 
   @Override
   public void deliver(Settlement receipt, FlowSettings settings, SettlementListener listener) {
-    SettlementFlow flow =
-        SettlementFlow.ofReceipt(committee, check, settings, nextFirstRequestId(), receipt);
-    begin(ActiveFlow.of(flow, listener));
+    begin(
+        SettlementFlow.ofReceipt(committee, check, settings, nextFirstRequestId(), receipt),
+        listener);
   }
 
   @Override
@@ -301,7 +301,7 @@ public final class FlowRunner implements CommitteeFlows {
     if (certificate.epoch() < committee.epoch() && rejection == null) {
       monitor.onEarlierCertificate(microClock.getAsLong());
     }
-    begin(ActiveFlow.of(flow, listener));
+    begin(flow, listener);
   }
 
   @Override
@@ -310,37 +310,32 @@ public final class FlowRunner implements CommitteeFlows {
       long sequenceNumber,
       FlowSettings settings,
       ReceiptListener<ReceiptLookup> listener) {
-    ReceiptQuery flow =
-        new ReceiptQuery(committee, check, settings, nextFirstRequestId(), account, sequenceNumber);
-    begin(ActiveFlow.of(flow, listener));
+    begin(
+        new ReceiptQuery(committee, check, settings, nextFirstRequestId(), account, sequenceNumber),
+        listener);
   }
 
   @Override
   public void confirm(
       Settlement receipt, FlowSettings settings, ReceiptListener<ReceiptConfirmation> listener) {
-    ReceiptConfirmationFlow flow =
-        new ReceiptConfirmationFlow(committee, check, settings, nextFirstRequestId(), receipt);
-    begin(ActiveFlow.of(flow, listener));
+    begin(
+        new ReceiptConfirmationFlow(committee, check, settings, nextFirstRequestId(), receipt),
+        listener);
   }
 
   @Override
   public void query(PublicKey account, FlowSettings settings, QueryListener listener) {
-    AccountQuery flow = new AccountQuery(committee, check, settings, nextFirstRequestId(), account);
-    begin(ActiveFlow.of(flow, listener));
+    begin(new AccountQuery(committee, check, settings, nextFirstRequestId(), account), listener);
   }
 
   @Override
   public void history(HistoryQuestion question, FlowSettings settings, HistoryListener listener) {
-    HistoryQuery flow =
-        new HistoryQuery(committee, check, settings, nextFirstRequestId(), question);
-    begin(ActiveFlow.of(flow, listener));
+    begin(new HistoryQuery(committee, check, settings, nextFirstRequestId(), question), listener);
   }
 
   @Override
   public void watch(PublicKey account, FlowSettings settings, ArrivalListener listener) {
-    begin(
-        ActiveFlow.of(
-            new ArrivalWatch(committee, settings, nextFirstRequestId(), account), listener));
+    begin(new ArrivalWatch(committee, settings, nextFirstRequestId(), account), listener);
   }
 
   private Evidence share(Evidence evidence) {
@@ -355,7 +350,8 @@ public final class FlowRunner implements CommitteeFlows {
    * Starts a flow. At the limit, the oldest background deliveries are evicted first; otherwise one
    * unavailable authority would soon block all payments.
    */
-  private void begin(ActiveFlow active) {
+  private void begin(Flow flow, FlowListener listener) {
+    ActiveFlow active = new ActiveFlow(flow, listener);
     while (deliveries.size() >= DELIVERIES_MAX
         || (flows.size() >= flowsMax && !deliveries.isEmpty())) {
       remove(deliveries.getFirst());
@@ -483,8 +479,7 @@ public final class FlowRunner implements CommitteeFlows {
       Flow flow = active.flow.restart(new NextEpoch(next, check, nextFirstRequestId(), now));
       if (flow == null) {
         finished.add(active);
-        active.abandon();
-        unregister(active);
+        abandon(active);
       } else {
         flows.remove(number(active));
         active.flow = flow;
@@ -622,9 +617,8 @@ public final class FlowRunner implements CommitteeFlows {
 
   private void step(ActiveFlow active, List<Effect> effects) {
     if (active.isDelivery()) {
-      deliveries.add(
-          active); // Before the listener is notified, because it may need this flow's capacity
-      // immediately.
+      // Before the listener is notified, because it may need this flow's capacity immediately.
+      deliveries.add(active);
     }
     try {
       for (int i = 0; i < effects.size(); i++) {
@@ -646,7 +640,7 @@ public final class FlowRunner implements CommitteeFlows {
   }
 
   /**
-   * Drops a flow after a fatal error, without notifying its listener. A flow whose certificate was
+   * Drops a flow without notifying its listener. After a fatal error, a flow whose certificate was
    * not persisted must send nothing more, and neither must a process that is terminating.
    */
   private void abandon(ActiveFlow active) {
@@ -654,60 +648,43 @@ public final class FlowRunner implements CommitteeFlows {
     unregister(active);
   }
 
-  private void unregister(ActiveFlow active) {
+  /** Returns whether the flow was still registered. */
+  private boolean unregister(ActiveFlow active) {
     wakes.cancel(active);
     deliveries.remove(active);
-    if (flows.remove(number(active)) != null) {
-      if (active.flow instanceof PaymentFlow payment) {
-        payments.remove(OrderKey.of(payment), active);
-        active.unlink();
-      }
-      counters.flowEnded();
+    if (flows.remove(number(active)) == null) {
+      return false;
     }
+    if (active.flow instanceof PaymentFlow payment) {
+      payments.remove(OrderKey.of(payment), active);
+      active.unlink();
+    }
+    counters.flowEnded();
+    return true;
   }
 
   private void remove(ActiveFlow active) {
-    wakes.cancel(active);
-    deliveries.remove(active);
-    if (flows.remove(number(active)) != null) {
-      if (active.flow instanceof PaymentFlow payment) {
-        payments.remove(OrderKey.of(payment), active);
-        ActiveFlow next = active.next();
-        active.unlink();
-        for (int i = 0; next != null && i < committee.members().size(); i++) {
-          notifySuccessor(next, i, microClock.getAsLong());
-        }
+    ActiveFlow next = active.next();
+    if (unregister(active)) {
+      for (int i = 0; next != null && i < committee.members().size(); i++) {
+        notifySuccessor(next, i, microClock.getAsLong());
       }
-      counters.flowEnded();
       active.ended();
     }
   }
 
   private void execute(ActiveFlow active, Effect effect) throws IOException {
-    switch (effect) {
-      case Effect.Send send -> {
-        if (send.isRepeat()
-            && !retryBudgets.get(send.authority()).tryAcquire(microClock.getAsLong())) {
-          counters.countHeldBack();
-        } else {
-          encode(send.request());
-          outlet.send(send.authority(), buffer, encodedLength, send.overStream());
-        }
-      }
-      case Effect.Persist persist -> active.persist(persist.certificate());
-      case Effect.PersistReceipt persist -> active.persist(persist.receipt());
-      case Effect.ReportSettlement report -> active.report(report.outcome());
-      case Effect.ReportPayment report -> {
-        outcomes.accept(report.outcome());
-        active.report(report.outcome());
-      }
-      case Effect.ReportQuery report -> active.report(report.outcome());
-      case Effect.ReportHistory report -> active.report(report.outcome());
-      case Effect.ReportArrival report -> {
-        if (!active.reportArrival(report.authority())) {
-          active.abandon();
-        }
-      }
+    if (effect instanceof Effect.ReportPayment report) {
+      outcomes.accept(report.outcome());
+    }
+    if (!(effect instanceof Effect.Send send)) {
+      active.report(effect);
+    } else if (send.isRepeat()
+        && !retryBudgets.get(send.authority()).tryAcquire(microClock.getAsLong())) {
+      counters.countHeldBack();
+    } else {
+      encode(send.request());
+      outlet.send(send.authority(), buffer, encodedLength, send.overStream());
     }
   }
 
