@@ -22,6 +22,7 @@ import io.meshpay.protocol.value.Signature;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadFeature;
@@ -98,146 +99,77 @@ record WalletDocument(
 
   /** Returns a copy with another ledger. */
   WalletDocument withLedger(Digest genesis) {
-    return new WalletDocument(
-        keyDocument,
-        account,
-        genesis,
-        nextSequenceNumber,
-        unconfirmedFrom,
-        historyBytes,
-        loss,
-        pending,
-        withdrawal,
-        cancellation,
-        thaw);
+    return with(copy -> copy.ledger = genesis);
   }
 
   /** Returns a copy with another next sequence number. */
   WalletDocument withNextSequenceNumber(long next) {
-    return new WalletDocument(
-        keyDocument,
-        account,
-        ledger,
-        next,
-        unconfirmedFrom,
-        historyBytes,
-        loss,
-        pending,
-        withdrawal,
-        cancellation,
-        thaw);
+    return with(copy -> copy.nextSequenceNumber = next);
   }
 
   /** Returns a copy with another first unconfirmed sequence number. */
   WalletDocument withUnconfirmedFrom(@Nullable Long first) {
-    return new WalletDocument(
-        keyDocument,
-        account,
-        ledger,
-        nextSequenceNumber,
-        first,
-        historyBytes,
-        loss,
-        pending,
-        withdrawal,
-        cancellation,
-        thaw);
+    return with(copy -> copy.unconfirmedFrom = first);
   }
 
   /** Returns a copy with another history length. */
   WalletDocument withHistoryBytes(long bytes) {
-    return new WalletDocument(
-        keyDocument,
-        account,
-        ledger,
-        nextSequenceNumber,
-        unconfirmedFrom,
-        bytes,
-        loss,
-        pending,
-        withdrawal,
-        cancellation,
-        thaw);
+    return with(copy -> copy.historyBytes = bytes);
   }
 
   /** Returns a copy with another record of history loss. */
   WalletDocument withLoss(HistoryLoss other) {
-    return new WalletDocument(
-        keyDocument,
-        account,
-        ledger,
-        nextSequenceNumber,
-        unconfirmedFrom,
-        historyBytes,
-        other,
-        pending,
-        withdrawal,
-        cancellation,
-        thaw);
+    return with(copy -> copy.loss = other);
   }
 
   /** Returns a copy with another pending order. */
   WalletDocument withPending(@Nullable PendingOrder other) {
-    return new WalletDocument(
-        keyDocument,
-        account,
-        ledger,
-        nextSequenceNumber,
-        unconfirmedFrom,
-        historyBytes,
-        loss,
-        other,
-        withdrawal,
-        cancellation,
-        thaw);
+    return with(copy -> copy.pending = other);
   }
 
   /** Returns a copy with another open withdrawal. */
   WalletDocument withWithdrawal(@Nullable OpenWithdrawal other) {
-    return new WalletDocument(
-        keyDocument,
-        account,
-        ledger,
-        nextSequenceNumber,
-        unconfirmedFrom,
-        historyBytes,
-        loss,
-        pending,
-        other,
-        cancellation,
-        thaw);
+    return with(copy -> copy.withdrawal = other);
   }
 
   /** Returns a copy with a cancellation. */
   WalletDocument withCancellation(Cancellation other) {
-    return new WalletDocument(
-        keyDocument,
-        account,
-        ledger,
-        nextSequenceNumber,
-        unconfirmedFrom,
-        historyBytes,
-        loss,
-        pending,
-        withdrawal,
-        other,
-        thaw);
+    return with(copy -> copy.cancellation = other);
   }
 
   /** Returns a copy with another unfinished thaw. */
   WalletDocument withThaw(@Nullable PendingThaw other) {
+    return with(copy -> copy.thaw = other);
+  }
+
+  private WalletDocument with(Consumer<Copy> change) {
+    Copy copy = new Copy();
+    change.accept(copy);
     return new WalletDocument(
         keyDocument,
         account,
-        ledger,
-        nextSequenceNumber,
-        unconfirmedFrom,
-        historyBytes,
-        loss,
-        pending,
-        withdrawal,
-        cancellation,
-        other);
+        copy.ledger,
+        copy.nextSequenceNumber,
+        copy.unconfirmedFrom,
+        copy.historyBytes,
+        copy.loss,
+        copy.pending,
+        copy.withdrawal,
+        copy.cancellation,
+        copy.thaw);
+  }
+
+  /** A mutable copy of the fields that change. */
+  private final class Copy {
+    @Nullable Digest ledger = ledger();
+    long nextSequenceNumber = nextSequenceNumber();
+    @Nullable Long unconfirmedFrom = unconfirmedFrom();
+    long historyBytes = historyBytes();
+    HistoryLoss loss = loss();
+    @Nullable PendingOrder pending = pending();
+    @Nullable OpenWithdrawal withdrawal = withdrawal();
+    @Nullable Cancellation cancellation = cancellation();
+    @Nullable PendingThaw thaw = thaw();
   }
 
   /** Returns the signed withdrawal that has no gateway receipt yet, or null. */
