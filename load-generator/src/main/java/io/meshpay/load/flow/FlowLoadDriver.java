@@ -1,9 +1,9 @@
 package io.meshpay.load.flow;
 
 import io.meshpay.load.engine.LoadEngine;
+import io.meshpay.load.engine.PhaseTimer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -11,20 +11,16 @@ import org.jspecify.annotations.Nullable;
  * Drives the load engine of one thread, on the event loop of the clients that make its payments.
  */
 final class FlowLoadDriver {
-  /** In an open loop, the thread wakes at most this often and sends everything that is due. */
-  private static final long TICK_NANOS = 200_000;
-
-  private static final long HOUSEKEEPING_NANOS = 100_000_000;
 
   private final ScheduledExecutorService thread;
   private final LongSupplier nanoClock;
+  private final PhaseTimer timer;
   private @Nullable LoadEngine engine;
-  private @Nullable CompletableFuture<@Nullable Void> completion;
-  private long wakeNanos = LoadEngine.NEVER;
 
   FlowLoadDriver(ScheduledExecutorService thread, LongSupplier nanoClock) {
     this.thread = thread;
     this.nanoClock = nanoClock;
+    timer = new PhaseTimer(thread, this::turn);
   }
 
   /** Runs a load phase; the future completes when nothing is in flight any more. */
@@ -33,9 +29,7 @@ final class FlowLoadDriver {
     thread.execute(
         () -> {
           engine = phase;
-          completion = done;
-          wakeNanos = LoadEngine.NEVER;
-          turn();
+          timer.begin(done);
         });
     return done;
   }
@@ -51,11 +45,6 @@ final class FlowLoadDriver {
         });
   }
 
-  private void onTime() {
-    wakeNanos = LoadEngine.NEVER;
-    turn();
-  }
-
   /** Starts the payments that are due, and ends the phase when it is over. */
   void turn() {
     LoadEngine current = engine;
@@ -68,32 +57,15 @@ final class FlowLoadDriver {
       if (current.isOver(now)) {
         end(null);
       } else {
-        wakeAt(Math.min(next, now + HOUSEKEEPING_NANOS), now);
+        timer.wakeAt(next, now);
       }
     } catch (RuntimeException bug) {
       end(bug);
     }
   }
 
-  private void wakeAt(long nanos, long now) {
-    long at = Math.max(nanos, now + TICK_NANOS);
-    if (at < wakeNanos) {
-      // A timer set for a later time still fires, and finds nothing to do.
-      wakeNanos = at;
-      var _ = thread.schedule(this::onTime, at - now, TimeUnit.NANOSECONDS);
-    }
-  }
-
   private void end(@Nullable Throwable failure) {
-    CompletableFuture<@Nullable Void> done = completion;
     engine = null;
-    completion = null;
-    if (done != null) {
-      if (failure == null) {
-        done.complete(null);
-      } else {
-        done.completeExceptionally(failure);
-      }
-    }
+    timer.end(failure);
   }
 }

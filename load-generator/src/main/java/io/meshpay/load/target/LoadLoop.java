@@ -1,6 +1,7 @@
 package io.meshpay.load.target;
 
 import io.meshpay.load.engine.LoadEngine;
+import io.meshpay.load.engine.PhaseTimer;
 import io.meshpay.protocol.committee.Committee;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
@@ -29,10 +30,6 @@ import org.jspecify.annotations.Nullable;
  * with one write per connection.
  */
 final class LoadLoop implements RequestOutbox, AutoCloseable {
-  /** In an open loop, the thread wakes at most this often and sends everything that is due. */
-  private static final long TICK_NANOS = 200_000;
-
-  private static final long HOUSEKEEPING_NANOS = 100_000_000;
 
   /** How long to wait for the last responses to side traffic. */
   private static final long SIDE_TRAFFIC_DRAIN_NANOS = 5_000_000_000L;
@@ -49,18 +46,17 @@ final class LoadLoop implements RequestOutbox, AutoCloseable {
   private final EventLoopGroup group;
   private final EventLoop eventLoop;
   private final LongSupplier nanoClock;
+  private final PhaseTimer timer;
   private final List<LoadConnection> connections = new ArrayList<>();
   private final int sideConnections;
   private final List<LoadConnection> withOutput = new ArrayList<>();
   private final Runnable turn = this::turn;
-  private final Runnable onTime = this::onTime;
+
   private @Nullable ClusterRoutes routes;
   private @Nullable CorpusWorkload payments;
   private SideTraffic sideTraffic = SideTraffic.NONE;
-  private @Nullable CompletableFuture<@Nullable Void> completion;
   private boolean isTurnWanted;
   private long nowNanos;
-  private long wakeNanos = LoadEngine.NEVER;
   private long housekeepingNanos;
   private long sideTrafficDeadlineNanos = LoadEngine.NEVER;
 
@@ -69,6 +65,7 @@ final class LoadLoop implements RequestOutbox, AutoCloseable {
     this.sideConnections = sideConnections;
     this.nanoClock = nanoClock;
     eventLoop = group.next();
+    timer = new PhaseTimer(eventLoop, turn);
   }
 
   /**
@@ -155,9 +152,7 @@ final class LoadLoop implements RequestOutbox, AutoCloseable {
           payments = workload;
           sideTraffic = hook;
           sideTrafficDeadlineNanos = LoadEngine.NEVER;
-          completion = done;
-          wakeNanos = LoadEngine.NEVER;
-          turn();
+          timer.begin(done);
         });
     return done;
   }
@@ -197,11 +192,6 @@ final class LoadLoop implements RequestOutbox, AutoCloseable {
     }
   }
 
-  private void onTime() {
-    wakeNanos = LoadEngine.NEVER;
-    turn();
-  }
-
   private void turn() {
     isTurnWanted = false;
     CorpusWorkload current = payments;
@@ -220,7 +210,7 @@ final class LoadLoop implements RequestOutbox, AutoCloseable {
 
   private void drive(CorpusWorkload current, long now) {
     long next = Math.min(current.retry(now), current.engine().pump(now));
-    if (now - housekeepingNanos > HOUSEKEEPING_NANOS) {
+    if (now - housekeepingNanos > PhaseTimer.HOUSEKEEPING_NANOS) {
       housekeepingNanos = now;
       current.expireTimedOut(now);
       if (routes != null) {
@@ -231,7 +221,7 @@ final class LoadLoop implements RequestOutbox, AutoCloseable {
       end(null);
       return;
     }
-    wakeAt(Math.min(next, now + HOUSEKEEPING_NANOS), now);
+    timer.wakeAt(next, now);
   }
 
   private boolean isSideTrafficDone(long now) {
@@ -262,26 +252,9 @@ final class LoadLoop implements RequestOutbox, AutoCloseable {
     };
   }
 
-  private void wakeAt(long nanos, long now) {
-    long at = Math.max(nanos, now + TICK_NANOS);
-    if (at < wakeNanos) {
-      // A timer set for a later time still fires, and finds nothing to do.
-      wakeNanos = at;
-      var _ = eventLoop.schedule(onTime, at - now, TimeUnit.NANOSECONDS);
-    }
-  }
-
   private void end(@Nullable Throwable failure) {
-    CompletableFuture<@Nullable Void> done = completion;
     payments = null;
-    completion = null;
-    if (done != null) {
-      if (failure == null) {
-        done.complete(null);
-      } else {
-        done.completeExceptionally(failure);
-      }
-    }
+    timer.end(failure);
   }
 
   /** Aborts the run after a bug in the generator or an invalid frame. */

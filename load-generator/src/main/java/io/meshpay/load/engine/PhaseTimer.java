@@ -1,0 +1,55 @@
+package io.meshpay.load.engine;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Wakes a load generator thread during a phase, and reports the phase's end. One thread only. */
+public final class PhaseTimer {
+  /** The longest time between two turns. */
+  public static final long HOUSEKEEPING_NANOS = 100_000_000;
+
+  /** In an open loop, the thread wakes at most this often and sends everything that is due. */
+  private static final long TICK_NANOS = 200_000;
+
+  private final ScheduledExecutorService thread;
+  private final Runnable onTime;
+  private @Nullable CompletableFuture<@Nullable Void> completion;
+  private long wakeNanos = LoadEngine.NEVER;
+
+  /** Creates a timer that runs {@code turn} on the thread. */
+  public PhaseTimer(ScheduledExecutorService thread, Runnable turn) {
+    this.thread = thread;
+    onTime =
+        () -> {
+          wakeNanos = LoadEngine.NEVER;
+          turn.run();
+        };
+  }
+
+  /** Begins a phase with a first turn. {@link #end} completes {@code done}. */
+  public void begin(CompletableFuture<@Nullable Void> done) {
+    completion = done;
+    onTime.run();
+  }
+
+  /** Schedules a turn for when the next payment is due. */
+  public void wakeAt(long dueNanos, long nowNanos) {
+    long at = Math.clamp(dueNanos, nowNanos + TICK_NANOS, nowNanos + HOUSEKEEPING_NANOS);
+    if (at < wakeNanos) {
+      // A timer set for a later time still fires, and finds nothing to do.
+      wakeNanos = at;
+      var _ = thread.schedule(onTime, at - nowNanos, TimeUnit.NANOSECONDS);
+    }
+  }
+
+  /** Ends the current phase, if there is one. */
+  public void end(@Nullable Throwable failure) {
+    CompletableFuture<@Nullable Void> done = completion;
+    completion = null;
+    if (done != null) {
+      var _ = failure == null ? done.complete(null) : done.completeExceptionally(failure);
+    }
+  }
+}
