@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.meshpay.authority.check.Finding;
-import io.meshpay.authority.check.Finding.Result;
 import io.meshpay.authority.check.Findings;
 import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.authority.config.AuthorityConfig.Http;
 import io.meshpay.authority.config.AuthorityConfig.Mesh;
 import io.meshpay.authority.data.DataDirectory;
+import io.meshpay.command.Finding;
+import io.meshpay.command.Finding.Result;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.crypto.KeyDocument;
 import io.meshpay.testing.TestCommittee;

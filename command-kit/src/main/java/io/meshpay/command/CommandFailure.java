@@ -6,12 +6,13 @@ import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.protocol.file.FailureText;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Thrown when a command fails. Carries the exit code, a machine-readable code and a message for the
  * user.
  */
-public final class CommandFailure extends Exception {
+public class CommandFailure extends Exception {
   private static final long serialVersionUID = 1L;
 
   private final int exitCode;
@@ -69,6 +70,11 @@ public final class CommandFailure extends Exception {
       case DAMAGED -> input("BAD_FILE", message);
       case UNSUITABLE -> usage(message);
     };
+  }
+
+  /** Returns a failure for work that could not be completed, and has no more specific code. */
+  public static CommandFailure failed(@Nullable String message) {
+    return refused("FAILED", String.valueOf(message));
   }
 
   /** Returns a failure for a rejected operation. */

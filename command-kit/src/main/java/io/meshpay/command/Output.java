@@ -1,6 +1,8 @@
 package io.meshpay.command;
 
+import io.meshpay.protocol.text.SavedText;
 import java.io.PrintWriter;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.StreamWriteFeature;
@@ -32,14 +34,22 @@ public final class Output {
 
   /** Prints the result in the selected format. */
   public void result(ObjectNode json, String... lines) {
+    result(json, List.of(lines));
+  }
+
+  /** Prints the result in the selected format. */
+  public void result(ObjectNode json, List<String> lines) {
     if (isJson) {
       out.println(JSON.writeValueAsString(json));
     } else {
-      for (String line : lines) {
-        out.println(line);
-      }
+      lines.forEach(out::println);
     }
     out.flush();
+  }
+
+  /** Prints a result whose lines may quote other people or machines, without control characters. */
+  public void printableResult(ObjectNode json, List<String> lines) {
+    result(json, lines.stream().map(SavedText::printable).toList());
   }
 
   /** Returns a generator that streams one line of JSON. The caller must close it. */
@@ -76,7 +86,7 @@ public final class Output {
     }
   }
 
-  /** Reports that the command failed. */
+  /** Reports that the command failed. A message that {@code json} already holds is kept. */
   public void failure(CommandFailure failure, ObjectNode json) {
     note("meshpay: " + failure.getMessage());
     failureForPrograms(failure, json);
@@ -86,7 +96,9 @@ public final class Output {
   public void failureForPrograms(CommandFailure failure, ObjectNode json) {
     json.put("status", failure.status());
     json.put("code", failure.code());
-    json.put("message", failure.getMessage());
+    if (!json.has("message")) {
+      json.put("message", failure.getMessage());
+    }
     if (isJson) {
       result(json);
     }

@@ -2,6 +2,7 @@ package io.meshpay.authority.audit;
 
 import io.meshpay.authority.data.JournalCopy;
 import io.meshpay.authority.data.OfflineDataDirectory;
+import io.meshpay.command.Output;
 import io.meshpay.node.http.JsonTrees;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.certificate.Certificate;
@@ -24,15 +25,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
-import java.util.concurrent.Callable;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 import tools.jackson.databind.node.ObjectNode;
 
 /** {@code meshpay audit export}: writes every executed payment as CSV or JSON Lines. */
@@ -42,15 +39,13 @@ import tools.jackson.databind.node.ObjectNode;
       "Export every executed payment in an authority's journal, one per line.",
       "The payments are not verified; use \"audit verify\" for that."
     },
-    mixinStandardHelpOptions = true,
     footer = {
       "",
       "Exit codes: 0 success, even if early segments are missing (reported on stderr"
           + " and by --json);",
       "1 the journal is corrupt; 2 invalid usage or files, or the data directory is in" + " use."
     })
-public final class AuditExportCommand implements Callable<Integer> {
-  @Spec private CommandSpec spec;
+public final class AuditExportCommand extends AuditSubcommand {
   @Mixin private AuditSource source;
 
   @Option(names = "--format", required = true, description = "One of ${COMPLETION-CANDIDATES}.")
@@ -60,7 +55,7 @@ public final class AuditExportCommand implements Callable<Integer> {
       names = "--output",
       paramLabel = "FILE",
       description = "File to create (default: standard output).")
-  private @Nullable Path output;
+  private @Nullable Path outputFile;
 
   private long payments;
 
@@ -70,21 +65,14 @@ public final class AuditExportCommand implements Callable<Integer> {
   /** The summary for {@code --json}. Its positions are those of the last exported journal. */
   private final ObjectNode summary = JsonTrees.object().put("status", "exported");
 
-  @Mixin private JsonOption json;
-
   @Override
-  public Integer call() {
-    if (json.isGiven() && output == null) {
-      throw new ParameterException(
-          spec.commandLine(),
+  protected int run(Output output) throws OperatorException, IOException {
+    if (isJson() && outputFile == null) {
+      throw usageError(
           "--json requires --output, because the payments would otherwise go to"
               + " standard output");
     }
-    AuditConsole console = json.console(spec.commandLine());
-    return console.run(() -> export(console));
-  }
 
-  private int export(AuditConsole console) throws OperatorException, IOException {
     Committee newest = source.readCommittee();
     List<AuditedEpoch> epochs = source.epochs(newest);
     for (AuditedEpoch epoch : epochs) {
@@ -95,15 +83,14 @@ public final class AuditExportCommand implements Callable<Integer> {
       }
       copies.put(epoch, epoch.longestCopies());
     }
-    Path file = output;
+    Path file = outputFile;
     if (file == null) {
-      Writer out = spec.commandLine().getOut();
+      Writer out = out();
       write(newest, out);
       out.flush();
     } else {
       writeFile(file, out -> write(newest, out));
-      console.result(
-          "", summary.put("payments", Long.toString(payments)).put("file", file.toString()));
+      output.result(summary.put("payments", Long.toString(payments)).put("file", file.toString()));
     }
     return ExitCode.DONE;
   }
@@ -112,7 +99,7 @@ public final class AuditExportCommand implements Callable<Integer> {
   private void warnOfGaps(AuditedEpoch epoch, boolean isFirst) {
     long number = epoch.committee().epoch();
     if (isFirst && !epoch.isGenesis()) {
-      spec.commandLine().getErr().printf("meshpay: the export starts in epoch %d%n", number);
+      err().printf("meshpay: the export starts in epoch %d%n", number);
     }
     if (!epoch.missingShards().isEmpty()) {
       warn(
@@ -120,8 +107,7 @@ public final class AuditExportCommand implements Callable<Integer> {
               .formatted(epoch.missingShards(), number));
     }
     if (epoch.next() != null && !epoch.isMarkedComplete()) {
-      spec.commandLine()
-          .getErr()
+      err()
           .printf(
               "meshpay: this authority did not end epoch %d in sync with the committee, so payments"
                   + " may be missing; another authority's journal has them%n",
@@ -135,8 +121,7 @@ public final class AuditExportCommand implements Callable<Integer> {
    */
   private void warnIfIncomplete(long first) {
     if (first > 1) {
-      spec.commandLine()
-          .getErr()
+      err()
           .printf(
               "meshpay: the export starts at position %d: positions 1 to %d are"
                   + " missing. If they were archived, add --archive; if they were deleted,"
@@ -200,7 +185,7 @@ public final class AuditExportCommand implements Callable<Integer> {
   }
 
   private void warn(String gap) {
-    spec.commandLine().getErr().println("meshpay: payments may be missing: " + gap);
+    err().println("meshpay: payments may be missing: " + gap);
   }
 
   private void writeJournal(

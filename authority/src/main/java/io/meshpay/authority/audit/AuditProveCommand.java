@@ -2,6 +2,9 @@ package io.meshpay.authority.audit;
 
 import io.meshpay.authority.data.JournalCopy;
 import io.meshpay.authority.data.OfflineDataDirectory;
+import io.meshpay.command.BaseCommand;
+import io.meshpay.command.CommandFailure;
+import io.meshpay.command.Output;
 import io.meshpay.core.change.member.ShardHeads;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Committee;
@@ -16,13 +19,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /**
  * {@code meshpay audit prove}: prints a Merkle inclusion proof for one vote or execution in the
@@ -32,14 +32,12 @@ import picocli.CommandLine.Spec;
     name = "prove",
     description =
         "Print a JSON proof that a vote or execution is included in an authority's journal.",
-    mixinStandardHelpOptions = true,
     footer = {
       "",
       "Exit codes: 0 success, 1 the journal is corrupt, 2 invalid usage or files, or" + " the data",
       "directory is in use."
     })
-public final class AuditProveCommand implements Callable<Integer> {
-  @Spec private CommandSpec spec;
+public final class AuditProveCommand extends BaseCommand {
   @Mixin private AuditSource source;
 
   @Option(
@@ -81,12 +79,17 @@ public final class AuditProveCommand implements Callable<Integer> {
   private boolean areFailuresJson;
 
   @Override
-  public Integer call() {
-    AuditConsole console = AuditConsole.ofDocument(spec.commandLine(), areFailuresJson);
-    return console.run(() -> prove(console));
+  protected boolean isJson() {
+    return areFailuresJson;
   }
 
-  private int prove(AuditConsole console) throws OperatorException, IOException {
+  @Override
+  protected @Nullable CommandFailure failureOf(Exception thrown) {
+    return AuditSubcommand.failureOf(thrown, failureDetails);
+  }
+
+  @Override
+  protected int run(Output output) throws OperatorException, IOException {
     if (head != null && opening != null) {
       throw OperatorException.configuration("specify either --head or --opening, not both");
     }
@@ -125,7 +128,7 @@ public final class AuditProveCommand implements Callable<Integer> {
       if (!proof.isProofOf(tree.root())) {
         throw rootMismatch(reader, tree);
       }
-      console.result("", new ProofDocument(order(reader), proof, reported).toJson(tree.root()));
+      out().println(new ProofDocument(order(reader), proof, reported).toJson(tree.root()));
       return ExitCode.DONE;
     }
   }

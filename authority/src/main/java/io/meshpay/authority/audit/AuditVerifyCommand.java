@@ -1,6 +1,7 @@
 package io.meshpay.authority.audit;
 
 import io.meshpay.authority.data.JournalCopy;
+import io.meshpay.command.Output;
 import io.meshpay.command.ProgressReporter;
 import io.meshpay.node.config.CommitteeFiles;
 import io.meshpay.node.http.JsonTrees;
@@ -13,14 +14,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 import tools.jackson.databind.node.ObjectNode;
 
 /** {@code meshpay audit verify}: re-verifies every vote and execution in an authority's journal. */
@@ -34,15 +31,13 @@ import tools.jackson.databind.node.ObjectNode;
       "against the opening that follows it. For a cluster, it also matches each credit between",
       "shards with its debit."
     },
-    mixinStandardHelpOptions = true,
     footer = {
       "",
       "Exit codes: 0 valid, 1 a violation was found (the first is reported), 2 invalid"
           + " usage or",
       "files, or the data directory is in use."
     })
-public final class AuditVerifyCommand implements Callable<Integer> {
-  @Spec private CommandSpec spec;
+public final class AuditVerifyCommand extends AuditSubcommand {
   @Mixin private AuditSource source;
 
   @Option(
@@ -61,15 +56,8 @@ public final class AuditVerifyCommand implements Callable<Integer> {
               + " response, that the journal must match. Repeatable.")
   private List<Path> heads = new ArrayList<>();
 
-  @Mixin private JsonOption json;
-
   @Override
-  public Integer call() {
-    AuditConsole console = json.console(spec.commandLine());
-    return console.run(() -> verify(console));
-  }
-
-  private int verify(AuditConsole console) throws OperatorException, IOException {
+  protected int run(Output output) throws OperatorException, IOException {
     Committee newest = source.readCommittee();
     List<AuditedEpoch> epochs = source.epochs(newest);
     Genesis balances = readGenesis(newest, epochs.getFirst().isGenesis());
@@ -85,15 +73,14 @@ public final class AuditVerifyCommand implements Callable<Integer> {
     for (AuditedEpoch epoch : epochs) {
       long number = epoch.committee().epoch();
       List<SavedTreeHead> ofEpoch = saved.stream().filter(h -> h.epoch() == number).toList();
-      ProgressReporter line = ProgressReporter.on(spec.commandLine().getErr());
+      ProgressReporter line = ProgressReporter.on(err());
       reports.add(new EpochAudit(epoch, balances, ofEpoch, line).run());
     }
     ObjectNode result = reports.getLast().toJson();
     if (newest.epoch() > newest.genesisEpoch()) {
       result.set("epochs", JsonTrees.array(reports.stream().map(EpochReport::toJson).toList()));
     }
-    console.result(
-        reports.stream().map(EpochReport::describe).collect(Collectors.joining()), result);
+    output.result(result, reports.stream().flatMap(each -> each.describe().lines()).toList());
     return ExitCode.DONE;
   }
 

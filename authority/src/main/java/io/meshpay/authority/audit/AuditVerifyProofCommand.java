@@ -1,6 +1,7 @@
 package io.meshpay.authority.audit;
 
 import io.meshpay.authority.audit.TrustOptions.TrustAnchor;
+import io.meshpay.command.Output;
 import io.meshpay.node.config.CommitteeFiles;
 import io.meshpay.node.http.JsonTrees;
 import io.meshpay.node.run.OperatorException;
@@ -14,14 +15,10 @@ import io.meshpay.state.journal.read.InclusionProof;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -35,11 +32,8 @@ import tools.jackson.databind.node.ObjectNode;
       "The proof is checked against a signed tree head or an opening, with the committee file,",
       "or against a Merkle root that you trust."
     },
-    mixinStandardHelpOptions = true,
     footer = {"", "Exit codes: 0 the proof is valid, 1 it is invalid, 2 invalid usage or files."})
-public final class AuditVerifyProofCommand implements Callable<Integer> {
-  @Spec private CommandSpec spec;
-
+public final class AuditVerifyProofCommand extends AuditSubcommand {
   @Option(
       names = "--proof",
       required = true,
@@ -58,15 +52,8 @@ public final class AuditVerifyProofCommand implements Callable<Integer> {
               + " Optional with --root.")
   private @Nullable Path committeeFile;
 
-  @Mixin private JsonOption json;
-
   @Override
-  public Integer call() {
-    AuditConsole console = json.console(spec.commandLine());
-    return console.run(() -> verify(console));
-  }
-
-  private int verify(AuditConsole console) throws OperatorException, IOException {
+  protected int run(Output output) throws OperatorException, IOException {
     ProofDocument document;
     try {
       document = ProofDocument.parse(SmallFileReader.read(file, "proof"));
@@ -79,8 +66,9 @@ public final class AuditVerifyProofCommand implements Callable<Integer> {
     TrustAnchor trust = options.read(committee, document);
     String defect = defect(document, trust, committee);
     OrderFormatter order = new OrderFormatter(committee, document.order());
-    console.result(
-        text(document.proof(), order, trust, defect), json(document.proof(), order, trust, defect));
+    output.result(
+        json(document.proof(), order, trust, defect),
+        text(document.proof(), order, trust, defect).lines().toList());
     return defect == null ? ExitCode.DONE : ExitCode.REFUSED;
   }
 

@@ -1,6 +1,7 @@
 package io.meshpay.authority.check;
 
-import io.meshpay.authority.check.Finding.Result;
+import io.meshpay.command.Finding;
+import io.meshpay.command.Finding.Result;
 import io.meshpay.node.run.OperatorException;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,19 +4,19 @@ import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.authority.data.DataBackup;
 import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.authority.epoch.EpochStore;
+import io.meshpay.command.BaseCommand;
+import io.meshpay.command.CommandFailure;
+import io.meshpay.command.Output;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.protocol.file.FailureText;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /**
  * {@code meshpay authority backup}: creates or updates a backup of an authority's data, even while
@@ -31,14 +31,11 @@ import picocli.CommandLine.Spec;
       "A repeated backup to the same directory is incremental. An authority started on"
           + " a backup serves reads and never votes."
     },
-    mixinStandardHelpOptions = true,
     footer = {
       "",
       "Exit codes: 0 success, 1 corrupt data or a disk failure, 2 invalid usage or" + " directory."
     })
-public final class AuthorityBackupCommand implements Callable<Integer> {
-  @Spec private CommandSpec spec;
-
+public final class AuthorityBackupCommand extends BaseCommand {
   @Mixin private ConfigOption config;
 
   @Option(
@@ -58,39 +55,32 @@ public final class AuthorityBackupCommand implements Callable<Integer> {
   private @Nullable Path passphraseFile;
 
   @Override
-  public Integer call() {
-    try {
-      AuthorityConfig parsed = config.read();
-      // Normalise, because "missing/../data" does not resolve until "missing" is created.
-      Path folder = to.toAbsolutePath().normalize();
-      EpochStore store = EpochStore.read(parsed);
-      DataBackup backup = DataBackup.update(parsed.data(), folder, store.newest());
-      boolean isGenesis = backup.epoch() == store.newest().genesisEpoch();
-      String ofEpoch = isGenesis ? "" : " of epoch " + backup.epoch();
-      if (backup.positions().firstEntry().getKey().isReplica()) {
-        printReplicas(backup, parsed.name(), ofEpoch);
-        return ExitCode.DONE;
-      }
-      spec.commandLine()
-          .getOut()
-          .printf(
-              DataDirectory.isBackup(store.directories().folder(backup.epoch()))
-                  ? "%s is a copy of a backup of %s, up to position %d%s%n"
-                  : "%s is a complete backup of %s up to position %d%s%n",
-              backup.folder(),
-              parsed.name(),
-              backup.journalPosition(),
-              ofEpoch);
+  protected int run(Output output) throws OperatorException, IOException {
+    AuthorityConfig parsed = config.read();
+    // Normalise, because "missing/../data" does not resolve until "missing" is created.
+    Path folder = to.toAbsolutePath().normalize();
+    EpochStore store = EpochStore.read(parsed);
+    DataBackup backup = DataBackup.update(parsed.data(), folder, store.newest());
+    boolean isGenesis = backup.epoch() == store.newest().genesisEpoch();
+    String ofEpoch = isGenesis ? "" : " of epoch " + backup.epoch();
+    if (backup.positions().firstEntry().getKey().isReplica()) {
+      printReplicas(backup, parsed.name(), ofEpoch);
       return ExitCode.DONE;
-    } catch (OperatorException e) {
-      return failed(e, e.isConfiguration() ? ExitCode.USAGE : ExitCode.REFUSED);
-    } catch (IOException e) {
-      return failed(e, ExitCode.REFUSED);
     }
+    out()
+        .printf(
+            DataDirectory.isBackup(store.directories().folder(backup.epoch()))
+                ? "%s is a copy of a backup of %s, up to position %d%s%n"
+                : "%s is a complete backup of %s up to position %d%s%n",
+            backup.folder(),
+            parsed.name(),
+            backup.journalPosition(),
+            ofEpoch);
+    return ExitCode.DONE;
   }
 
   private void printReplicas(DataBackup backup, String authority, String ofEpoch) {
-    PrintWriter out = spec.commandLine().getOut();
+    PrintWriter out = out();
     int shards = backup.positions().firstEntry().getKey().shards();
     out.printf(
         "%s is a backup of %d of the %d shards of %s%n",
@@ -105,8 +95,14 @@ public final class AuthorityBackupCommand implements Callable<Integer> {
     }
   }
 
-  private int failed(Exception failure, int exitCode) {
-    spec.commandLine().getErr().println("meshpay: " + FailureText.describe(failure));
-    return exitCode;
+  @Override
+  protected @Nullable CommandFailure failureOf(Exception thrown) {
+    return switch (thrown) {
+      case OperatorException e when e.isConfiguration() ->
+          CommandFailure.usage(FailureText.describe(e));
+      case OperatorException _, IOException _ ->
+          CommandFailure.failed(FailureText.describe(thrown));
+      default -> super.failureOf(thrown);
+    };
   }
 }

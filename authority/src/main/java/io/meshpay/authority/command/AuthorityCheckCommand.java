@@ -1,23 +1,17 @@
 package io.meshpay.authority.command;
 
 import io.meshpay.authority.AuthorityCheck;
-import io.meshpay.authority.check.Finding;
 import io.meshpay.authority.check.Findings;
 import io.meshpay.authority.config.AuthorityConfig;
-import io.meshpay.node.http.JsonTrees;
+import io.meshpay.command.Finding;
+import io.meshpay.command.JsonCommand;
+import io.meshpay.command.Output;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.error.ExitCode;
-import java.io.PrintWriter;
 import java.time.InstantSource;
 import java.util.Arrays;
-import java.util.Locale;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
-import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -33,30 +27,30 @@ import tools.jackson.databind.node.ObjectNode;
           + " whether the other authorities respond. Safe to use while the authority is"
           + " running."
     },
-    mixinStandardHelpOptions = true,
     footer = {"", "Exit codes: 0 the authority can start (possibly with warnings), 2 it cannot."})
-public final class AuthorityCheckCommand implements Callable<Integer> {
-  @Spec private CommandSpec spec;
-
+public final class AuthorityCheckCommand extends JsonCommand {
   @Mixin private ConfigOption config;
   @Mixin private PassphraseOption passphraseOption;
 
-  @Option(names = "--json", description = "Print the result as one line of JSON.")
-  private boolean isJson;
-
   @Override
-  public Integer call() throws InterruptedException {
+  protected int run(Output output) throws InterruptedException {
     Findings findings = new Findings();
     AuthorityConfig parsed =
         findings.require("settings", config::read, read -> config + " is valid");
     if (parsed != null) {
       check(parsed, findings);
     }
-    if (isJson) {
-      spec.commandLine().getOut().println(json(findings));
-    } else {
-      print(findings);
-    }
+    ObjectNode json =
+        Output.object()
+            .put("status", findings.isStartPossible() ? "startable" : "error")
+            .put("running", findings.isRunning());
+    String verdict =
+        findings.isRunning() ? "The authority is running." : "The authority can start.";
+    Finding.print(
+        findings.all(),
+        json,
+        findings.isStartPossible() ? verdict : "The authority cannot start.",
+        output);
     return findings.isStartPossible() ? ExitCode.DONE : ExitCode.USAGE;
   }
 
@@ -74,36 +68,5 @@ public final class AuthorityCheckCommand implements Callable<Integer> {
         Arrays.fill(passphrase, '\0');
       }
     }
-  }
-
-  private void print(Findings findings) {
-    PrintWriter out = spec.commandLine().getOut();
-    for (Finding finding : findings.all()) {
-      out.printf("%-8s %-12s %s%n", text(finding.result()), finding.check(), finding.text());
-    }
-    out.println(
-        findings.isStartPossible()
-            ? findings.isRunning() ? "The authority is running." : "The authority can start."
-            : "The authority cannot start.");
-    out.flush();
-  }
-
-  private static ObjectNode json(Findings findings) {
-    ArrayNode checks = JsonTrees.array();
-    for (Finding finding : findings.all()) {
-      checks.add(
-          JsonTrees.object()
-              .put("check", finding.check())
-              .put("result", text(finding.result()))
-              .put("message", finding.text()));
-    }
-    return JsonTrees.object()
-        .put("status", findings.isStartPossible() ? "startable" : "error")
-        .put("running", findings.isRunning())
-        .set("checks", checks);
-  }
-
-  private static String text(Finding.Result result) {
-    return result.name().toLowerCase(Locale.ROOT);
   }
 }

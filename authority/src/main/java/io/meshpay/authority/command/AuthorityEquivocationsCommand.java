@@ -6,6 +6,9 @@ import io.meshpay.authority.data.EquivocationFile;
 import io.meshpay.authority.data.JournalCopy;
 import io.meshpay.authority.epoch.EpochStore;
 import io.meshpay.authority.peer.equivocation.Equivocation;
+import io.meshpay.command.CommandFailure;
+import io.meshpay.command.JsonCommand;
+import io.meshpay.command.Output;
 import io.meshpay.node.http.JsonTrees;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.certificate.CertificateCheck;
@@ -16,7 +19,6 @@ import io.meshpay.protocol.file.FailureText;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.value.PublicKey;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -25,12 +27,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -46,41 +45,28 @@ import tools.jackson.databind.node.ObjectNode;
       "Shows the newest proof for each account: both payments, with their signatures"
           + " re-verified. Safe to use while the authority is running."
     },
-    mixinStandardHelpOptions = true,
     footer = {"", "Exit codes: 0 success, even if no account is listed; 2 invalid usage or files."})
-public final class AuthorityEquivocationsCommand implements Callable<Integer> {
-  @Spec private CommandSpec spec;
-
+public final class AuthorityEquivocationsCommand extends JsonCommand {
   @Mixin private ConfigOption config;
 
-  @Option(names = "--json", description = "Print the result as one line of JSON.")
-  private boolean isJson;
-
   @Override
-  public Integer call() {
-    try {
-      AuthorityConfig parsed = config.read();
-      EpochStore store = EpochStore.read(parsed);
-      Committee committee = store.newest();
-      if (!Files.isDirectory(parsed.data())) {
-        throw OperatorException.configuration(
-            ("data directory %s does not exist: %s has never been started, or its disk"
-                    + " is not mounted")
-                .formatted(parsed.data(), parsed.name()));
-      }
-      List<Equivocation> proofs = proofs(store);
-      if (isJson) {
-        out().println(json(committee, proofs));
-      } else {
-        print(parsed.name(), committee, proofs);
-      }
-      out().flush();
-      return ExitCode.DONE;
-    } catch (OperatorException e) {
-      return failed("USAGE", e);
-    } catch (IOException e) {
-      return failed("IO", e);
+  protected int run(Output output) throws OperatorException, IOException {
+    AuthorityConfig parsed = config.read();
+    EpochStore store = EpochStore.read(parsed);
+    Committee committee = store.newest();
+    if (!Files.isDirectory(parsed.data())) {
+      throw OperatorException.configuration(
+          ("data directory %s does not exist: %s has never been started, or its disk"
+                  + " is not mounted")
+              .formatted(parsed.data(), parsed.name()));
     }
+    List<Equivocation> proofs = proofs(store);
+    if (isJson()) {
+      out().println(json(committee, proofs));
+    } else {
+      print(parsed.name(), committee, proofs);
+    }
+    return ExitCode.DONE;
   }
 
   /** Returns each account's newest proof. Orders are signed alike in all epochs. */
@@ -108,19 +94,12 @@ public final class AuthorityEquivocationsCommand implements Callable<Integer> {
     return proofs;
   }
 
-  private int failed(String code, Exception failure) {
-    String message = FailureText.describe(failure);
-    if (isJson) {
-      out()
-          .println(
-              JsonTrees.object().put("status", "error").put("code", code).put("message", message));
-    }
-    spec.commandLine().getErr().println("meshpay: " + message);
-    return ExitCode.USAGE;
-  }
-
-  private PrintWriter out() {
-    return spec.commandLine().getOut();
+  @Override
+  protected @Nullable CommandFailure failureOf(Exception thrown) {
+    return switch (thrown) {
+      case OperatorException e -> CommandFailure.usage(FailureText.describe(e));
+      default -> super.failureOf(thrown);
+    };
   }
 
   private void print(String authority, Committee committee, List<Equivocation> proofs) {

@@ -2,11 +2,12 @@ package io.meshpay.authority.command;
 
 import io.meshpay.authority.Authority;
 import io.meshpay.authority.config.AuthorityConfig;
+import io.meshpay.command.BaseCommand;
+import io.meshpay.command.Output;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.error.ExitCode;
 import java.time.InstantSource;
 import java.util.Arrays;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -15,27 +16,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code meshpay authority run}: runs an authority until it receives a stop signal. */
 @Command(
     name = "run",
     description =
         "Run an authority. On SIGTERM or Ctrl-C it responds to accepted requests, then stops.",
-    mixinStandardHelpOptions = true,
     footer = {
       "",
       "Exit codes: 0 stopped normally; 1 runtime failure or unavailable resource (a"
           + " restart may succeed); 2 invalid usage, configuration or data (a restart will"
           + " not help)."
     })
-public final class AuthorityRunCommand implements Callable<Integer> {
+public final class AuthorityRunCommand extends BaseCommand {
   private static final Logger LOG = LoggerFactory.getLogger(Authority.class);
   private static final int OPENING_SECONDS_MAX = 5;
-
-  @Spec private CommandSpec spec;
 
   @Mixin private ConfigOption config;
   @Mixin private PassphraseOption passphraseOption;
@@ -49,7 +45,7 @@ public final class AuthorityRunCommand implements Callable<Integer> {
   private final CompletableFuture<Authority> started = new CompletableFuture<>();
 
   @Override
-  public Integer call() throws InterruptedException {
+  protected int run(Output output) throws InterruptedException {
     Thread onSignal = new Thread(() -> Runtime.getRuntime().halt(stopOnSignal()), "stop-on-signal");
     Runtime.getRuntime().addShutdownHook(onSignal);
     try {
@@ -58,7 +54,7 @@ public final class AuthorityRunCommand implements Callable<Integer> {
       authority.terminated().get();
       return ExitCode.DONE;
     } catch (OperatorException e) {
-      spec.commandLine().getErr().println("meshpay: " + e.getMessage());
+      output.warn(e.getMessage());
       started.completeExceptionally(e);
       return exitCode(e);
     } catch (ExecutionException failure) {

@@ -37,7 +37,6 @@ import tools.jackson.databind.node.ObjectNode;
           + " command is interrupted, run it again. Each machine uses four consecutive ports, for"
           + " clients, HTTP, Raft and the machine network. See docs/cluster.md."
     },
-    mixinStandardHelpOptions = true,
     footer = {"", "Exit codes: 0 success, 1 the authority is running or not ready, 2 usage error."})
 final class ClusterCreateCommand extends ClusterSubcommand {
   @Option(
@@ -85,7 +84,7 @@ final class ClusterCreateCommand extends ClusterSubcommand {
   @Mixin PassphraseOption passphraseOption;
 
   @Override
-  int run(Output output) throws CommandFailure, OperatorException, IOException {
+  protected int run(Output output) throws CommandFailure, OperatorException, IOException {
     AuthorityConfig config = AuthorityConfig.read(configFile);
     ClusterCreator creator = new ClusterCreator(config, progress());
     Endpoint endpoint = creator.endpoint();
@@ -189,6 +188,6 @@ final class ClusterCreateCommand extends ClusterSubcommand {
           "No machine has the member's endpoint, %s. Make it a floating address; see docs/cluster.md."
               .formatted(endpoint));
     }
-    output.result(json, lines.toArray(String[]::new));
+    output.result(json, lines);
   }
 }

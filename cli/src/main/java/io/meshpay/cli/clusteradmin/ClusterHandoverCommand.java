@@ -28,7 +28,6 @@ import tools.jackson.databind.node.ObjectNode;
       "By default, the machine of --config hands over every shard that it leads. A leader first"
           + " completes the requests that it has accepted."
     },
-    mixinStandardHelpOptions = true,
     footer = {
       "",
       "Exit codes: 0 success, 1 refused, 2 usage error, 3 a shard has no leader or a machine is"
@@ -84,7 +83,7 @@ final class ClusterHandoverCommand extends ClusterSubcommand {
   }
 
   @Override
-  int run(Output output)
+  protected int run(Output output)
       throws CommandFailure, OperatorException, IOException, InterruptedException {
     if (isBalancing && (from != null || to != null || onlyShard != null)) {
       throw CommandFailure.usage("--balance cannot be combined with --from, --to or --shard");
@@ -190,6 +189,6 @@ final class ClusterHandoverCommand extends ClusterSubcommand {
     if (moves.isEmpty()) {
       lines.add("No shard needs to be handed over.");
     }
-    output.result(json, lines.toArray(String[]::new));
+    output.result(json, lines);
   }
 }

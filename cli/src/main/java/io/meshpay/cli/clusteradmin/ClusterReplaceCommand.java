@@ -31,7 +31,6 @@ import tools.jackson.databind.node.ObjectNode;
           + " whole machine is lost, run it on another one with --machine and --dir. The"
           + " replacement gets a new identity, and copies its shards when you start it."
     },
-    mixinStandardHelpOptions = true,
     footer = {
       "",
       "Exit codes: 0 success, 1 refused or not in service after --wait, 2 usage error, 3 the other"
@@ -61,7 +60,7 @@ final class ClusterReplaceCommand extends ClusterSubcommand {
   int waitSeconds;
 
   @Override
-  int run(Output output)
+  protected int run(Output output)
       throws CommandFailure, OperatorException, IOException, InterruptedException {
     requireRange("--wait", waitSeconds, 0, WAIT_SECONDS_MAX);
     MachineConfig config = machine.read();

@@ -12,7 +12,6 @@ import picocli.CommandLine.Option;
 @Command(
     name = "status",
     description = "Show a cluster's machines, and the leader and followers of each shard.",
-    mixinStandardHelpOptions = true,
     footer = {
       "",
       "Exit codes: 0 healthy, 1 degraded but every shard has a leader, 2 usage error, 3 a shard is"
@@ -28,7 +27,7 @@ final class ClusterStatusCommand extends ClusterSubcommand {
   int waitSeconds;
 
   @Override
-  int run(Output output)
+  protected int run(Output output)
       throws CommandFailure, OperatorException, IOException, InterruptedException {
     requireRange("--wait", waitSeconds, 0, WAIT_SECONDS_MAX);
     try (ClusterConnection connection = new ClusterConnection(machine.read())) {

@@ -5,9 +5,9 @@ import io.meshpay.cluster.admin.ReplicaStatus;
 import io.meshpay.cluster.config.ClusterFile;
 import io.meshpay.cluster.config.Machine;
 import io.meshpay.command.Output;
+import io.meshpay.command.Table;
 import io.meshpay.protocol.committee.Endpoint;
 import io.meshpay.protocol.text.SavedText;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
@@ -34,16 +34,15 @@ final class ClusterStatusReport {
         .reduce(heading.length(), Math::max);
   }
 
-  String[] lines() {
-    List<String> lines = new ArrayList<>();
+  List<String> lines() {
     String row = "%-" + nameWidth + "s  %-" + width("address", Machine::client) + "s  %-11s  %s";
-    lines.add(row.formatted("machine", "address", "state", "version"));
+    Table machines = new Table(row, "machine", "address", "state", "version");
     for (int i = 0; i < cluster.machines().size(); i++) {
       MachineStatus status = view.status(i);
       Endpoint address = cluster.machines().get(i).client();
-      lines.add(
-          row.formatted(view.name(i), address, state(i), status == null ? "-" : status.version()));
+      machines.row(view.name(i), address, state(i), status == null ? "-" : status.version());
     }
+    List<String> lines = machines.lines();
     if (view.shards() > 0) {
       lines.add("");
       lines.add(shardRow("shard", "leader", "term", "position", "followers"));
@@ -56,9 +55,7 @@ final class ClusterStatusReport {
       }
     }
     lines.add(verdict());
-    return lines.stream()
-        .map(line -> SavedText.printable(line).stripTrailing())
-        .toArray(String[]::new);
+    return lines.stream().map(line -> SavedText.printable(line).stripTrailing()).toList();
   }
 
   private String state(int machine) {

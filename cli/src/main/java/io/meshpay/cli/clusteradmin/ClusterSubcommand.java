@@ -1,37 +1,28 @@
 package io.meshpay.cli.clusteradmin;
 
-import io.meshpay.cli.committee.OperatorCommand;
 import io.meshpay.command.CommandFailure;
-import io.meshpay.command.Output;
+import io.meshpay.command.JsonCommand;
 import io.meshpay.command.ProgressReporter;
 import io.meshpay.node.run.OperatorException;
-import java.io.IOException;
 import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 
-/** The options, output and error handling that all {@code meshpay cluster} commands share. */
-abstract class ClusterSubcommand extends OperatorCommand {
+/** The error codes and helpers that all {@code meshpay cluster} commands share. */
+abstract class ClusterSubcommand extends JsonCommand {
   static final int WAIT_SECONDS_MAX = 86_400;
 
-  /** Runs the command, and returns its exit code. */
-  abstract int run(Output output)
-      throws CommandFailure, OperatorException, IOException, InterruptedException;
-
   @Override
-  protected final int execute(Output output)
-      throws CommandFailure, OperatorException, IOException, InterruptedException {
-    return run(output);
-  }
-
-  @Override
-  protected final CommandFailure failureOf(OperatorException problem) {
-    String message = String.valueOf(problem.getMessage());
-    return problem.isConfiguration()
-        ? CommandFailure.usage(message)
-        : CommandFailure.refused("REFUSED", message);
+  protected @Nullable CommandFailure failureOf(Exception thrown) {
+    return switch (thrown) {
+      case OperatorException e when e.isConfiguration() ->
+          CommandFailure.usage(String.valueOf(e.getMessage()));
+      case OperatorException e -> CommandFailure.refused("REFUSED", String.valueOf(e.getMessage()));
+      default -> super.failureOf(thrown);
+    };
   }
 
   final ProgressReporter progress() {
-    return ProgressReporter.on(spec.commandLine().getErr());
+    return ProgressReporter.on(err());
   }
 
   static void requireRange(String option, long value, long low, long high) throws CommandFailure {

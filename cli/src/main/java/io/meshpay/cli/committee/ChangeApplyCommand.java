@@ -42,7 +42,6 @@ import tools.jackson.databind.node.ObjectNode;
       "The stop cannot be undone, and payments wait until the change is complete. If this command"
           + " is interrupted or times out, run it again; that is safe at any point."
     },
-    mixinStandardHelpOptions = true,
     footer = {
       "",
       "Exit codes: 0 done (with --dry-run: ready); 1 not ready, declined, or another plan took effect;"
@@ -79,7 +78,7 @@ final class ChangeApplyCommand extends ChangeSubcommand {
   private @Nullable String interfaceName;
 
   @Override
-  int run(Output output)
+  protected int run(Output output)
       throws CommandFailure,
           IOException,
           InterruptedException,
@@ -159,7 +158,7 @@ final class ChangeApplyCommand extends ChangeSubcommand {
         preflight.isReady()
             ? "Ready to apply. " + preflight.status().summary()
             : "Not ready to apply.");
-    print(output, json, lines);
+    output.printableResult(json, lines);
     return preflight.isReady() ? ExitCode.DONE : ExitCode.REFUSED;
   }
 
@@ -230,7 +229,7 @@ final class ChangeApplyCommand extends ChangeSubcommand {
       lines.add(
           "Another plan took effect instead of this one. Write a new plan for the changes that you still need.");
     }
-    print(output, json, lines);
+    output.printableResult(json, lines);
     return !outcome.isOwnPlan()
         ? ExitCode.REFUSED
         : unpaid > 0 ? ExitCode.NO_QUORUM : ExitCode.DONE;

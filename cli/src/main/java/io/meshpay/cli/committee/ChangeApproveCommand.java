@@ -28,7 +28,6 @@ import picocli.CommandLine.Option;
       "If the authority stays in the committee, this also generates its next key. The authority"
           + " keeps voting, and hands the approval to \"apply\" over the network. An approval cannot be withdrawn."
     },
-    mixinStandardHelpOptions = true,
     footer = {
       "",
       "Exit codes: 0 approved, 1 declined or not a plan for this committee, 2 invalid usage or files."
@@ -57,7 +56,8 @@ final class ChangeApproveCommand extends ChangeSubcommand {
   private boolean isConfirmed;
 
   @Override
-  int run(Output output) throws CommandFailure, InvalidChangeException, OperatorException {
+  protected int run(Output output)
+      throws CommandFailure, InvalidChangeException, OperatorException {
     ChangePlan plan = readPlan(planFile);
     AuthorityConfig config = configOption.read();
     if (shards != null && config.cluster() == null) {

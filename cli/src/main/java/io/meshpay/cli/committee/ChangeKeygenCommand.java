@@ -18,8 +18,7 @@ import picocli.CommandLine.Option;
     description = {
       "Generate the key of a new authority, and print its public key for \"plan --key\".",
       "Use it when the author of the plan must not see the private key."
-    },
-    mixinStandardHelpOptions = true)
+    })
 final class ChangeKeygenCommand extends ChangeSubcommand {
   @Option(
       names = "--key-file",
@@ -35,7 +34,7 @@ final class ChangeKeygenCommand extends ChangeSubcommand {
   private @Nullable Path passphraseFile;
 
   @Override
-  int run(Output output) throws CommandFailure, IOException {
+  protected int run(Output output) throws CommandFailure, IOException {
     SigningKey key = SigningKey.generate();
     char[] passphrase = CommitteeCreateCommand.passphrase(passphraseFile);
     try {

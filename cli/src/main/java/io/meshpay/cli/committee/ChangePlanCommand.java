@@ -42,7 +42,6 @@ import picocli.CommandLine.Option;
           + " all authorities and enables \"wallet unfreeze\"; a plan without further options does"
           + " only that. Each option that names a member or token may be repeated."
     },
-    mixinStandardHelpOptions = true,
     footer = {
       "",
       "DIR/plan.json         public: each operator approves this file",
@@ -90,7 +89,7 @@ final class ChangePlanCommand extends ChangeSubcommand {
   private @Nullable Path walletPassphraseFile;
 
   @Override
-  int run(Output output)
+  protected int run(Output output)
       throws CommandFailure,
           IOException,
           InterruptedException,
@@ -124,7 +123,7 @@ final class ChangePlanCommand extends ChangeSubcommand {
     }
     List<String> lines = describe(plan, base);
     lines.addAll(nextSteps(plan, base, mesh));
-    print(output, json("planned", plan, base).put("dir", folder.toString()), lines);
+    output.printableResult(json("planned", plan, base).put("dir", folder.toString()), lines);
     return ExitCode.DONE;
   }
 

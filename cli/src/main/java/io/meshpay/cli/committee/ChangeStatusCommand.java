@@ -4,6 +4,7 @@ import io.meshpay.authority.change.coordinator.ChangeCoordinator;
 import io.meshpay.authority.change.coordinator.CommitteeStatus;
 import io.meshpay.command.CommandFailure;
 import io.meshpay.command.Output;
+import io.meshpay.command.Table;
 import io.meshpay.command.client.CommitteeOption;
 import io.meshpay.core.change.plan.ChangePlan;
 import io.meshpay.node.run.OperatorException;
@@ -13,7 +14,6 @@ import io.meshpay.protocol.crypto.SignatureVerifiers;
 import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.tools.setup.ChangeDirectory;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -26,7 +26,6 @@ import tools.jackson.databind.node.ObjectNode;
 @Command(
     name = "status",
     description = "Show the current epoch, and each authority's part in a change.",
-    mixinStandardHelpOptions = true,
     footer = {
       "",
       "Exit codes: 0 no change is in progress, 1 a change is in progress, 2 usage error, 3 no quorum responds."
@@ -48,7 +47,7 @@ final class ChangeStatusCommand extends ChangeSubcommand {
   private @Nullable String interfaceName;
 
   @Override
-  int run(Output output) throws CommandFailure, InterruptedException, OperatorException {
+  protected int run(Output output) throws CommandFailure, InterruptedException, OperatorException {
     ChangeDirectory directory = folder == null ? null : new ChangeDirectory(folder);
     ChangePlan plan = directory == null ? null : readPlan(directory.plan());
     Committee known = directory == null ? committeeOption.read() : directory.readCommittee();
@@ -73,13 +72,13 @@ final class ChangeStatusCommand extends ChangeSubcommand {
     json.put("epoch", Long.toString(newest.epoch())).put("committeeId", newest.id().toHex());
     List<String> lines = members(status, json);
     lines.add(status.summary());
-    print(output, json, lines);
+    output.printableResult(json, lines);
     return status.isChanging() ? ExitCode.REFUSED : hasQuorum ? ExitCode.DONE : ExitCode.NO_QUORUM;
   }
 
   /** Adds the members to a JSON result, and returns a line for each. */
   static List<String> members(CommitteeStatus status, ObjectNode json) {
-    List<String> lines = new ArrayList<>();
+    Table table = new Table(CommitteeStatusCommand.MEMBER_LAYOUT);
     ArrayNode authorities = json.putArray("authorities");
     for (CommitteeStatus.Entry each : status.members()) {
       AuthorityMember member = each.member();
@@ -95,8 +94,8 @@ final class ChangeStatusCommand extends ChangeSubcommand {
       if (each.status() != null) {
         entry.put("phase", each.status().phase().name());
       }
-      lines.add("%-14s %-21s %s".formatted(member.name(), member.endpoint(), each.describe()));
+      table.row(member.name(), member.endpoint(), each.describe());
     }
-    return lines;
+    return table.lines();
   }
 }

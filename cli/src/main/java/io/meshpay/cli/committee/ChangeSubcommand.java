@@ -1,6 +1,7 @@
 package io.meshpay.cli.committee;
 
 import io.meshpay.command.CommandFailure;
+import io.meshpay.command.JsonCommand;
 import io.meshpay.command.Output;
 import io.meshpay.core.change.InvalidChangeException;
 import io.meshpay.core.change.plan.ChangePlan;
@@ -15,36 +16,23 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The output, error handling and confirmation prompt that the steps of a change share. */
-abstract class ChangeSubcommand extends OperatorCommand {
+/** The error codes, plan file and confirmation prompt that the steps of a change share. */
+abstract class ChangeSubcommand extends JsonCommand {
   private static final int PLAN_BYTES_MAX = 256 * 1024;
 
-  /** Runs the step, and returns the exit code. */
-  abstract int run(Output output)
-      throws CommandFailure,
-          IOException,
-          InterruptedException,
-          InvalidChangeException,
-          OperatorException;
-
   @Override
-  protected final int execute(Output output)
-      throws CommandFailure, OperatorException, IOException, InterruptedException {
-    try {
-      return run(output);
-    } catch (InvalidChangeException e) {
-      throw CommandFailure.refused("INVALID_CHANGE", FailureText.describe(e));
-    }
-  }
-
-  @Override
-  protected final CommandFailure failureOf(OperatorException problem) {
-    String message = String.valueOf(problem.getMessage());
-    return problem.isConfiguration()
-        ? CommandFailure.input("BAD_FILE", message)
-        : CommandFailure.refused("FAILED", message);
+  protected @Nullable CommandFailure failureOf(Exception thrown) {
+    return switch (thrown) {
+      case InvalidChangeException e ->
+          CommandFailure.refused("INVALID_CHANGE", FailureText.describe(e));
+      case OperatorException e when e.isConfiguration() ->
+          CommandFailure.input("BAD_FILE", String.valueOf(e.getMessage()));
+      case OperatorException e -> CommandFailure.failed(e.getMessage());
+      default -> super.failureOf(thrown);
+    };
   }
 
   /** Asks the operator on the terminal, and returns only if the answer is yes. */
@@ -82,11 +70,6 @@ abstract class ChangeSubcommand extends OperatorCommand {
         .put("faultsToleratedAfter", plan.faultsToleratedAfter());
     plan.toleranceWarnings(base).forEach(json.putArray("warnings")::add);
     return json;
-  }
-
-  /** Prints a result whose lines may quote other machines. */
-  static void print(Output output, ObjectNode json, List<String> lines) {
-    output.result(json, lines.stream().map(SavedText::printable).toArray(String[]::new));
   }
 
   /** Reads a plan file. */

@@ -1,9 +1,10 @@
 package io.meshpay.cli.committee;
 
 import io.meshpay.command.CommandFailure;
+import io.meshpay.command.JsonCommand;
 import io.meshpay.command.Output;
 import io.meshpay.command.ProgressReporter;
-import io.meshpay.command.client.PassphraseOption;
+import io.meshpay.command.client.WalletPassphraseOption;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.error.ExitCode;
@@ -12,18 +13,13 @@ import io.meshpay.tools.setup.AuthorityTuning;
 import io.meshpay.tools.setup.CommitteeCreator;
 import io.meshpay.tools.setup.CommitteePlan;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /**
  * {@code meshpay committee create}: writes the keys, configuration and wallets of a new committee.
@@ -35,7 +31,6 @@ import picocli.CommandLine.Spec;
       "--accounts adds wallets with an opening balance; --gateways adds gateways, which"
           + " can credit accounts later."
     },
-    mixinStandardHelpOptions = true,
     footer = {
       "",
       "Authority i listens on base port + 10 * (i - 1) for TCP and UDP, and on the next"
@@ -62,11 +57,9 @@ import picocli.CommandLine.Spec;
       "Without --gateways or --accounts the committee has no money until a gateway is"
           + " added with \"committee change\"."
     })
-public final class CommitteeCreateCommand implements Callable<Integer> {
+public final class CommitteeCreateCommand extends JsonCommand {
   private static final String DEFAULT_TOKEN = "USD:2";
   private static final int WEB_NODES_MAX = 100;
-
-  @Spec private CommandSpec spec;
 
   @Option(
       names = "--dir",
@@ -144,54 +137,39 @@ public final class CommitteeCreateCommand implements Callable<Integer> {
               + " this file. Authority operators do not need to know this passphrase.")
   private @Nullable Path walletPassphraseFile;
 
-  @Option(names = "--json", description = "Print the result as one line of JSON.")
-  private boolean isJson;
-
   @Override
-  public Integer call() throws IOException {
+  protected int run(Output output) throws CommandFailure, IOException {
     CommitteePlan plan = plan();
-    PrintWriter out = spec.commandLine().getOut();
-    Output output = new Output(out, spec.commandLine().getErr(), isJson);
-    try {
-      Committee committee = create(plan);
-      CommitteeCreationReport report =
-          new CommitteeCreationReport(
-              committee, plan, folder, passphraseFile, walletPassphraseFile());
-      output.result(report.json(), report.lines());
-      placement.warnings().forEach(this::warn);
-      warnOfPassphraseFile();
-      if (plan.accounts() == 0 && plan.gateways() == 0) {
-        warn(report.noFundsWarning());
-      }
-      return ExitCode.DONE;
-    } catch (CommandFailure e) {
-      output.failure(e, Output.object());
-      return e.exitCode();
-    } catch (IOException e) {
-      if (!isJson) {
-        throw e;
-      }
-      CommandFailure failure = CommandFailure.of(e);
-      output.failure(failure, Output.object());
-      return failure.exitCode();
+    Committee committee = create(plan);
+    CommitteeCreationReport report =
+        new CommitteeCreationReport(
+            committee, plan, folder, passphraseFile, walletPassphraseFile());
+    output.result(report.json(), report.lines());
+    placement.warnings().forEach(output::warn);
+    warnOfPassphraseFile(output);
+    if (plan.accounts() == 0 && plan.gateways() == 0) {
+      output.warn(report.noFundsWarning());
     }
+    return ExitCode.DONE;
+  }
+
+  /** Without {@code --json}, the root command reports I/O errors, with its exit codes. */
+  @Override
+  protected @Nullable CommandFailure failureOf(Exception thrown) {
+    return isJson() ? super.failureOf(thrown) : null;
   }
 
   /**
    * Warns now, because an authority refuses a passphrase file that other users can read, and copies
    * keep the permissions.
    */
-  private void warnOfPassphraseFile() throws IOException {
+  private void warnOfPassphraseFile(Output output) throws IOException {
     if (passphraseFile != null && FilePermissions.isOpenToOthers(passphraseFile)) {
-      warn(
+      output.warn(
           "authorities refuse to start with a passphrase file that is open to others;"
               + " before you copy the file, run: chmod 600 "
               + passphraseFile);
     }
-  }
-
-  private void warn(String text) {
-    spec.commandLine().getErr().println("meshpay: " + text);
   }
 
   private Committee create(CommitteePlan plan) throws IOException, CommandFailure {
@@ -215,7 +193,7 @@ public final class CommitteeCreateCommand implements Callable<Integer> {
   }
 
   static char @Nullable [] passphrase(@Nullable Path file) throws IOException, CommandFailure {
-    return file == null ? null : PassphraseOption.read(file);
+    return file == null ? null : WalletPassphraseOption.read(file);
   }
 
   static void wipe(char @Nullable [] passphrase) {
@@ -270,9 +248,5 @@ public final class CommitteeCreateCommand implements Callable<Integer> {
               .formatted(accounts, balance, token.symbol()));
     }
     return amount;
-  }
-
-  private ParameterException usageError(@Nullable String message) {
-    return new ParameterException(spec.commandLine(), String.valueOf(message));
   }
 }

@@ -81,7 +81,7 @@ record CommitteeCreationReport(
     return json;
   }
 
-  String[] lines() {
+  List<String> lines() {
     CommitteeLayout files = new CommitteeLayout(folder);
     List<String> lines = new ArrayList<>();
     lines.add(
@@ -125,7 +125,7 @@ record CommitteeCreationReport(
               + folder
               + " until you copy them elsewhere; deleting them loses their money.");
     }
-    return lines.toArray(String[]::new);
+    return lines;
   }
 
   private void addGatewaySteps(CommitteeLayout files, List<String> lines) {

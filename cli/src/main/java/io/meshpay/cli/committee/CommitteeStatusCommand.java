@@ -4,27 +4,24 @@ import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.client.net.NewestCommittee;
 import io.meshpay.client.net.ReachabilityProbe;
 import io.meshpay.command.CommandFailure;
+import io.meshpay.command.JsonCommand;
 import io.meshpay.command.Output;
+import io.meshpay.command.Table;
 import io.meshpay.command.client.CommitteeOption;
 import io.meshpay.command.client.NetworkOptions;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.AuthorityMember;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.error.ExitCode;
-import io.meshpay.protocol.text.SavedText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -43,36 +40,24 @@ import tools.jackson.databind.node.ObjectNode;
           + " endpoint's port + 1 is used. Every machine of a cluster is asked, and one that votes"
           + " is shown."
     },
-    mixinStandardHelpOptions = true,
     footer = {
       "",
       "Exit codes: 0 healthy, 1 degraded but with a quorum, 2 usage error, 3 no quorum."
     })
-final class CommitteeStatusCommand implements Callable<Integer> {
+final class CommitteeStatusCommand extends JsonCommand {
+  /** The columns of a table of authorities: name, endpoint and state. */
+  static final String MEMBER_LAYOUT = "%-14s %-21s %s";
+
   private static final long FOLLOW_MILLIS = 2_000;
 
-  @Spec CommandSpec spec;
   @Mixin CommitteeOption committeeOption;
   @Mixin NetworkOptions network;
 
-  @Option(names = "--json", description = "Print the result as one line of JSON.")
-  boolean isJson;
-
   @Override
-  public Integer call() {
-    Output output = new Output(spec.commandLine().getOut(), spec.commandLine().getErr(), isJson);
-    try {
-      Committee committee =
-          NewestCommittee.fetch(committeeOption.read(), network.clientOptions(), FOLLOW_MILLIS);
-      return report(committee, survey(committee), output);
-    } catch (CommandFailure failure) {
-      output.failure(failure, Output.object());
-      return failure.exitCode();
-    } catch (IOException e) {
-      CommandFailure failure = CommandFailure.of(e);
-      output.failure(failure, Output.object());
-      return failure.exitCode();
-    }
+  protected int run(Output output) throws CommandFailure, IOException {
+    Committee committee =
+        NewestCommittee.fetch(committeeOption.read(), network.clientOptions(), FOLLOW_MILLIS);
+    return report(committee, survey(committee), output);
   }
 
   private List<AuthorityHealthReport> survey(Committee committee)
@@ -107,7 +92,7 @@ final class CommitteeStatusCommand implements Callable<Integer> {
   private static int report(
       Committee committee, List<AuthorityHealthReport> members, Output output) {
     ObjectNode json = Output.object();
-    List<String> lines = new ArrayList<>();
+    Table table = new Table(MEMBER_LAYOUT);
     long power =
         members.stream()
             .filter(AuthorityHealthReport::canVote)
@@ -132,13 +117,12 @@ final class CommitteeStatusCommand implements Callable<Integer> {
           each.status().isMissingNode()
               ? "answers (its status page is not reachable from here)"
               : "voting, in sync";
-      lines.add(
-          "%-14s %-21s %s"
-              .formatted(
-                  each.member().name(),
-                  each.member().endpoint(),
-                  each.problems().isEmpty() ? fine : String.join("; ", each.problems())));
+      table.row(
+          each.member().name(),
+          each.member().endpoint(),
+          each.problems().isEmpty() ? fine : String.join("; ", each.problems()));
     }
+    List<String> lines = table.lines();
     lines.add(
         "%s: voting power %d of %d is available, and a quorum is %d."
             .formatted(
@@ -148,7 +132,7 @@ final class CommitteeStatusCommand implements Callable<Integer> {
                 power,
                 committee.totalPower(),
                 committee.quorum()));
-    output.result(json, lines.stream().map(SavedText::printable).toArray(String[]::new));
+    output.printableResult(json, lines);
     return !hasQuorum ? ExitCode.NO_QUORUM : isHealthy ? ExitCode.DONE : ExitCode.REFUSED;
   }
 }

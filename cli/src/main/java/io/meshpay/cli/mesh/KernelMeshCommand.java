@@ -18,7 +18,7 @@ abstract class KernelMeshCommand extends MeshInterfaceCommand {
   abstract void show(MeshInterface mesh, ObjectNode json, Output output) throws IOException;
 
   @Override
-  final void run(Output output) throws IOException {
+  final void execute(Output output) throws IOException {
     try (MeshInterface mesh = MeshInterface.openIfMesh(interfaceName)) {
       ObjectNode json =
           result(mesh == null).put("interface", interfaceName).put("isInMesh", mesh != null);

@@ -13,7 +13,6 @@ import tools.jackson.databind.node.ObjectNode;
 @Command(
     name = "authorities",
     description = "Show which authorities are reachable, and whether they form a quorum.",
-    mixinStandardHelpOptions = true,
     footer = {"", "Exit codes: 0 a quorum is reachable, 3 no quorum is reachable."})
 final class MeshAuthoritiesCommand extends MeshSurveyCommand {
   @Override

@@ -15,8 +15,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 @Command(
     name = "bundles",
-    description = "Show the store-and-forward nodes and how many payments each holds.",
-    mixinStandardHelpOptions = true)
+    description = "Show the store-and-forward nodes and how many payments each holds.")
 final class MeshBundlesCommand extends MeshSurveyCommand {
   @Override
   Set<NodeService> queriedServices() {

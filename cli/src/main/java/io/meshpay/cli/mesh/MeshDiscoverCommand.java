@@ -14,8 +14,7 @@ import tools.jackson.databind.node.ObjectNode;
           + " nearest first.",
       "Authorities and gateways sign their address announcements; all other information"
           + " is unverified."
-    },
-    mixinStandardHelpOptions = true)
+    })
 final class MeshDiscoverCommand extends MeshSurveyCommand {
   @Override
   List<String> show(SurveyResult found, ObjectNode json) {

@@ -2,7 +2,7 @@ package io.meshpay.cli.mesh;
 
 import io.meshpay.command.CommandFailure;
 import io.meshpay.command.Output;
-import io.meshpay.command.client.PassphraseOption;
+import io.meshpay.command.client.WalletPassphraseOption;
 import io.meshpay.mesh.wifi.MeshInterface;
 import io.meshpay.mesh.wifi.MeshJoinSettings;
 import io.meshpay.mesh.wifi.MeshParameter;
@@ -24,7 +24,6 @@ import picocli.CommandLine.Option;
 @Command(
     name = "join",
     description = "Join a mesh. This disconnects the radio from its current network. Needs root.",
-    mixinStandardHelpOptions = true,
     footer = {
       "",
       "Linux mesh parameters for --set:",
@@ -85,7 +84,7 @@ final class MeshJoinCommand extends MeshInterfaceCommand {
   private @Nullable Integer staggerSeconds;
 
   @Override
-  void run(Output output) throws IOException, CommandFailure, InterruptedException {
+  void execute(Output output) throws IOException, CommandFailure, InterruptedException {
     MeshJoinSettings setup;
     try {
       setup = new MeshJoinSettings(id, MeshJoinSettings.frequencyMhz(channel), parameters());
@@ -112,7 +111,7 @@ final class MeshJoinCommand extends MeshInterfaceCommand {
 
   private @Nullable String password() throws CommandFailure {
     try {
-      return passwordFile == null ? null : new String(PassphraseOption.read(passwordFile));
+      return passwordFile == null ? null : new String(WalletPassphraseOption.read(passwordFile));
     } catch (IOException e) {
       throw CommandFailure.of(e);
     }

@@ -1,6 +1,7 @@
 package io.meshpay.cli.mesh;
 
 import io.meshpay.command.CommandFailure;
+import io.meshpay.command.JsonCommand;
 import io.meshpay.command.Output;
 import io.meshpay.command.file.OwnerOnlyFiles;
 import io.meshpay.mesh.security.MeshKeyFile;
@@ -11,12 +12,8 @@ import io.meshpay.protocol.file.FailureText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 import tools.jackson.databind.node.ObjectNode;
 
 /** {@code meshpay mesh key}: creates or rotates the shared key that protects mesh traffic. */
@@ -34,9 +31,8 @@ import tools.jackson.databind.node.ObjectNode;
       "  meshpay mesh key add mesh.key",
       "  meshpay mesh key use mesh.key",
       "  meshpay mesh key drop mesh.key"
-    },
-    mixinStandardHelpOptions = true)
-final class MeshKeyCommand implements Callable<Integer> {
+    })
+final class MeshKeyCommand extends JsonCommand {
   /** The action to apply to the key file. */
   enum Step {
     CREATE,
@@ -45,8 +41,6 @@ final class MeshKeyCommand implements Callable<Integer> {
     USE,
     DROP
   }
-
-  @Spec private CommandSpec spec;
 
   @Parameters(
       index = "0",
@@ -63,32 +57,18 @@ final class MeshKeyCommand implements Callable<Integer> {
   @Parameters(index = "1", paramLabel = "FILE", description = "The key file, such as mesh.key.")
   private Path file;
 
-  @Option(names = "--json", description = "Print the result as one line of JSON.")
-  private boolean isJson;
-
   @Override
-  public Integer call() {
-    Output output = new Output(spec.commandLine().getOut(), spec.commandLine().getErr(), isJson);
-    try {
-      MeshKeys keys = step == Step.CREATE ? create() : change(read());
-      ObjectNode json = Output.object().put("used", keys.primaryId());
-      keys.ids().forEach(json.putArray("keys")::add);
-      output.result(
-          json,
-          keys.ids().stream()
-              .map(
-                  id ->
-                      id + (id.equals(keys.primaryId()) ? "  used for sending" : "  accepted only"))
-              .toArray(String[]::new));
-      return ExitCode.DONE;
-    } catch (CommandFailure failure) {
-      output.failure(failure, Output.object());
-      return failure.exitCode();
-    } catch (IOException e) {
-      CommandFailure failure = CommandFailure.of(e);
-      output.failure(failure, Output.object());
-      return failure.exitCode();
-    }
+  protected int run(Output output) throws CommandFailure, IOException {
+    MeshKeys keys = step == Step.CREATE ? create() : change(read());
+    ObjectNode json = Output.object().put("used", keys.primaryId());
+    keys.ids().forEach(json.putArray("keys")::add);
+    output.result(
+        json,
+        keys.ids().stream()
+            .map(
+                id -> id + (id.equals(keys.primaryId()) ? "  used for sending" : "  accepted only"))
+            .toList());
+    return ExitCode.DONE;
   }
 
   private MeshKeys create() throws IOException, CommandFailure {

@@ -8,11 +8,10 @@ import picocli.CommandLine.Command;
 /** {@code meshpay mesh leave}: leaves the mesh and brings the interface down. */
 @Command(
     name = "leave",
-    description = "Leave the mesh and free the radio for other networks. Needs root.",
-    mixinStandardHelpOptions = true)
+    description = "Leave the mesh and free the radio for other networks. Needs root.")
 final class MeshLeaveCommand extends MeshInterfaceCommand {
   @Override
-  void run(Output output) throws IOException {
+  void execute(Output output) throws IOException {
     try (MeshInterface mesh = MeshInterface.open(interfaceName)) {
       mesh.leave();
     }

@@ -1,10 +1,10 @@
 package io.meshpay.cli.mesh;
 
 import io.meshpay.command.Output;
+import io.meshpay.command.Table;
 import io.meshpay.mesh.wifi.MeshInterface;
 import io.meshpay.mesh.wifi.MeshPath;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -14,14 +14,12 @@ import tools.jackson.databind.node.ObjectNode;
 /** {@code meshpay mesh paths}: lists the kernel's mesh routing table. */
 @Command(
     name = "paths",
-    description = "List recently used routes to other radios, with their hop counts.",
-    mixinStandardHelpOptions = true)
+    description = "List recently used routes to other radios, with their hop counts.")
 final class MeshPathsCommand extends KernelMeshCommand {
   @Override
   void show(MeshInterface mesh, ObjectNode json, Output output) throws IOException {
     ArrayNode paths = json.putArray("paths");
-    List<String> lines = new ArrayList<>();
-    lines.add("%-17s  %-17s  %4s  %7s  %s".formatted("to", "by", "hops", "metric", "state"));
+    Table table = new Table("%-17s  %-17s  %4s  %7s  %s", "to", "by", "hops", "metric", "state");
     for (MeshPath each :
         mesh.paths().stream().sorted(Comparator.comparing(MeshPath::destination)).toList()) {
       paths
@@ -33,15 +31,11 @@ final class MeshPathsCommand extends KernelMeshCommand {
           .put("expiryMillis", each.expiryMillis())
           .put("isActive", each.isActive())
           .put("changes", each.changes());
-      lines.add(
-          "%-17s  %-17s  %4d  %7d  %s"
-              .formatted(
-                  each.destination(), each.nextHop(), each.hops(), each.metric(), state(each)));
+      table.row(each.destination(), each.nextHop(), each.hops(), each.metric(), state(each));
     }
-    if (paths.isEmpty()) {
-      lines.set(0, "No route to another radio was used recently.");
-    }
-    output.result(json, lines.toArray(String[]::new));
+    output.result(
+        json,
+        paths.isEmpty() ? List.of("No route to another radio was used recently.") : table.lines());
   }
 
   private static String state(MeshPath path) {

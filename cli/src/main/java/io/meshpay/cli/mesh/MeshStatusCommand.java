@@ -16,12 +16,10 @@ import tools.jackson.databind.node.ObjectNode;
 @Command(
     name = "status",
     description =
-        "Show whether an interface is in a mesh, its number of peers, and its parameters.",
-    mixinStandardHelpOptions = true)
+        "Show whether an interface is in a mesh, its number of peers, and its parameters.")
 final class MeshStatusCommand extends KernelMeshCommand {
   @Override
   void show(MeshInterface mesh, ObjectNode json, Output output) throws IOException {
-
     List<MeshNeighbour> neighbours = mesh.neighbours();
     long peers = neighbours.stream().filter(MeshNeighbour::isConnected).count();
     long paths = mesh.paths().stream().filter(MeshPath::isActive).count();
@@ -46,6 +44,6 @@ final class MeshStatusCommand extends KernelMeshCommand {
           set.put(parameter.text(), value);
           lines.add("  %-20s %6d".formatted(parameter.text(), value));
         });
-    output.result(json, lines.toArray(String[]::new));
+    output.result(json, lines);
   }
 }

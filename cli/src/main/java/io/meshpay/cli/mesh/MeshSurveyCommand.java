@@ -53,7 +53,7 @@ abstract class MeshSurveyCommand extends MeshInterfaceCommand {
   abstract List<String> show(SurveyResult found, ObjectNode json) throws CommandFailure;
 
   @Override
-  final void run(Output output) throws IOException, CommandFailure, InterruptedException {
+  final void execute(Output output) throws IOException, CommandFailure, InterruptedException {
     if (seconds < 1 || seconds > SECONDS_MAX) {
       throw CommandFailure.usage("--seconds must be 1 to " + SECONDS_MAX + ", not " + seconds);
     }
@@ -69,7 +69,7 @@ abstract class MeshSurveyCommand extends MeshInterfaceCommand {
               + " the current mesh.key is in the same directory as "
               + committeeOption.file());
     }
-    output.result(json, lines.toArray(String[]::new));
+    output.result(json, lines);
   }
 
   private SurveyResult survey(Committee committee)

@@ -21,8 +21,7 @@ import tools.jackson.databind.node.ObjectNode;
           + " count is known.",
       "Frames take the route with the least airtime, which may be more hops than the"
           + " tree shows."
-    },
-    mixinStandardHelpOptions = true)
+    })
 final class MeshTopologyCommand extends MeshSurveyCommand {
   @Option(
       names = "--svg",

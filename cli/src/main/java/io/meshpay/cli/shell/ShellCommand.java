@@ -1,19 +1,18 @@
 package io.meshpay.cli.shell;
 
+import io.meshpay.command.BaseCommand;
 import io.meshpay.command.CommandFactory;
+import io.meshpay.command.Output;
 import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.protocol.text.SavedText;
 import java.io.BufferedReader;
 import java.io.Console;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 
 /**
  * {@code meshpay shell}: runs wallet and mesh commands from an interactive prompt or from standard
@@ -26,10 +25,8 @@ import picocli.CommandLine.Spec;
       "Accepts the commands of meshpay wallet, mesh and carry, and passes them the"
           + " options given here. Without a terminal, runs the lines of standard input until"
           + " one fails, and exits with that line's exit code."
-    },
-    mixinStandardHelpOptions = true)
-public final class ShellCommand implements Callable<Integer> {
-  @Spec private CommandSpec spec;
+    })
+public final class ShellCommand extends BaseCommand {
   @ParentCommand private CommandFactory commands;
 
   @Option(names = "--wallet", paramLabel = "FILE", description = "The wallet file.")
@@ -52,9 +49,8 @@ public final class ShellCommand implements Callable<Integer> {
 
   @Override
   @SuppressWarnings("SystemConsoleNull") // null without the module jdk.internal.le
-  public Integer call() throws IOException {
-    ShellSession session =
-        new ShellSession(commands, spec.commandLine().getOut(), spec.commandLine().getErr());
+  protected int run(Output output) throws IOException {
+    ShellSession session = new ShellSession(commands, out(), err());
     session.preset("--wallet", wallet);
     session.preset("--committee", committee);
     session.preset("--interface", interfaceName);

@@ -1,18 +1,18 @@
 package io.meshpay.cli.wallet;
 
 import io.meshpay.client.committee.CommitteeStore;
-import io.meshpay.client.net.NoTransportException;
 import io.meshpay.client.session.Wording;
 import io.meshpay.client.wallet.PendingOrder;
 import io.meshpay.client.wallet.Wallet;
 import io.meshpay.client.wallet.WalletException;
 import io.meshpay.command.CommandFailure;
+import io.meshpay.command.JsonCommand;
 import io.meshpay.command.Output;
 import io.meshpay.command.client.CommitteeOption;
 import io.meshpay.command.client.Connection;
 import io.meshpay.command.client.NetworkOptions;
-import io.meshpay.command.client.PassphraseOption;
 import io.meshpay.command.client.TokenOption;
+import io.meshpay.command.client.WalletPassphraseOption;
 import io.meshpay.mesh.discovery.MeshDiscovery;
 import io.meshpay.mesh.dtn.DtnPayment;
 import io.meshpay.mesh.dtn.DtnService;
@@ -67,13 +67,12 @@ import tools.jackson.databind.node.ObjectNode;
       "  meshpay carry --committee committee.json --interface mesh0",
       "  meshpay carry --committee committee.json --interface mesh0 --wallet my.wallet \\",
       "    --to ADDRESS --amount 3.50"
-    },
-    mixinStandardHelpOptions = true)
-public final class CarryCommand extends WalletSubcommand {
+    })
+public final class CarryCommand extends JsonCommand {
   private static final long POLL_INTERVAL_MILLIS = 500;
 
   @Mixin private CommitteeOption committeeOption;
-  @Mixin private PassphraseOption passphrase;
+  @Mixin private WalletPassphraseOption passphrase;
   @Mixin private TokenOption tokenOption;
 
   @Option(
@@ -139,7 +138,7 @@ public final class CarryCommand extends WalletSubcommand {
   private final BlockingQueue<TransferCertificate> certified = new LinkedBlockingQueue<>();
 
   @Override
-  int run(Output output) throws CommandFailure, IOException, WalletException, NoTransportException {
+  protected int run(Output output) throws CommandFailure, IOException, WalletException {
     if ((address == null) != (amountText == null) || (address != null && walletFile == null)) {
       throw CommandFailure.usage("--to and --amount must be given together, and require --wallet");
     }

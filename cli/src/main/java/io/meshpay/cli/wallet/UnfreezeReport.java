@@ -109,6 +109,6 @@ final class UnfreezeReport {
     lines.add(
         "The account is unfrozen. Use only one copy of the wallet from now on. For the receipts, run: "
             + next.history());
-    output.result(json, lines.toArray(String[]::new));
+    output.result(json, lines);
   }
 }

@@ -4,6 +4,7 @@ import io.meshpay.client.wallet.DiskWalletStorage;
 import io.meshpay.client.wallet.Wallet;
 import io.meshpay.client.wallet.WalletException;
 import io.meshpay.command.CommandFailure;
+import io.meshpay.command.JsonCommand;
 import io.meshpay.command.Output;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.error.ExitCode;
@@ -14,13 +15,12 @@ import picocli.CommandLine.Mixin;
 /** {@code meshpay wallet address}: prints the wallet's address. */
 @Command(
     name = "address",
-    description = "Print the address at which this wallet receives payments.",
-    mixinStandardHelpOptions = true)
-final class WalletAddressCommand extends WalletSubcommand {
+    description = "Print the address at which this wallet receives payments.")
+final class WalletAddressCommand extends JsonCommand {
   @Mixin WalletOption wallet;
 
   @Override
-  int run(Output output) throws CommandFailure, IOException, WalletException {
+  protected int run(Output output) throws CommandFailure, IOException, WalletException {
     try (DiskWalletStorage storage = wallet.storage()) {
       String address = Address.format(Wallet.view(storage).account());
       output.result(Output.object().put("address", address), address);

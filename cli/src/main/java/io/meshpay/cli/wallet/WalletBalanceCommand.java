@@ -1,7 +1,6 @@
 package io.meshpay.cli.wallet;
 
 import io.meshpay.client.flow.QueryOutcome;
-import io.meshpay.client.net.NoTransportException;
 import io.meshpay.client.session.Wording;
 import io.meshpay.client.wallet.DiskWalletStorage;
 import io.meshpay.client.wallet.PendingOrder;
@@ -10,7 +9,6 @@ import io.meshpay.client.wallet.WalletException;
 import io.meshpay.client.wallet.WalletView;
 import io.meshpay.command.CommandFailure;
 import io.meshpay.command.Output;
-import io.meshpay.command.client.CommitteeOption;
 import io.meshpay.command.client.Connection;
 import io.meshpay.command.client.NetworkOptions;
 import io.meshpay.command.client.TokenOption;
@@ -40,18 +38,15 @@ import tools.jackson.databind.node.ObjectNode;
  */
 @Command(
     name = "balance",
-    description = "Show the wallet's balance, as reported by a quorum of authorities.",
-    mixinStandardHelpOptions = true)
+    description = "Show the wallet's balance, as reported by a quorum of authorities.")
 final class WalletBalanceCommand extends WalletSubcommand {
-  @Mixin WalletOption wallet;
-  @Mixin CommitteeOption committeeOption;
   @Mixin NetworkOptions network;
 
   @Option(names = "--token", paramLabel = "SYMBOL", description = "Show only this token.")
   @Nullable String symbol;
 
   @Override
-  int run(Output output) throws CommandFailure, IOException, WalletException, NoTransportException {
+  protected int run(Output output) throws CommandFailure, IOException, WalletException {
     Committee stored =
         committeeOption.read(
             network, known -> symbol == null || known.tokenBySymbol(symbol) != null);
@@ -60,24 +55,23 @@ final class WalletBalanceCommand extends WalletSubcommand {
     try (DiskWalletStorage storage = wallet.storage()) {
       view = Wallet.view(storage);
     }
-    try (Connection connection = Connection.open(stored, network, spec.commandLine().getErr())) {
+    try (Connection connection = network.connect(stored)) {
       QueryOutcome outcome = connection.calls().query(view.account());
       Committee committee = connection.committee();
       List<Token> tokens = selected == null ? committee.tokens() : List.of(selected);
       return switch (outcome) {
         case QueryOutcome.Answered account -> {
           show(output, committee, tokens, account, pending(view, account));
-          FollowUpCommands next = new FollowUpCommands(wallet.file, committeeOption.file());
           if (view.thaw() != null) {
-            output.warn("the account is being unfrozen; complete that with: " + next.resume());
+            output.warn("the account is being unfrozen; complete that with: " + next().resume());
           } else if (account.isFrozen()) {
-            output.warn(Wording.frozen(committee, account, next.unfreeze()));
+            output.warn(Wording.frozen(committee, account, next().unfreeze()));
           }
           WithdrawalOrder open = view.undecidedWithdrawal();
           if (open != null && WithdrawalReport.isExpired(open)) {
             output.warn(
                 "the withdrawal of %s has expired; to finish it and unlock the amount, run: %s"
-                    .formatted(Wording.payment(committee, open), next.resume()));
+                    .formatted(Wording.payment(committee, open), next().resume()));
           }
           yield ExitCode.DONE;
         }
@@ -150,7 +144,7 @@ final class WalletBalanceCommand extends WalletSubcommand {
           "The authorities are not in sync at the moment, so the balance includes only"
               + " funds that are certain to exist. Try again shortly.");
     }
-    output.result(json, lines.toArray(String[]::new));
+    output.result(json, lines);
   }
 
   private static BigInteger locked(QueryOutcome.Answered account, int token) {

@@ -4,8 +4,9 @@ import io.meshpay.client.wallet.DiskWalletStorage;
 import io.meshpay.client.wallet.Wallet;
 import io.meshpay.client.wallet.WalletException;
 import io.meshpay.command.CommandFailure;
+import io.meshpay.command.JsonCommand;
 import io.meshpay.command.Output;
-import io.meshpay.command.client.PassphraseOption;
+import io.meshpay.command.client.WalletPassphraseOption;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.protocol.error.ExitCode;
@@ -20,9 +21,8 @@ import picocli.CommandLine.Option;
 /** {@code meshpay wallet create}: generates a key and writes a new wallet file. */
 @Command(
     name = "create",
-    description = "Create a wallet. Back up the file: if you lose it, you lose the money.",
-    mixinStandardHelpOptions = true)
-final class WalletCreateCommand extends WalletSubcommand {
+    description = "Create a wallet. Back up the file: if you lose it, you lose the money.")
+final class WalletCreateCommand extends JsonCommand {
   @Option(
       names = "--wallet",
       required = true,
@@ -30,7 +30,7 @@ final class WalletCreateCommand extends WalletSubcommand {
       description = "The wallet file to create. Receipts are stored beside it in FILE.history.")
   Path file;
 
-  @Mixin PassphraseOption passphrase;
+  @Mixin WalletPassphraseOption passphrase;
 
   @Option(
       names = "--encrypt",
@@ -39,7 +39,7 @@ final class WalletCreateCommand extends WalletSubcommand {
   boolean isEncrypted;
 
   @Override
-  int run(Output output) throws CommandFailure, IOException, WalletException {
+  protected int run(Output output) throws CommandFailure, IOException, WalletException {
     SigningKey key = SigningKey.generate();
     try (DiskWalletStorage storage = WalletOption.storage(file)) {
       if (storage.exists()) {

@@ -4,6 +4,7 @@ import io.meshpay.client.wallet.DiskWalletStorage;
 import io.meshpay.client.wallet.Wallet;
 import io.meshpay.client.wallet.WalletException;
 import io.meshpay.command.CommandFailure;
+import io.meshpay.command.JsonCommand;
 import io.meshpay.command.Output;
 import io.meshpay.command.client.CommitteeOption;
 import io.meshpay.command.client.UserDefaults;
@@ -26,9 +27,8 @@ import tools.jackson.databind.node.ObjectNode;
       "Show or set the wallet and the committee file that commands use by default.",
       "Precedence: the command-line option, then MESHPAY_WALLET or MESHPAY_COMMITTEE,"
           + " then the default saved here."
-    },
-    mixinStandardHelpOptions = true)
-final class WalletDefaultsCommand extends WalletSubcommand {
+    })
+final class WalletDefaultsCommand extends JsonCommand {
   @Option(names = "--wallet", paramLabel = "FILE", description = "The new default wallet.")
   @Nullable Path wallet;
 
@@ -42,7 +42,7 @@ final class WalletDefaultsCommand extends WalletSubcommand {
   boolean isClearing;
 
   @Override
-  int run(Output output) throws CommandFailure, IOException, WalletException {
+  protected int run(Output output) throws CommandFailure, IOException, WalletException {
     UserDefaults defaults = new UserDefaults();
     Properties saved = isClearing ? new Properties() : defaults.read();
     if (wallet != null) {
@@ -69,7 +69,7 @@ final class WalletDefaultsCommand extends WalletSubcommand {
               : " (from " + UserDefaults.variable(key) + ")";
       lines.add(key + ": " + Objects.requireNonNullElse(value, "not set") + source);
     }
-    output.result(json, lines.toArray(String[]::new));
+    output.result(json, lines);
     return ExitCode.DONE;
   }
 }

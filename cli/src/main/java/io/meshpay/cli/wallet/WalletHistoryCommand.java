@@ -3,13 +3,11 @@ package io.meshpay.cli.wallet;
 import io.meshpay.client.flow.HistoryOutcome;
 import io.meshpay.client.flow.HistoryQuestion;
 import io.meshpay.client.history.HistoryPager;
-import io.meshpay.client.net.NoTransportException;
 import io.meshpay.client.wallet.DiskWalletStorage;
 import io.meshpay.client.wallet.Wallet;
 import io.meshpay.client.wallet.WalletException;
 import io.meshpay.command.CommandFailure;
 import io.meshpay.command.Output;
-import io.meshpay.command.client.CommitteeOption;
 import io.meshpay.command.client.Connection;
 import io.meshpay.command.client.NetworkOptions;
 import io.meshpay.protocol.committee.Committee;
@@ -33,11 +31,8 @@ import picocli.CommandLine.Option;
           + " a copy of the wallet. Every payment is verified, so none can be forged, but a"
           + " single authority can leave payments out. To compare, query other authorities"
           + " with --authority."
-    },
-    mixinStandardHelpOptions = true)
+    })
 final class WalletHistoryCommand extends WalletSubcommand {
-  @Mixin WalletOption wallet;
-  @Mixin CommitteeOption committeeOption;
   @Mixin HistoryRangeOptions range;
 
   @Option(
@@ -64,7 +59,7 @@ final class WalletHistoryCommand extends WalletSubcommand {
   @Mixin NetworkOptions network;
 
   @Override
-  int run(Output output) throws CommandFailure, IOException, WalletException, NoTransportException {
+  protected int run(Output output) throws CommandFailure, IOException, WalletException {
     range.check();
     if (!isFromCommittee && (authority != null || isSaving)) {
       throw CommandFailure.usage("--authority and --save require --from-committee");
@@ -83,17 +78,13 @@ final class WalletHistoryCommand extends WalletSubcommand {
     return ExitCode.DONE;
   }
 
-  private FollowUpCommands nextSteps() {
-    return new FollowUpCommands(wallet.file, committeeOption.file());
-  }
-
   private List<Object> command() {
     return List.of(
         "wallet", "history", "--wallet", wallet.file, "--committee", committeeOption.file());
   }
 
   private void listFromCommittee(Output output, Committee stored)
-      throws CommandFailure, IOException, WalletException, NoTransportException {
+      throws CommandFailure, IOException, WalletException {
     int asked = RemoteHistoryPrinter.authority(stored, authority);
     HistoryQuestion request;
     try (DiskWalletStorage storage = wallet.storage()) {
@@ -107,7 +98,7 @@ final class WalletHistoryCommand extends WalletSubcommand {
     }
     HistoryOutcome outcome;
     Committee committee;
-    try (Connection connection = Connection.open(stored, network, spec.commandLine().getErr())) {
+    try (Connection connection = network.connect(stored)) {
       outcome =
           range.isUnlimited()
               ? HistoryPager.readAll(connection.calls()::history, request, range.day::includes)
@@ -116,14 +107,14 @@ final class WalletHistoryCommand extends WalletSubcommand {
     }
     List<Object> command = new ArrayList<>(command());
     command.add("--from-committee");
-    new RemoteHistoryPrinter(output, committee, wallet, isSaving, range, command, nextSteps())
+    new RemoteHistoryPrinter(output, committee, wallet, isSaving, range, command, next())
         .show(request, outcome, failureDetails);
   }
 
   private void listLocal(Output output, Committee committee)
       throws CommandFailure, IOException, WalletException {
     try (DiskWalletStorage storage = wallet.storage()) {
-      new LocalHistoryPrinter(output, committee, Wallet.view(storage), range, nextSteps())
+      new LocalHistoryPrinter(output, committee, Wallet.view(storage), range, next())
           .show(command());
     }
   }

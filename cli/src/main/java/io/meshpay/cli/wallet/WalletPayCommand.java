@@ -1,6 +1,5 @@
 package io.meshpay.cli.wallet;
 
-import io.meshpay.client.net.NoTransportException;
 import io.meshpay.client.request.PaymentRequest;
 import io.meshpay.client.session.PaymentResult;
 import io.meshpay.client.session.RequestPayments;
@@ -10,11 +9,10 @@ import io.meshpay.client.wallet.Wallet;
 import io.meshpay.client.wallet.WalletException;
 import io.meshpay.command.CommandFailure;
 import io.meshpay.command.Output;
-import io.meshpay.command.client.CommitteeOption;
 import io.meshpay.command.client.Connection;
 import io.meshpay.command.client.NetworkOptions;
-import io.meshpay.command.client.PassphraseOption;
 import io.meshpay.command.client.TokenOption;
+import io.meshpay.command.client.WalletPassphraseOption;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.address.InvalidAddressException;
 import io.meshpay.protocol.certificate.Certificate;
@@ -41,14 +39,11 @@ import picocli.CommandLine.Option;
       "A payment is final as soon as a quorum has voted for it. If a payment is"
           + " pending, repeat the command to complete it. The wallet makes no other payment"
           + " until then."
-    },
-    mixinStandardHelpOptions = true)
+    })
 final class WalletPayCommand extends WalletSubcommand {
-  @Mixin WalletOption wallet;
-  @Mixin CommitteeOption committeeOption;
   @Mixin TokenOption tokenOption;
   @Mixin NetworkOptions network;
-  @Mixin PassphraseOption passphrase;
+  @Mixin WalletPassphraseOption passphrase;
 
   @Option(names = "--to", paramLabel = "ADDRESS", description = "The payee's address.")
   @Nullable String address;
@@ -71,23 +66,20 @@ final class WalletPayCommand extends WalletSubcommand {
   @Nullable Path receipt;
 
   @Override
-  int run(Output output) throws CommandFailure, IOException, WalletException, NoTransportException {
+  protected int run(Output output) throws CommandFailure, IOException, WalletException {
     Committee committee =
         committeeOption.read(
             network,
             known -> tokenOption.isKnownTo(known) && TokenOption.isKnownTo(known, requestText));
-    FollowUpCommands next = new FollowUpCommands(wallet.file, committeeOption.file());
     PaymentRequest wanted = wanted(committee);
-    try (Wallet opened = wallet.open()) {
-      output.warn(next.notice(opened));
+    try (Wallet opened = openWallet(output)) {
       if (receipt != null) {
         PendingOrder pending = opened.pendingOrder();
         ReceiptFile.checkWritable(receipt, pending == null ? null : pending.order());
       }
       SigningKey key = WalletUnlocker.unlock(opened, passphrase);
-      try (Connection connection =
-          Connection.open(committee, network, spec.commandLine().getErr())) {
-        WalletSession session = connection.session(opened, next.resume(), wanted::orderId);
+      try (Connection connection = network.connect(committee)) {
+        WalletSession session = connection.session(opened, next().resume(), wanted::orderId);
         PaymentResult result =
             requestText == null
                 ? session.pay(key, wanted.payee(), wanted.token().id(), wanted.amount())
@@ -96,7 +88,7 @@ final class WalletPayCommand extends WalletSubcommand {
         if (!wanted.reference().isEmpty()) {
           output.note("For: " + SavedText.printable(wanted.reference()));
         }
-        PaymentReport.show(output, connection.committee(), result, next, receipt, failureDetails);
+        PaymentReport.show(output, connection.committee(), result, next(), receipt, failureDetails);
         connection.linger();
       }
     }

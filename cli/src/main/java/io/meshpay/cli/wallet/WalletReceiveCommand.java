@@ -1,7 +1,6 @@
 package io.meshpay.cli.wallet;
 
 import io.meshpay.client.flow.QueryOutcome;
-import io.meshpay.client.net.NoTransportException;
 import io.meshpay.client.session.PaymentResult;
 import io.meshpay.client.session.WalletSession;
 import io.meshpay.client.session.Wording;
@@ -10,7 +9,6 @@ import io.meshpay.client.wallet.Wallet;
 import io.meshpay.client.wallet.WalletException;
 import io.meshpay.command.CommandFailure;
 import io.meshpay.command.Output;
-import io.meshpay.command.client.CommitteeOption;
 import io.meshpay.command.client.Connection;
 import io.meshpay.command.client.NetworkOptions;
 import io.meshpay.command.client.TokenOption;
@@ -43,11 +41,8 @@ import tools.jackson.databind.node.ObjectNode;
           + " (ALREADY_RECEIVED). To repeat the command safely after a crash or a failure to"
           + " reach a quorum, name the purchase with --sale. Repeating it with the same"
           + " --sale gives the same result; a different --sale gives exit code 1."
-    },
-    mixinStandardHelpOptions = true)
+    })
 final class WalletReceiveCommand extends WalletSubcommand {
-  @Mixin WalletOption wallet;
-  @Mixin CommitteeOption committeeOption;
   @Mixin TokenOption tokenOption;
   @Mixin NetworkOptions network;
 
@@ -77,7 +72,7 @@ final class WalletReceiveCommand extends WalletSubcommand {
   @Nullable String amountText;
 
   @Override
-  int run(Output output) throws CommandFailure, IOException, WalletException, NoTransportException {
+  protected int run(Output output) throws CommandFailure, IOException, WalletException {
     if (sale != null && (sale.isBlank() || sale.length() > Wallet.SALE_CHARACTERS_MAX)) {
       throw CommandFailure.usage(
           "--sale has "
@@ -90,9 +85,7 @@ final class WalletReceiveCommand extends WalletSubcommand {
     Certificate certificate = ReceiptFile.read(receipt).certificate();
     Committee committee = WalletVerifyCommand.covering(stored, certificate, network);
     WalletVerifyCommand.check(committee, certificate);
-    FollowUpCommands next = new FollowUpCommands(wallet.file, committeeOption.file());
-    try (Wallet opened = wallet.open()) {
-      output.warn(next.notice(opened));
+    try (Wallet opened = openWallet(output)) {
       String own = Address.format(opened.account());
       if (!ResultFormatter.recipient(certificate.order()).equals(own)) {
         throw CommandFailure.refused(
@@ -103,9 +96,8 @@ final class WalletReceiveCommand extends WalletSubcommand {
                 + own);
       }
       checkAmount(committee, certificate);
-      try (Connection connection =
-          Connection.open(committee, network, spec.commandLine().getErr())) {
-        WalletSession session = connection.session(opened, next.resume());
+      try (Connection connection = network.connect(committee)) {
+        WalletSession session = connection.session(opened, next().resume());
         receive(output, session, certificate);
         connection.linger();
       }

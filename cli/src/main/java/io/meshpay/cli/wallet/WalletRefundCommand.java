@@ -1,6 +1,5 @@
 package io.meshpay.cli.wallet;
 
-import io.meshpay.client.net.NoTransportException;
 import io.meshpay.client.request.RefundId;
 import io.meshpay.client.session.PaymentResult;
 import io.meshpay.client.session.Refunds;
@@ -10,11 +9,10 @@ import io.meshpay.client.wallet.Wallet;
 import io.meshpay.client.wallet.WalletException;
 import io.meshpay.command.CommandFailure;
 import io.meshpay.command.Output;
-import io.meshpay.command.client.CommitteeOption;
 import io.meshpay.command.client.Connection;
 import io.meshpay.command.client.NetworkOptions;
-import io.meshpay.command.client.PassphraseOption;
 import io.meshpay.command.client.TokenOption;
+import io.meshpay.command.client.WalletPassphraseOption;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.committee.Committee;
@@ -40,7 +38,6 @@ import picocli.CommandLine.Option;
       "The command is safe to repeat, for example after a crash: it does not pay again."
           + " To make a second refund of the same payment, add --number 2."
     },
-    mixinStandardHelpOptions = true,
     footer = {
       "",
       "Example, using the 8-character order id at the end of a line of \"wallet history\":",
@@ -56,10 +53,8 @@ final class WalletRefundCommand extends WalletSubcommand {
 
   private static final int LISTED_MATCHES_MAX = 20;
 
-  @Mixin WalletOption wallet;
-  @Mixin CommitteeOption committeeOption;
   @Mixin NetworkOptions network;
-  @Mixin PassphraseOption passphrase;
+  @Mixin WalletPassphraseOption passphrase;
 
   @Option(
       names = "--receipt",
@@ -93,7 +88,7 @@ final class WalletRefundCommand extends WalletSubcommand {
   int number;
 
   @Override
-  int run(Output output) throws CommandFailure, IOException, WalletException, NoTransportException {
+  protected int run(Output output) throws CommandFailure, IOException, WalletException {
     if ((receipt == null) == (orderId == null)) {
       throw CommandFailure.usage("specify the payment to refund with either --receipt or --order");
     }
@@ -101,9 +96,7 @@ final class WalletRefundCommand extends WalletSubcommand {
       throw CommandFailure.usage("--number must be between 1 and " + RefundId.NUMBER_MAX);
     }
     Committee stored = committeeOption.read();
-    FollowUpCommands next = new FollowUpCommands(wallet.file, committeeOption.file());
-    try (Wallet opened = wallet.open()) {
-      output.warn(next.notice(opened));
+    try (Wallet opened = openWallet(output)) {
       Certificate paid = paid(stored, opened);
       Committee committee = WalletVerifyCommand.covering(stored, paid, network);
       WalletVerifyCommand.check(committee, paid);
@@ -112,10 +105,9 @@ final class WalletRefundCommand extends WalletSubcommand {
               committee.token(paid.order().token()), "a verified order must have a known token");
       long amount = amountText == null ? Refunds.REST : TokenOption.amount(token, amountText);
       SigningKey key = WalletUnlocker.unlock(opened, passphrase);
-      try (Connection connection =
-          Connection.open(committee, network, spec.commandLine().getErr())) {
+      try (Connection connection = network.connect(committee)) {
         Refunds refunds =
-            new Refunds(opened, orderIds -> connection.session(opened, next.resume(), orderIds));
+            new Refunds(opened, orderIds -> connection.session(opened, next().resume(), orderIds));
         Refunds.Result result = refunds.give(key, paid, amount, number);
         if (result.wasMadeBefore()
             && result.payment() instanceof PaymentResult.Confirmed(Certificate made, _)) {
@@ -130,7 +122,7 @@ final class WalletRefundCommand extends WalletSubcommand {
               output,
               connection.committee(),
               result.payment(),
-              next,
+              next(),
               null,
               failureDetails);
         }

@@ -1,6 +1,5 @@
 package io.meshpay.cli.wallet;
 
-import io.meshpay.client.net.NoTransportException;
 import io.meshpay.client.request.PaymentRequest;
 import io.meshpay.client.request.QrCode;
 import io.meshpay.client.request.RequestId;
@@ -8,7 +7,6 @@ import io.meshpay.client.wallet.Wallet;
 import io.meshpay.client.wallet.WalletException;
 import io.meshpay.command.CommandFailure;
 import io.meshpay.command.Output;
-import io.meshpay.command.client.CommitteeOption;
 import io.meshpay.command.client.Connection;
 import io.meshpay.command.client.NetworkOptions;
 import io.meshpay.command.client.TokenOption;
@@ -39,11 +37,8 @@ import tools.jackson.databind.node.ObjectNode;
       "With --wait, reports when the request is paid. Hand over the goods only if the"
           + " command ends with exit code 0. Code 1 means not paid, and 3 means that the"
           + " outcome is unknown. Other commands can use the wallet during the wait."
-    },
-    mixinStandardHelpOptions = true)
+    })
 final class WalletRequestCommand extends WalletSubcommand {
-  @Mixin WalletOption wallet;
-  @Mixin CommitteeOption committeeOption;
   @Mixin TokenOption tokenOption;
   @Mixin NetworkOptions network;
 
@@ -81,7 +76,7 @@ final class WalletRequestCommand extends WalletSubcommand {
   @Nullable Long waitMillis;
 
   @Override
-  int run(Output output) throws CommandFailure, IOException, WalletException, NoTransportException {
+  protected int run(Output output) throws CommandFailure, IOException, WalletException {
     Committee committee =
         committeeOption.read(
             network,
@@ -90,10 +85,8 @@ final class WalletRequestCommand extends WalletSubcommand {
       throw CommandFailure.usage(
           "give either --amount for a new request or --check for an earlier one");
     }
-    FollowUpCommands next = new FollowUpCommands(wallet.file, committeeOption.file());
     PaymentRequest request;
-    try (Wallet opened = wallet.open()) {
-      output.warn(next.notice(opened));
+    try (Wallet opened = openWallet(output)) {
       opened.checkLedger(committee);
       request =
           earlier == null
@@ -105,9 +98,8 @@ final class WalletRequestCommand extends WalletSubcommand {
       show(output, request);
     }
     if (waitMillis != null || earlier != null) {
-      try (Connection connection =
-          Connection.open(committee, network, spec.commandLine().getErr())) {
-        new PaymentRequestWaiter(output, connection, next, request)
+      try (Connection connection = network.connect(committee)) {
+        new PaymentRequestWaiter(output, connection, next(), request)
             .run(Objects.requireNonNullElse(waitMillis, 0L), earlier != null, failureDetails);
       }
     }

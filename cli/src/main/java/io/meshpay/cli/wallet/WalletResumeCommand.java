@@ -1,7 +1,6 @@
 package io.meshpay.cli.wallet;
 
 import io.meshpay.client.flow.SettlementOutcome;
-import io.meshpay.client.net.NoTransportException;
 import io.meshpay.client.session.PaymentResult;
 import io.meshpay.client.session.UnfreezeResult;
 import io.meshpay.client.session.WalletSession;
@@ -11,7 +10,6 @@ import io.meshpay.client.wallet.Wallet;
 import io.meshpay.client.wallet.WalletException;
 import io.meshpay.command.CommandFailure;
 import io.meshpay.command.Output;
-import io.meshpay.command.client.CommitteeOption;
 import io.meshpay.command.client.Connection;
 import io.meshpay.command.client.NetworkOptions;
 import io.meshpay.protocol.certificate.Certificate;
@@ -35,11 +33,8 @@ import picocli.CommandLine.Option;
       "Also delivers certificates that the committee has not acknowledged, completes a"
           + " payment that a copy of the wallet started, and completes a withdrawal that no"
           + " gateway has paid out yet. A cancelled or expired withdrawal is voided."
-    },
-    mixinStandardHelpOptions = true)
+    })
 final class WalletResumeCommand extends WalletSubcommand {
-  @Mixin WalletOption wallet;
-  @Mixin CommitteeOption committeeOption;
   @Mixin NetworkOptions network;
 
   @Mixin UnusedPassphraseOption passphrase;
@@ -51,18 +46,15 @@ final class WalletResumeCommand extends WalletSubcommand {
   @Nullable Path receipt;
 
   @Override
-  int run(Output output) throws CommandFailure, IOException, WalletException, NoTransportException {
+  protected int run(Output output) throws CommandFailure, IOException, WalletException {
     Committee committee = committeeOption.read();
-    FollowUpCommands next = new FollowUpCommands(wallet.file, committeeOption.file());
-    try (Wallet opened = wallet.open()) {
-      output.warn(next.notice(opened));
+    try (Wallet opened = openWallet(output)) {
       PendingOrder pending = opened.pendingOrder();
       if (receipt != null && pending != null) {
         ReceiptFile.checkWritable(receipt, pending.order());
       }
-      try (Connection connection =
-          Connection.open(committee, network, spec.commandLine().getErr())) {
-        WalletSession session = connection.session(opened, next.resume());
+      try (Connection connection = network.connect(committee)) {
+        WalletSession session = connection.session(opened, next().resume());
         PaymentResult result = session.resume();
         output.warn(session.notice());
         OpenWithdrawal open = opened.openWithdrawal();
@@ -71,7 +63,7 @@ final class WalletResumeCommand extends WalletSubcommand {
         Outcome wanted = receipted == null ? requested : receipted.outcome();
         UnfreezeResult.Unfrozen unfrozen = session.unfrozen();
         if (unfrozen != null) {
-          UnfreezeReport.show(output, connection.committee(), unfrozen, pending, next);
+          UnfreezeReport.show(output, connection.committee(), unfrozen, pending, next());
           Certificate own = pending == null ? null : unfrozen.receipt(pending.order());
           if (receipt != null && own != null) {
             ReceiptFile.write(receipt, own);
@@ -82,10 +74,11 @@ final class WalletResumeCommand extends WalletSubcommand {
                   connection.committee(),
                   open.certificate().order(),
                   opened.view().references(),
-                  next)
+                  next())
               .show(output, outcome, wanted, failureDetails);
         } else {
-          PaymentReport.show(output, connection.committee(), result, next, receipt, failureDetails);
+          PaymentReport.show(
+              output, connection.committee(), result, next(), receipt, failureDetails);
           output.warn(
               open == null
                   ? null

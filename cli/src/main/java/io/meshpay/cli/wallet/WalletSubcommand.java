@@ -1,46 +1,28 @@
 package io.meshpay.cli.wallet;
 
-import io.meshpay.client.net.NoTransportException;
+import io.meshpay.client.wallet.Wallet;
 import io.meshpay.client.wallet.WalletException;
 import io.meshpay.command.CommandFailure;
+import io.meshpay.command.JsonCommand;
 import io.meshpay.command.Output;
+import io.meshpay.command.client.CommitteeOption;
 import java.io.IOException;
-import java.util.concurrent.Callable;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
-import tools.jackson.databind.node.ObjectNode;
+import picocli.CommandLine.Mixin;
 
-/** Base class of the wallet commands: handles {@code --json} and maps failures to exit codes. */
-abstract class WalletSubcommand implements Callable<Integer> {
-  @Spec CommandSpec spec;
+/** Base class of the wallet commands that need both a wallet and a committee file. */
+abstract class WalletSubcommand extends JsonCommand {
+  @Mixin WalletOption wallet;
+  @Mixin CommitteeOption committeeOption;
 
-  @Option(names = "--json", description = "Print the result as one line of JSON.")
-  boolean isJson;
-
-  /** Additional JSON fields to print if the command fails. */
-  final ObjectNode failureDetails = Output.object();
-
-  /** Runs the command and returns its exit code. */
-  abstract int run(Output output)
-      throws CommandFailure, IOException, WalletException, NoTransportException;
-
-  @Override
-  public final Integer call() {
-    Output output = new Output(spec.commandLine().getOut(), spec.commandLine().getErr(), isJson);
-    try {
-      return run(output);
-    } catch (CommandFailure e) {
-      return fail(output, e);
-    } catch (WalletException e) {
-      return fail(output, CommandFailure.of(e));
-    } catch (IOException e) {
-      return fail(output, CommandFailure.of(e));
-    }
+  /** Returns the commands that messages may suggest as the next step. */
+  final FollowUpCommands next() {
+    return new FollowUpCommands(wallet.file, committeeOption.file());
   }
 
-  private int fail(Output output, CommandFailure failure) {
-    output.failure(failure, failureDetails);
-    return failure.exitCode();
+  /** Opens and locks the wallet, and warns if it had to be recovered. */
+  final Wallet openWallet(Output output) throws CommandFailure, IOException, WalletException {
+    Wallet opened = wallet.open();
+    output.warn(next().notice(opened));
+    return opened;
   }
 }

@@ -13,7 +13,6 @@ import io.meshpay.client.wallet.WalletException;
 import io.meshpay.client.wallet.WalletView;
 import io.meshpay.command.CommandFailure;
 import io.meshpay.command.Output;
-import io.meshpay.command.client.CommitteeOption;
 import io.meshpay.command.client.Connection;
 import io.meshpay.command.client.DayOption;
 import io.meshpay.command.client.NetworkOptions;
@@ -46,11 +45,8 @@ import tools.jackson.databind.node.ObjectNode;
           + " token, and the amount refunded.",
       "First fetches the day's payments from the committee. Without a quorum, counts"
           + " only the wallet's local history and exits with 3."
-    },
-    mixinStandardHelpOptions = true)
+    })
 final class WalletTakingsCommand extends WalletSubcommand {
-  @Mixin WalletOption wallet;
-  @Mixin CommitteeOption committeeOption;
   @Mixin DayOption day;
   @Mixin NetworkOptions network;
 
@@ -80,7 +76,7 @@ final class WalletTakingsCommand extends WalletSubcommand {
   }
 
   @Override
-  int run(Output output) throws CommandFailure, IOException, WalletException {
+  protected int run(Output output) throws CommandFailure, IOException, WalletException {
     Committee committee = committeeOption.read();
     day.date = day.dateOrToday();
     boolean isComplete = !isOffline && fetch(output, committee);
@@ -132,9 +128,8 @@ final class WalletTakingsCommand extends WalletSubcommand {
     SharedWallet shared = wallet.shared();
     PublicKey account = shared.read(WalletView::account);
     Instant start = day.dateOrToday().atStartOfDay(day.zoneOfDay()).toInstant();
-    FollowUpCommands next = new FollowUpCommands(wallet.file, committeeOption.file());
     String problem = "no quorum of authorities supplied the day's history";
-    try (Connection connection = Connection.open(committee, network, spec.commandLine().getErr())) {
+    try (Connection connection = network.connect(committee)) {
       IncomingPayments incoming = new IncomingPayments(connection.calls(), account, shared);
       boolean hasAll =
           incoming.takeInFromQuorum(
@@ -143,8 +138,8 @@ final class WalletTakingsCommand extends WalletSubcommand {
       if (hasAll
           && shared.write(
               open -> {
-                output.warn(next.notice(open));
-                return connection.session(open, next.resume()).recoverSentHistory() == null;
+                output.warn(next().notice(open));
+                return connection.session(open, next().resume()).recoverSentHistory() == null;
               })) {
         return true;
       }
@@ -194,14 +189,12 @@ final class WalletTakingsCommand extends WalletSubcommand {
     if (!isOffline) {
       json.put("complete", isComplete);
     }
-    output.result(
-        json, lines.isEmpty() ? new String[] {"nothing" + when} : lines.toArray(String[]::new));
+    output.result(json, lines.isEmpty() ? List.of("nothing" + when) : lines);
     if (!output.isJson()) {
       output.note(day.describe());
     }
     if (damagedBytes > view.restoredBytes()) {
-      output.warn(
-          new FollowUpCommands(wallet.file, committeeOption.file()).describeLoss(damagedBytes));
+      output.warn(next().describeLoss(damagedBytes));
     }
   }
 }

@@ -7,10 +7,9 @@ import io.meshpay.client.wallet.Wallet;
 import io.meshpay.client.wallet.WalletException;
 import io.meshpay.command.CommandFailure;
 import io.meshpay.command.Output;
-import io.meshpay.command.client.CommitteeOption;
 import io.meshpay.command.client.Connection;
 import io.meshpay.command.client.NetworkOptions;
-import io.meshpay.command.client.PassphraseOption;
+import io.meshpay.command.client.WalletPassphraseOption;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.error.ExitCode;
 import java.io.Console;
@@ -31,52 +30,48 @@ import picocli.CommandLine.Option;
           + " --json, it pays only with --yes, and otherwise ends with exit code 1"
           + " (CONSENT_REQUIRED). After an interruption, repeat the command or run"
           + " \"wallet resume\"."
-    },
-    mixinStandardHelpOptions = true)
+    })
 final class WalletUnfreezeCommand extends WalletSubcommand {
-  @Mixin WalletOption wallet;
-  @Mixin CommitteeOption committeeOption;
   @Mixin NetworkOptions network;
-  @Mixin PassphraseOption passphrase;
+  @Mixin WalletPassphraseOption passphrase;
 
   @Option(names = "--yes", description = "Pay the conflicting payments without asking.")
   boolean isAgreed;
 
   @Override
-  int run(Output output) throws CommandFailure, IOException, WalletException {
+  protected int run(Output output) throws CommandFailure, IOException, WalletException {
     Committee committee = committeeOption.read();
-    FollowUpCommands next = new FollowUpCommands(wallet.file, committeeOption.file());
     try (Wallet opened = wallet.open();
-        Connection connection = Connection.open(committee, network, spec.commandLine().getErr())) {
-      output.warn(next.notice(opened));
+        Connection connection = network.connect(committee)) {
+      output.warn(next().notice(opened));
       PendingOrder pending = opened.pendingOrder();
-      WalletSession session = connection.session(opened, next.resume());
+      WalletSession session = connection.session(opened, next().resume());
       UnfreezeResult result = session.planUnfreeze();
       output.warn(session.notice());
       if (result instanceof UnfreezeResult.Planned plan) {
         List<String> explanation =
-            UnfreezeReport.explain(connection.committee(), plan, next, failureDetails);
+            UnfreezeReport.explain(connection.committee(), plan, next(), failureDetails);
         if (!output.isJson()) {
           explanation.forEach(output::note);
         }
         if (!isAgreed && !plan.isStarted()) {
-          ask(output, next);
+          ask(output, next());
         }
         result = session.unfreeze(WalletUnlocker.unlock(opened, passphrase), plan);
       }
       switch (result) {
         case UnfreezeResult.Unfrozen unfrozen ->
-            UnfreezeReport.show(output, connection.committee(), unfrozen, pending, next);
+            UnfreezeReport.show(output, connection.committee(), unfrozen, pending, next());
         case UnfreezeResult.Failed failed ->
             PaymentReport.show(
-                output, connection.committee(), failed.reason(), next, null, failureDetails);
+                output, connection.committee(), failed.reason(), next(), null, failureDetails);
         case UnfreezeResult.NotFrozen _, UnfreezeResult.Planned _ ->
             output.result(
                 Output.object().put("status", "not_frozen"),
                 "The account is not frozen."
                     + (pending == null
                         ? ""
-                        : " To complete the pending payment, run: " + next.resume()));
+                        : " To complete the pending payment, run: " + next().resume()));
       }
       connection.linger();
     }

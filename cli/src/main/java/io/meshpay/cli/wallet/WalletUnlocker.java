@@ -3,7 +3,7 @@ package io.meshpay.cli.wallet;
 import io.meshpay.client.wallet.Wallet;
 import io.meshpay.client.wallet.WalletException;
 import io.meshpay.command.CommandFailure;
-import io.meshpay.command.client.PassphraseOption;
+import io.meshpay.command.client.WalletPassphraseOption;
 import io.meshpay.protocol.crypto.SigningKey;
 import java.io.IOException;
 import java.util.Arrays;
@@ -13,7 +13,7 @@ final class WalletUnlocker {
   private WalletUnlocker() {}
 
   /** Returns the wallet's signing key. Requests the passphrase only if the wallet is encrypted. */
-  static SigningKey unlock(Wallet wallet, PassphraseOption option)
+  static SigningKey unlock(Wallet wallet, WalletPassphraseOption option)
       throws CommandFailure, IOException, WalletException {
     if (!wallet.view().isEncrypted()) {
       return wallet.unlock(null);

@@ -2,6 +2,7 @@ package io.meshpay.cli.wallet;
 
 import io.meshpay.client.session.Wording;
 import io.meshpay.command.CommandFailure;
+import io.meshpay.command.JsonCommand;
 import io.meshpay.command.Output;
 import io.meshpay.command.client.CommitteeOption;
 import io.meshpay.command.client.NetworkOptions;
@@ -30,9 +31,8 @@ import tools.jackson.databind.node.ObjectNode;
       "This command does not detect a receipt that was presented before; use"
           + " \"receive\" for that.",
       "The network is used only if the receipt is from a later epoch than the committee file."
-    },
-    mixinStandardHelpOptions = true)
-final class WalletVerifyCommand extends WalletSubcommand {
+    })
+final class WalletVerifyCommand extends JsonCommand {
   @Mixin CommitteeOption committeeOption;
   @Mixin NetworkOptions network;
 
@@ -44,7 +44,7 @@ final class WalletVerifyCommand extends WalletSubcommand {
   Path receipt;
 
   @Override
-  int run(Output output) throws CommandFailure, IOException {
+  protected int run(Output output) throws CommandFailure, IOException {
     Committee stored = committeeOption.read();
     Certificate certificate = ReceiptFile.read(receipt).certificate();
     Committee committee = covering(stored, certificate, network);

@@ -1,7 +1,6 @@
 package io.meshpay.cli.wallet;
 
 import io.meshpay.client.flow.SettlementOutcome;
-import io.meshpay.client.net.NoTransportException;
 import io.meshpay.client.session.PaymentResult;
 import io.meshpay.client.session.WalletSession;
 import io.meshpay.client.session.Wording;
@@ -13,11 +12,10 @@ import io.meshpay.client.wallet.WalletException;
 import io.meshpay.client.wallet.Withdrawal;
 import io.meshpay.command.CommandFailure;
 import io.meshpay.command.Output;
-import io.meshpay.command.client.CommitteeOption;
 import io.meshpay.command.client.Connection;
 import io.meshpay.command.client.NetworkOptions;
-import io.meshpay.command.client.PassphraseOption;
 import io.meshpay.command.client.TokenOption;
+import io.meshpay.command.client.WalletPassphraseOption;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.protocol.error.ExitCode;
@@ -45,16 +43,13 @@ import tools.jackson.databind.node.ObjectNode;
       "The amount is locked until a gateway pays it out or voids the withdrawal. After"
           + " an interruption, repeat the command or run \"wallet resume\"; nothing is paid"
           + " out twice. Only one withdrawal can be open at a time."
-    },
-    mixinStandardHelpOptions = true)
+    })
 final class WalletWithdrawCommand extends WalletSubcommand {
   private static final long HOURS_MAX = 24 * 366;
 
-  @Mixin WalletOption wallet;
-  @Mixin CommitteeOption committeeOption;
   @Mixin TokenOption tokenOption;
   @Mixin NetworkOptions network;
-  @Mixin PassphraseOption passphrase;
+  @Mixin WalletPassphraseOption passphrase;
 
   @Option(
       names = "--to",
@@ -89,29 +84,26 @@ final class WalletWithdrawCommand extends WalletSubcommand {
   boolean isCancelling;
 
   @Override
-  int run(Output output) throws CommandFailure, IOException, WalletException, NoTransportException {
+  protected int run(Output output) throws CommandFailure, IOException, WalletException {
     checkOptions();
     Committee committee =
         committeeOption.read(
             network, known -> tokenOption.isKnownTo(known) && hasReachableGateway(known));
     requireGateway(committee);
-    FollowUpCommands next = new FollowUpCommands(wallet.file, committeeOption.file());
-    try (Wallet opened = wallet.open()) {
-      output.warn(next.notice(opened));
+    try (Wallet opened = openWallet(output)) {
       if (isCancelling && opened.openWithdrawal() == null && opened.pendingOrder() == null) {
-        recover(output, committee, opened, next);
+        recover(output, committee, opened, next());
       }
       boolean isCertified =
           isCancelling
-              ? hasCertifiedWithdrawal(opened, committee, next)
-              : isAlreadyCertified(opened, committee, next);
+              ? hasCertifiedWithdrawal(opened, committee, next())
+              : isAlreadyCertified(opened, committee, next());
       SigningKey key = WalletUnlocker.unlock(opened, passphrase);
       if (isCancelling) {
         opened.cancelWithdrawal(key, committee);
       }
-      try (Connection connection =
-          Connection.open(committee, network, spec.commandLine().getErr())) {
-        WalletSession session = connection.session(opened, next.resume());
+      try (Connection connection = network.connect(committee)) {
+        WalletSession session = connection.session(opened, next().resume());
         PaymentResult made = isCertified ? null : certify(session, key, committee);
         output.warn(session.notice());
         OpenWithdrawal open = opened.openWithdrawal();
@@ -131,13 +123,13 @@ final class WalletWithdrawCommand extends WalletSubcommand {
                     + " pay out the withdrawal. The withdrawal order is already signed, so"
                     + " the wallet cannot make other payments until a quorum has voted for"
                     + " that order. When a quorum is reachable, get the amount back with: "
-                    + next.resume());
+                    + next().resume());
           }
-          PaymentReport.show(output, connection.committee(), made, next, null, failureDetails);
+          PaymentReport.show(output, connection.committee(), made, next(), null, failureDetails);
         } else {
           WithdrawalOrder order = Objects.requireNonNull(open).certificate().order();
           SettlementOutcome outcome = isCancelling ? session.cancel(key) : session.settle();
-          new WithdrawalReport(connection.committee(), order, opened.view().references(), next)
+          new WithdrawalReport(connection.committee(), order, opened.view().references(), next())
               .show(
                   output,
                   Objects.requireNonNull(outcome),
@@ -156,7 +148,7 @@ final class WalletWithdrawCommand extends WalletSubcommand {
    */
   private void recover(Output output, Committee committee, Wallet opened, FollowUpCommands next)
       throws CommandFailure, IOException, WalletException {
-    try (Connection connection = Connection.open(committee, network, spec.commandLine().getErr())) {
+    try (Connection connection = network.connect(committee)) {
       WalletSession session = connection.session(opened, next.resume());
       if (!session.recoverWithdrawal()) {
         output.warn(

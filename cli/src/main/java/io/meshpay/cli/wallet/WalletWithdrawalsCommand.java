@@ -9,7 +9,6 @@ import io.meshpay.client.wallet.WalletView;
 import io.meshpay.client.wallet.Withdrawal;
 import io.meshpay.command.CommandFailure;
 import io.meshpay.command.Output;
-import io.meshpay.command.client.CommitteeOption;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.protocol.message.Settlement;
@@ -18,21 +17,14 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** {@code meshpay wallet withdrawals}: lists the wallet's withdrawals and their status. */
-@Command(
-    name = "withdrawals",
-    description = "List this wallet's withdrawals and their status.",
-    mixinStandardHelpOptions = true)
+@Command(name = "withdrawals", description = "List this wallet's withdrawals and their status.")
 final class WalletWithdrawalsCommand extends WalletSubcommand {
-  @Mixin WalletOption wallet;
-  @Mixin CommitteeOption committeeOption;
-
   @Override
-  int run(Output output) throws CommandFailure, IOException, WalletException {
+  protected int run(Output output) throws CommandFailure, IOException, WalletException {
     Committee committee = committeeOption.read();
     List<Withdrawal> withdrawals;
     PaymentReferences known;
@@ -43,14 +35,13 @@ final class WalletWithdrawalsCommand extends WalletSubcommand {
       known = view.references();
       isCancelled = view.cancellation() != null;
     }
-    FollowUpCommands next = new FollowUpCommands(wallet.file, committeeOption.file());
     ObjectNode json = Output.object();
     ArrayNode all = json.putArray("withdrawals");
     List<String> lines = new ArrayList<>();
     for (Withdrawal withdrawal : withdrawals) {
       ObjectNode each = all.addObject();
       each.put("status", WithdrawalReport.status(withdrawal));
-      WithdrawalReport report = new WithdrawalReport(committee, withdrawal.order(), known, next);
+      WithdrawalReport report = new WithdrawalReport(committee, withdrawal.order(), known, next());
       report.putOrder(each);
       each.put("expiryMicros", Long.toString(withdrawal.order().expiryMicros()));
       if (withdrawal.state() == Withdrawal.State.PENDING
@@ -74,8 +65,7 @@ final class WalletWithdrawalsCommand extends WalletSubcommand {
         lines.add("  payout code, if the gateway's operator asks for it: " + details.code());
       }
     }
-    output.result(
-        json, lines.isEmpty() ? new String[] {"No withdrawals."} : lines.toArray(String[]::new));
+    output.result(json, lines.isEmpty() ? List.of("No withdrawals.") : lines);
     return ExitCode.DONE;
   }
 }

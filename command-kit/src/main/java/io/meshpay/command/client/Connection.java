@@ -30,7 +30,7 @@ public final class Connection implements AutoCloseable {
     this.calls = calls;
   }
 
-  public static Connection open(Committee committee, NetworkOptions network, PrintWriter err)
+  static Connection open(Committee committee, NetworkOptions network, PrintWriter err)
       throws NoTransportException, CommandFailure {
     ClientOptions options = network.clientOptions();
     CommitteeClient client = network.open(committee, options);

@@ -79,6 +79,11 @@ public final class NetworkOptions {
         .withMeshKeys(committee == null ? null : meshKeys(committee));
   }
 
+  /** Connects to the committee's authorities. */
+  public Connection connect(Committee committee) throws NoTransportException, CommandFailure {
+    return Connection.open(committee, this, command.commandLine().getErr());
+  }
+
   /** Opens a client that stores every later committee that it finds in the command's files. */
   CommitteeClient open(Committee committee, ClientOptions options) throws NoTransportException {
     CommitteeClient client = CommitteeClient.open(committee, options);

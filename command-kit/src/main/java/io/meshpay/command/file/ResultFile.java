@@ -1,5 +1,6 @@
 package io.meshpay.command.file;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -14,8 +15,8 @@ public final class ResultFile {
   private ResultFile() {}
 
   /** Returns whether the name is {@code -}, which stands for standard output. */
-  public static boolean isStandardOutput(Path file) {
-    return file.toString().equals(STANDARD_OUTPUT);
+  public static boolean isStandardOutput(@Nullable Path file) {
+    return file != null && file.toString().equals(STANDARD_OUTPUT);
   }
 
   /** Returns why the file cannot be written; null if it can. */
@@ -32,5 +33,20 @@ public final class ResultFile {
     }
     boolean isWritable = Files.exists(file) ? Files.isWritable(file) : Files.isWritable(folder);
     return isWritable ? null : "no permission to write " + file;
+  }
+
+  /**
+   * Writes a result document to the file, if there is one.
+   *
+   * @return what to print: the document if the file stands for standard output, otherwise the text
+   */
+  public static String write(@Nullable Path file, String document, String text) throws IOException {
+    if (isStandardOutput(file)) {
+      return document;
+    }
+    if (file != null) {
+      Files.writeString(file, document);
+    }
+    return text;
   }
 }

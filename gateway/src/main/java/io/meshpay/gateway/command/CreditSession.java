@@ -64,7 +64,7 @@ final class CreditSession implements AutoCloseable {
         wallet == null
             ? Address.format(GatewayMeshOptions.gatewayAccount(committee, ledgerOptions.wallet))
             : wallet.address();
-    connection = Connection.open(committee, mesh.network, err);
+    connection = mesh.network.connect(committee);
     try {
       ledger = wallet == null ? ledgerOptions.openExisting() : ledgerOptions.open();
     } catch (CommandFailure | IOException | LedgerException | RuntimeException e) {

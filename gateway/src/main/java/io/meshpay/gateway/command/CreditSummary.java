@@ -7,7 +7,6 @@ import io.meshpay.gateway.ledger.Credit;
 import io.meshpay.gateway.ledger.CreditBooking;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Token;
-import io.meshpay.protocol.text.SavedText;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -169,7 +168,7 @@ final class CreditSummary {
       lines.add("Skipped: " + count(problems.size(), isStatement ? "payment" : "line"));
       problems.forEach(each -> lines.add("  " + each));
     }
-    output.result(json(), lines.stream().map(SavedText::printable).toArray(String[]::new));
+    output.printableResult(json(), lines);
   }
 
   private static void addWithdrawals(

@@ -26,8 +26,7 @@ import picocli.CommandLine.Option;
     description = {
       "Write a consistent copy of the ledger to a new file, also while the gateway runs.",
       "A PostgreSQL ledger is dumped with pg_dump. Restore a backup with \"gateway restore\"."
-    },
-    mixinStandardHelpOptions = true)
+    })
 final class GatewayBackup extends GatewaySubcommand {
   @Mixin LedgerOptions ledgerOptions;
 
@@ -42,7 +41,7 @@ final class GatewayBackup extends GatewaySubcommand {
   Path target;
 
   @Override
-  int run(Output output) throws CommandFailure, IOException, LedgerException {
+  protected int run(Output output) throws CommandFailure, IOException, LedgerException {
     if (Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
       throw CommandFailure.usage(target + " already exists; choose a new name for the backup");
     }

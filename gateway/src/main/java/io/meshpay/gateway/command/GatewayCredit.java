@@ -41,7 +41,6 @@ import picocli.CommandLine.Option;
           + " \"gateway withdrawals --pain001\" are recorded as paid, and are owed again if"
           + " the bank returns them."
     },
-    mixinStandardHelpOptions = true,
     footer = {
       "",
       "Examples:",
@@ -70,7 +69,8 @@ final class GatewayCredit extends GatewaySubcommand {
   boolean isDryRun;
 
   @Override
-  int run(Output output) throws CommandFailure, IOException, WalletException, LedgerException {
+  protected int run(Output output)
+      throws CommandFailure, IOException, WalletException, LedgerException {
     Committee committee =
         isDryRun
             ? mesh.committee.read(mesh.network, tokenOption::isKnownTo)
@@ -101,7 +101,7 @@ final class GatewayCredit extends GatewaySubcommand {
    */
   private void requireNoListOptions() throws CommandFailure {
     for (String option : List.of("--batch", "--new-wallets", "--token")) {
-      if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
+      if (isGiven(option)) {
         throw CommandFailure.usage(
             option + " applies only to lists, but the file is a bank statement");
       }
@@ -110,8 +110,7 @@ final class GatewayCredit extends GatewaySubcommand {
 
   private void credit(Committee committee, CreditInput incoming, CreditSummary outcome)
       throws CommandFailure, IOException, WalletException, LedgerException {
-    try (CreditSession session =
-        CreditSession.open(ledgerOptions, mesh, committee, spec.commandLine().getErr())) {
+    try (CreditSession session = CreditSession.open(ledgerOptions, mesh, committee, err())) {
       PrimaryLedger ledger = session.ledger();
       List<PlannedCredit> planned = plan(ledger, committee, incoming, outcome);
       if (cards != null) {

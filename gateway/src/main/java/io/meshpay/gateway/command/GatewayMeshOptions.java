@@ -13,7 +13,7 @@ import io.meshpay.command.CommandFailure;
 import io.meshpay.command.client.CommitteeOption;
 import io.meshpay.command.client.Connection;
 import io.meshpay.command.client.NetworkOptions;
-import io.meshpay.command.client.PassphraseOption;
+import io.meshpay.command.client.WalletPassphraseOption;
 import io.meshpay.gateway.deposit.MeshAccountReader;
 import io.meshpay.gateway.deposit.StrandedCredits;
 import io.meshpay.gateway.ledger.LedgerException;
@@ -23,7 +23,6 @@ import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.protocol.value.PublicKey;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +35,7 @@ import picocli.CommandLine.Mixin;
 final class GatewayMeshOptions {
   @Mixin CommitteeOption committee;
   @Mixin NetworkOptions network;
-  @Mixin PassphraseOption passphrase;
+  @Mixin WalletPassphraseOption passphrase;
 
   /** An open gateway wallet and its signing key. */
   record OpenGateway(MeshPay meshpay, SigningKey key) implements AutoCloseable {
@@ -146,11 +145,11 @@ final class GatewayMeshOptions {
   }
 
   /** Records what became of the credit that a gateway was paying, if it has been revoked. */
-  void recoverStranded(Committee members, PrimaryLedger ledger, PublicKey gateway, PrintWriter err)
+  void recoverStranded(Committee members, PrimaryLedger ledger, PublicKey gateway)
       throws CommandFailure, IOException, LedgerException, NotPaidException {
     int index = members.issuers().indexOf(gateway);
     if (members.isRetired(index)) {
-      try (Connection connection = Connection.open(members, network, err)) {
+      try (Connection connection = network.connect(members)) {
         StrandedCredits.recover(
             ledger, new MeshAccountReader(connection.calls()), members.gateways().get(index));
       }

@@ -64,7 +64,6 @@ import tools.jackson.databind.node.ObjectNode;
       "A refund counts for the day on which a gateway command records it, so run the"
           + " report at the end of the day. Discrepancies are listed and cause exit code 1."
     },
-    mixinStandardHelpOptions = true,
     footer = {
       "",
       "Example:",
@@ -87,7 +86,8 @@ final class GatewayReport extends GatewaySubcommand {
   @Nullable Path csv;
 
   @Override
-  int run(Output output) throws CommandFailure, IOException, WalletException, LedgerException {
+  protected int run(Output output)
+      throws CommandFailure, IOException, WalletException, LedgerException {
     Committee committee = mesh.newestCommittee();
     LocalDate date = day.dateOrToday();
     List<String> problems = new ArrayList<>();
@@ -176,8 +176,7 @@ final class GatewayReport extends GatewaySubcommand {
       PaymentDates dates =
           PaymentDates.read(
               file, TimeUnit.MILLISECONDS.toMicros(System.currentTimeMillis()), firstTopUpMicros);
-      try (Connection connection =
-          Connection.open(committee, mesh.network, spec.commandLine().getErr())) {
+      try (Connection connection = mesh.network.connect(committee)) {
         TakingsQuery query =
             new TakingsQuery(
                 committee,
@@ -218,7 +217,7 @@ final class GatewayReport extends GatewaySubcommand {
     List<String> problems = new ArrayList<>();
     PublicKey self = GatewayMeshOptions.account(ledgerOptions.wallet);
     try (MeshPay meshpay = mesh.open(ledgerOptions.wallet, committee)) {
-      mesh.recoverStranded(committee, ledger, self, spec.commandLine().getErr());
+      mesh.recoverStranded(committee, ledger, self);
       new DepositProcessor(ledger, IssuerAccount.of(meshpay), meshpay::committee).recordRefunds();
       if (date.equals(LocalDate.now(day.zoneOfDay()))) {
         DiscrepancyChecker findings = new DiscrepancyChecker(committee);
@@ -259,7 +258,7 @@ final class GatewayReport extends GatewaySubcommand {
             ? "No discrepancies."
             : "The report has discrepancies or may be incomplete:");
     problems.forEach(each -> lines.add("  " + SavedText.printable(each)));
-    output.result(json, lines.toArray(String[]::new));
+    output.result(json, lines);
   }
 
   private static void put(ObjectNode json, DailyTokenReport day) {

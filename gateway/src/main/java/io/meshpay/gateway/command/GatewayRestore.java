@@ -47,7 +47,6 @@ import picocli.CommandLine.Option;
           + " are put on hold, because the mesh does not show whether the bank has paid them."
           + " You can run the command again at any time."
     },
-    mixinStandardHelpOptions = true,
     footer = {"", "docs/gateway-backup.md describes the whole procedure."})
 final class GatewayRestore extends GatewaySubcommand {
   @Mixin LedgerOptions ledgerOptions;
@@ -116,7 +115,7 @@ final class GatewayRestore extends GatewaySubcommand {
   }
 
   @Override
-  int run(Output output)
+  protected int run(Output output)
       throws CommandFailure, IOException, WalletException, LedgerException, NotPaidException {
     if (isFinishing) {
       return finish(output);
@@ -132,8 +131,7 @@ final class GatewayRestore extends GatewaySubcommand {
     RollbackMarker marker = RollbackMarker.beside(ledgerOptions.wallet);
     RestoreReport report = new RestoreReport(committee);
     try (MeshPay wallet = mesh.open(ledgerOptions.wallet, committee);
-        Connection connection =
-            Connection.open(committee, mesh.network, spec.commandLine().getErr())) {
+        Connection connection = mesh.network.connect(committee)) {
       MeshAccountReader accounts = new MeshAccountReader(connection.calls());
       var _ = accounts.query(self); // Without a quorum, change nothing.
       gateways.add(wallet.address());

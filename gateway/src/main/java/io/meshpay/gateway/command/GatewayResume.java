@@ -16,18 +16,17 @@ import picocli.CommandLine.Mixin;
  */
 @Command(
     name = "resume",
-    description = "Pay the credits that are booked but still unpaid after a failure or crash.",
-    mixinStandardHelpOptions = true)
+    description = "Pay the credits that are booked but still unpaid after a failure or crash.")
 final class GatewayResume extends GatewaySubcommand {
   @Mixin LedgerOptions ledgerOptions;
   @Mixin GatewayMeshOptions mesh;
 
   @Override
-  int run(Output output) throws CommandFailure, IOException, WalletException, LedgerException {
+  protected int run(Output output)
+      throws CommandFailure, IOException, WalletException, LedgerException {
     Committee committee = mesh.newestCommittee();
     int paid;
-    try (CreditSession session =
-        CreditSession.open(ledgerOptions, mesh, committee, spec.commandLine().getErr())) {
+    try (CreditSession session = CreditSession.open(ledgerOptions, mesh, committee, err())) {
       paid = session.payAll();
     }
     output.result(

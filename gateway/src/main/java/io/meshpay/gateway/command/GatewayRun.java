@@ -9,7 +9,7 @@ import io.meshpay.client.wallet.WalletException;
 import io.meshpay.command.CommandFailure;
 import io.meshpay.command.Output;
 import io.meshpay.command.client.NetworkOptions;
-import io.meshpay.command.client.PassphraseOption;
+import io.meshpay.command.client.WalletPassphraseOption;
 import io.meshpay.gateway.command.GatewayMeshOptions.OpenGateway;
 import io.meshpay.gateway.config.GatewayConfig;
 import io.meshpay.gateway.config.GatewayConfig.Http;
@@ -42,7 +42,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.TypeConversionException;
 import tools.jackson.databind.node.ObjectNode;
@@ -60,7 +59,6 @@ import tools.jackson.databind.node.ObjectNode;
       "The gateway follows committee changes by itself. A new gateway waits for"
           + " the change that adds it, and a revoked one stops with exit code 2."
     },
-    mixinStandardHelpOptions = true,
     footer = {
       "",
       "\"committee create --gateways 1\" writes a gateway.toml. Without --config,"
@@ -73,7 +71,7 @@ final class GatewayRun extends GatewaySubcommand {
 
   @Mixin LedgerDatabaseOptions databaseOptions;
   @Mixin NetworkOptions network;
-  @Mixin PassphraseOption passphrase;
+  @Mixin WalletPassphraseOption passphrase;
 
   @Option(
       names = "--config",
@@ -139,9 +137,7 @@ final class GatewayRun extends GatewaySubcommand {
     } else if (wallet != null && committeeFile != null) {
       file = GatewayConfig.of(wallet, committeeFile);
     } else {
-      throw new ParameterException(
-          spec.commandLine(),
-          "missing option: specify --config FILE, or both --wallet and --committee");
+      throw usageError("missing option: specify --config FILE, or both --wallet and --committee");
     }
     ParseResult parsed = spec.commandLine().getParseResult();
     GatewayConfig.Books inFile = file.books();
@@ -167,7 +163,8 @@ final class GatewayRun extends GatewaySubcommand {
   }
 
   @Override
-  int run(Output output) throws CommandFailure, IOException, WalletException, LedgerException {
+  protected int run(Output output)
+      throws CommandFailure, IOException, WalletException, LedgerException {
     try {
       return run(settings(), output);
     } catch (OperatorException e) {
@@ -298,7 +295,7 @@ final class GatewayRun extends GatewaySubcommand {
       json.put("withdrawals", place.toString());
       lines.add("Withdrawals are taken at " + place + ".");
     }
-    output.result(json, lines.toArray(String[]::new));
+    output.result(json, lines);
   }
 
   private static String bracketed(String host) {
@@ -313,7 +310,7 @@ final class GatewayRun extends GatewaySubcommand {
       return passphrase.of(config.wallet());
     }
     try (DiskWalletStorage storage = new DiskWalletStorage(config.wallet())) {
-      return Wallet.view(storage).isEncrypted() ? PassphraseOption.read(file) : null;
+      return Wallet.view(storage).isEncrypted() ? WalletPassphraseOption.read(file) : null;
     }
   }
 
@@ -323,7 +320,7 @@ final class GatewayRun extends GatewaySubcommand {
     if (file == null) {
       return "";
     }
-    String token = new String(PassphraseOption.read(file));
+    String token = new String(WalletPassphraseOption.read(file));
     if (token.length() < TOKEN_CHARACTERS_MIN) {
       throw CommandFailure.usage(
           ("the API token in %s has fewer than %d characters; generate one with: openssl"

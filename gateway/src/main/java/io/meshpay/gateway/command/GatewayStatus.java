@@ -43,8 +43,7 @@ import tools.jackson.databind.node.ObjectNode;
       "All money that the gateway issued must be in circulation, refunded or withdrawn."
           + " If more is in circulation than the ledger shows, the gateway's wallet was used"
           + " manually, and the exit code is 1."
-    },
-    mixinStandardHelpOptions = true)
+    })
 final class GatewayStatus extends GatewaySubcommand {
   private static final int UNACKNOWLEDGED_MAX = 10_000;
 
@@ -52,7 +51,7 @@ final class GatewayStatus extends GatewaySubcommand {
   @Mixin GatewayMeshOptions mesh;
 
   @Override
-  int run(Output output)
+  protected int run(Output output)
       throws CommandFailure, IOException, WalletException, LedgerException, NotPaidException {
     Committee committee = mesh.newestCommittee();
     PublicKey account = GatewayMeshOptions.gatewayAccount(committee, ledgerOptions.wallet);
@@ -66,7 +65,7 @@ final class GatewayStatus extends GatewaySubcommand {
     boolean isRevoked = committee.isRetired(index);
     try (PrimaryLedger ledger = ledgerOptions.openToRead()) {
       RecoveryRepository recovery = new RecoveryRepository(ledger);
-      mesh.recoverStranded(committee, ledger, account, spec.commandLine().getErr());
+      mesh.recoverStranded(committee, ledger, account);
       long unknown = recovery.countUnknown(Address.format(account), 0, known.nextSequenceNumber());
       boolean isRolledBack = RollbackMarker.beside(ledgerOptions.wallet).isAheadOf(ledger);
       json.put("unknownPayments", unknown).put("rolledBack", isRolledBack);
@@ -152,7 +151,7 @@ final class GatewayStatus extends GatewaySubcommand {
     } else {
       lines.add("This gateway's address, for refunds: " + Address.format(account));
     }
-    output.result(json, lines.toArray(String[]::new));
+    output.result(json, lines);
     return isConsistent ? ExitCode.DONE : ExitCode.REFUSED;
   }
 
@@ -166,8 +165,7 @@ final class GatewayStatus extends GatewaySubcommand {
     if (surplus.signum() <= 0) {
       return BigInteger.ZERO;
     }
-    try (Connection connection =
-        Connection.open(committee, mesh.network, spec.commandLine().getErr())) {
+    try (Connection connection = mesh.network.connect(committee)) {
       BigInteger refunds = new MeshAccountReader(connection.calls()).received(account, token.id());
       return refunds == null
           ? BigInteger.ZERO
@@ -177,8 +175,7 @@ final class GatewayStatus extends GatewaySubcommand {
 
   private WithdrawalReconciler.Report compareReceipts(Committee committee, PrimaryLedger ledger)
       throws CommandFailure, IOException, LedgerException {
-    try (Connection connection =
-        Connection.open(committee, mesh.network, spec.commandLine().getErr())) {
+    try (Connection connection = mesh.network.connect(committee)) {
       return new WithdrawalReconciler(
               connection::committee, ledger.withdrawals(), MeshReceipts.of(connection.calls()))
           .compare();

@@ -25,7 +25,6 @@ import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.protocol.file.DurableFiles;
-import io.meshpay.protocol.text.SavedText;
 import io.meshpay.protocol.value.PublicKey;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -55,7 +54,6 @@ import tools.jackson.databind.node.ObjectNode;
       "Alternatively, --pain001 writes a bank payment order for all withdrawals whose"
           + " recipient is an IBAN, and lists the others for manual payment."
     },
-    mixinStandardHelpOptions = true,
     footer = {
       "",
       "Examples:",
@@ -94,7 +92,7 @@ final class GatewayWithdrawals extends GatewaySubcommand {
   @Nullable Path sheet;
 
   @Override
-  int run(Output output)
+  protected int run(Output output)
       throws CommandFailure, IOException, WalletException, LedgerException, NotPaidException {
     if (reference.length() > Credit.TEXT_MAX || (paid == null && !reference.isEmpty())) {
       throw CommandFailure.usage(
@@ -164,8 +162,7 @@ final class GatewayWithdrawals extends GatewaySubcommand {
       return;
     }
     String self = Address.format(GatewayMeshOptions.gatewayAccount(members, ledgerOptions.wallet));
-    try (Connection connection =
-        Connection.open(members, holds.network, spec.commandLine().getErr())) {
+    try (Connection connection = holds.network.connect(members)) {
       MeshAccountReader accounts = new MeshAccountReader(connection.calls());
       new LedgerGuard(ledger, accounts, RollbackMarker.beside(ledgerOptions.wallet), self)
           .checkIfReachable();
@@ -252,7 +249,7 @@ final class GatewayWithdrawals extends GatewaySubcommand {
               + " the payout code and the recipient that their wallet shows, and enter them with"
               + " --details CODE TEXT.");
     }
-    output.result(json, lines.stream().map(SavedText::printable).toArray(String[]::new));
+    output.printableResult(json, lines);
     if (first != null) {
       List<Object> words = new ArrayList<>(List.of("gateway", "withdrawals"));
       words.addAll(ledgerOptions.arguments());

@@ -6,7 +6,7 @@ import io.meshpay.client.wallet.Wallet;
 import io.meshpay.client.wallet.WalletException;
 import io.meshpay.client.wallet.WalletView;
 import io.meshpay.command.CommandFailure;
-import io.meshpay.command.client.PassphraseOption;
+import io.meshpay.command.client.WalletPassphraseOption;
 import io.meshpay.gateway.config.GatewayConfig;
 import io.meshpay.gateway.deposit.LedgerGuard;
 import io.meshpay.gateway.ledger.LedgerDatabase;
@@ -174,7 +174,7 @@ class LedgerDatabaseOptions {
     if (file == null) {
       return System.getenv(PASSWORD_VARIABLE);
     }
-    char[] read = PassphraseOption.read(file);
+    char[] read = WalletPassphraseOption.read(file);
     String password = new String(read);
     Arrays.fill(read, '\0');
     return password;

@@ -112,7 +112,7 @@ final class RestoreReport {
   }
 
   void show(Output output) {
-    output.result(json, lines.toArray(String[]::new));
+    output.result(json, lines);
   }
 
   private static String count(int number, String noun) {

@@ -1,5 +1,6 @@
 package io.meshpay.load.corpus;
 
+import io.meshpay.command.CommandFailure;
 import io.meshpay.command.ProgressReporter;
 import io.meshpay.protocol.committee.Committee;
 import java.io.IOException;
@@ -31,10 +32,10 @@ public final class Corpus implements AutoCloseable {
   /**
    * Maps a corpus file.
    *
-   * @throws CorpusException if the file is not a corpus, is corrupt or truncated, or belongs to
+   * @throws CommandFailure if the file is not a corpus, is corrupt or truncated, or belongs to
    *     another committee
    */
-  public static Corpus open(Path file, Committee committee) throws IOException, CorpusException {
+  public static Corpus open(Path file, Committee committee) throws IOException, CommandFailure {
     String name = file.toString();
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
       ByteBuffer first = ByteBuffer.allocate(CorpusFormat.HEADER_BYTES);
@@ -45,7 +46,7 @@ public final class Corpus implements AutoCloseable {
       header.requireOf(committee, name);
       long length = CorpusFormat.fileBytes(header.blocks(), header.votes());
       if (channel.size() < length) {
-        throw new CorpusException(
+        throw CommandFailure.failed(
             "%s is truncated: it has %,d of %,d bytes".formatted(name, channel.size(), length));
       }
       Arena arena = Arena.ofShared();
@@ -72,9 +73,9 @@ public final class Corpus implements AutoCloseable {
    * Verifies the checksum of every block in parallel. This also loads the file into the page cache,
    * as far as it fits.
    *
-   * @throws CorpusException naming the first corrupt orders
+   * @throws CommandFailure naming the first corrupt orders
    */
-  public void verify(Path file, ProgressReporter progress) throws CorpusException {
+  public void verify(Path file, ProgressReporter progress) throws CommandFailure {
     progress.start();
     long corrupt =
         LongStream.range(0, header.blocks())
@@ -84,7 +85,7 @@ public final class Corpus implements AutoCloseable {
             .orElse(-1);
     progress.clear();
     if (corrupt >= 0) {
-      throw new CorpusException(
+      throw CommandFailure.failed(
           "%s is corrupt: checksum mismatch in orders %,d to %,d"
               .formatted(
                   file,

@@ -1,5 +1,6 @@
 package io.meshpay.load.corpus;
 
+import io.meshpay.command.CommandFailure;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.value.Digest;
 import java.nio.ByteBuffer;
@@ -70,22 +71,22 @@ public record CorpusHeader(
    *
    * @param name the file name, for error messages
    */
-  static CorpusHeader decode(ByteBuffer bytes, String name) throws CorpusException {
+  static CorpusHeader decode(ByteBuffer bytes, String name) throws CommandFailure {
     ByteBuffer header = bytes.order(ByteOrder.LITTLE_ENDIAN);
     byte[] magic = new byte[MAGIC.length];
     if (header.remaining() < CorpusFormat.HEADER_BYTES
         || !Arrays.equals(magic(header, magic), MAGIC)) {
-      throw new CorpusException(name + " is not a corpus of signed orders");
+      throw CommandFailure.failed(name + " is not a corpus of signed orders");
     }
     int version = header.getInt();
     if (version != VERSION) {
-      throw new CorpusException(
+      throw CommandFailure.failed(
           ("%s has corpus format version %d, but this program reads version %d; generate"
                   + " it again")
               .formatted(name, version, VERSION));
     }
     if (header.getInt(CHECKSUM_OFFSET) != checksum(header)) {
-      throw new CorpusException(name + " is corrupt: checksum mismatch in the header");
+      throw CommandFailure.failed(name + " is corrupt: checksum mismatch in the header");
     }
     int votes = header.getInt();
     byte[] id = new byte[Digest.BYTES];
@@ -113,9 +114,9 @@ public record CorpusHeader(
   }
 
   /** Rejects a corpus that was signed for another committee. */
-  void requireOf(Committee committee, String name) throws CorpusException {
+  void requireOf(Committee committee, String name) throws CommandFailure {
     if (!committeeId.equals(committee.id()) || epoch != committee.epoch()) {
-      throw new CorpusException(
+      throw CommandFailure.failed(
           ("%s is signed for another committee (%s..., with %,d accounts from seed %d);"
                   + " the current committee is %s...")
               .formatted(name, prefix(committeeId), accounts, seed, prefix(committee.id())));

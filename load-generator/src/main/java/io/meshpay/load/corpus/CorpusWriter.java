@@ -1,5 +1,6 @@
 package io.meshpay.load.corpus;
 
+import io.meshpay.command.CommandFailure;
 import io.meshpay.command.ProgressReporter;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.Signer;
@@ -101,9 +102,9 @@ public final class CorpusWriter implements AutoCloseable {
   /**
    * Signs orders until the corpus has at least {@code orders}.
    *
-   * @throws CorpusException if there is not enough disk space
+   * @throws CommandFailure if there is not enough disk space
    */
-  public void extendTo(long orders) throws IOException, CorpusException {
+  public void extendTo(long orders) throws IOException, CommandFailure {
     long target = Math.ceilDiv(orders, CorpusFormat.GROUP_ORDERS);
     long from = header.blocks();
     if (target <= from) {
@@ -120,7 +121,7 @@ public final class CorpusWriter implements AutoCloseable {
     progress.clear();
   }
 
-  private void buildAndWrite(long firstBlock, int count) throws IOException, CorpusException {
+  private void buildAndWrite(long firstBlock, int count) throws IOException, CommandFailure {
     batch.fill(picks, count * CorpusFormat.GROUP_ORDERS);
     IntStream.range(0, count).parallel().forEach(i -> buildBlock(firstBlock, i));
     try {
@@ -131,7 +132,7 @@ public final class CorpusWriter implements AutoCloseable {
       write(header.encode(), 0);
     } catch (IOException e) {
       if (file.toFile().getUsableSpace() < blocks[0].length) {
-        throw new CorpusException(
+        throw CommandFailure.failed(
             ("the disk holding %s is full after %,d orders; choose another location with"
                     + " --corpus")
                 .formatted(file, header.orders()));
@@ -159,11 +160,11 @@ public final class CorpusWriter implements AutoCloseable {
     }
   }
 
-  private void requireDiskSpace(long moreBlocks) throws IOException, CorpusException {
+  private void requireDiskSpace(long moreBlocks) throws IOException, CommandFailure {
     long needed = moreBlocks * CorpusFormat.blockBytes(voters.size());
     long available = file.toFile().getUsableSpace();
     if (needed > available) {
-      throw new CorpusException(
+      throw CommandFailure.failed(
           "%,d orders need %,d MB, but the disk holding %s has only %,d MB left"
               .formatted(
                   moreBlocks * CorpusFormat.GROUP_ORDERS, needed >> 20, file, available >> 20));

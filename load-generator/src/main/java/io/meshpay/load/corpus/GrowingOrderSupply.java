@@ -1,5 +1,6 @@
 package io.meshpay.load.corpus;
 
+import io.meshpay.command.CommandFailure;
 import io.meshpay.protocol.committee.Committee;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -12,7 +13,7 @@ public final class GrowingOrderSupply implements OrderSupply {
   private Corpus corpus;
 
   public GrowingOrderSupply(Path file, Committee committee, CorpusWriter writer)
-      throws IOException, CorpusException {
+      throws IOException, CommandFailure {
     this.file = file;
     this.committee = committee;
     this.writer = writer;
@@ -20,7 +21,7 @@ public final class GrowingOrderSupply implements OrderSupply {
   }
 
   @Override
-  public Corpus ensure(long orders) throws IOException, CorpusException {
+  public Corpus ensure(long orders) throws IOException, CommandFailure {
     if (orders > corpus.orders()) {
       writer.extendTo(orders);
       corpus.close();

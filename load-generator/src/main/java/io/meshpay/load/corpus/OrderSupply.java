@@ -1,5 +1,6 @@
 package io.meshpay.load.corpus;
 
+import io.meshpay.command.CommandFailure;
 import java.io.IOException;
 
 /** The source of pre-signed orders for a load test. */
@@ -10,7 +11,7 @@ public interface OrderSupply extends AutoCloseable {
    *
    * @return the corpus; any other corpus returned earlier is closed
    */
-  Corpus ensure(long orders) throws IOException, CorpusException;
+  Corpus ensure(long orders) throws IOException, CommandFailure;
 
   /** Returns the current corpus. */
   Corpus corpus();

@@ -3,6 +3,7 @@ package io.meshpay.load.flow;
 import io.meshpay.client.flow.FlowSettings;
 import io.meshpay.client.flow.QueryOutcome;
 import io.meshpay.client.net.QueryListener;
+import io.meshpay.command.CommandFailure;
 import io.meshpay.command.ProgressReporter;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.order.TransferOrder;
@@ -55,8 +56,7 @@ final class PayerAccountLoader {
   }
 
   /** Returns the accounts of the wallets that can pay, and reports why others are skipped. */
-  List<PayingAccount> run(List<PayingWallet> wallets)
-      throws NoQuorumException, InterruptedException {
+  List<PayingAccount> run(List<PayingWallet> wallets) throws CommandFailure, InterruptedException {
     // A web node with private reads would not answer for a wallet whose key is unavailable.
     Iterator<CompletableFuture<QueryOutcome>> responses =
         queryAll(wallets.stream().filter(each -> each.obstacle() == null).toList()).iterator();
@@ -69,7 +69,7 @@ final class PayerAccountLoader {
         continue;
       }
       switch (await(responses.next())) {
-        case QueryOutcome.NoQuorum none -> throw new NoQuorumException(none);
+        case QueryOutcome.NoQuorum none -> throw noQuorum(none);
         case QueryOutcome.Answered answered -> {
           PayingAccount account = account(wallet, next, answered);
           if (account == null) {
@@ -84,7 +84,7 @@ final class PayerAccountLoader {
   }
 
   private List<CompletableFuture<QueryOutcome>> queryAll(List<PayingWallet> wallets)
-      throws NoQuorumException, InterruptedException {
+      throws CommandFailure, InterruptedException {
     List<CompletableFuture<QueryOutcome>> responses = new ArrayList<>();
     Semaphore window = new Semaphore(WINDOW);
     AtomicInteger answered = new AtomicInteger();
@@ -94,7 +94,7 @@ final class PayerAccountLoader {
       window.acquire();
       QueryOutcome.NoQuorum failed = failure.get();
       if (failed != null) {
-        throw new NoQuorumException(failed); // Each further window would wait for the timeout.
+        throw noQuorum(failed); // Each further window would wait for the timeout.
       }
       CompletableFuture<QueryOutcome> response = new CompletableFuture<>();
       responses.add(response);
@@ -163,5 +163,12 @@ final class PayerAccountLoader {
     } catch (ExecutionException e) {
       throw new IllegalStateException(e.getCause());
     }
+  }
+
+  private static CommandFailure noQuorum(QueryOutcome.NoQuorum outcome) {
+    return CommandFailure.noQuorum(
+        ("no quorum: authorities with voting power %d responded, but %d is required;"
+                + " check that the authorities are running")
+            .formatted(outcome.answeredPower(), outcome.quorum()));
   }
 }

@@ -1,7 +1,7 @@
 package io.meshpay.load.flow;
 
 import io.meshpay.client.net.ClientOptions;
-import io.meshpay.client.net.NoTransportException;
+import io.meshpay.command.CommandFailure;
 import io.meshpay.command.ProgressReporter;
 import io.meshpay.load.engine.LoadEngine;
 import io.meshpay.load.engine.LoadModel;
@@ -76,8 +76,8 @@ public final class PaymentFlowLoad implements AutoCloseable {
    *     null to connect to the authorities directly
    * @param timeout the timeout of each account query and each payment; null for the defaults
    * @throws NoSuchFileException if there are no wallets
-   * @throws NoQuorumException if no quorum responds
-   * @throws LoadFlowException if no wallet can pay
+   * @throws CommandFailure if no quorum responds
+   * @throws CommandFailure if no wallet can pay
    */
   public static PaymentFlowLoad open(
       Committee committee,
@@ -90,11 +90,7 @@ public final class PaymentFlowLoad implements AutoCloseable {
       @Nullable Duration timeout,
       ProgressReporter progress,
       LongSupplier nanoClock)
-      throws IOException,
-          NoTransportException,
-          NoQuorumException,
-          LoadFlowException,
-          InterruptedException {
+      throws IOException, CommandFailure, InterruptedException {
     List<PayingWallet> read = PayingWallet.readAll(wallets, progress);
     WebNodeConnectors phones =
         relay == null ? null : new WebNodeConnectors(relay, count, PayingWallet.keysOf(read));
@@ -111,7 +107,7 @@ public final class PaymentFlowLoad implements AutoCloseable {
       List<PayingAccount> accounts =
           new PayerAccountLoader(clients, orders, token.id(), timeout, progress).run(read);
       if (accounts.isEmpty()) {
-        throw new LoadFlowException("none of the wallets can pay");
+        throw CommandFailure.failed("none of the wallets can pay");
       }
       if (relay != null) {
         clients.watch(accounts.stream().map(PayingAccount::key).toList());
@@ -207,11 +203,11 @@ public final class PaymentFlowLoad implements AutoCloseable {
    * Runs a load phase, then waits for the payments in flight.
    *
    * @param listener called once a second during the phase
-   * @throws NoQuorumException if all accounts have had a payment fail for lack of a quorum
-   * @throws LoadFlowException if they have all failed for other reasons
+   * @throws CommandFailure if all accounts have had a payment fail for lack of a quorum
+   * @throws CommandFailure if they have all failed for other reasons
    */
   public LoadPhaseResult run(LoadModel model, long durationNanos, LoadSampleListener listener)
-      throws NoQuorumException, LoadFlowException, InterruptedException {
+      throws CommandFailure, InterruptedException {
     return run(model, durationNanos, TimeUnit.SECONDS.toNanos(1), listener);
   }
 
@@ -222,7 +218,7 @@ public final class PaymentFlowLoad implements AutoCloseable {
    */
   public LoadPhaseResult run(
       LoadModel model, long durationNanos, long sampleIntervalNanos, LoadSampleListener listener)
-      throws NoQuorumException, LoadFlowException, InterruptedException {
+      throws CommandFailure, InterruptedException {
     requirePayers();
     long begin = nanoClock.getAsLong() + LoadPhaseMonitor.START_DELAY_NANOS;
     List<FlowWorkload> running = new ArrayList<>();
@@ -267,15 +263,15 @@ public final class PaymentFlowLoad implements AutoCloseable {
     return result;
   }
 
-  private void requirePayers() throws NoQuorumException, LoadFlowException {
+  private void requirePayers() throws CommandFailure {
     if (payers.stream().allMatch(PayerPool::areAllRetired)) {
       // Failures after the measured time are not counted, so the map may be empty.
       String message =
           "every wallet has had a failed payment" + (failures.isEmpty() ? "" : ": " + failures);
       if (failures.keySet().stream().allMatch(NO_QUORUM::equals)) {
-        throw new NoQuorumException("no quorum: " + message);
+        throw CommandFailure.noQuorum("no quorum: " + message);
       }
-      throw new LoadFlowException(message);
+      throw CommandFailure.failed(message);
     }
   }
 

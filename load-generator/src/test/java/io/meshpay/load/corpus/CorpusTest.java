@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.meshpay.command.CommandFailure;
 import io.meshpay.protocol.certificate.CertificateCheck;
 import io.meshpay.protocol.certificate.SignedLeaf;
 import io.meshpay.protocol.committee.Committee;
@@ -37,7 +38,7 @@ final class CorpusTest {
   }
 
   private static void assertRefused(String why, Executable action) {
-    String message = String.valueOf(assertThrows(CorpusException.class, action).getMessage());
+    String message = String.valueOf(assertThrows(CommandFailure.class, action).getMessage());
     assertTrue(message.contains(why), message);
   }
 
@@ -164,7 +165,7 @@ final class CorpusTest {
     for (long at = CorpusFormat.HEADER_BYTES; at < checked; at += 997) {
       flip(at);
       try (Corpus corpus = Corpus.open(file(), made.committee())) {
-        assertThrows(CorpusException.class, () -> corpus.verify(file(), TestCorpus.SILENT));
+        assertThrows(CommandFailure.class, () -> corpus.verify(file(), TestCorpus.SILENT));
       }
       flip(at);
     }

@@ -1,16 +1,15 @@
 package io.meshpay.tools.bench;
 
+import io.meshpay.command.CommandFailure;
 import io.meshpay.command.ProgressReporter;
 import io.meshpay.command.file.TemporaryDirectory;
 import io.meshpay.load.corpus.Corpus;
-import io.meshpay.load.corpus.CorpusException;
 import io.meshpay.load.corpus.CorpusWriter;
 import io.meshpay.load.corpus.FixedOrderSupply;
 import io.meshpay.load.corpus.GrowingOrderSupply;
 import io.meshpay.load.corpus.OrderSupply;
 import io.meshpay.load.engine.LoadAggregator;
 import io.meshpay.load.engine.LoadPhaseResult;
-import io.meshpay.load.flow.NoQuorumException;
 import io.meshpay.load.machine.MachineInfo;
 import io.meshpay.load.machine.OpenFileLimit;
 import io.meshpay.load.machine.OpenSslSpeed;
@@ -23,7 +22,6 @@ import io.meshpay.load.target.LoadThreads;
 import io.meshpay.load.target.LoadTransport;
 import io.meshpay.load.target.SampledSignatureVerifier;
 import io.meshpay.load.target.ThrowawayCommittee;
-import io.meshpay.tools.harness.ClusterException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,16 +58,11 @@ final class AuthorityBench {
     this.progress = progress;
   }
 
-  LoadResult run()
-      throws IOException,
-          ClusterException,
-          BenchException,
-          NoQuorumException,
-          InterruptedException {
+  LoadResult run() throws IOException, CommandFailure, InterruptedException {
     String obstacle =
         OpenFileLimit.obstacle(plan.connections() + plan.load().intrusions().connectionsMax());
     if (obstacle != null) {
-      throw new BenchException(obstacle);
+      throw CommandFailure.failed(obstacle);
     }
     // Measured before the authority starts, because its startup keeps the cores busy.
     VerificationSpeed verification = VerificationSpeed.measure();
@@ -89,24 +82,22 @@ final class AuthorityBench {
               TargetAuthority.start(committee, plan.target(), folder, progress)) {
         return run(target, orders, disk, verification, openSsl);
       }
-    } catch (CorpusException e) {
-      throw new BenchException(e);
     } finally {
       progress.clear();
     }
   }
 
   private OrderSupply orders(ThrowawayCommittee throwaway, Path file)
-      throws IOException, CorpusException {
+      throws IOException, CommandFailure {
     var committee = throwaway.committee(1);
     if (Files.isDirectory(file)) {
-      throw new CorpusException("invalid --corpus: " + file + " is a directory");
+      throw CommandFailure.failed("invalid --corpus: " + file + " is a directory");
     }
     if (Files.exists(file)) {
       Corpus corpus = Corpus.open(file, committee);
       if (corpus.orders() == 0) {
         corpus.close();
-        throw new CorpusException(
+        throw CommandFailure.failed(
             file
                 + " has no orders, because its creation was interrupted; delete it to have it"
                 + " recreated");
@@ -133,11 +124,7 @@ final class AuthorityBench {
       BenchDiskSpace disk,
       VerificationSpeed verification,
       OpenSslSpeed openSsl)
-      throws IOException,
-          ClusterException,
-          BenchException,
-          NoQuorumException,
-          InterruptedException {
+      throws IOException, CommandFailure, InterruptedException {
     try (SampledSignatureVerifier samples =
             new SampledSignatureVerifier(target.committee(), plan.verifyOneIn());
         LoadThreads threads =
@@ -174,11 +161,7 @@ final class AuthorityBench {
    * failure.
    */
   private LoadPhaseRunner.Measurement measure(TargetAuthority target, AuthorityLoadTarget loaded)
-      throws IOException,
-          ClusterException,
-          BenchException,
-          NoQuorumException,
-          InterruptedException {
+      throws IOException, CommandFailure, InterruptedException {
     try {
       LoadPhaseRunner.Measurement measured =
           new LoadPhaseRunner(plan.load(), loaded, statistics, progress).run();

@@ -1,9 +1,9 @@
 package io.meshpay.tools.bench;
 
+import io.meshpay.command.CommandFailure;
 import io.meshpay.command.ProgressReporter;
 import io.meshpay.load.corpus.ConflictingOrders;
 import io.meshpay.load.corpus.Corpus;
-import io.meshpay.load.corpus.CorpusException;
 import io.meshpay.load.corpus.OrderSupply;
 import io.meshpay.load.engine.LoadModel;
 import io.meshpay.load.engine.LoadPhaseResult;
@@ -74,20 +74,16 @@ final class AuthorityLoadTarget implements LoadTarget {
   }
 
   @Override
-  public void requireSpace(OrderBudget budget) throws IOException, BenchException {
+  public void requireSpace(OrderBudget budget) throws IOException, CommandFailure {
     long unused = corpus().orders() - accountProgress.position();
     disk.require(new OrderBudget(Math.max(0, budget.orders() - unused), budget.payments()));
   }
 
   @Override
-  public void prepare(long payments) throws IOException, BenchException {
+  public void prepare(long payments) throws IOException, CommandFailure {
     // Each thread pays from its own accounts, whose share of the orders is not exactly even.
     long reserve = threads.threads() > 1 ? payments / 10 : 0;
-    try {
-      var _ = orders.ensure(accountProgress.position() + payments + reserve);
-    } catch (CorpusException e) {
-      throw new BenchException(e);
-    }
+    var _ = orders.ensure(accountProgress.position() + payments + reserve);
   }
 
   /**

@@ -1,10 +1,10 @@
 package io.meshpay.tools.bench;
 
-import io.meshpay.client.net.NoTransportException;
+import io.meshpay.command.BaseCommand;
+import io.meshpay.command.CommandFailure;
+import io.meshpay.command.Output;
 import io.meshpay.command.ProgressReporter;
-import io.meshpay.command.file.ResultFile;
 import io.meshpay.command.file.TemporaryDirectory;
-import io.meshpay.load.flow.NoQuorumException;
 import io.meshpay.load.metrics.LoadStatistics;
 import io.meshpay.load.metrics.MetricsServer;
 import io.meshpay.load.report.LoadJson;
@@ -18,7 +18,6 @@ import io.meshpay.tools.harness.LocalCommittee;
 import io.meshpay.tools.lab.MeshBenchCommand;
 import io.meshpay.web.config.WebConfig;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.lang.reflect.Field;
 import java.net.URI;
 import java.net.http.HttpTimeoutException;
@@ -28,7 +27,6 @@ import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -36,7 +34,6 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /**
@@ -50,7 +47,6 @@ import picocli.CommandLine.Spec;
           + " loop: a new payment starts when one completes."
     },
     abbreviateSynopsis = true,
-    mixinStandardHelpOptions = true,
     subcommands = {
       ChangeBenchCommand.class,
       CompareCommand.class,
@@ -65,7 +61,7 @@ import picocli.CommandLine.Spec;
       "Exit codes: 0 success; 1 too many failures, funds or orders ran out, or a file"
           + " is invalid; 2 usage error; 3 no quorum or unreachable; 130 interrupted."
     })
-public final class BenchCommand implements Callable<Integer> {
+public final class BenchCommand extends BaseCommand {
   private static final int DEFAULT_COMMITTEE_IN_FLIGHT = 64;
   private static final int DEFAULT_AUTHORITY_IN_FLIGHT = 1536;
 
@@ -86,8 +82,6 @@ public final class BenchCommand implements Callable<Integer> {
   }
 
   private final ProgressReporter progress;
-
-  private CommandSpec spec = CommandSpec.create();
 
   @Option(
       names = "--target",
@@ -120,15 +114,15 @@ public final class BenchCommand implements Callable<Integer> {
   }
 
   @Spec
-  void setSpec(CommandSpec commandSpec) {
-    spec = commandSpec;
-    spec.usageMessage()
+  void groupOptionsInHelp(CommandSpec commandSpec) {
+    commandSpec
+        .usageMessage()
         .sectionMap()
         .put(UsageMessageSpec.SECTION_KEY_OPTION_LIST, BenchHelpSections::render);
   }
 
   @Override
-  public Integer call() throws IOException, NoTransportException, InterruptedException {
+  protected int run(Output output) throws CommandFailure, IOException, InterruptedException {
     results.files().forEach(this::requireWritable);
     load.resultFiles().forEach(this::requireWritable);
     LoadStatistics statistics = new LoadStatistics();
@@ -139,14 +133,10 @@ public final class BenchCommand implements Callable<Integer> {
             case committee -> measureCommittee(statistics);
             case authority -> measureAuthority(statistics);
           };
-    } catch (NoQuorumException e) {
-      return fail(e, ExitCode.NO_QUORUM);
-    } catch (BenchException | ClusterException e) {
-      return fail(e, ExitCode.REFUSED);
     } catch (HttpTimeoutException e) {
       String advice =
           ", if necessary with fewer --authorities, --machines or --shards. --data DIR keeps the logs";
-      return fail(new BenchException(e.getMessage() + advice), ExitCode.REFUSED);
+      throw CommandFailure.failed(e.getMessage() + advice);
     } catch (FileAlreadyExistsException e) {
       throw usageError("file already exists: " + e.getMessage());
     } finally {
@@ -154,18 +144,12 @@ public final class BenchCommand implements Callable<Integer> {
     }
     load.writeFiles(result);
     String json = LoadJson.write(result, results.note(InstantSource.system()));
-    PrintWriter out = spec.commandLine().getOut();
-    out.print(results.write(json, TerminalSummary.write(result)));
-    out.flush();
+    out().print(results.write(json, TerminalSummary.write(result)));
     return exitCode(result);
   }
 
   private LoadResult measureAuthority(LoadStatistics statistics)
-      throws IOException,
-          BenchException,
-          ClusterException,
-          NoQuorumException,
-          InterruptedException {
+      throws IOException, CommandFailure, InterruptedException {
     rejectOptions(COMMITTEE_OPTIONS, "%s belongs to --target committee, not to --target authority");
     AuthorityBenchPlan plan;
     try {
@@ -178,12 +162,7 @@ public final class BenchCommand implements Callable<Integer> {
   }
 
   private LoadResult measureCommittee(LoadStatistics statistics)
-      throws IOException,
-          BenchException,
-          ClusterException,
-          NoQuorumException,
-          NoTransportException,
-          InterruptedException {
+      throws IOException, CommandFailure, InterruptedException {
     rejectOptions(AUTHORITY_OPTIONS, "%s belongs to --target authority, not to --target committee");
     CommitteeBenchPlan plan;
     CommitteeBenchOptions.@Nullable RunningCommittee running;
@@ -211,11 +190,7 @@ public final class BenchCommand implements Callable<Integer> {
   }
 
   private LoadResult measure(CommitteeBench bench, CommitteeBenchOptions.RunningCommittee running)
-      throws IOException,
-          BenchException,
-          NoQuorumException,
-          NoTransportException,
-          InterruptedException {
+      throws IOException, CommandFailure, InterruptedException {
     try {
       return bench.run(running.committee(), running.token(), running.wallets(), running.relay());
     } catch (NoSuchFileException | NotDirectoryException e) {
@@ -225,12 +200,7 @@ public final class BenchCommand implements Callable<Integer> {
 
   /** Creates a temporary committee, measures it, and removes it. */
   private LoadResult measure(CommitteeBench bench, LocalCommittee.Size size)
-      throws IOException,
-          BenchException,
-          ClusterException,
-          NoQuorumException,
-          NoTransportException,
-          InterruptedException {
+      throws IOException, CommandFailure, InterruptedException {
     bench.requireFileDescriptors(flow.usesWebNode() ? 1 : size.authorities());
     Path kept = throwaway.folder();
     try (TemporaryDirectory temporary = TemporaryDirectory.create("meshpay-bench-", false);
@@ -282,24 +252,5 @@ public final class BenchCommand implements Callable<Integer> {
                 .keySet()
                 .equals(Set.of(LoadOutcomeCodes.name(LoadOutcomeCodes.NO_QUORUM)));
     return isUnreachable ? ExitCode.NO_QUORUM : ExitCode.REFUSED;
-  }
-
-  private void requireWritable(String option, Path file) {
-    String obstacle = ResultFile.whyUnwritable(file);
-    if (obstacle != null) {
-      throw usageError(option + ": " + obstacle);
-    }
-  }
-
-  private ParameterException usageError(@Nullable String message) {
-    return new ParameterException(spec.commandLine(), String.valueOf(message));
-  }
-
-  private int fail(Exception failure, int exitCode) {
-    PrintWriter err = spec.commandLine().getErr();
-    progress.clear();
-    err.println("meshpay: " + failure.getMessage());
-    err.flush();
-    return exitCode;
   }
 }

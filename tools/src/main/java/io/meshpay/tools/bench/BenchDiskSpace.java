@@ -1,5 +1,6 @@
 package io.meshpay.tools.bench;
 
+import io.meshpay.command.CommandFailure;
 import io.meshpay.load.corpus.Corpus;
 import io.meshpay.tools.harness.ClusterShape;
 import java.io.IOException;
@@ -45,7 +46,7 @@ final class BenchDiskSpace {
   }
 
   /** Throws unless there is room for this many further orders and payments. */
-  void require(OrderBudget more) throws IOException, BenchException {
+  void require(OrderBudget more) throws IOException, CommandFailure {
     double orders = more.orders() * orderBytes;
     double data = Math.min(more.payments(), paymentsMax) * paymentBytes;
     FileStore corpusDisk = Files.getFileStore(corpusFolder);
@@ -59,10 +60,10 @@ final class BenchDiskSpace {
   }
 
   private static void require(FileStore disk, Path folder, double orderBytes, double dataBytes)
-      throws IOException, BenchException {
+      throws IOException, CommandFailure {
     long free = disk.getUsableSpace();
     if (orderBytes + dataBytes > free) {
-      throw new BenchException(
+      throw CommandFailure.failed(
           String.format(
               Locale.ROOT,
               "the run needs about %,.1f GB on the disk that holds %s (%,.1f GB of signed orders and"

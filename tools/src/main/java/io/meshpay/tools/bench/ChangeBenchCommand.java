@@ -1,17 +1,16 @@
 package io.meshpay.tools.bench;
 
-import io.meshpay.client.net.NoTransportException;
+import io.meshpay.command.BaseCommand;
 import io.meshpay.command.CommandFactory;
+import io.meshpay.command.CommandFailure;
+import io.meshpay.command.Output;
 import io.meshpay.command.ProgressReporter;
 import io.meshpay.command.file.TemporaryDirectory;
 import io.meshpay.load.engine.LoadModel;
-import io.meshpay.load.flow.LoadFlowException;
-import io.meshpay.load.flow.NoQuorumException;
 import io.meshpay.load.flow.PaymentFlowLoad;
 import io.meshpay.load.machine.MachineInfo;
 import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.protocol.file.FailureText;
-import io.meshpay.tools.harness.ClusterException;
 import io.meshpay.tools.harness.JavaCommand;
 import io.meshpay.tools.harness.LocalChange;
 import io.meshpay.tools.harness.LocalCommittee;
@@ -22,16 +21,12 @@ import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /**
  * {@code meshpay bench change}: measures how long payments pause while an authority is replaced.
@@ -41,9 +36,8 @@ import picocli.CommandLine.Spec;
     description = {
       "Destroy one of four authorities, replace it under load, and measure how long payments pause.",
       "The pause is the longest time in which no payment completes, to within 0.1 s."
-    },
-    mixinStandardHelpOptions = true)
-final class ChangeBenchCommand implements Callable<Integer> {
+    })
+final class ChangeBenchCommand extends BaseCommand {
   private static final int AUTHORITIES = 4;
   private static final int PAYERS = 200;
   private static final int ACCOUNTS_MAX = 10_000_000;
@@ -58,8 +52,6 @@ final class ChangeBenchCommand implements Callable<Integer> {
   private static final Duration ROUND_MIN = Duration.ofSeconds(15);
 
   private static final Duration ROUND_PER_ACCOUNT = Duration.ofNanos(60_000);
-
-  @Spec private CommandSpec spec;
 
   @Option(
       names = "--accounts",
@@ -84,24 +76,23 @@ final class ChangeBenchCommand implements Callable<Integer> {
   private int rounds;
 
   @Override
-  public Integer call() throws IOException, InterruptedException, NoTransportException {
+  protected int run(Output output) throws CommandFailure, IOException, InterruptedException {
     if (accounts < PAYERS
         || accounts > ACCOUNTS_MAX
         || rate < 1
         || rounds < 1
         || rounds > AUTHORITIES) {
-      throw new ParameterException(
-          spec.commandLine(),
+      throw usageError(
           "--accounts must be %d to %d, --rate at least 1, and --rounds 1 to %d"
               .formatted(PAYERS, ACCOUNTS_MAX, AUTHORITIES));
     }
-    ProgressReporter progress = ProgressReporter.on(spec.commandLine().getErr());
+    ProgressReporter progress = ProgressReporter.on(err());
     try (TemporaryDirectory folder = TemporaryDirectory.create("meshpay-change-", false);
         LocalCommittee first =
             LocalCommittee.startWithIdleAccounts(
                 folder.path().resolve("committee"), size(), accounts - PAYERS, progress);
         PaymentFlowLoad payers = RecoveryBenchCommand.payers(first, progress)) {
-      PrintWriter out = spec.commandLine().getOut();
+      PrintWriter out = out();
       MachineInfo machine = MachineInfo.current();
       out.printf("%s, %d cores, %s%n", machine.cpu(), machine.cores(), machine.java());
       payers.prepare(rate * WARMUP.toSeconds());
@@ -113,14 +104,7 @@ final class ChangeBenchCommand implements Callable<Integer> {
       out.printf(
           "%d changes with %,d accounts at %,d payments/s; %,d payments failed%n",
           rounds, accounts, rate, payers.failed());
-      out.flush();
       return payers.failed() == 0 ? ExitCode.DONE : ExitCode.REFUSED;
-    } catch (ClusterException | BenchException | LoadFlowException e) {
-      spec.commandLine().getErr().println("meshpay: " + e.getMessage());
-      return ExitCode.REFUSED;
-    } catch (NoQuorumException e) {
-      spec.commandLine().getErr().println("meshpay: " + e.getMessage());
-      return ExitCode.NO_QUORUM;
     } finally {
       progress.clear();
     }
@@ -138,12 +122,7 @@ final class ChangeBenchCommand implements Callable<Integer> {
 
   private LocalCommittee round(
       LocalCommittee committee, String victim, PaymentFlowLoad payers, PrintWriter out)
-      throws IOException,
-          ClusterException,
-          BenchException,
-          NoQuorumException,
-          LoadFlowException,
-          InterruptedException {
+      throws IOException, CommandFailure, InterruptedException {
     LocalChange change = LocalChange.prepareReplacement(CommandFactory.of(spec), committee, victim);
     Duration duration = ROUND_MIN.plus(ROUND_PER_ACCOUNT.multipliedBy(accounts));
     payers.setPaymentTimeout(duration);
@@ -152,7 +131,7 @@ final class ChangeBenchCommand implements Callable<Integer> {
         new FutureTask<>(
             () -> {
               Thread.sleep(BEFORE_CHANGE);
-              return change.apply(spec.commandLine().getErr()::println);
+              return change.apply(err()::println);
             });
     Thread.ofPlatform().daemon().name("coordinator").start(applying);
     LongestPause pause = new LongestPause();
@@ -171,9 +150,10 @@ final class ChangeBenchCommand implements Callable<Integer> {
       out.flush();
       return next;
     } catch (TimeoutException e) {
-      throw new BenchException("the change was not complete after " + duration.toSeconds() + " s");
+      throw CommandFailure.failed(
+          "the change was not complete after " + duration.toSeconds() + " s");
     } catch (ExecutionException e) {
-      throw new BenchException(FailureText.describe(e));
+      throw CommandFailure.failed(FailureText.describe(e));
     }
   }
 

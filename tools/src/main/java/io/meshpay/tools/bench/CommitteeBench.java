@@ -2,13 +2,11 @@ package io.meshpay.tools.bench;
 
 import io.meshpay.client.net.ClientMetrics;
 import io.meshpay.client.net.ClientOptions;
-import io.meshpay.client.net.NoTransportException;
+import io.meshpay.command.CommandFailure;
 import io.meshpay.command.ProgressReporter;
 import io.meshpay.load.engine.LoadAggregator;
 import io.meshpay.load.engine.LoadPhaseResult;
 import io.meshpay.load.flow.EarlyStopReason;
-import io.meshpay.load.flow.LoadFlowException;
-import io.meshpay.load.flow.NoQuorumException;
 import io.meshpay.load.flow.PaymentFlowLoad;
 import io.meshpay.load.hostile.HostileConnectionPlan;
 import io.meshpay.load.machine.MachineInfo;
@@ -95,11 +93,7 @@ public final class CommitteeBench {
 
   /** Tests a running committee without a web node. */
   public LoadResult run(Committee committee, Token token, Path wallets)
-      throws IOException,
-          BenchException,
-          NoQuorumException,
-          NoTransportException,
-          InterruptedException {
+      throws IOException, CommandFailure, InterruptedException {
     return run(committee, token, wallets, null);
   }
 
@@ -108,26 +102,16 @@ public final class CommitteeBench {
    *
    * @param relay the WebSocket address of a web node to pay through; null for none
    * @throws java.nio.file.NoSuchFileException if there are no wallets
-   * @throws NoQuorumException if the committee does not respond
-   * @throws BenchException if no wallet can pay
+   * @throws CommandFailure if the committee does not respond, or no wallet can pay
    */
   LoadResult run(Committee committee, Token token, Path wallets, @Nullable URI relay)
-      throws IOException,
-          BenchException,
-          NoQuorumException,
-          NoTransportException,
-          InterruptedException {
+      throws IOException, CommandFailure, InterruptedException {
     return run(committee, token, wallets, TargetProcess.find(committee), relay, null);
   }
 
   /** Tests a local committee without a web node. */
   public LoadResult run(LocalCommittee local)
-      throws IOException,
-          BenchException,
-          ClusterException,
-          NoQuorumException,
-          NoTransportException,
-          InterruptedException {
+      throws IOException, CommandFailure, InterruptedException {
     return run(local, null);
   }
 
@@ -138,12 +122,7 @@ public final class CommitteeBench {
    * @throws ClusterException if an authority exited and the others could not continue without it
    */
   LoadResult run(LocalCommittee local, @Nullable URI relay)
-      throws IOException,
-          BenchException,
-          ClusterException,
-          NoQuorumException,
-          NoTransportException,
-          InterruptedException {
+      throws IOException, CommandFailure, InterruptedException {
     List<TargetProcess> processes =
         local.cluster().authorities().stream().map(TargetProcess::of).toList();
     try {
@@ -154,7 +133,7 @@ public final class CommitteeBench {
           processes,
           relay,
           local);
-    } catch (IOException | BenchException | NoQuorumException e) {
+    } catch (IOException | CommandFailure e) {
       local.cluster().check(); // Prefer the more specific error of an exited authority.
       throw e;
     }
@@ -167,11 +146,7 @@ public final class CommitteeBench {
       List<TargetProcess> authorities,
       @Nullable URI relay,
       @Nullable LocalCommittee local)
-      throws IOException,
-          BenchException,
-          NoQuorumException,
-          NoTransportException,
-          InterruptedException {
+      throws IOException, CommandFailure, InterruptedException {
     requireFileDescriptors(relay == null ? committee.members().size() : 1);
     List<TargetProcess> processes = new ArrayList<>(authorities);
     if (relay != null) {
@@ -215,20 +190,18 @@ public final class CommitteeBench {
           verification,
           openSsl,
           relay != null);
-    } catch (LoadFlowException e) {
-      throw new BenchException(e);
     } finally {
       progress.clear();
     }
   }
 
   /** Rejects a run that needs more connections than the open-file limit allows. */
-  void requireFileDescriptors(int socketsPerClient) throws BenchException {
+  void requireFileDescriptors(int socketsPerClient) throws CommandFailure {
     String obstacle =
         OpenFileLimit.obstacle(
             (long) plan.clients() * socketsPerClient + plan.load().intrusions().connectionsMax());
     if (obstacle != null) {
-      throw new BenchException(obstacle);
+      throw CommandFailure.failed(obstacle);
     }
   }
 

@@ -1,11 +1,10 @@
 package io.meshpay.tools.bench;
 
+import io.meshpay.command.CommandFailure;
 import io.meshpay.load.engine.LoadModel;
 import io.meshpay.load.engine.LoadPhaseResult;
 import io.meshpay.load.engine.LoadSampleListener;
 import io.meshpay.load.flow.EarlyStopReason;
-import io.meshpay.load.flow.LoadFlowException;
-import io.meshpay.load.flow.NoQuorumException;
 import io.meshpay.load.flow.PaymentFlowLoad;
 import io.meshpay.load.machine.VerificationSpeed;
 import io.meshpay.load.report.AttackTotals;
@@ -64,13 +63,13 @@ record CommitteeLoadTarget(
   }
 
   @Override
-  public void requireSpace(OrderBudget budget) throws BenchException {
+  public void requireSpace(OrderBudget budget) throws CommandFailure {
     requireHeap(payers.affordable(budget.orders()), Runtime.getRuntime().maxMemory());
   }
 
-  static void requireHeap(long orders, long heapBytes) throws BenchException {
+  static void requireHeap(long orders, long heapBytes) throws CommandFailure {
     if (orders * ORDER_BYTES_MIN > heapBytes) {
-      throw new BenchException(
+      throw CommandFailure.failed(
           String.format(
               Locale.ROOT,
               "the run needs %,d signed orders, which do not fit in the heap of %,d MB. Set"
@@ -97,12 +96,8 @@ record CommitteeLoadTarget(
 
   @Override
   public LoadPhaseResult warmUp(LoadModel model, long nanos, LoadSampleListener watch)
-      throws BenchException, NoQuorumException, InterruptedException {
-    try {
-      return payers.run(model, nanos, watch);
-    } catch (LoadFlowException e) {
-      throw new BenchException(e);
-    }
+      throws CommandFailure, InterruptedException {
+    return payers.run(model, nanos, watch);
   }
 
   @Override

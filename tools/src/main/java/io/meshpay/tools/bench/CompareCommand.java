@@ -1,5 +1,8 @@
 package io.meshpay.tools.bench;
 
+import io.meshpay.command.BaseCommand;
+import io.meshpay.command.CommandFailure;
+import io.meshpay.command.Output;
 import io.meshpay.command.file.ResultFile;
 import io.meshpay.load.compare.ComparedRun;
 import io.meshpay.load.compare.ComparisonJson;
@@ -9,19 +12,13 @@ import io.meshpay.load.compare.RunVariant;
 import io.meshpay.load.report.RunDocument;
 import io.meshpay.protocol.error.ExitCode;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /**
  * {@code meshpay bench compare}: compares load test results and reports whether the differences are
@@ -38,7 +35,6 @@ import picocli.CommandLine.Spec;
           + " settings, each file is a separate variant.",
       "Run each variant at least three times, preferably five, and alternate them: A B" + " A B."
     },
-    mixinStandardHelpOptions = true,
     footer = {
       "",
       "Examples:",
@@ -49,9 +45,7 @@ import picocli.CommandLine.Spec;
       "Exit codes: 0 success, 1 a file is not a result or no run is valid, 2 usage"
           + " error or no such file."
     })
-final class CompareCommand implements Callable<Integer> {
-  @Spec private CommandSpec spec;
-
+final class CompareCommand extends BaseCommand {
   @Parameters(paramLabel = "RUN.json", arity = "0..*", description = "Result files, in any order.")
   private List<Path> files = List.of();
 
@@ -72,11 +66,8 @@ final class CompareCommand implements Callable<Integer> {
   private @Nullable Path json;
 
   @Override
-  public Integer call() throws IOException {
-    String obstacle = json == null ? null : ResultFile.whyUnwritable(json);
-    if (obstacle != null) {
-      throw usageError("--json: " + obstacle);
-    }
+  protected int run(Output output) throws CommandFailure, IOException {
+    requireWritable("--json", json);
     if (files.isEmpty() == variants.isEmpty()) {
       throw usageError("specify either result files or --variant NAME=FILE,... for each variant");
     }
@@ -84,16 +75,12 @@ final class CompareCommand implements Callable<Integer> {
     try {
       comparison = RunComparison.of(files.isEmpty() ? named() : RunVariant.group(read(files)));
     } catch (IllegalArgumentException e) {
-      spec.commandLine().getErr().println("meshpay: " + e.getMessage());
-      return ExitCode.REFUSED;
+      throw CommandFailure.failed(e.getMessage());
     }
-    boolean isJsonOnly = json != null && ResultFile.isStandardOutput(json);
-    if (json != null && !isJsonOnly) {
-      Files.writeString(json, ComparisonJson.write(comparison));
-    }
-    PrintWriter out = spec.commandLine().getOut();
-    out.print(isJsonOnly ? ComparisonJson.write(comparison) : ComparisonText.write(comparison));
-    out.flush();
+    out()
+        .print(
+            ResultFile.write(
+                json, ComparisonJson.write(comparison), ComparisonText.write(comparison)));
     return ExitCode.DONE;
   }
 
@@ -124,9 +111,5 @@ final class CompareCommand implements Callable<Integer> {
       runs.add(new ComparedRun(path.toString(), RunDocument.read(path)));
     }
     return runs;
-  }
-
-  private ParameterException usageError(String message) {
-    return new ParameterException(spec.commandLine(), message);
   }
 }

@@ -1,7 +1,9 @@
 package io.meshpay.tools.bench;
 
+import io.meshpay.command.BaseCommand;
+import io.meshpay.command.CommandFailure;
+import io.meshpay.command.Output;
 import io.meshpay.command.ProgressReporter;
-import io.meshpay.load.corpus.CorpusException;
 import io.meshpay.load.corpus.CorpusPlan;
 import io.meshpay.load.corpus.CorpusWriter;
 import io.meshpay.load.corpus.SeededKeys;
@@ -9,16 +11,11 @@ import io.meshpay.load.corpus.TestAccountKeys;
 import io.meshpay.load.target.ThrowawayCommittee;
 import io.meshpay.protocol.error.ExitCode;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code meshpay bench corpus}: pre-signs orders for later load tests. */
 @Command(
@@ -27,11 +24,8 @@ import picocli.CommandLine.Spec;
       "Write a file of pre-signed orders for later runs of bench --target authority.",
       "The file works for runs with the same --accounts, --authorities and --seed. Each"
           + " order takes about 240 bytes."
-    },
-    mixinStandardHelpOptions = true)
-final class CorpusCommand implements Callable<Integer> {
-  @Spec private CommandSpec spec;
-
+    })
+final class CorpusCommand extends BaseCommand {
   @Option(
       names = "--out",
       required = true,
@@ -51,27 +45,23 @@ final class CorpusCommand implements Callable<Integer> {
   @Mixin private AccountSelectionOptions picks = new AccountSelectionOptions();
 
   @Override
-  public Integer call() throws IOException {
+  protected int run(Output output) throws CommandFailure, IOException {
     int accounts = size.accounts(TemporaryCommitteeOptions.DEFAULT_AUTHORITY_ACCOUNTS);
     CorpusPlan plan = plan(accounts);
     ProgressReporter progress = ProgressReporter.onStderr();
-    PrintWriter text = spec.commandLine().getOut();
     SeededKeys keys = new SeededKeys(picks.seed());
     TestAccountKeys book = TestAccountKeys.of(keys, accounts, progress);
     ThrowawayCommittee committee =
         new ThrowawayCommittee(keys, book, size.authorities(), TargetAuthority.BALANCE);
     try (CorpusWriter writer = writer(committee, plan, progress)) {
       writer.extendTo(orders);
-      text.printf(
-          "%s: %,d orders of %,d accounts; %,d MB%n",
-          out, writer.orders(), accounts, Files.size(out) >> 20);
+      out()
+          .printf(
+              "%s: %,d orders of %,d accounts; %,d MB%n",
+              out, writer.orders(), accounts, Files.size(out) >> 20);
       return ExitCode.DONE;
-    } catch (CorpusException e) {
-      spec.commandLine().getErr().println("meshpay: " + e.getMessage());
-      return ExitCode.REFUSED;
     } finally {
       progress.clear();
-      text.flush();
     }
   }
 
@@ -96,7 +86,7 @@ final class CorpusCommand implements Callable<Integer> {
       }
       return picks.plan(accounts);
     } catch (IllegalArgumentException e) {
-      throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()));
+      throw usageError(e.getMessage());
     }
   }
 }

@@ -1,8 +1,8 @@
 package io.meshpay.tools.bench;
 
+import io.meshpay.command.CommandFailure;
 import io.meshpay.command.ProgressReporter;
 import io.meshpay.load.engine.LoadPhaseResult;
-import io.meshpay.load.flow.NoQuorumException;
 import io.meshpay.load.hostile.HostileConnectionCounters;
 import io.meshpay.load.hostile.HostileConnectionRunner;
 import io.meshpay.load.metrics.LoadPhase;
@@ -97,7 +97,7 @@ final class LoadPhaseRunner {
       SequencedMap<String, HostileConnectionTotals> connections) {}
 
   /** Runs all phases. Always clears the progress line afterwards. */
-  Measurement run() throws IOException, BenchException, NoQuorumException, InterruptedException {
+  Measurement run() throws IOException, CommandFailure, InterruptedException {
     try (@Nullable IntervalLog opened =
         plan.intervalLog() == null
             ? null
@@ -127,8 +127,7 @@ final class LoadPhaseRunner {
   }
 
   /** Warms up the target and returns the best one-second rate. */
-  private double warmUp(double seconds)
-      throws IOException, BenchException, NoQuorumException, InterruptedException {
+  private double warmUp(double seconds) throws IOException, CommandFailure, InterruptedException {
     target.prepare(
         OrderBudget.of(plan.load(), target.expectedPaymentsPerSecond(), seconds).payments());
     double left = seconds;
@@ -156,7 +155,7 @@ final class LoadPhaseRunner {
    */
   private Measurement measure(
       LoadSpec load, double perSecond, double runInSeconds, double seconds, String what, int step)
-      throws IOException, BenchException, NoQuorumException, InterruptedException {
+      throws IOException, CommandFailure, InterruptedException {
     OrderBudget budget =
         OrderBudget.of(load, perSecond, runInSeconds)
             .plus(OrderBudget.of(load, perSecond, seconds));
@@ -188,7 +187,7 @@ final class LoadPhaseRunner {
   /** Signs the orders and runs in. Does both again while the run-in is too fast for the orders. */
   private LoadTarget.MeasuredPhase prepare(
       LoadSpec load, OrderBudget first, double runInSeconds, double seconds, int step)
-      throws IOException, BenchException, NoQuorumException, InterruptedException {
+      throws IOException, CommandFailure, InterruptedException {
     OrderBudget budget = first;
     for (int attempt = 1; ; attempt++) {
       target.prepare(budget.orders());
@@ -210,7 +209,7 @@ final class LoadPhaseRunner {
     try {
       target.requireSpace(budget);
       return true;
-    } catch (BenchException tooLarge) {
+    } catch (CommandFailure tooLarge) {
       progress.note("Cannot sign more orders: " + tooLarge.getMessage() + ".");
       return false;
     }
@@ -218,7 +217,7 @@ final class LoadPhaseRunner {
 
   private Measurement measureOnce(
       LoadTarget.MeasuredPhase ready, LoadSpec load, double seconds, String what, int step)
-      throws IOException, BenchException, NoQuorumException, InterruptedException {
+      throws IOException, CommandFailure, InterruptedException {
     try (ResourceUsageMeter meter = ResourceUsageMeter.start(target.processes());
         @Nullable ProfilingSession profiles = profiles()) {
       LoadSampler watch = watch(what, log, LoadPhase.MEASUREMENT, load, step);
@@ -237,7 +236,7 @@ final class LoadPhaseRunner {
 
   /** Applies the unmeasured load before a measurement, and returns its best one-second rate. */
   private double runIn(LoadSpec load, double seconds, int step)
-      throws IOException, BenchException, NoQuorumException, InterruptedException {
+      throws IOException, CommandFailure, InterruptedException {
     ResourceUsageMeter.start(target.processes())
         .close(); // The first metrics scrape is slow, so do it before measuring.
     LoadSampler watch = watch("stabilising", null, LoadPhase.WARM_UP, load, step);
@@ -250,11 +249,11 @@ final class LoadPhaseRunner {
   /** One phase of load. */
   @FunctionalInterface
   private interface PhaseRun {
-    LoadPhaseResult run() throws BenchException, NoQuorumException, InterruptedException;
+    LoadPhaseResult run() throws CommandFailure, InterruptedException;
   }
 
   private LoadPhaseResult runWithHostileConnections(PhaseRun load)
-      throws BenchException, NoQuorumException, InterruptedException {
+      throws CommandFailure, InterruptedException {
     try (@Nullable HostileConnectionRunner _ =
         HostileConnectionRunner.start(
             plan.intrusions(),
@@ -277,7 +276,7 @@ final class LoadPhaseRunner {
 
   /** Returns the highest step that met the objective; the last one if none did. */
   private Measurement ramp(LoadSpec.Ramping ramping, double first)
-      throws IOException, BenchException, NoQuorumException, InterruptedException {
+      throws IOException, CommandFailure, InterruptedException {
     List<LoadResult.RampStep> steps = new ArrayList<>();
     RateSearch ramp = new RateSearch(first);
     @Nullable Measurement best = null;

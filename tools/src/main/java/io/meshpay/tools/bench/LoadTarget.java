@@ -1,9 +1,9 @@
 package io.meshpay.tools.bench;
 
+import io.meshpay.command.CommandFailure;
 import io.meshpay.load.engine.LoadModel;
 import io.meshpay.load.engine.LoadPhaseResult;
 import io.meshpay.load.engine.LoadSampleListener;
-import io.meshpay.load.flow.NoQuorumException;
 import io.meshpay.load.report.AttackTotals;
 import io.meshpay.protocol.value.PublicKey;
 import java.io.IOException;
@@ -22,10 +22,10 @@ interface LoadTarget {
   double expectedPaymentsPerSecond();
 
   /** Throws if the disk or the heap is too small for these further orders and payments. */
-  void requireSpace(OrderBudget budget) throws IOException, BenchException;
+  void requireSpace(OrderBudget budget) throws IOException, CommandFailure;
 
   /** Signs enough orders for the given number of further payments, if possible. */
-  void prepare(long payments) throws IOException, BenchException;
+  void prepare(long payments) throws IOException, CommandFailure;
 
   /** Waits until the target has finished its idle-time background work. */
   void awaitIdle() throws IOException, InterruptedException;
@@ -35,7 +35,7 @@ interface LoadTarget {
 
   /** Runs an unmeasured phase. */
   LoadPhaseResult warmUp(LoadModel model, long nanos, LoadSampleListener watch)
-      throws BenchException, NoQuorumException, InterruptedException;
+      throws CommandFailure, InterruptedException;
 
   /**
    * Prepares a measured phase.
@@ -48,7 +48,7 @@ interface LoadTarget {
   @FunctionalInterface
   interface MeasuredPhase {
     LoadPhaseResult run(LoadModel model, long nanos, LoadSampleListener watch)
-        throws BenchException, NoQuorumException, InterruptedException;
+        throws CommandFailure, InterruptedException;
   }
 
   /** Returns an existing account that any client may query. */

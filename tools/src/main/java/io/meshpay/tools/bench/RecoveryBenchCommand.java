@@ -2,17 +2,16 @@ package io.meshpay.tools.bench;
 
 import io.meshpay.client.flow.FlowSettings;
 import io.meshpay.client.net.ClientOptions;
-import io.meshpay.client.net.NoTransportException;
+import io.meshpay.command.BaseCommand;
+import io.meshpay.command.CommandFailure;
+import io.meshpay.command.Output;
 import io.meshpay.command.ProgressReporter;
 import io.meshpay.command.file.TemporaryDirectory;
 import io.meshpay.load.engine.LoadModel;
-import io.meshpay.load.flow.LoadFlowException;
-import io.meshpay.load.flow.NoQuorumException;
 import io.meshpay.load.flow.PaymentFlowLoad;
 import io.meshpay.load.machine.MachineInfo;
 import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.tools.harness.AuthorityProcess;
-import io.meshpay.tools.harness.ClusterException;
 import io.meshpay.tools.harness.LocalCommittee;
 import io.meshpay.tools.setup.AuthorityTuning;
 import java.io.IOException;
@@ -22,14 +21,10 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /**
  * {@code meshpay bench recovery}: measures the latency impact of an authority's crash, and its time
@@ -42,9 +37,8 @@ import picocli.CommandLine.Spec;
           + " degraded; then restart it and measure how long it takes to catch up.",
       "Latency counts as degraded while the p99 of a 0.2-second window is at least"
           + " twice the p99 before the kill."
-    },
-    mixinStandardHelpOptions = true)
-final class RecoveryBenchCommand implements Callable<Integer> {
+    })
+final class RecoveryBenchCommand extends BaseCommand {
   private static final int AUTHORITIES = 4;
   private static final int ACCOUNTS_MIN = 200;
   private static final int ACCOUNTS_MAX = 10_000;
@@ -95,8 +89,6 @@ final class RecoveryBenchCommand implements Callable<Integer> {
     boolean holds() throws IOException, InterruptedException;
   }
 
-  @Spec private CommandSpec spec;
-
   @Option(
       names = "--rate",
       paramLabel = "R",
@@ -112,11 +104,11 @@ final class RecoveryBenchCommand implements Callable<Integer> {
   private int rounds;
 
   @Override
-  public Integer call() throws IOException, InterruptedException, NoTransportException {
+  protected int run(Output output) throws CommandFailure, IOException, InterruptedException {
     if (rate < 1 || rounds < 1) {
-      throw new ParameterException(spec.commandLine(), "--rate and --rounds must be at least 1");
+      throw usageError("--rate and --rounds must be at least 1");
     }
-    ProgressReporter progress = ProgressReporter.on(spec.commandLine().getErr());
+    ProgressReporter progress = ProgressReporter.on(err());
     int accounts = Math.clamp(rate, ACCOUNTS_MIN, ACCOUNTS_MAX);
     LocalCommittee.Size size =
         new LocalCommittee.Size(
@@ -136,23 +128,13 @@ final class RecoveryBenchCommand implements Callable<Integer> {
       progress.clear();
       print(done, payers.failed());
       return payers.failed() == 0 ? ExitCode.DONE : ExitCode.REFUSED;
-    } catch (ClusterException | BenchException | LoadFlowException e) {
-      spec.commandLine().getErr().println("meshpay: " + e.getMessage());
-      return ExitCode.REFUSED;
-    } catch (NoQuorumException e) {
-      spec.commandLine().getErr().println("meshpay: " + e.getMessage());
-      return ExitCode.NO_QUORUM;
     } finally {
       progress.clear();
     }
   }
 
   static PaymentFlowLoad payers(LocalCommittee committee, ProgressReporter progress)
-      throws IOException,
-          NoTransportException,
-          NoQuorumException,
-          LoadFlowException,
-          InterruptedException {
+      throws IOException, CommandFailure, InterruptedException {
     return PaymentFlowLoad.open(
         committee.committee(),
         LocalCommittee.TOKEN,
@@ -171,12 +153,7 @@ final class RecoveryBenchCommand implements Callable<Integer> {
   }
 
   private Round round(LocalCommittee committee, PaymentFlowLoad payers, int victim)
-      throws IOException,
-          ClusterException,
-          BenchException,
-          NoQuorumException,
-          LoadFlowException,
-          InterruptedException {
+      throws IOException, CommandFailure, InterruptedException {
     payers.prepare((long) (rate * (ROUND_NANOS / 1e9)));
     AuthorityProcess killed = committee.cluster().authorities().get(victim);
     LatencyWindows windows = new LatencyWindows();
@@ -225,12 +202,12 @@ final class RecoveryBenchCommand implements Callable<Integer> {
   }
 
   private static void await(LocalCommittee committee, String timeoutMessage, Condition condition)
-      throws IOException, ClusterException, BenchException, InterruptedException {
+      throws IOException, CommandFailure, InterruptedException {
     long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(RECOVERY_TIMEOUT_MILLIS);
     while (!condition.holds()) {
       committee.cluster().check();
       if (System.nanoTime() - deadline > 0) {
-        throw new BenchException(
+        throw CommandFailure.failed(
             timeoutMessage + " after " + RECOVERY_TIMEOUT_MILLIS / 1000 + " s");
       }
       TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
@@ -238,7 +215,7 @@ final class RecoveryBenchCommand implements Callable<Integer> {
   }
 
   private void print(List<Round> done, long failed) {
-    PrintWriter out = spec.commandLine().getOut();
+    PrintWriter out = out();
     MachineInfo machine = MachineInfo.current();
     out.printf("%s, %d cores, %s%n", machine.cpu(), machine.cores(), machine.java());
     out.printf("%d kills at %,d payments/s; %,d payments failed%n%n", done.size(), rate, failed);
@@ -250,7 +227,6 @@ final class RecoveryBenchCommand implements Callable<Integer> {
     line(out, "  catch-up, s", done, Round::fetchSeconds);
     line(out, "  catch-up per missed payment, ms", done, Round::fetchMillisPerPayment);
     line(out, "payments missed", done, Round::missed);
-    out.flush();
   }
 
   private static void line(

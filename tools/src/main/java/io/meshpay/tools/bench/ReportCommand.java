@@ -1,20 +1,17 @@
 package io.meshpay.tools.bench;
 
+import io.meshpay.command.BaseCommand;
+import io.meshpay.command.CommandFailure;
+import io.meshpay.command.Output;
 import io.meshpay.command.file.ResultFile;
 import io.meshpay.load.report.HtmlReport;
 import io.meshpay.load.report.RunDocument;
 import io.meshpay.protocol.error.ExitCode;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code meshpay bench report}: renders a saved load test result as an HTML report. */
 @Command(
@@ -22,11 +19,8 @@ import picocli.CommandLine.Spec;
     description = {
       "Create an HTML report with charts from a result written by bench --json.",
       "The report is a single self-contained file that opens offline."
-    },
-    mixinStandardHelpOptions = true)
-final class ReportCommand implements Callable<Integer> {
-  @Spec private CommandSpec spec;
-
+    })
+final class ReportCommand extends BaseCommand {
   @Parameters(paramLabel = "RUN.json", description = "The result file.")
   private Path run;
 
@@ -38,25 +32,15 @@ final class ReportCommand implements Callable<Integer> {
   private Path html;
 
   @Override
-  public Integer call() throws IOException {
-    String obstacle = ResultFile.whyUnwritable(html);
-    if (obstacle != null) {
-      throw new ParameterException(spec.commandLine(), "--html: " + obstacle);
-    }
+  protected int run(Output output) throws CommandFailure, IOException {
+    requireWritable("--html", html);
     String page;
     try {
       page = HtmlReport.write(RunDocument.read(run));
     } catch (IllegalArgumentException e) {
-      spec.commandLine().getErr().println("meshpay: " + e.getMessage());
-      return ExitCode.REFUSED;
+      throw CommandFailure.failed(e.getMessage());
     }
-    PrintWriter out = spec.commandLine().getOut();
-    if (ResultFile.isStandardOutput(html)) {
-      out.print(page);
-    } else {
-      Files.writeString(html, page);
-    }
-    out.flush();
+    out().print(ResultFile.write(html, page, ""));
     return ExitCode.DONE;
   }
 }

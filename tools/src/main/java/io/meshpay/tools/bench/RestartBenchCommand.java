@@ -1,6 +1,9 @@
 package io.meshpay.tools.bench;
 
 import io.meshpay.authority.config.AuthorityConfig;
+import io.meshpay.command.BaseCommand;
+import io.meshpay.command.CommandFailure;
+import io.meshpay.command.Output;
 import io.meshpay.command.ProgressReporter;
 import io.meshpay.command.file.TemporaryDirectory;
 import io.meshpay.load.machine.MachineInfo;
@@ -16,12 +19,8 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
@@ -36,14 +35,11 @@ import tools.jackson.databind.node.MissingNode;
       "Run this on the data left by bench --target authority --data DIR, or on a copy"
           + " of a real authority's data. Never run it on the data of an authority that is in"
           + " service."
-    },
-    mixinStandardHelpOptions = true)
-final class RestartBenchCommand implements Callable<Integer> {
+    })
+final class RestartBenchCommand extends BaseCommand {
   private static final long READY_MILLIS = 600_000;
 
   private record Start(double seconds, long peakBytes) {}
-
-  @Spec private CommandSpec spec;
 
   @Option(
       names = "--config",
@@ -68,9 +64,9 @@ final class RestartBenchCommand implements Callable<Integer> {
   private List<String> jvmOptions = List.of();
 
   @Override
-  public Integer call() throws IOException, InterruptedException {
+  protected int run(Output output) throws CommandFailure, IOException, InterruptedException {
     if (rounds < 1) {
-      throw new ParameterException(spec.commandLine(), "--rounds must be at least 1");
+      throw usageError("--rounds must be at least 1");
     }
     ProgressReporter progress = ProgressReporter.onStderr();
     try (TemporaryDirectory logs = TemporaryDirectory.create("meshpay-restarts-", false)) {
@@ -89,9 +85,6 @@ final class RestartBenchCommand implements Callable<Integer> {
       }
       print(status, clean, killed);
       return ExitCode.DONE;
-    } catch (ClusterException e) {
-      spec.commandLine().getErr().println("meshpay: " + e.getMessage());
-      return ExitCode.REFUSED;
     } finally {
       progress.clear();
     }
@@ -102,7 +95,7 @@ final class RestartBenchCommand implements Callable<Integer> {
       AuthorityConfig read = AuthorityConfig.read(config);
       return new LocalAuthority(read.name(), config, read.http().host(), read.http().port());
     } catch (OperatorException e) {
-      throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()));
+      throw usageError(e.getMessage());
     }
   }
 
@@ -126,7 +119,7 @@ final class RestartBenchCommand implements Callable<Integer> {
   }
 
   private void print(JsonNode status, List<Start> clean, List<Start> killed) {
-    PrintWriter out = spec.commandLine().getOut();
+    PrintWriter out = out();
     MachineInfo machine = MachineInfo.current();
     out.printf("%s, %d cores, %s%n", machine.cpu(), machine.cores(), machine.java());
     out.printf(
@@ -134,7 +127,6 @@ final class RestartBenchCommand implements Callable<Integer> {
         status.path("accounts").asString("?"), status.path("journalPosition").asString("?"));
     print(out, "after a clean stop", clean);
     print(out, "after a kill", killed);
-    out.flush();
   }
 
   private static void print(PrintWriter out, String what, List<Start> starts) {

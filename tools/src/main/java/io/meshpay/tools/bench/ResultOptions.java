@@ -75,12 +75,7 @@ final class ResultOptions {
    * text.
    */
   String write(String asJson, String text) throws IOException {
-    String out = text;
-    if (json != null && ResultFile.isStandardOutput(json)) {
-      out = asJson;
-    } else if (json != null) {
-      Files.writeString(json, asJson);
-    }
+    String out = ResultFile.write(json, asJson, text);
     if (html != null) {
       String page = HtmlReport.write(RunDocument.parse(asJson));
       Files.writeString(html, page);

@@ -1,19 +1,18 @@
 package io.meshpay.tools.demo;
 
-import io.meshpay.client.net.NoTransportException;
+import io.meshpay.command.BaseCommand;
 import io.meshpay.command.CommandFactory;
+import io.meshpay.command.CommandFailure;
+import io.meshpay.command.Output;
 import io.meshpay.command.ProgressReporter;
 import io.meshpay.command.file.ResultFile;
 import io.meshpay.command.file.TemporaryDirectory;
-import io.meshpay.load.flow.NoQuorumException;
 import io.meshpay.load.metrics.LoadStatistics;
 import io.meshpay.load.report.LoadResult;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.error.ExitCode;
-import io.meshpay.tools.bench.BenchException;
 import io.meshpay.tools.bench.CommitteeBench;
 import io.meshpay.tools.harness.ClusterAudit;
-import io.meshpay.tools.harness.ClusterException;
 import io.meshpay.tools.harness.ClusterShape;
 import io.meshpay.tools.harness.GatewayProcess;
 import io.meshpay.tools.harness.LocalCommittee;
@@ -23,16 +22,11 @@ import java.io.PrintWriter;
 import java.io.Writer;
 import java.math.BigInteger;
 import java.net.InetAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /**
  * {@code meshpay demo}: runs top-ups, payments, withdrawals and an audit against a temporary local
@@ -45,9 +39,8 @@ import picocli.CommandLine.Spec;
           + " wallets, pay, withdraw, and check every account at every authority.",
       "Uses a temporary directory, which is deleted at the end."
     },
-    mixinStandardHelpOptions = true,
     footer = {"", "Exit codes: 0 all checks passed, 1 a check failed, 2 usage error, 3 no quorum."})
-public final class DemoCommand implements Callable<Integer> {
+public final class DemoCommand extends BaseCommand {
   private static final int WALLETS = 32;
 
   /** The wallets start empty; a gateway credits all money. */
@@ -57,8 +50,6 @@ public final class DemoCommand implements Callable<Integer> {
   private static final long OPENING_CENTS = 100_000;
   private static final long AMOUNT_CENTS = 1_250;
   private static final long WARM_UP_MILLIS_MAX = 3_000;
-
-  @Spec private CommandSpec spec;
 
   @Option(
       names = "--duration",
@@ -102,7 +93,7 @@ public final class DemoCommand implements Callable<Integer> {
   private String host;
 
   @Override
-  public Integer call() throws IOException, NoTransportException, InterruptedException {
+  protected int run(Output output) throws CommandFailure, IOException, InterruptedException {
     if (isWeb) {
       return runWeb();
     }
@@ -113,13 +104,9 @@ public final class DemoCommand implements Callable<Integer> {
     if (durationMillis < 1) {
       throw usageError("--duration must be above 0");
     }
-    boolean isJsonOnly = json != null && ResultFile.isStandardOutput(json);
-    String obstacle = json == null ? null : ResultFile.whyUnwritable(json);
-    if (obstacle != null) {
-      throw usageError("--json: " + obstacle);
-    }
-    PrintWriter standardOutput = spec.commandLine().getOut();
-    PrintWriter out = isJsonOnly ? new PrintWriter(Writer.nullWriter()) : standardOutput;
+    requireWritable("--json", json);
+    PrintWriter out =
+        ResultFile.isStandardOutput(json) ? new PrintWriter(Writer.nullWriter()) : out();
     try (TemporaryDirectory folder = TemporaryDirectory.create("meshpay-demo-", isKept)) {
       DemoResult result = run(folder.path(), durationMillis, out);
       out.print(result.text(LocalCommittee.TOKEN));
@@ -128,22 +115,12 @@ public final class DemoCommand implements Callable<Integer> {
       } else {
         out.println("The committee's files have been deleted; use --keep to keep them.");
       }
-      out.flush();
-      if (isJsonOnly) {
-        standardOutput.print(result.json());
-        standardOutput.flush();
-      } else if (json != null) {
-        Files.writeString(json, result.json());
-      }
+      out().print(ResultFile.write(json, result.json(), ""));
       return result.allChecksPassed() ? ExitCode.DONE : ExitCode.REFUSED;
-    } catch (ClusterException | BenchException e) {
-      return fail(e, ExitCode.REFUSED);
-    } catch (NoQuorumException e) {
-      return fail(e, ExitCode.NO_QUORUM);
     }
   }
 
-  private int runWeb() throws IOException, InterruptedException {
+  private int runWeb() throws CommandFailure, IOException, InterruptedException {
     if (isGiven("--json") || isGiven("--duration")) {
       throw usageError("--json and --duration cannot be combined with --web");
     }
@@ -153,29 +130,20 @@ public final class DemoCommand implements Callable<Integer> {
     if (InetAddress.getByName(host).isAnyLocalAddress()) {
       throw usageError("--host must be an address that browsers can open, not " + host);
     }
-    PrintWriter out = spec.commandLine().getOut();
+    PrintWriter out = out();
     try (TemporaryDirectory folder = TemporaryDirectory.create("meshpay-demo-", isKept)) {
       if (isKept) {
         out.println("The committee's files are in " + folder.path());
       }
       new WebDemo(host, out).run(folder.path().resolve("committee"));
       return ExitCode.DONE;
-    } catch (ClusterException | OperatorException e) {
-      return fail(e, ExitCode.REFUSED);
+    } catch (OperatorException e) {
+      throw CommandFailure.failed(e.getMessage());
     }
   }
 
-  private boolean isGiven(String option) {
-    return spec.commandLine().getParseResult().hasMatchedOption(option);
-  }
-
   private DemoResult run(Path folder, long durationMillis, PrintWriter out)
-      throws IOException,
-          ClusterException,
-          BenchException,
-          NoQuorumException,
-          NoTransportException,
-          InterruptedException {
+      throws IOException, CommandFailure, InterruptedException {
     ProgressReporter progress = ProgressReporter.onStderr();
     LocalCommittee.Size size = SIZE.withCluster(isCluster ? ClusterShape.DEMO : null);
     out.printf(
@@ -224,16 +192,5 @@ public final class DemoCommand implements Callable<Integer> {
     } finally {
       progress.clear();
     }
-  }
-
-  private ParameterException usageError(String message) {
-    return new ParameterException(spec.commandLine(), message);
-  }
-
-  private int fail(Exception failure, int exitCode) {
-    PrintWriter err = spec.commandLine().getErr();
-    err.println("meshpay: " + failure.getMessage());
-    err.flush();
-    return exitCode;
   }
 }

@@ -1,13 +1,16 @@
 package io.meshpay.tools.harness;
 
+import io.meshpay.command.CommandFailure;
+import io.meshpay.protocol.error.ExitCode;
+
 /** Thrown when a process of a local cluster fails to start or exits unexpectedly. */
-public final class ClusterException extends Exception {
+public final class ClusterException extends CommandFailure {
   private static final long serialVersionUID = 1;
 
   private final boolean isPortTaken;
 
   ClusterException(String message, boolean isPortTaken) {
-    super(message);
+    super(ExitCode.REFUSED, "refused", "FAILED", message);
     this.isPortTaken = isPortTaken;
   }
 

@@ -1,5 +1,7 @@
 package io.meshpay.tools.lab;
 
+import io.meshpay.command.BaseCommand;
+import io.meshpay.command.Output;
 import io.meshpay.command.file.TemporaryDirectory;
 import io.meshpay.protocol.error.ExitCode;
 import java.io.IOException;
@@ -9,15 +11,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /**
  * {@code meshpay lab}: runs a scenario script from {@code mesh-io/lab} on a mesh of simulated
@@ -31,7 +29,6 @@ import picocli.CommandLine.Spec;
           + " and radio. The first run builds the kernel, which takes several minutes. Needs"
           + " a source tree and Linux on x86-64, but not root."
     },
-    mixinStandardHelpOptions = true,
     footer = {
       "",
       "Scenarios are shell scripts in mesh-io/lab/scenarios:",
@@ -52,11 +49,9 @@ import picocli.CommandLine.Spec;
       "Exit codes: 0 the scenario succeeded, 1 it failed, 2 usage error or the lab"
           + " cannot run here."
     })
-public final class LabCommand implements Callable<Integer> {
+public final class LabCommand extends BaseCommand {
   private static final int WALK_SECONDS = 3_600;
   private static final int DELAY_MILLIS_MAX = 10_000;
-
-  @Spec private CommandSpec spec;
 
   @Parameters(
       arity = "0..1",
@@ -104,12 +99,11 @@ public final class LabCommand implements Callable<Integer> {
   private boolean isKept;
 
   @Override
-  public Integer call() throws IOException, InterruptedException {
+  protected int run(Output output) throws IOException, InterruptedException {
     if (!(lossPercent >= 0 && lossPercent <= 100)
         || delayMillis < 0
         || delayMillis > DELAY_MILLIS_MAX) {
-      throw new ParameterException(
-          spec.commandLine(), "--loss must be 0 to 100, and --delay 0 to " + DELAY_MILLIS_MAX);
+      throw usageError("--loss must be 0 to 100, and --delay 0 to " + DELAY_MILLIS_MAX);
     }
     Path scripts = LabKernel.scripts(spec.commandLine());
     Path scenario = scenario(scripts.resolve("scenarios"));
@@ -120,7 +114,7 @@ public final class LabCommand implements Callable<Integer> {
     }
     try (TemporaryDirectory folder = TemporaryDirectory.create("meshpay-lab-", isKept)) {
       if (isKept) {
-        spec.commandLine().getErr().println("meshpay: the logs are in " + folder.path());
+        output.warn("the logs are in " + folder.path());
       }
       Files.write(folder.path().resolve("walks"), seconds.stream().map(LabTopology::text).toList());
       Map<String, ?> settings = Map.of("loss", lossPercent, "delay", delayMillis);
@@ -134,8 +128,7 @@ public final class LabCommand implements Callable<Integer> {
     Path named = folder.resolve(scenarioName + ".sh");
     Path file = scenarioName.contains("/") ? Path.of(scenarioName) : named;
     if (!Files.isReadable(file)) {
-      throw new ParameterException(
-          spec.commandLine(),
+      throw usageError(
           "unknown scenario %s; use one of %s, or a file path such as ./%s"
               .formatted(scenarioName, String.join(", ", names(folder)), scenarioName));
     }
@@ -172,7 +165,7 @@ public final class LabCommand implements Callable<Integer> {
           RandomWaypointModel.scatter(still.nodes(), walking, new SplittableRandom(seed));
       return Stream.generate(field::step).limit(WALK_SECONDS).toList();
     } catch (IllegalArgumentException e) {
-      throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
+      throw usageError(e.getMessage());
     }
   }
 }

@@ -1,5 +1,7 @@
 package io.meshpay.tools.lab;
 
+import io.meshpay.command.BaseCommand;
+import io.meshpay.command.Output;
 import io.meshpay.command.file.ResultFile;
 import io.meshpay.command.file.TemporaryDirectory;
 import io.meshpay.protocol.error.ExitCode;
@@ -9,14 +11,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code meshpay bench mesh}: measures payments and routing on the lab's simulated Wi-Fi mesh. */
 @Command(
@@ -27,13 +25,10 @@ import picocli.CommandLine.Spec;
       "Runs on the Linux IEEE 802.11s stack with simulated radios (see meshpay lab) and"
           + " takes 15 minutes or more. All nodes share one slow processor, and frames take"
           + " no airtime."
-    },
-    mixinStandardHelpOptions = true)
-public final class MeshBenchCommand implements Callable<Integer> {
+    })
+public final class MeshBenchCommand extends BaseCommand {
   private static final int SECONDS_MAX = 600;
   private static final int DEATHS_MAX = 100;
-
-  @Spec private CommandSpec spec;
 
   @Option(
       names = "--duration",
@@ -80,7 +75,7 @@ public final class MeshBenchCommand implements Callable<Integer> {
   private @Nullable Path html;
 
   @Override
-  public Integer call() throws IOException, InterruptedException {
+  protected int run(Output output) throws IOException, InterruptedException {
     checkOptions();
     LabKernel lab = LabKernel.prepare(LabKernel.scripts(spec.commandLine()));
     if (lab == null) {
@@ -98,21 +93,20 @@ public final class MeshBenchCommand implements Callable<Integer> {
     requireIn("--duration", seconds, 2, SECONDS_MAX);
     requireIn("--deaths", deaths, 1, DEATHS_MAX);
     sizes.forEach(nodes -> requireIn("--nodes", nodes, 2, LabTopology.NODES_MAX));
-    if (html != null && ResultFile.isStandardOutput(html)) {
-      throw new ParameterException(spec.commandLine(), "--html needs a file name");
+    if (ResultFile.isStandardOutput(html)) {
+      throw usageError("--html needs a file name");
     }
     for (Path file : Stream.of(json, html).filter(Objects::nonNull).toList()) {
       String obstacle = ResultFile.whyUnwritable(file);
       if (obstacle != null) {
-        throw new ParameterException(spec.commandLine(), obstacle);
+        throw usageError(obstacle);
       }
     }
   }
 
   private void requireIn(String option, int value, int least, int most) {
     if (value < least || value > most) {
-      throw new ParameterException(
-          spec.commandLine(), "%s must be %d to %d, not %d".formatted(option, least, most, value));
+      throw usageError("%s must be %d to %d, not %d".formatted(option, least, most, value));
     }
   }
 
@@ -143,16 +137,14 @@ public final class MeshBenchCommand implements Callable<Integer> {
         LabKernel.start(
             lab.boot(scenario, radios, folder, Map.of("seconds", seconds, "deaths", deaths))
                 .redirectErrorStream(true));
-    linux.inputReader().lines().forEach(spec.commandLine().getErr()::println);
+    linux.inputReader().lines().forEach(err()::println);
     return linux.waitFor();
   }
 
   private void write(MeshBenchReport report) throws IOException {
-    boolean isJsonPrinted = json != null && ResultFile.isStandardOutput(json);
-    spec.commandLine().getOut().println(isJsonPrinted ? report.json() : report.text());
-    if (json != null && !isJsonPrinted) {
-      Files.writeString(json, report.json());
-    }
+    // Print first, so that a failure to write a file does not lose the measurement.
+    out().println(ResultFile.isStandardOutput(json) ? report.json() : report.text());
+    var _ = ResultFile.write(json, report.json(), "");
     if (html != null) {
       Files.writeString(html, report.html());
     }

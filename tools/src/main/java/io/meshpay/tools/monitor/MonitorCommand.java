@@ -1,15 +1,15 @@
 package io.meshpay.tools.monitor;
 
-import io.meshpay.client.net.NoTransportException;
+import io.meshpay.command.BaseCommand;
+import io.meshpay.command.CommandFailure;
+import io.meshpay.command.Output;
 import io.meshpay.command.ProgressReporter;
 import io.meshpay.command.file.TemporaryDirectory;
-import io.meshpay.load.flow.NoQuorumException;
 import io.meshpay.load.metrics.LoadStatistics;
 import io.meshpay.load.metrics.MetricsServer;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.protocol.file.FailureText;
-import io.meshpay.tools.bench.BenchException;
 import io.meshpay.tools.bench.CommitteeBench;
 import io.meshpay.tools.harness.ClusterException;
 import io.meshpay.tools.harness.JavaCommand;
@@ -22,14 +22,10 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /**
  * {@code meshpay monitor}: runs Prometheus with the project's rules and alerts against a local
@@ -43,13 +39,12 @@ import picocli.CommandLine.Spec;
       "Without --committee-folder, starts a temporary committee of four under a light"
           + " load. Prometheus must be installed; its data is deleted on exit."
     },
-    mixinStandardHelpOptions = true,
     footer = {
       "",
       "Exit codes: 0 after --duration, 130 interrupted, 1 a process exited"
           + " unexpectedly, 2 usage error, 3 no quorum."
     })
-public final class MonitorCommand implements Callable<Integer> {
+public final class MonitorCommand extends BaseCommand {
   static final String NOT_INSTALLED =
       "Prometheus is not installed (no prometheus on the PATH). Debian and Ubuntu:"
           + " apt-get install prometheus; macOS: brew install prometheus; others:"
@@ -61,8 +56,6 @@ public final class MonitorCommand implements Callable<Integer> {
   private static final long POLL_MILLIS = 500;
   private static final int POLLS_PER_REFRESH = 10;
   private static final String PROMETHEUS_FOLDER = "prometheus";
-
-  @Spec private CommandSpec spec;
 
   @Option(
       names = "--committee-folder",
@@ -84,7 +77,7 @@ public final class MonitorCommand implements Callable<Integer> {
   private @Nullable Long durationSeconds;
 
   @Override
-  public Integer call() throws IOException, NoTransportException, InterruptedException {
+  protected int run(Output output) throws CommandFailure, IOException, InterruptedException {
     if (port < 1 || port > 65_535) {
       throw usageError("--port must be from 1 to 65535");
     }
@@ -93,11 +86,11 @@ public final class MonitorCommand implements Callable<Integer> {
     }
     Path program = PrometheusProcess.find(System.getenv("PATH"));
     if (program == null) {
-      return fail(NOT_INSTALLED, ExitCode.USAGE);
+      throw CommandFailure.usage(NOT_INSTALLED);
     }
     Path grafana = Path.of(System.getProperty(JavaCommand.HOME_PROPERTY, "."), "grafana");
     if (!Files.isDirectory(grafana)) {
-      return fail(grafana + " does not exist; copy it from the source tree", ExitCode.USAGE);
+      throw CommandFailure.usage(grafana + " does not exist; copy it from the source tree");
     }
     try (TemporaryDirectory folder = TemporaryDirectory.create("meshpay-monitor-", false)) {
       if (committeeFolder == null) {
@@ -107,11 +100,7 @@ public final class MonitorCommand implements Callable<Integer> {
       }
       return ExitCode.DONE;
     } catch (OperatorException e) {
-      return fail(e.getMessage(), ExitCode.USAGE);
-    } catch (ClusterException | BenchException e) {
-      return fail(e.getMessage(), ExitCode.REFUSED);
-    } catch (NoQuorumException e) {
-      return fail(e.getMessage(), ExitCode.NO_QUORUM);
+      throw CommandFailure.usage(String.valueOf(e.getMessage()));
     }
   }
 
@@ -147,19 +136,12 @@ public final class MonitorCommand implements Callable<Integer> {
           ScrapeTargets.authoritiesIn(committee),
           ScrapeTargets.gateways(committee));
     } catch (IOException | OperatorException e) {
-      spec.commandLine()
-          .getErr()
-          .println("meshpay: keeping the previous targets: " + FailureText.describe(e));
+      err().println("meshpay: keeping the previous targets: " + FailureText.describe(e));
     }
   }
 
   private void watchDemo(Path program, Path grafana, Path folder)
-      throws IOException,
-          ClusterException,
-          BenchException,
-          NoQuorumException,
-          NoTransportException,
-          InterruptedException {
+      throws IOException, CommandFailure, InterruptedException {
     ProgressReporter progress = ProgressReporter.onStderr();
     LoadStatistics statistics = new LoadStatistics();
     try (MetricsServer generator =
@@ -211,7 +193,7 @@ public final class MonitorCommand implements Callable<Integer> {
             webNodes,
             generator);
     PrometheusProcess prometheus = PrometheusProcess.start(program, files, port);
-    PrintWriter out = spec.commandLine().getOut();
+    PrintWriter out = out();
     out.printf("Watching %d authorities of %s.%n", authorities.size(), name);
     if (!gateways.isEmpty()) {
       out.printf("Also watching %d gateway(s) with a gateway.toml.%n", gateways.size());
@@ -241,16 +223,5 @@ public final class MonitorCommand implements Callable<Integer> {
 
   private static boolean isBefore(long deadlineMillis) {
     return System.nanoTime() / 1_000_000 < deadlineMillis;
-  }
-
-  private ParameterException usageError(String message) {
-    return new ParameterException(spec.commandLine(), message);
-  }
-
-  private int fail(@Nullable String message, int exitCode) {
-    PrintWriter err = spec.commandLine().getErr();
-    err.println("meshpay: " + message);
-    err.flush();
-    return exitCode;
   }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.meshpay.command.CommandFailure;
 import io.meshpay.command.ProgressReporter;
 import io.meshpay.load.engine.LoadAggregator;
 import io.meshpay.load.engine.LoadModel;
@@ -84,16 +85,16 @@ final class LoadPhaseRunnerTest {
   void refusesBeforeSigningIfOrdersDoNotFit() {
     FakeTarget target = new FakeTarget(500, 500, 500);
     target.ordersMax = 50_000;
-    assertThrows(BenchException.class, () -> run(target));
+    assertThrows(CommandFailure.class, () -> run(target));
     assertEquals(0, target.signed);
   }
 
   @Test
   void committeeRefusalNamesTheHeapToSet() throws Exception {
     CommitteeLoadTarget.requireHeap(1_000_000, 1L << 30);
-    BenchException refusal =
+    CommandFailure refusal =
         assertThrows(
-            BenchException.class, () -> CommitteeLoadTarget.requireHeap(60_000_000, 1L << 30));
+            CommandFailure.class, () -> CommitteeLoadTarget.requireHeap(60_000_000, 1L << 30));
     assertTrue(String.valueOf(refusal.getMessage()).contains("MESHPAY_OPTS=-Xmx28g"));
   }
 
@@ -145,9 +146,9 @@ final class LoadPhaseRunnerTest {
     }
 
     @Override
-    public void requireSpace(OrderBudget budget) throws BenchException {
+    public void requireSpace(OrderBudget budget) throws CommandFailure {
       if (budget.orders() > ordersMax) {
-        throw new BenchException("full");
+        throw CommandFailure.failed("full");
       }
     }
 

@@ -3,6 +3,7 @@ package io.meshpay.web.command;
 import io.meshpay.client.flow.FlowSettings;
 import io.meshpay.client.net.ClientOptions;
 import io.meshpay.client.net.ReachabilityProbe;
+import io.meshpay.command.Finding;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Endpoint;

@@ -1,5 +1,6 @@
 package io.meshpay.web.command;
 
+import io.meshpay.command.Finding;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.file.FailureText;
 import io.meshpay.web.config.WebConfig;

@@ -1,6 +1,7 @@
 package io.meshpay.web.command;
 
 import io.meshpay.command.CommandFailure;
+import io.meshpay.command.Finding;
 import io.meshpay.command.Output;
 import io.meshpay.node.config.CommitteeFiles;
 import io.meshpay.node.run.OperatorException;
@@ -18,8 +19,6 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /** The {@code meshpay web check} command, which reports what would keep phones from paying. */
 @Command(
@@ -28,7 +27,6 @@ import tools.jackson.databind.node.ObjectNode;
       "Check a web node's name, certificate, privacy and connections, without changing anything.",
       "Safe to use while the node is running."
     },
-    mixinStandardHelpOptions = true,
     footer = {
       "",
       "Exit codes: 0 no errors (possibly warnings), 1 a check failed, 2 invalid usage or settings."
@@ -71,7 +69,11 @@ final class WebCheck extends WebSubcommand {
     findings.addAll(network.withdrawals());
     findings.add(network.desk());
     boolean hasErrors = findings.stream().anyMatch(each -> each.result() == Finding.Result.ERROR);
-    print(findings, hasErrors, output);
+    Finding.print(
+        findings,
+        Output.object().put("status", hasErrors ? "failed" : "passed"),
+        hasErrors ? "Fix the errors before you open the site." : "No errors found.",
+        output);
     return hasErrors ? ExitCode.REFUSED : ExitCode.DONE;
   }
 
@@ -100,21 +102,5 @@ final class WebCheck extends WebSubcommand {
         : Finding.ok(
             "privacy",
             "phones read only their own accounts; operators and holders of the mesh key see all");
-  }
-
-  private static void print(List<Finding> findings, boolean hasErrors, Output output) {
-    ObjectNode json = Output.object().put("status", hasErrors ? "failed" : "passed");
-    ArrayNode checks = json.putArray("checks");
-    List<String> lines = new ArrayList<>();
-    for (Finding each : findings) {
-      checks
-          .addObject()
-          .put("check", each.check())
-          .put("result", each.result().text())
-          .put("message", each.message());
-      lines.add("%-8s %-12s %s".formatted(each.result().text(), each.check(), each.message()));
-    }
-    lines.add(hasErrors ? "Fix the errors before you open the site." : "No errors found.");
-    output.result(json, lines.toArray(String[]::new));
   }
 }

@@ -19,8 +19,7 @@ import picocli.CommandLine.Option;
     name = "poster",
     description =
         "Write a printable poster with QR codes for the Wi-Fi and the wallet, in English and"
-            + " German.",
-    mixinStandardHelpOptions = true)
+            + " German.")
 final class WebPoster extends WebSubcommand {
   /** The limits of ssid and wpa_passphrase in hostapd.conf. */
   private static final int SSID_BYTES_MAX = 32;

@@ -17,7 +17,6 @@ import picocli.CommandLine.Command;
     description =
         "Run the web node until SIGTERM or Ctrl-C: serve the wallet, till and desk pages, and"
             + " relay their requests to the authorities and gateways.",
-    mixinStandardHelpOptions = true,
     footer = {
       "",
       "\"committee create --web 1\" writes a web.toml. docs/web.md lists its settings."

@@ -18,10 +18,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code meshpay web cashier add}: creates a login and prints its link, once. */
-@Command(
-    name = "add",
-    description = "Create a cashier's login, and print its link and QR code.",
-    mixinStandardHelpOptions = true)
+@Command(name = "add", description = "Create a cashier's login, and print its link and QR code.")
 final class CashierAddCommand extends DeskSubcommand {
   @Parameters(
       paramLabel = "NAME",
@@ -64,7 +61,7 @@ final class CashierAddCommand extends DeskSubcommand {
             .put("limit", limitText)
             .put("token", token.symbol())
             .put("link", link),
-        lines.toArray(String[]::new));
+        lines);
     return ExitCode.DONE;
   }
 

@@ -18,8 +18,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** {@code meshpay web cashier list}: prints the cashiers and their shifts from the node's files. */
 @Command(
     name = "list",
-    description = "List the cashiers with their limits and the totals of their shifts.",
-    mixinStandardHelpOptions = true)
+    description = "List the cashiers with their limits and the totals of their shifts.")
 final class CashierListCommand extends DeskSubcommand {
   @Override
   protected int run(WebConfig config, Committee committee, Output output)
@@ -62,7 +61,7 @@ final class CashierListCommand extends DeskSubcommand {
     if (lines.isEmpty()) {
       lines.add("There are no cashiers. Add one with \"meshpay web cashier add\".");
     }
-    output.result(json, lines.toArray(String[]::new));
+    output.result(json, lines);
     return ExitCode.DONE;
   }
 

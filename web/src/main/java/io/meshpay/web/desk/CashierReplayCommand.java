@@ -25,8 +25,7 @@ import tools.jackson.databind.node.ObjectNode;
 @Command(
     name = "replay",
     description =
-        "After \"gateway restore\": repeat the desk's top-ups, and list the cash-outs that the ledger has lost. Use it only with the ledger that booked them.",
-    mixinStandardHelpOptions = true)
+        "After \"gateway restore\": repeat the desk's top-ups, and list the cash-outs that the ledger has lost. Use it only with the ledger that booked them.")
 final class CashierReplayCommand extends DeskSubcommand {
   @Override
   protected int run(WebConfig config, Committee committee, Output output)

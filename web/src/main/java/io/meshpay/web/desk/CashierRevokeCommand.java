@@ -14,8 +14,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "revoke",
     description =
-        "Revoke a cashier's login. A running web node refuses it from the next request on.",
-    mixinStandardHelpOptions = true)
+        "Revoke a cashier's login. A running web node refuses it from the next request on.")
 final class CashierRevokeCommand extends DeskSubcommand {
   @Parameters(paramLabel = "NAME", description = "The cashier's name.")
   String name;

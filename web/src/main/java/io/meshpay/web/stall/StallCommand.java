@@ -6,7 +6,7 @@ import io.meshpay.client.wallet.Wallet;
 import io.meshpay.client.wallet.WalletException;
 import io.meshpay.command.CommandFailure;
 import io.meshpay.command.Output;
-import io.meshpay.command.client.PassphraseOption;
+import io.meshpay.command.client.WalletPassphraseOption;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.address.InvalidAddressException;
 import io.meshpay.protocol.crypto.AccountKeys;
@@ -30,10 +30,7 @@ import picocli.CommandLine.Option;
 import tools.jackson.databind.node.ObjectNode;
 
 /** {@code meshpay web stall}: signs a stall's name into {@code stalls.json}, or removes it. */
-@Command(
-    name = "stall",
-    description = "Sign a stall's name, so that wallets show it as verified.",
-    mixinStandardHelpOptions = true)
+@Command(name = "stall", description = "Sign a stall's name, so that wallets show it as verified.")
 public final class StallCommand extends WebSubcommand {
   @Option(
       names = "--address",
@@ -54,7 +51,7 @@ public final class StallCommand extends WebSubcommand {
       description = "A gateway's wallet, whose key signs the name. The gateway may be running.")
   @Nullable Path wallet;
 
-  @Mixin PassphraseOption passphrase;
+  @Mixin WalletPassphraseOption passphrase;
 
   @Option(
       names = "--sticker",
@@ -101,7 +98,7 @@ public final class StallCommand extends WebSubcommand {
       json.put("sticker", sticker.toString());
       lines.add("Sticker: " + sticker);
     }
-    output.result(json, lines.toArray(String[]::new));
+    output.result(json, lines);
     return ExitCode.DONE;
   }
 

@@ -31,8 +31,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "vouchers",
     description =
-        "Create and fund printable prepaid vouchers. Repeating the command with the same directory completes the batch and credits nothing twice.",
-    mixinStandardHelpOptions = true)
+        "Create and fund printable prepaid vouchers. Repeating the command with the same directory completes the batch and credits nothing twice.")
 public final class VouchersCommand extends DeskSubcommand {
   private static final int VOUCHERS_MAX = 1_000;
 

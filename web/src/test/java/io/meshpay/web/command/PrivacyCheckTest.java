@@ -3,6 +3,7 @@ package io.meshpay.web.command;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.meshpay.command.Finding;
 import io.meshpay.mesh.security.MeshKeyFile;
 import io.meshpay.mesh.security.MeshKeys;
 import io.meshpay.web.config.WebConfig;
@@ -22,7 +23,7 @@ final class PrivacyCheckTest {
 
   private static void assertWarns(String advice, Finding finding) {
     assertEquals(Finding.Result.WARNING, finding.result());
-    assertTrue(finding.message().contains(advice), finding.message());
+    assertTrue(finding.text().contains(advice), finding.text());
   }
 
   @Test

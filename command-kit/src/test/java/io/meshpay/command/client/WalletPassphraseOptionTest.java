@@ -16,15 +16,15 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-final class PassphraseOptionTest {
+final class WalletPassphraseOptionTest {
   @TempDir private Path folder;
 
-  private static PassphraseOption typing(String... lines) {
+  private static WalletPassphraseOption typing(String... lines) {
     Deque<String> left = new ArrayDeque<>(List.of(lines));
-    return new PassphraseOption(null, request -> left.removeFirst().toCharArray());
+    return new WalletPassphraseOption(null, request -> left.removeFirst().toCharArray());
   }
 
-  private static void assertRefused(String part, PassphraseOption option) {
+  private static void assertRefused(String part, WalletPassphraseOption option) {
     CommandFailure refused = assertThrows(CommandFailure.class, option::choose);
     assertEquals("PASSPHRASE", refused.code());
     assertEquals(2, refused.exitCode());
@@ -33,7 +33,8 @@ final class PassphraseOptionTest {
 
   @Test
   void prefersFileThenEnvironmentThenPrompt() throws Exception {
-    PassphraseOption option = new PassphraseOption("of the environment", request -> null);
+    WalletPassphraseOption option =
+        new WalletPassphraseOption("of the environment", request -> null);
     assertArrayEquals("of the environment".toCharArray(), option.ask());
     assertArrayEquals("of the environment".toCharArray(), option.choose());
     option.file = Files.writeString(folder.resolve("secret"), "of the file\nmore");
@@ -46,7 +47,7 @@ final class PassphraseOptionTest {
     Path file = folder.resolve("secret");
     for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE)) {
       Files.writeString(file, "\uFEFF two wörds \r\n", charset);
-      assertArrayEquals(" two wörds ".toCharArray(), PassphraseOption.read(file));
+      assertArrayEquals(" two wörds ".toCharArray(), WalletPassphraseOption.read(file));
     }
   }
 
@@ -59,7 +60,7 @@ final class PassphraseOptionTest {
   @Test
   void reportsEmptyPassphraseAndMissingTerminal() {
     assertRefused("is empty", typing(""));
-    assertRefused("MESHPAY_PASSPHRASE is empty", new PassphraseOption("", request -> null));
-    assertRefused("no terminal", new PassphraseOption(null, request -> null));
+    assertRefused("MESHPAY_PASSPHRASE is empty", new WalletPassphraseOption("", request -> null));
+    assertRefused("no terminal", new WalletPassphraseOption(null, request -> null));
   }
 }

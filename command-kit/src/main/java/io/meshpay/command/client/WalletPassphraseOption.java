@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
 /**
  * Reads a wallet's passphrase from {@code --passphrase-file}, the environment or a terminal prompt.
  */
-public final class PassphraseOption {
+public final class WalletPassphraseOption {
   /** The environment variable that may hold the passphrase. Authorities use the same variable. */
   public static final String VARIABLE = "MESHPAY_PASSPHRASE";
 
@@ -44,8 +44,8 @@ public final class PassphraseOption {
   private final @Nullable String environment;
   private final Prompt prompt;
 
-  PassphraseOption() {
-    this(System.getenv(VARIABLE), PassphraseOption::askConsole);
+  WalletPassphraseOption() {
+    this(System.getenv(VARIABLE), WalletPassphraseOption::askConsole);
   }
 
   /**
@@ -53,7 +53,7 @@ public final class PassphraseOption {
    *
    * @param environment the value of {@link #VARIABLE}
    */
-  PassphraseOption(@Nullable String environment, Prompt prompt) {
+  WalletPassphraseOption(@Nullable String environment, Prompt prompt) {
     this.environment = environment;
     this.prompt = prompt;
   }
