@@ -1,0 +1,122 @@
+package io.meshpay;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import io.meshpay.simulator.invariant.Invariant;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** Checks that everything that {@code docs/safety.md} and the Promela models name exists. */
+final class SafetyDocumentTest {
+  private static final Path ROOT = Path.of(System.getProperty("meshpay.root", ".."));
+  private static final Path PAGE = ROOT.resolve("docs/safety.md");
+  private static final Path MODELS = ROOT.resolve("authority-core/src/model");
+  private static final String CLASS = "[A-Z][a-z]\\w*";
+  private static final List<Path> SOURCES = new ArrayList<>();
+
+  @BeforeAll
+  static void findSources() throws IOException {
+    for (String module : matches(read(ROOT.resolve("pom.xml")), "<module>(.+)</module>")) {
+      try (Stream<Path> files = Files.walk(ROOT.resolve(module).resolve("src"))) {
+        files.filter(file -> file.toString().endsWith(".java")).forEach(SOURCES::add);
+      }
+    }
+  }
+
+  @Test
+  void pageNamesExistingClassesAndMethods() {
+    assertAll(matches(read(PAGE), "`(" + CLASS + "(?:\\.\\w+)?)`"), SafetyDocumentTest::exists);
+  }
+
+  @Test
+  void modelsNameExistingMethods() {
+    assertAll(matches(models(), "\\b(" + CLASS + "\\.[a-z]\\w*)"), SafetyDocumentTest::exists);
+  }
+
+  @Test
+  void pageNamesEveryInvariantAndOnlyExistingBugs() {
+    List<String> invariants = Stream.of(Invariant.values()).map(Invariant::name).toList();
+    List<String> known = new ArrayList<>(invariants);
+    sourcesOf("InjectedBug").forEach(bugs -> known.addAll(matches(bugs, "(?m)^  ([A-Z_]+)\\(")));
+    List<String> named = matches(read(PAGE), "`([A-Z_]+)`");
+
+    assertAll(invariants, named::contains);
+    assertAll(named, known::contains);
+  }
+
+  @Test
+  void pageNamesExistingPropertiesAndRules() {
+    List<String> declared =
+        matches(models(), "mtype = \\{([^}]+)}").stream()
+            .flatMap(list -> matches(list, "(\\w+)").stream())
+            .toList();
+
+    assertAll(matches(read(PAGE), "`([a-z]+[A-Z]\\w*)`"), declared::contains);
+  }
+
+  @Test
+  void linksLeadToExistingSections() {
+    assertAll(matches(read(PAGE), "]\\(([^)]+)\\)"), SafetyDocumentTest::leadsSomewhere);
+  }
+
+  private static boolean leadsSomewhere(String link) {
+    int hash = link.indexOf('#');
+    if (hash < 0) {
+      return Files.exists(PAGE.resolveSibling(link));
+    }
+    Path target = hash == 0 ? PAGE : PAGE.resolveSibling(link.substring(0, hash));
+    return matches(read(target), "(?m)^#+ (.+)$").stream()
+        .map(title -> title.toLowerCase(Locale.ROOT).replaceAll("[^\\w -]", "").replace(' ', '-'))
+        .anyMatch(link.substring(hash + 1)::equals);
+  }
+
+  private static void assertAll(List<String> names, Predicate<String> isFound) {
+    assertFalse(names.isEmpty(), "no names were extracted");
+    assertEquals(List.of(), names.stream().filter(isFound.negate()).toList(), "not found");
+  }
+
+  /** Returns whether a class exists, and declares the method if the name has one. */
+  private static boolean exists(String name) {
+    int dot = name.indexOf('.');
+    if (dot < 0) {
+      return sourcesOf(name).findAny().isPresent();
+    }
+    // A declaration follows a return type, whereas a call follows an operator, a dot or a keyword.
+    Pattern method =
+        Pattern.compile("[\\w>\\]](?<!return|new|->) " + name.substring(dot + 1) + "\\(");
+    return sourcesOf(name.substring(0, dot)).anyMatch(source -> method.matcher(source).find());
+  }
+
+  private static Stream<String> sourcesOf(String className) {
+    return SOURCES.stream()
+        .filter(file -> file.endsWith(className + ".java"))
+        .map(SafetyDocumentTest::read);
+  }
+
+  private static String models() {
+    return read(MODELS.resolve("ballots.pml")) + read(MODELS.resolve("ledger.pml"));
+  }
+
+  private static List<String> matches(String text, String regex) {
+    return Pattern.compile(regex).matcher(text).results().map(match -> match.group(1)).toList();
+  }
+
+  private static String read(Path file) {
+    try {
+      return Files.readString(file);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}
