@@ -123,9 +123,9 @@ public final class Authority {
       assembly = opening;
       epoch = membership.committee().epoch();
       opening.open();
-      meshPort = opening.meshPort();
-      httpPort = opening.httpPort();
-      MeshNetwork network = opening.network();
+      meshPort = opening.meshPort;
+      httpPort = opening.httpPort;
+      MeshNetwork network = opening.network;
       if (network != null && !isReadOnly) {
         BackfillComponent.start(context, membership, network);
       }
@@ -139,7 +139,7 @@ public final class Authority {
     }
     return membership.role() == Membership.Role.MEMBER
         ? new AuthorityAssembly(context, membership, kind, isReadOnly)
-        : new NonMemberAssembly(context, membership, isReadOnly);
+        : new NonMemberAssembly(context, membership, isReadOnly, null);
   }
 
   private void onEpochStored(StartKind kind) {
@@ -192,7 +192,7 @@ public final class Authority {
   /** Returns the number of TCP messages passed to the pipeline. */
   long tcpFramesAccepted() {
     Assembly current = assembly;
-    MeshNetwork opened = current == null ? null : current.network();
+    MeshNetwork opened = current == null ? null : current.network;
     return opened == null ? 0 : opened.tcpCounters().framesIn();
   }
 

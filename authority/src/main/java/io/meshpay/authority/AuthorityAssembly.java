@@ -3,7 +3,6 @@ package io.meshpay.authority;
 import io.meshpay.authority.EpochContext.StartKind;
 import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.authority.config.AuthorityFiles;
-import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.authority.data.LedgerStats;
 import io.meshpay.authority.data.TextFileWriter;
 import io.meshpay.authority.epoch.EpochStore;
@@ -21,7 +20,6 @@ import io.meshpay.authority.peer.LedgerQueries;
 import io.meshpay.authority.peer.LocalPipeline;
 import io.meshpay.authority.probe.EndpointMonitor;
 import io.meshpay.authority.state.AuthorityState;
-import io.meshpay.authority.state.ServiceState;
 import io.meshpay.authority.status.AuthorityInfo;
 import io.meshpay.authority.status.MeshMetrics;
 import io.meshpay.authority.status.Telemetry;
@@ -34,9 +32,7 @@ import io.meshpay.mesh.dtn.DtnSocketConfig;
 import io.meshpay.mesh.link.NodeConnector;
 import io.meshpay.mesh.security.MeshSecurity;
 import io.meshpay.mesh.transport.MeshVertx;
-import io.meshpay.node.file.DirectoryLock;
 import io.meshpay.node.run.OperatorException;
-import io.meshpay.node.run.ShutdownSteps;
 import io.meshpay.node.run.VertxFutures;
 import io.meshpay.node.run.VertxSettings;
 import io.meshpay.pipeline.Pipeline;
@@ -45,65 +41,31 @@ import io.meshpay.pipeline.request.AuxiliaryService;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.message.MessageLimits;
 import io.meshpay.protocol.transport.FrameReceiver;
-import io.micrometer.prometheusmetrics.PrometheusConfig;
-import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.util.EnumMap;
 import java.util.Map;
-import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Wires a member's components together in dependency order: data directory, HTTP, ledger, pipeline,
  * network. They are closed in reverse order. The {@link Lifecycle} decides when the key may vote.
- * The details are in {@link StorageComponent}, {@link HttpComponent}, {@link PipelineComponent},
- * {@link NetworkComponent}, {@link MaintenanceComponent} and {@link ChangeComponent}.
+ * The details are in {@link StorageComponent}, {@link PipelineComponent}, {@link NetworkComponent},
+ * {@link MaintenanceComponent} and {@link ChangeComponent}.
  */
-final class AuthorityAssembly implements Assembly {
-  private final int cores = Runtime.getRuntime().availableProcessors();
-  private final EpochContext context;
-  private final Membership membership;
+final class AuthorityAssembly extends Assembly {
   private final StartKind startKind;
   private final boolean isReadOnly;
 
   /** The configuration with the directories of this epoch. */
   private final AuthorityConfig config;
 
-  private final LongSupplier clockMicros;
-  private final ServiceState serviceState;
-  private final ShutdownSteps shutdownSteps;
-  private final Consumer<Throwable> onFailure;
-  private volatile int httpPort;
-  private volatile int meshPort;
-  private volatile @Nullable MeshNetwork network;
   private volatile @Nullable PipelineVoter voter;
 
   AuthorityAssembly(
       EpochContext context, Membership membership, StartKind startKind, boolean isReadOnly) {
-    this.context = context;
-    this.membership = membership;
+    super(context, membership);
     this.startKind = startKind;
     this.isReadOnly = isReadOnly;
     config = membership.inEpoch(context.config());
-    clockMicros = context.clockMicros();
-    serviceState = context.serviceState();
-    shutdownSteps = context.shutdownSteps();
-    onFailure = context.onFailure();
-  }
-
-  @Override
-  public int meshPort() {
-    return meshPort;
-  }
-
-  @Override
-  public int httpPort() {
-    return httpPort;
-  }
-
-  @Override
-  public @Nullable MeshNetwork network() {
-    return network;
   }
 
   @Override
@@ -127,16 +89,11 @@ final class AuthorityAssembly implements Assembly {
             startKind == StartKind.WITNESSED);
     StorageComponent storage = openStorage(files, lifecycle);
 
-    PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-    MeshVertx mesh = NetworkComponent.openVertx(config.mesh(), registry, cores);
-    shutdownSteps.add("Vert.x", millis -> VertxFutures.await(mesh.close(), millis));
-    Telemetry telemetry =
-        HttpComponent.telemetry(
-            context, files.committee(), files.index(), files.key().publicKey(), mesh, registry);
-    shutdownSteps.add("metrics", _ -> telemetry.close());
+    Base base = openBase(files.committee(), files.index(), files.key().publicKey());
+    MeshVertx mesh = base.mesh();
+    Telemetry telemetry = base.telemetry();
     storage.checkArchive(telemetry.segments());
-    // The HTTP server is closed with Vert.x.
-    httpPort = HttpComponent.open(config.http(), mesh, telemetry);
+    serveHttp(base);
 
     MeshNetwork network = new MeshNetwork(mesh, VertxSettings.meshLoops(cores));
     this.network = network;
@@ -158,21 +115,23 @@ final class AuthorityAssembly implements Assembly {
             : null;
 
     PipelineComponent stages =
-        new PipelineComponent(config, clockMicros, serviceState, onFailure, cores);
+        new PipelineComponent(
+            config, context.clockMicros(), context.serviceState(), context.onFailure(), cores);
     OpenedStorage state = storage.openState();
     LedgerStats opened = LedgerStats.of(state.ledger());
-    shutdownSteps.addUntimed(
+    steps.addUntimed(
         "state",
         _ -> {
           stages.requireStopped();
-          storage.closeState(state, serviceState.now().state() == AuthorityState.FAILED);
+          storage.closeState(state, context.serviceState().now().state() == AuthorityState.FAILED);
         });
     Pipeline pipeline = stages.open(files, context.verifier().verifier(), state);
-    PipelineVoter voter = new PipelineVoter(config.name(), lifecycle, pipeline, serviceState);
+    PipelineVoter voter =
+        new PipelineVoter(config.name(), lifecycle, pipeline, context.serviceState());
     this.voter = voter;
     lifecycle.attach(voter);
-    shutdownSteps.add("network", millis -> VertxFutures.await(network.close(), millis));
-    shutdownSteps.add("pipeline", millis -> stages.drain(pipeline, millis));
+    steps.add("network", millis -> VertxFutures.await(network.close(), millis));
+    steps.add("pipeline", millis -> stages.drain(pipeline, millis));
     LedgerStatsCache ledger = new LedgerStatsCache(pipeline, opened);
     telemetry.add(
         pipeline,
@@ -185,11 +144,11 @@ final class AuthorityAssembly implements Assembly {
     }
     pipeline.start();
     Runnable commits = stages.commitWhenIdle(pipeline, mesh.vertx());
-    shutdownSteps.add("timer", _ -> commits.run());
+    steps.add("timer", _ -> commits.run());
 
-    HistoryService history =
-        storage.openHistory(state, pipeline, earlierEpochs(storage), messageBytesMax);
-    shutdownSteps.add("history", history::close);
+    LedgerServices background = new LedgerServices(config, storage.directory(), state, pipeline);
+    HistoryService history = background.history(earlierEpochs(storage), messageBytesMax);
+    steps.add("history", history::close);
     history.followCommits(pipeline::onDurable);
     history.start();
 
@@ -198,7 +157,7 @@ final class AuthorityAssembly implements Assembly {
         new PeerComponent(
             config,
             files,
-            clockMicros,
+            context.clockMicros(),
             System::nanoTime,
             thread ->
                 new LocalPipeline(
@@ -213,9 +172,9 @@ final class AuthorityAssembly implements Assembly {
             network,
             security,
             voter::revoke);
-    shutdownSteps.add("peer links", millis -> VertxFutures.await(peers.close(), millis));
+    steps.add("peer links", millis -> VertxFutures.await(peers.close(), millis));
     history.reserveFor(peers.inbox()::memberOf);
-    QueueMetrics.register(registry, peers.inbox(), history, change.service());
+    QueueMetrics.register(base.registry(), peers.inbox(), history, change.service());
     services.put(AuxiliaryService.HISTORY, history);
     services.put(AuxiliaryService.PEERS, peers.messages());
     services.put(AuxiliaryService.CHAINS, peers.chainMessages());
@@ -230,23 +189,22 @@ final class AuthorityAssembly implements Assembly {
             : NetworkComponent.listen(network, config.mesh(), decrypting, messageBytesMax);
     // At the end of an epoch, one client that does not close its connection must not delay the
     // next.
-    shutdownSteps.add(
+    steps.add(
         "TCP server",
         millis -> VertxFutures.await(change.hasEnded() ? tcp.abort() : tcp.close(), millis));
     meshPort = tcp.port();
     telemetry.setBoundEndpoint(NetworkComponent.text(config.mesh(), meshPort));
     telemetry.add(state, storage.directory(), history);
 
-    MaintenanceComponent upkeep =
-        new MaintenanceComponent(config, storage, state, pipeline, telemetry);
-    upkeep.startMonitors(mesh.vertx(), clockMicros, serviceState, onFailure);
+    MaintenanceComponent upkeep = new MaintenanceComponent(storage, background, telemetry);
+    upkeep.startMonitors(mesh.vertx(), context);
     SegmentRetention segments = upkeep.segments(history, files, peers.replicas());
     JournalScrubber check = upkeep.journalCheck();
-    shutdownSteps.add("journal check", check::close);
+    steps.add("journal check", check::close);
     check.start();
     if (!storage.isReadOnly()) {
       SnapshotScheduler snapshots = upkeep.snapshots(segments);
-      shutdownSteps.add("snapshots", snapshots::close);
+      steps.add("snapshots", snapshots::close);
       snapshots.start();
       telemetry.add(peers::view, peers::equivocators);
       // Not in read-only mode: another process may be running as this authority.
@@ -260,16 +218,16 @@ final class AuthorityAssembly implements Assembly {
     if (interfaceName != null) {
       MeshMonitoringComponent radio =
           MeshMonitoringComponent.open(
-              interfaceName, registry, peers.discovery(), security.refusals());
-      shutdownSteps.add("mesh monitor", _ -> radio.close());
+              interfaceName, base.registry(), peers.discovery(), security.refusals());
+      steps.add("mesh monitor", _ -> radio.close());
       DtnComponent dtn =
           storage.isReadOnly() || !MeshDiscovery.supportsDiscovery(interfaceName)
               ? null
               : DtnComponent.open(
                   files, security, requests, messageBytesMax, DtnSocketConfig.on(interfaceName));
       if (dtn != null) {
-        shutdownSteps.add("store-and-forward", _ -> dtn.close());
-        dtn.registerMetrics(new MeshMetrics(registry), peers.discovery());
+        steps.add("store-and-forward", _ -> dtn.close());
+        dtn.registerMetrics(new MeshMetrics(base.registry()), peers.discovery());
       }
     }
     if (early == null) {
@@ -283,7 +241,7 @@ final class AuthorityAssembly implements Assembly {
             security.forInterface(interfaceName));
     EndpointMonitor endpoint =
         NetworkComponent.watchEndpoint(mesh, connector, config, files, meshPort);
-    shutdownSteps.add("endpoint monitor", _ -> endpoint.close());
+    steps.add("endpoint monitor", _ -> endpoint.close());
     telemetry.add(endpoint);
     log(mesh, telemetry.info(), files, opened);
     if (!storage.isReadOnly()) {
@@ -300,11 +258,9 @@ final class AuthorityAssembly implements Assembly {
   private StorageComponent openStorage(AuthorityFiles files, Lifecycle lifecycle)
       throws OperatorException {
     if (!files.isGenesis()) {
-      DirectoryLock root = DataDirectory.lockRoot(context.config().data());
-      shutdownSteps.add("data directory of all epochs", _ -> root.close());
+      lockRoot();
     }
-    StorageComponent storage =
-        new StorageComponent(config, files, lifecycle, isReadOnly, shutdownSteps);
+    StorageComponent storage = new StorageComponent(config, files, lifecycle, isReadOnly, steps);
     if (!storage.isReadOnly()) {
       EpochStore.finish(context.config(), membership, context.keys());
     }
@@ -324,7 +280,7 @@ final class AuthorityAssembly implements Assembly {
     Authority.LOG.info(
         "{} is {}: MeshPay {}, authority {} of {}, epoch {}, committee {}",
         facts.name(),
-        serviceState.now().state(),
+        context.serviceState().now().state(),
         facts.version(),
         facts.index() + 1,
         files.committee().members().size(),

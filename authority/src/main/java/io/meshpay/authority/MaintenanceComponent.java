@@ -12,12 +12,9 @@ import io.meshpay.authority.maintenance.SnapshotBuilder;
 import io.meshpay.authority.maintenance.SnapshotScheduler;
 import io.meshpay.authority.peer.sync.ReplicationTracker;
 import io.meshpay.authority.probe.CommitteeFileWatcher;
-import io.meshpay.authority.state.ServiceState;
 import io.meshpay.authority.status.ClockSkewMonitor;
 import io.meshpay.authority.status.Telemetry;
-import io.meshpay.core.data.OpenedStorage;
 import io.meshpay.node.run.OperatorException;
-import io.meshpay.pipeline.Pipeline;
 import io.meshpay.pipeline.apply.SigningTime;
 import io.meshpay.protocol.committee.Committee;
 import io.vertx.core.Vertx;
@@ -36,45 +33,28 @@ import org.jspecify.annotations.Nullable;
 public final class MaintenanceComponent {
   private static final long LOCK_PERIOD_MILLIS = 1_000;
 
-  private final AuthorityConfig config;
   private final StorageComponent storage;
-  private final OpenedStorage state;
-  private final Pipeline pipeline;
+  private final LedgerServices ledger;
   private final Telemetry telemetry;
   private volatile @Nullable SnapshotScheduler scheduler;
 
   /**
    * @param telemetry exposes the results
    */
-  public MaintenanceComponent(
-      AuthorityConfig config,
-      StorageComponent storage,
-      OpenedStorage state,
-      Pipeline pipeline,
-      Telemetry telemetry) {
-    this.config = config;
+  MaintenanceComponent(StorageComponent storage, LedgerServices ledger, Telemetry telemetry) {
     this.storage = storage;
-    this.state = state;
-    this.pipeline = pipeline;
+    this.ledger = ledger;
     this.telemetry = telemetry;
   }
 
-  /**
-   * Monitors the clock, the disk and the directory lock until Vert.x is closed.
-   *
-   * @param onFailure called if this process loses its exclusive lock on the data directory
-   */
-  public void startMonitors(
-      Vertx vertx,
-      LongSupplier clockMicros,
-      ServiceState serviceState,
-      Consumer<Throwable> onFailure) {
-    ClockSkewMonitor clock =
-        clockWatch(config, clockMicros, storage.writtenMicros(), pipeline::takeSigningTime);
-    vertx.setPeriodic(0, ClockSkewMonitor.PERIOD_MILLIS, _ -> clock.check());
-    telemetry.add(clock);
-    DiskFullMonitor.start(vertx, state.journal(), pipeline, serviceState);
-    vertx.setPeriodic(LOCK_PERIOD_MILLIS, _ -> requireLock(storage.directory(), onFailure));
+  /** Monitors the clock, the disk and the directory lock until Vert.x is closed. */
+  void startMonitors(Vertx vertx, EpochContext context) {
+    watchClock(
+        vertx, context, storage.writtenMicros(), ledger.pipeline()::takeSigningTime, telemetry);
+    DiskFullMonitor.start(
+        vertx, ledger.state().journal(), ledger.pipeline(), context.serviceState());
+    vertx.setPeriodic(
+        LOCK_PERIOD_MILLIS, _ -> requireLock(storage.directory(), context.onFailure()));
   }
 
   /**
@@ -83,17 +63,27 @@ public final class MaintenanceComponent {
    * @param writtenMicros the time of the last journal write before this start
    * @param signingTimes supplies the payers' signing timestamps, one at a time
    */
-  public static ClockSkewMonitor clockWatch(
+  static ClockSkewMonitor clockWatch(
       AuthorityConfig config,
       LongSupplier clockMicros,
       long writtenMicros,
       Supplier<@Nullable SigningTime> signingTimes) {
+    long skewMicros = TimeUnit.MILLISECONDS.toMicros(config.limits().clockSkewMillis());
     return new ClockSkewMonitor(
-        clockMicros,
-        System::nanoTime,
-        TimeUnit.MILLISECONDS.toMicros(config.limits().clockSkewMillis()),
-        writtenMicros,
-        signingTimes);
+        clockMicros, System::nanoTime, skewMicros, writtenMicros, signingTimes);
+  }
+
+  /** Runs a {@link #clockWatch} until Vert.x is closed. */
+  public static void watchClock(
+      Vertx vertx,
+      EpochContext context,
+      long writtenMicros,
+      Supplier<@Nullable SigningTime> signingTimes,
+      Telemetry telemetry) {
+    ClockSkewMonitor clock =
+        clockWatch(context.config(), context.clockMicros(), writtenMicros, signingTimes);
+    vertx.setPeriodic(0, ClockSkewMonitor.PERIOD_MILLIS, _ -> clock.check());
+    telemetry.add(clock);
   }
 
   /** Watches the committee file for new endpoints and later epochs until the epoch is closed. */
@@ -130,37 +120,24 @@ public final class MaintenanceComponent {
   /** Creates the service that keeps, archives or deletes journal segments covered by snapshots. */
   public SegmentRetention segments(
       HistoryService history, AuthorityFiles files, ReplicationTracker replicas) {
-    SegmentRetention segments =
-        new SegmentRetention(
-            config.journal().segments(),
-            storage.directory(),
-            storage.identity(),
-            telemetry.segments(),
-            new SegmentRetention.Source(
-                state.rebuild().journal(), state.rebuild().identity(), history::flush),
-            new PruneGuard(
-                files.committee(),
-                files.index(),
-                config.journal().segments().deleteWithout(),
-                replicas,
-                state.rebuild().journal(),
-                state.rebuild().identity(),
-                System::nanoTime),
+    PruneGuard guard =
+        new PruneGuard(
+            files.committee(),
+            files.index(),
+            ledger.config().journal().segments().deleteWithout(),
+            replicas,
+            ledger.state().rebuild().journal(),
+            ledger.state().rebuild().identity(),
             System::nanoTime);
+    SegmentRetention segments =
+        ledger.retention(storage.identity(), telemetry.segments(), history, guard);
     segments.refreshStats();
     return segments;
   }
 
   /** Creates the background journal scrubber. The caller starts it. */
   public JournalScrubber journalCheck() {
-    JournalScrubber check =
-        new JournalScrubber(
-            config.name(),
-            state.rebuild().journal(),
-            state.rebuild().identity(),
-            state.journal()::durablePosition,
-            config.journal().segments().keepsAll(),
-            System::nanoTime);
+    JournalScrubber check = ledger.scrubber();
     check.onDamage(this::cover);
     telemetry.add(check);
     return check;
@@ -170,23 +147,16 @@ public final class MaintenanceComponent {
   private void cover(long corruptPosition) {
     SnapshotScheduler snapshots = scheduler;
     if (snapshots != null) {
-      snapshots.cover(corruptPosition, SnapshotBuilder.copies(pipeline, state.store()));
+      snapshots.cover(
+          corruptPosition, SnapshotBuilder.copies(ledger.pipeline(), ledger.state().store()));
     }
   }
 
   /** Creates the snapshot scheduler. The caller starts it. */
   public SnapshotScheduler snapshots(SegmentRetention segments) throws OperatorException {
-    SnapshotScheduler snapshots =
-        new SnapshotScheduler(
-            config,
-            state.journal(),
-            state.rebuild().journal(),
-            new SnapshotBuilder(state.rebuild(), storage.directory(), config.limits()),
-            SnapshotBuilder.points(pipeline, state.store(), config.journal().segments()),
-            segments,
-            System::nanoTime);
+    SnapshotScheduler snapshots;
     try {
-      snapshots.open();
+      snapshots = ledger.snapshots(segments);
     } catch (IOException e) {
       throw DataDirectory.unusable(e);
     }

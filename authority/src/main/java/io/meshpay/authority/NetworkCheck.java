@@ -13,6 +13,7 @@ import io.meshpay.mesh.link.NodeConnector;
 import io.meshpay.mesh.security.MeshSecurity;
 import io.meshpay.mesh.transport.MeshVertx;
 import io.meshpay.node.http.NodeHealth;
+import io.meshpay.node.http.NodeHttpServer;
 import io.meshpay.node.http.StatusPages;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.node.run.VertxFutures;
@@ -143,7 +144,9 @@ final class NetworkCheck {
       FrameReceiver receiver =
           signer == null || self < 0 ? probeListener : security.serve(self, signer, probeListener);
       var _ = NetworkComponent.listen(network, config.mesh(), receiver, messageBytesMax);
-      var _ = HttpComponent.open(config.http(), mesh, placeholderPages());
+      var _ =
+          NodeHttpServer.forStatus(mesh.vertx(), placeholderPages())
+              .listen(config.http().host(), config.http().port());
     } catch (OperatorException refused) {
       areTaken = true;
       if (lockHolder == null) {

@@ -2,49 +2,32 @@ package io.meshpay.authority;
 
 import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.authority.data.AccountMap;
-import io.meshpay.authority.data.DataDirectory;
 import io.meshpay.authority.epoch.EpochStore;
 import io.meshpay.authority.epoch.Membership;
 import io.meshpay.authority.epoch.StandbyReceiver;
 import io.meshpay.authority.state.AuthorityState;
 import io.meshpay.authority.state.ChangeProgress;
-import io.meshpay.authority.status.Telemetry;
 import io.meshpay.mesh.MeshNetwork;
 import io.meshpay.mesh.MeshServer;
 import io.meshpay.mesh.discovery.MeshDiscovery;
 import io.meshpay.mesh.security.MeshSecurity;
 import io.meshpay.mesh.transport.MeshVertx;
-import io.meshpay.node.file.DirectoryLock;
 import io.meshpay.node.run.OperatorException;
-import io.meshpay.node.run.ShutdownSteps;
 import io.meshpay.node.run.VertxFutures;
 import io.meshpay.node.run.VertxSettings;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.message.MessageLimits;
-import io.micrometer.prometheusmetrics.PrometheusConfig;
-import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Wires up an authority that has no ledger: a standby that waits for its first epoch, or a retired
  * member. It serves HTTP, links and the messages of a committee change.
  */
-public final class NonMemberAssembly implements Assembly {
-  private final int cores = Runtime.getRuntime().availableProcessors();
-  private final EpochContext context;
+public class NonMemberAssembly extends Assembly {
   private final AuthorityConfig config;
-  private final Membership membership;
   private final boolean isReadOnly;
   private final @Nullable String waitReason;
-  private final ShutdownSteps shutdownSteps;
-  private volatile int httpPort;
-  private volatile int meshPort;
-  private volatile @Nullable MeshNetwork network;
-
-  public NonMemberAssembly(EpochContext context, Membership membership, boolean isReadOnly) {
-    this(context, membership, isReadOnly, null);
-  }
 
   /**
    * @param waitReason if not null, the authority is a standby for this reason, whatever its role,
@@ -55,27 +38,10 @@ public final class NonMemberAssembly implements Assembly {
       Membership membership,
       boolean isReadOnly,
       @Nullable String waitReason) {
+    super(context, membership);
     this.waitReason = waitReason;
-    this.context = context;
-    this.membership = membership;
     this.isReadOnly = isReadOnly;
     config = context.config();
-    shutdownSteps = context.shutdownSteps();
-  }
-
-  @Override
-  public int meshPort() {
-    return meshPort;
-  }
-
-  @Override
-  public int httpPort() {
-    return httpPort;
-  }
-
-  @Override
-  public @Nullable MeshNetwork network() {
-    return network;
   }
 
   @Override
@@ -92,22 +58,17 @@ public final class NonMemberAssembly implements Assembly {
     if (isStandby) {
       var _ = context.keys().load(membership.key()); // Reports a wrong passphrase now.
     }
-    DirectoryLock lock = DataDirectory.lockRoot(config.data());
-    shutdownSteps.add("data directory", _ -> lock.close());
+    lockRoot();
     if (!isStandby && !isReadOnly) {
       EpochStore.retire(config, membership, context.keys());
     }
 
-    PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-    MeshVertx mesh = NetworkComponent.openVertx(config.mesh(), registry, cores);
-    shutdownSteps.add("Vert.x", millis -> VertxFutures.await(mesh.close(), millis));
-    Telemetry telemetry =
-        HttpComponent.telemetry(context, membership.newest(), -1, membership.key(), mesh, registry);
-    shutdownSteps.add("metrics", _ -> telemetry.close());
-    httpPort = HttpComponent.open(config.http(), mesh, telemetry);
+    Base base = openBase(membership.newest(), -1, membership.key());
+    MeshVertx mesh = base.mesh();
+    serveHttp(base);
 
     ChangeComponent change = listen(mesh);
-    telemetry.setBoundEndpoint(NetworkComponent.text(config.mesh(), meshPort));
+    base.telemetry().setBoundEndpoint(NetworkComponent.text(config.mesh(), meshPort));
     if (isStandby) {
       AccountMap.warmUp(config.limits());
     }
@@ -115,7 +76,7 @@ public final class NonMemberAssembly implements Assembly {
     if (!isReadOnly && waitReason == null) {
       MeshSecurity security = NetworkComponent.security(config, membership.committee());
       MeshDiscovery discovery = MeshDiscovery.of(security, config.mesh().networkInterface());
-      shutdownSteps.add("discovery", _ -> discovery.close());
+      steps.add("discovery", _ -> discovery.close());
       discovery.start(null, _ -> {});
       change.start(security, discovery);
       MaintenanceComponent.watchCommitteeFile(
@@ -126,7 +87,7 @@ public final class NonMemberAssembly implements Assembly {
   private ChangeComponent listen(MeshVertx mesh) throws OperatorException, InterruptedException {
     MeshNetwork opened = new MeshNetwork(mesh, VertxSettings.meshLoops(cores));
     network = opened;
-    shutdownSteps.add("network", millis -> VertxFutures.await(opened.close(), millis));
+    steps.add("network", millis -> VertxFutures.await(opened.close(), millis));
     ChangeComponent change = new ChangeComponent(context, membership, opened);
     Committee newest = membership.newest();
     StandbyReceiver receiver =
@@ -144,7 +105,7 @@ public final class NonMemberAssembly implements Assembly {
             config.mesh(),
             security.serveAnonymously(receiver),
             MessageLimits.of(newest).messageBytesMax());
-    shutdownSteps.add("TCP server", millis -> VertxFutures.await(tcp.abort(), millis));
+    steps.add("TCP server", millis -> VertxFutures.await(tcp.abort(), millis));
     meshPort = tcp.port();
     return change;
   }

@@ -7,9 +7,6 @@ import io.meshpay.authority.data.DataIdentity;
 import io.meshpay.authority.data.LocalLedgerHost;
 import io.meshpay.authority.data.StoragePreflight;
 import io.meshpay.authority.epoch.Membership;
-import io.meshpay.authority.history.EarlierEpochs;
-import io.meshpay.authority.history.HistoryReader;
-import io.meshpay.authority.history.HistoryService;
 import io.meshpay.authority.maintenance.SegmentRetention;
 import io.meshpay.authority.maintenance.SegmentStats;
 import io.meshpay.authority.status.ClockSkewMonitor;
@@ -17,16 +14,14 @@ import io.meshpay.core.data.OpenedStorage;
 import io.meshpay.core.lifecycle.Lifecycle;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.node.run.ShutdownSteps;
-import io.meshpay.pipeline.Pipeline;
 import io.meshpay.state.shard.Shard;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Objects;
-import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the {@link Lifecycle} on the data directory of a single machine, and opens its history. */
+/** Runs the {@link Lifecycle} on the data directory of a single machine. */
 public final class StorageComponent {
   private final AuthorityConfig config;
   private final AuthorityFiles files;
@@ -150,50 +145,5 @@ public final class StorageComponent {
   /** See {@link Lifecycle#stop}. */
   public void closeState(OpenedStorage state, boolean hasFailed) throws IOException {
     lifecycle.stop(Objects.requireNonNull(ledger), state, hasFailed);
-  }
-
-  /**
-   * Creates the history service, which responds on the pipeline's threads. The caller starts it.
-   */
-  public HistoryService openHistory(
-      OpenedStorage state, Pipeline pipeline, EarlierEpochs earlier, int messageBytesMax)
-      throws OperatorException {
-    return openHistory(config, directory, state, pipeline, earlier, messageBytesMax);
-  }
-
-  /** Creates the history service of any opened data directory. The caller starts it. */
-  public static HistoryService openHistory(
-      AuthorityConfig config,
-      DataDirectory directory,
-      OpenedStorage state,
-      Pipeline pipeline,
-      EarlierEpochs earlier,
-      int messageBytesMax)
-      throws OperatorException {
-    try {
-      return new HistoryService(
-          config.name(),
-          () -> openReader(config, directory, state),
-          earlier,
-          pipeline::readForResponse,
-          pipeline::isStopped,
-          state.tokens(),
-          messageBytesMax,
-          System::nanoTime);
-    } catch (IOException e) {
-      throw DataDirectory.unusable(e);
-    }
-  }
-
-  private static HistoryReader openReader(
-      AuthorityConfig config, DataDirectory directory, OpenedStorage state) throws IOException {
-    return HistoryReader.open(
-        directory.history(),
-        state.rebuild().journal(),
-        config.journal().segments().archive(),
-        state.rebuild().identity(),
-        state.journal(),
-        Executors.newSingleThreadExecutor(
-            Thread.ofPlatform().name(config.name() + "-index").factory()));
   }
 }

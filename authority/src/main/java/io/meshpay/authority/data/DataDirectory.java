@@ -233,9 +233,9 @@ public final class DataDirectory implements AutoCloseable {
       case DataRefusedException _ -> unusable(failure);
       case AccessDeniedException _ ->
           OperatorException.configuration("data directory " + wanted + ": no write permission");
-      case FileAlreadyExistsException e -> invalidPath(wanted, e);
-      case NotDirectoryException e -> invalidPath(wanted, e);
-      case NoSuchFileException e -> invalidPath(wanted, e);
+      case FileAlreadyExistsException _, NotDirectoryException _, NoSuchFileException _ ->
+          OperatorException.configuration(
+              "data directory " + wanted + ": " + FailureText.describe(failure));
       case FileSystemException e when e.getReason() != null ->
           OperatorException.refused("data directory %s: %s".formatted(wanted, e.getReason()));
       default ->
@@ -253,11 +253,6 @@ public final class DataDirectory implements AutoCloseable {
           : OperatorException.configuration(message);
     }
     return OperatorException.refused("data directory: " + FailureText.describe(failure));
-  }
-
-  private static OperatorException invalidPath(Path wanted, IOException failure) {
-    return OperatorException.configuration(
-        "data directory " + wanted + ": " + FailureText.describe(failure));
   }
 
   private void checkIdentity(DataIdentity identity) throws OperatorException, IOException {
@@ -287,9 +282,13 @@ public final class DataDirectory implements AutoCloseable {
 
   /** Deletes the read-only scratch directory, which a killed process may also have left. */
   private void deleteScratch() throws IOException {
-    Path scratch = folder.resolve(READ_ONLY);
-    if (Files.exists(scratch)) {
-      try (Stream<Path> files = Files.walk(scratch)) {
+    deleteTree(folder.resolve(READ_ONLY));
+  }
+
+  /** Deletes a directory with all its contents, if it exists. The deletion is not fsynced. */
+  public static void deleteTree(Path root) throws IOException {
+    if (Files.exists(root)) {
+      try (Stream<Path> files = Files.walk(root)) {
         for (Path file : files.toList().reversed()) {
           Files.delete(file);
         }

@@ -11,15 +11,7 @@ import java.nio.file.Path;
 /**
  * Read-only access to an authority's journal archive, under a shared lock that keeps writers out.
  */
-final class OfflineArchive implements AutoCloseable {
-  private final DirectoryLock lock;
-  private final ReadableDisk segments;
-
-  private OfflineArchive(DirectoryLock lock, ReadableDisk segments) {
-    this.lock = lock;
-    this.segments = segments;
-  }
-
+record OfflineArchive(DirectoryLock lock, ReadableDisk segments) implements AutoCloseable {
   /**
    * Opens an archive.
    *
@@ -41,10 +33,6 @@ final class OfflineArchive implements AutoCloseable {
     Path folder = wanted.toRealPath();
     return DirectoryLock.shared(folder, "archive")
         .openOrRelease(lock -> new OfflineArchive(lock, FileDisk.existing(folder)));
-  }
-
-  ReadableDisk segments() {
-    return segments;
   }
 
   @Override

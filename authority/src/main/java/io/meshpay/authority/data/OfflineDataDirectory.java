@@ -30,37 +30,32 @@ public final class OfflineDataDirectory implements AutoCloseable {
   private final JournalIdentity journalIdentity;
 
   private OfflineDataDirectory(
+      JournalCopy copy,
       Path folder,
       DirectoryLock lock,
-      @Nullable OfflineArchive archive,
-      DataIdentity identity,
-      JournalIdentity journalIdentity) {
+      Committee committee,
+      @Nullable Path archive)
+      throws OperatorException, IOException {
     this.folder = folder;
     this.lock = lock;
-    this.archive = archive;
-    this.identity = identity;
-    this.journalIdentity = journalIdentity;
+    identity = identity(folder, committee);
+    journalIdentity = copy.identity(committee.epoch(), identity);
+    this.archive = archive == null ? null : OfflineArchive.open(archive, identity);
   }
 
   /** Opens a data directory without an archive. */
   public static OfflineDataDirectory open(Path wanted, Committee committee)
       throws OperatorException {
-    return open(wanted, committee, null);
+    return open(new JournalCopy(wanted, 0, 1, false), committee, null);
   }
 
   /**
-   * Opens a data directory.
+   * Opens a data directory, which may hold a shard.
    *
    * @param archive the directory of archived segments to include, or null
    * @throws OperatorException if either directory is in use, is unreadable, or does not belong to a
    *     member of this committee
    */
-  public static OfflineDataDirectory open(Path wanted, Committee committee, @Nullable Path archive)
-      throws OperatorException {
-    return open(new JournalCopy(wanted, 0, 1, false), committee, archive);
-  }
-
-  /** As {@link #open(Path, Committee, Path)}, for a directory that may hold a shard. */
   public static OfflineDataDirectory open(
       JournalCopy copy, Committee committee, @Nullable Path archive) throws OperatorException {
     Path wanted = copy.folder();
@@ -72,24 +67,11 @@ public final class OfflineDataDirectory implements AutoCloseable {
     try {
       Path folder = wanted.toRealPath();
       return DirectoryLock.shared(folder, "data directory")
-          .openOrRelease(lock -> open(copy, folder, lock, committee, archive));
+          .openOrRelease(lock -> new OfflineDataDirectory(copy, folder, lock, committee, archive));
     } catch (IOException e) {
       throw OperatorException.configuration(
           "data directory " + wanted + ": " + FailureText.describe(e));
     }
-  }
-
-  private static OfflineDataDirectory open(
-      JournalCopy copy,
-      Path folder,
-      DirectoryLock lock,
-      Committee committee,
-      @Nullable Path archive)
-      throws OperatorException, IOException {
-    DataIdentity identity = identity(folder, committee);
-    JournalIdentity journalIdentity = copy.identity(committee.epoch(), identity);
-    OfflineArchive opened = archive == null ? null : OfflineArchive.open(archive, identity);
-    return new OfflineDataDirectory(folder, lock, opened, identity, journalIdentity);
   }
 
   /**

@@ -25,9 +25,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.concurrent.Executors;
-import java.util.stream.Stream;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -94,13 +92,7 @@ final class ImportedHistory {
 
   /** Discards an interrupted import, and begins one of at most so many certificates. */
   Writer begin(int certificatesMax) throws IOException {
-    if (Files.exists(folder)) {
-      try (Stream<Path> files = Files.walk(folder)) {
-        for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-          Files.delete(file);
-        }
-      }
-    }
+    DataDirectory.deleteTree(folder);
     DurableFiles.createFolders(folder);
     return new Writer(certificatesMax);
   }

@@ -4,7 +4,6 @@ import io.meshpay.authority.Assembly;
 import io.meshpay.authority.Authority;
 import io.meshpay.authority.EpochContext;
 import io.meshpay.authority.EpochContext.StartKind;
-import io.meshpay.authority.HttpComponent;
 import io.meshpay.authority.MaintenanceComponent;
 import io.meshpay.authority.NetworkComponent;
 import io.meshpay.authority.config.AuthorityConfig;
@@ -16,7 +15,6 @@ import io.meshpay.authority.epoch.Membership;
 import io.meshpay.authority.maintenance.LedgerStatsCache;
 import io.meshpay.authority.state.AuthorityState;
 import io.meshpay.authority.state.ServiceState;
-import io.meshpay.authority.status.ClockSkewMonitor;
 import io.meshpay.authority.status.Telemetry;
 import io.meshpay.cluster.admin.AdminRequest.Handover;
 import io.meshpay.cluster.admin.MachineStatus;
@@ -39,19 +37,15 @@ import io.meshpay.mesh.MeshNetwork;
 import io.meshpay.mesh.MeshServer;
 import io.meshpay.mesh.security.MeshSecurity;
 import io.meshpay.mesh.transport.MeshVertx;
-import io.meshpay.node.file.DirectoryLock;
 import io.meshpay.node.http.NodeHttpServer;
 import io.meshpay.node.run.BuildVersion;
 import io.meshpay.node.run.OperatorException;
-import io.meshpay.node.run.ShutdownSteps;
 import io.meshpay.node.run.VertxFutures;
 import io.meshpay.node.run.VertxSettings;
 import io.meshpay.pipeline.apply.SigningTime;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.ShardMap;
 import io.meshpay.protocol.file.FailureText;
-import io.micrometer.prometheusmetrics.PrometheusConfig;
-import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -67,48 +61,24 @@ import org.slf4j.LoggerFactory;
  * networks, services, replicas, ports. They are closed in reverse order, after the machine has
  * handed its leaderships over. Opening waits for no other machine; {@link MachineSupervisor} does.
  */
-final class ClusterAssembly implements Assembly {
+final class ClusterAssembly extends Assembly {
   private static final Logger LOG = LoggerFactory.getLogger(Authority.class);
   private static final long HANDOVER_MILLIS_MAX = 3_000;
 
   /** An election takes up to two timeouts, and a split vote as many again. */
   private static final int ELECTION_TIMEOUTS = 4;
 
-  private final int cores = Runtime.getRuntime().availableProcessors();
-  private final EpochContext process;
   private final MachineConfig machine;
-  private final Membership membership;
   private final StartKind startKind;
-  private final ShutdownSteps steps;
   private final List<String> names;
-  private volatile int httpPort;
-  private volatile int meshPort;
-  private volatile @Nullable MeshNetwork network;
   private volatile @Nullable Lifecycle running;
 
   ClusterAssembly(
-      EpochContext process, MachineConfig machine, Membership membership, StartKind startKind) {
-    this.process = process;
+      EpochContext context, MachineConfig machine, Membership membership, StartKind startKind) {
+    super(context, membership);
     this.machine = machine;
-    this.membership = membership;
     this.startKind = startKind;
-    steps = process.shutdownSteps();
     names = machine.cluster().machines().stream().map(Machine::name).toList();
-  }
-
-  @Override
-  public int meshPort() {
-    return meshPort;
-  }
-
-  @Override
-  public int httpPort() {
-    return httpPort;
-  }
-
-  @Override
-  public @Nullable MeshNetwork network() {
-    return network;
   }
 
   @Override
@@ -124,7 +94,7 @@ final class ClusterAssembly implements Assembly {
     try {
       AuthorityFiles files =
           AuthorityFiles.of(
-              process.config(), membership.committee(), process.keys().load(membership.key()));
+              context.config(), membership.committee(), context.keys().load(membership.key()));
       open(files, new MachinePorts(machine, MachinePorts.readTls(machine), steps));
     } catch (IOException e) {
       throw DataDirectory.unusable(e);
@@ -138,7 +108,7 @@ final class ClusterAssembly implements Assembly {
       throws OperatorException, IOException, InterruptedException {
     Lifecycle lifecycle =
         membership.lifecycle(
-            process.config(),
+            context.config(),
             files.key().publicKey(),
             Lifecycle.Mode.CLUSTER,
             startKind == StartKind.WITNESSED);
@@ -150,15 +120,11 @@ final class ClusterAssembly implements Assembly {
     ShardMap map = ShardMap.of(committee, storage.placement().shards());
     boolean isFirstStart = storage.isFirstStart();
     long writtenMicros = storage.writtenMicros();
-    RunLog runs = RunLog.read(process.config().data(), self, storage.identity().incarnation());
+    RunLog runs = RunLog.read(context.config().data(), self, storage.identity().incarnation());
 
-    PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-    MeshVertx mesh = NetworkComponent.openVertx(config.mesh(), registry, cores);
-    steps.add("Vert.x", millis -> VertxFutures.await(mesh.close(), millis));
-    Telemetry telemetry =
-        HttpComponent.telemetry(
-            process, committee, files.index(), files.key().publicKey(), mesh, registry);
-    steps.add("metrics", _ -> telemetry.close());
+    Base base = openBase(committee, files.index(), files.key().publicKey());
+    MeshVertx mesh = base.mesh();
+    Telemetry telemetry = base.telemetry();
     MeshNetwork clients = new MeshNetwork(mesh, VertxSettings.meshLoops(cores));
     network = clients;
     steps.add("network", millis -> VertxFutures.await(clients.close(), millis));
@@ -181,9 +147,9 @@ final class ClusterAssembly implements Assembly {
             .listen(config.http().host(), config.http().port());
 
     lifecycle.attach(shards);
-    MachineContext context =
+    MachineContext shared =
         new MachineContext(
-            process,
+            context,
             membership,
             startKind,
             config,
@@ -195,20 +161,20 @@ final class ClusterAssembly implements Assembly {
             mesh.vertx(),
             clients,
             security,
-            registry);
-    MachineServices services = new MachineServices(context, calls, shards, ledger);
+            base.registry());
+    MachineServices services = new MachineServices(shared, calls, shards, ledger);
     var _ = services.member().informed().thenRun(lifecycle::onPeersHeard);
 
     RaftNode raft =
         ports.raft(ClusterLayout.raft(config.data()), storage.peerId(), committee.epoch());
     loadReplicas(
         new ReplicaHost(
-            context,
+            shared,
             machine.cluster(),
             storage.peerId(),
             telemetry,
             services.leaderServices(),
-            shard -> new ClusterEpochs(membership, process.config(), shard, map.shards()),
+            shard -> new ClusterEpochs(membership, context.config(), shard, map.shards()),
             shards::copySources),
         raft,
         shards);
@@ -227,21 +193,22 @@ final class ClusterAssembly implements Assembly {
     ConsistencyCheck consistency = new ConsistencyCheck(machine.cluster(), shards, peers, calls);
     calls.serve(Service.SUMMARY, consistency);
     ports.listen(calls);
-    listen(context, services, telemetry);
+    listen(shared, services, telemetry);
 
     telemetry.add(pages, clients, new LedgerStatsCache(ledger::read, LedgerStats.NONE));
     telemetry.add(services.member()::view, services.member()::equivocators);
-    ClusterMetrics metrics = new ClusterMetrics(registry, shards, services);
+    ClusterMetrics metrics = new ClusterMetrics(base.registry(), shards, services);
     metrics.register(machine, storage.peerId(), peers);
     steps.add("cluster metrics", _ -> metrics.close());
-    watchClock(context, shards, writtenMicros, telemetry);
+    MaintenanceComponent.watchClock(
+        mesh.vertx(), context, writtenMicros, () -> signingTime(shards), telemetry);
     MaintenanceComponent.watchCommitteeFile(
-        mesh.vertx(), process, committee, services.member()::moveTo, services.change()::adopt);
+        mesh.vertx(), context, committee, services.member()::moveTo, services.change()::adopt);
 
     long electionNanos = TimeUnit.MILLISECONDS.toNanos(machine.cluster().electionTimeoutMillis());
     MachineSupervisor supervisor =
         new MachineSupervisor(
-            process,
+            context,
             new MachineSupervisor.Parts(
                 storage,
                 runs,
@@ -268,13 +235,12 @@ final class ClusterAssembly implements Assembly {
     MachineStorage storage =
         lifecycle.open(
             () -> {
-              DirectoryLock root = DataDirectory.lockRoot(process.config().data());
-              steps.add("data directory", _ -> root.close());
+              lockRoot();
               return new MachineStorage(machine, membership, files, lifecycle);
             });
     steps.add("key", _ -> lifecycle.close());
     storage.check();
-    EpochStore.finish(process.config(), membership, process.keys());
+    EpochStore.finish(context.config(), membership, context.keys());
     renewDataIdOnStop(lifecycle);
     return storage;
   }
@@ -292,7 +258,7 @@ final class ClusterAssembly implements Assembly {
 
   /** Returns whether the process is ending normally, rather than failing or changing its epoch. */
   private boolean isStopping() {
-    return process.serviceState().now().state() == AuthorityState.STOPPING;
+    return context.serviceState().now().state() == AuthorityState.STOPPING;
   }
 
   /** Loads the replicas in parallel. They join their groups when the supervisor admits them. */
@@ -321,29 +287,20 @@ final class ClusterAssembly implements Assembly {
     }
   }
 
-  private void listen(MachineContext context, MachineServices services, Telemetry telemetry)
+  private void listen(MachineContext shared, MachineServices services, Telemetry telemetry)
       throws OperatorException, InterruptedException {
-    AuthorityFiles files = context.files();
+    AuthorityFiles files = shared.files();
     MeshServer tcp =
         NetworkComponent.listen(
-            context.network(),
-            context.config().mesh(),
-            context.security().serve(files.index(), files.key(), services.receiver()),
-            context.messageBytesMax());
+            shared.network(),
+            shared.config().mesh(),
+            shared.security().serve(files.index(), files.key(), services.receiver()),
+            shared.messageBytesMax());
     steps.add(
         "TCP server",
         millis -> VertxFutures.await(isStopping() ? tcp.close() : tcp.abort(), millis));
     meshPort = tcp.port();
-    telemetry.setBoundEndpoint(NetworkComponent.text(context.config().mesh(), meshPort));
-  }
-
-  private void watchClock(
-      MachineContext context, MachineShards shards, long writtenMicros, Telemetry telemetry) {
-    ClockSkewMonitor clock =
-        MaintenanceComponent.clockWatch(
-            context.config(), process.clockMicros(), writtenMicros, () -> signingTime(shards));
-    context.vertx().setPeriodic(0, ClockSkewMonitor.PERIOD_MILLIS, _ -> clock.check());
-    telemetry.add(clock);
+    telemetry.setBoundEndpoint(NetworkComponent.text(shared.config().mesh(), meshPort));
   }
 
   private static @Nullable SigningTime signingTime(MachineShards shards) {
@@ -358,7 +315,7 @@ final class ClusterAssembly implements Assembly {
   }
 
   private MachineStatus status(MachineStorage storage, MachineShards shards) {
-    ServiceState.Current now = process.serviceState().now();
+    ServiceState.Current now = context.serviceState().now();
     return new MachineStatus(
         machine.self().name(),
         storage.peerId(),

@@ -44,7 +44,6 @@ public final class ClusterAssemblyProvider implements AssemblyProvider {
     return new IdleAssembly(
         context,
         membership,
-        false,
         (vertx, services) -> {
           MachineNetwork network = ports.network(vertx, null);
           network.serve(

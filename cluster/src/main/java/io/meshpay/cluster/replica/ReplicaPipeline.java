@@ -1,5 +1,6 @@
 package io.meshpay.cluster.replica;
 
+import io.meshpay.authority.LedgerServices;
 import io.meshpay.authority.PipelineComponent;
 import io.meshpay.authority.StorageComponent;
 import io.meshpay.authority.config.AuthorityConfig;
@@ -9,9 +10,7 @@ import io.meshpay.authority.data.LocalLedgerHost;
 import io.meshpay.authority.history.HistoryService;
 import io.meshpay.authority.history.TreeHeadSigner;
 import io.meshpay.authority.maintenance.JournalScrubber;
-import io.meshpay.authority.maintenance.SegmentRetention;
 import io.meshpay.authority.maintenance.SegmentStats;
-import io.meshpay.authority.maintenance.SnapshotBuilder;
 import io.meshpay.authority.maintenance.SnapshotScheduler;
 import io.meshpay.authority.state.AuthorityState;
 import io.meshpay.authority.status.ReplicaMetrics;
@@ -131,14 +130,8 @@ public final class ReplicaPipeline {
         });
     pipeline.start();
 
-    history =
-        StorageComponent.openHistory(
-            config,
-            directory,
-            storage,
-            pipeline,
-            host.earlierEpochs().apply(shard),
-            context.messageBytesMax());
+    LedgerServices background = new LedgerServices(config, directory, storage, pipeline);
+    history = background.history(host.earlierEpochs().apply(shard), context.messageBytesMax());
     steps.add("history of shard " + shard, history::close);
     history.start();
     receiver = pipeline.receiver(Map.of(AuxiliaryService.HISTORY, history));
@@ -150,17 +143,13 @@ public final class ReplicaPipeline {
             shard,
             context.shards().map().shards(),
             System::nanoTime);
-    scrubber =
-        new JournalScrubber(
-            config.name(),
-            storage.rebuild().journal(),
-            storage.rebuild().identity(),
-            storage.journal()::durablePosition,
-            config.journal().segments().keepsAll(),
-            System::nanoTime);
+    scrubber = background.scrubber();
     steps.add("journal check of shard " + shard, scrubber::close);
     scrubber.start();
-    SnapshotScheduler snapshots = startSnapshots(config, owner, steps);
+    SnapshotScheduler snapshots =
+        background.snapshots(background.retention(owner, segments, history, null));
+    steps.add("snapshots of shard " + shard, snapshots::close);
+    snapshots.start();
 
     ReplicaMetrics metrics = host.telemetry().replica(shard);
     steps.add("metrics of shard " + shard, _ -> metrics.close());
@@ -168,33 +157,6 @@ public final class ReplicaPipeline {
     metrics.addStorage(storage.journal(), directory, history, scrubber, snapshots);
     stateMachine.attach(pipeline);
     isSuspect = false;
-  }
-
-  private SnapshotScheduler startSnapshots(
-      AuthorityConfig config, DataIdentity owner, ShutdownSteps steps) throws IOException {
-    SegmentRetention retention =
-        new SegmentRetention(
-            config.journal().segments(),
-            directory,
-            owner,
-            segments,
-            new SegmentRetention.Source(
-                storage.rebuild().journal(), storage.rebuild().identity(), history::flush),
-            null,
-            System::nanoTime);
-    SnapshotScheduler snapshots =
-        new SnapshotScheduler(
-            config,
-            storage.journal(),
-            storage.rebuild().journal(),
-            new SnapshotBuilder(storage.rebuild(), directory, config.limits()),
-            SnapshotBuilder.points(pipeline, storage.store(), config.journal().segments()),
-            retention,
-            System::nanoTime);
-    snapshots.open();
-    steps.add("snapshots of shard " + shard, snapshots::close);
-    snapshots.start();
-    return snapshots;
   }
 
   private boolean hasProcessFailed() {

@@ -227,7 +227,7 @@ public final class ClusterCreator {
       throws OperatorException, IOException {
     Path parent = directory.resolveSibling("");
     DurableFiles.createFolders(parent);
-    FileTrees.delete(draftOf(directory));
+    DataDirectory.deleteTree(draftOf(directory));
     long needed = plan.replicas() * data.replicaBytes();
     long free = Files.getFileStore(parent).getUsableSpace();
     if (needed > free || !Files.isWritable(parent)) {

@@ -65,17 +65,6 @@ final class FileTrees {
     }
   }
 
-  /** Deletes a tree, if it exists. */
-  static void delete(Path root) throws IOException {
-    if (Files.exists(root)) {
-      try (Stream<Path> files = Files.walk(root)) {
-        for (Path file : files.toList().reversed()) {
-          Files.delete(file);
-        }
-      }
-    }
-  }
-
   /** Returns the size of a file or a tree, or 0 if it does not exist. */
   static long bytes(Path source) throws IOException {
     if (!Files.exists(source)) {

@@ -92,7 +92,7 @@ record MemberData(EpochDirectories directories, long epoch) {
       Path journal = folder.resolve(DataDirectory.JOURNAL);
       if (Files.isDirectory(journal)) {
         if (!isUsed(folder)) {
-          FileTrees.delete(journal); // An aborted first start, which cast no vote.
+          DataDirectory.deleteTree(journal); // An aborted first start, which cast no vote.
         } else if (Files.exists(folder.resolve(RETIRED_JOURNAL))) {
           Files.delete(journal); // A refused start left it empty; anything else fails here.
         } else {

@@ -89,7 +89,7 @@ public final class Replacement {
     Path target = directory.toAbsolutePath().normalize();
     MachineDirectory draft = new MachineDirectory(ClusterCreator.draftOf(target));
     DurableFiles.createFolders(target.resolveSibling(""));
-    FileTrees.delete(draft.folder());
+    DataDirectory.deleteTree(draft.folder());
     ClusterTls tls = ClusterTls.read(source.section().tls());
     draft.write(source.authority(), committee, source.cluster(), tls, place(source, lost));
     MachineIdentity identity = prepare(source.cluster(), lost, draft.data(), epoch);

@@ -14,7 +14,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -168,7 +167,7 @@ public record ReplicaDirectory(Path epochFolder, int shard) {
 
   /** Returns an empty directory for a copy. */
   Path beginCopy() throws IOException {
-    deleteTree(copy("part"));
+    DataDirectory.deleteTree(copy("part"));
     DurableFiles.createFolders(copy("part"));
     return copy("part");
   }
@@ -196,29 +195,19 @@ public record ReplicaDirectory(Path epochFolder, int shard) {
   public void installCopy() throws IOException {
     if (hasPendingCopy()) {
       if (Files.exists(folder())) {
-        deleteTree(copy("old"));
+        DataDirectory.deleteTree(copy("old"));
         rename(folder(), copy("old"));
       }
       DurableFiles.createFolders(epochFolder.resolve(ClusterLayout.SHARDS));
       rename(copy("ready"), folder());
     }
-    deleteTree(copy("old"));
-    deleteTree(copy("part"));
+    DataDirectory.deleteTree(copy("old"));
+    DataDirectory.deleteTree(copy("part"));
   }
 
   private static void rename(Path from, Path to) throws IOException {
     Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
     DurableFiles.forceFolderOf(to);
     DurableFiles.forceFolderOf(from);
-  }
-
-  private static void deleteTree(Path root) throws IOException {
-    if (Files.exists(root)) {
-      try (Stream<Path> files = Files.walk(root)) {
-        for (Path file : files.toList().reversed()) {
-          Files.delete(file);
-        }
-      }
-    }
   }
 }
