@@ -9,6 +9,7 @@ import io.meshpay.client.flow.QueryOutcome;
 import io.meshpay.client.flow.SettlementOutcome;
 import io.meshpay.client.net.ClientOptions;
 import io.meshpay.client.net.CommitteeClient;
+import io.meshpay.client.net.CommitteeFlows;
 import io.meshpay.client.request.PaymentRequest;
 import io.meshpay.client.request.RequestId;
 import io.meshpay.client.session.AwaitedPayment;
@@ -36,6 +37,9 @@ import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.certificate.ThawCertificate;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Token;
+import io.meshpay.protocol.crypto.SignatureVerifier;
+import io.meshpay.protocol.crypto.SignatureVerifiers;
+import io.meshpay.protocol.crypto.Signer;
 import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.sbe.HistoryRoles;
@@ -57,6 +61,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -78,8 +83,9 @@ public final class MeshPay implements AutoCloseable {
   private final ClientOptions options;
   private final SessionResultMapper results;
   private final Wallet wallet;
-  private final SigningKey key;
-  private final CommitteeClient client;
+  private final Signer key;
+  private final CommitteeFlows client;
+  private final LongSupplier epochMicros;
   private final WalletSession session;
   private final IncomingPayments incoming;
 
@@ -89,20 +95,24 @@ public final class MeshPay implements AutoCloseable {
   private final ExecutorService calls =
       Executors.newSingleThreadExecutor(Thread.ofVirtual().name("meshpay-calls").factory());
 
-  private MeshPay(
+  /** The simulator supplies its own network, clock and signatures. */
+  MeshPay(
       ClientOptions options,
       Wallet wallet,
-      SigningKey key,
-      CommitteeClient client,
-      ClientCalls asking) {
+      Signer key,
+      CommitteeFlows client,
+      ClientCalls asking,
+      SignatureVerifier verifier,
+      LongSupplier epochMicros) {
     this.options = options;
     results = new SessionResultMapper(client::committee);
     this.wallet = wallet;
     this.key = key;
     this.client = client;
+    this.epochMicros = epochMicros;
     incoming = new IncomingPayments(asking, wallet);
     session =
-        new WalletSession(wallet, asking, MeshPay::epochMicros, this::orderId, "MeshPay.resume()");
+        new WalletSession(wallet, asking, verifier, epochMicros, this::orderId, "MeshPay.resume()");
   }
 
   /**
@@ -140,7 +150,8 @@ public final class MeshPay implements AutoCloseable {
       ClientCalls asking =
           new ClientCalls(
               client, FlowSettings.DEFAULT, options.microClock(), ClientCalls.ProgressDisplay.NONE);
-      return new MeshPay(ofMesh, opened, key, client, asking);
+      return new MeshPay(
+          ofMesh, opened, key, client, asking, SignatureVerifiers.ready(), MeshPay::nowMicros);
     } catch (IOException | WalletException | RuntimeException failure) {
       opened.close();
       throw failure;
@@ -442,7 +453,7 @@ public final class MeshPay implements AutoCloseable {
    */
   public synchronized List<Payment> collect()
       throws NotPaidException, IOException, WalletException {
-    List<Certificate> collected = incoming.takeIn(epochMicros());
+    List<Certificate> collected = incoming.takeIn(epochMicros.getAsLong());
     if (collected == null) {
       throw new NotPaidException(
           NotPaidException.NO_ANSWER,
@@ -465,7 +476,7 @@ public final class MeshPay implements AutoCloseable {
             wanted.payee(),
             wanted.token(),
             wanted.units(),
-            RequestId.of(UUID.randomUUID(), epochMicros()),
+            RequestId.of(UUID.randomUUID(), epochMicros.getAsLong()),
             reference)
         .text();
   }
@@ -525,13 +536,13 @@ public final class MeshPay implements AutoCloseable {
 
   private synchronized @Nullable Payment look(AwaitedPayment awaited, int authority)
       throws NotPaidException, IOException, WalletException {
-    var _ = awaited.look(authority, epochMicros());
+    var _ = awaited.look(authority, epochMicros.getAsLong());
     return accept(awaited);
   }
 
   private synchronized @Nullable Payment conclude(AwaitedPayment awaited)
       throws NotPaidException, IOException, WalletException {
-    if (!awaited.concludeEarlier(epochMicros())) {
+    if (!awaited.concludeEarlier(epochMicros.getAsLong())) {
       throw unknownWhetherPaid();
     }
     return accept(awaited);
@@ -756,16 +767,18 @@ public final class MeshPay implements AutoCloseable {
     calls.close();
     synchronized (this) {
       try (wallet) {
-        client
-            .whenDelivered()
-            .completeOnTimeout(null, DELIVERY_MILLIS_MAX, TimeUnit.MILLISECONDS)
-            .join();
-        client.close();
+        if (client instanceof CommitteeClient connections) {
+          connections
+              .whenDelivered()
+              .completeOnTimeout(null, DELIVERY_MILLIS_MAX, TimeUnit.MILLISECONDS)
+              .join();
+          connections.close();
+        }
       }
     }
   }
 
-  private static long epochMicros() {
+  private static long nowMicros() {
     return ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now());
   }
 }

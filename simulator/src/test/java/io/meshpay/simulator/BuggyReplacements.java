@@ -3,8 +3,8 @@ package io.meshpay.simulator;
 import io.meshpay.client.flow.ReceiptConfirmation;
 import io.meshpay.client.session.PaymentResult;
 import io.meshpay.gateway.ledger.BookedWithdrawal;
+import io.meshpay.gateway.ledger.InMemoryLedger;
 import io.meshpay.gateway.ledger.LedgerException;
-import io.meshpay.gateway.ledger.SimulatedWithdrawalRepository;
 import io.meshpay.gateway.ledger.WithdrawalRecord;
 import io.meshpay.gateway.ledger.WithdrawalRepository;
 import io.meshpay.gateway.withdrawal.MeshReceipts;
@@ -236,7 +236,7 @@ public final class BuggyReplacements {
       throws LedgerException {
     try {
       return books.recordOutcome(withdrawal);
-    } catch (SimulatedWithdrawalRepository.KilledError killed) {
+    } catch (InMemoryLedger.KilledError killed) {
       return unbooked(books, withdrawal);
     }
   }

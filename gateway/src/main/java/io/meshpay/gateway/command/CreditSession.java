@@ -76,7 +76,8 @@ final class CreditSession implements AutoCloseable {
             ledger,
             new MeshAccountReader(connection.calls()),
             RollbackMarker.beside(ledgerOptions.wallet),
-            address);
+            address,
+            System::nanoTime);
   }
 
   /** Opens the session, and refuses a ledger that lacks payments which the mesh shows. */

@@ -2,16 +2,12 @@ package io.meshpay.gateway.command;
 
 import io.meshpay.client.MeshPay;
 import io.meshpay.client.NotPaidException;
-import io.meshpay.client.Payment;
 import io.meshpay.client.wallet.WalletException;
 import io.meshpay.command.CommandFailure;
 import io.meshpay.command.Output;
 import io.meshpay.command.client.Connection;
-import io.meshpay.gateway.deposit.DepositProcessor;
-import io.meshpay.gateway.deposit.IssuerAccount;
-import io.meshpay.gateway.deposit.LedgerRebuild;
+import io.meshpay.gateway.deposit.LedgerRestore;
 import io.meshpay.gateway.deposit.MeshAccountReader;
-import io.meshpay.gateway.deposit.WithdrawalRebuild;
 import io.meshpay.gateway.ledger.LedgerBackup;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
@@ -134,44 +130,23 @@ final class GatewayRestore extends GatewaySubcommand {
         Connection connection = mesh.network.connect(committee)) {
       MeshAccountReader accounts = new MeshAccountReader(connection.calls());
       var _ = accounts.query(self); // Without a quorum, change nothing.
-      gateways.add(wallet.address());
-      gateways.addAll(marker.gateways());
       replaceLedger(marker, report);
       try (PrimaryLedger ledger = ledgerOptions.openToRestore()) {
-        marker.invalidate();
-        report.held(ledger.withdrawals().holdUnpaid());
-        RecoveryRepository recovery = new RecoveryRepository(ledger);
-        for (String gateway : gateways) {
-          recovery.register(gateway);
-        }
-        if (!committee.isRetired(committee.issuers().indexOf(self))) {
-          resume(wallet); // A revoked gateway's pending order gets no more votes.
-        }
-        List<Payment> history = wallet.history(Integer.MAX_VALUE);
-        report.payments(LedgerRebuild.run(ledger, accounts, history, isGapAccepted));
-        new DepositProcessor(ledger, IssuerAccount.of(wallet), wallet::committee).recordRefunds();
-        report.withdrawals(WithdrawalRebuild.run(ledger, accounts, self, payerAccounts));
-        PayoutDetailsLog.beside(ledgerOptions.wallet).restoreTo(ledger.withdrawals());
+        LedgerRestore.Result result =
+            new LedgerRestore(
+                    wallet, accounts, marker, PayoutDetailsLog.beside(ledgerOptions.wallet))
+                .run(ledger, self, gateways, payerAccounts, isGapAccepted);
+        report.held(result.held());
+        report.payments(result.payments());
+        report.withdrawals(result.withdrawals());
         if (!takenOver.isEmpty()) {
           report.tookOver(takenOver);
         }
-        report.unmatched(recovery.unmatched());
-        marker.reset(ledger);
+        report.unmatched(result.unmatched());
       }
     }
     report.show(output);
     return ExitCode.DONE;
-  }
-
-  /** Completes the wallet's pending payment, or gives it up if the authorities refuse it. */
-  private static void resume(MeshPay wallet) throws NotPaidException, IOException, WalletException {
-    try {
-      var _ = wallet.resume();
-    } catch (NotPaidException e) {
-      if (!DepositProcessor.isRefusalOfOrder(e) || !wallet.abandon()) {
-        throw e;
-      }
-    }
   }
 
   private static List<String> named(Committee committee, List<String> names, boolean mustBeRevoked)

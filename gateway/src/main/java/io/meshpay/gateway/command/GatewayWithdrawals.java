@@ -164,7 +164,8 @@ final class GatewayWithdrawals extends GatewaySubcommand {
     String self = Address.format(GatewayMeshOptions.gatewayAccount(members, ledgerOptions.wallet));
     try (Connection connection = holds.network.connect(members)) {
       MeshAccountReader accounts = new MeshAccountReader(connection.calls());
-      new LedgerGuard(ledger, accounts, RollbackMarker.beside(ledgerOptions.wallet), self)
+      new LedgerGuard(
+              ledger, accounts, RollbackMarker.beside(ledgerOptions.wallet), self, System::nanoTime)
           .checkIfReachable();
     }
   }

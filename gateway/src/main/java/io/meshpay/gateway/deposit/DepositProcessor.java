@@ -94,7 +94,7 @@ public final class DepositProcessor {
     this(ledger, issuance, committee, guard, System::nanoTime);
   }
 
-  DepositProcessor(
+  public DepositProcessor(
       PrimaryLedger ledger,
       IssuerAccount issuance,
       Supplier<Committee> committee,

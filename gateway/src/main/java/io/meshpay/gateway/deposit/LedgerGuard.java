@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /**
  * Blocks payments from a gateway ledger that has lost entries, for example after a restore from
@@ -39,11 +40,12 @@ public final class LedgerGuard implements DepositProcessor.Guard {
   private final MeshAccountReader mesh;
   private final RollbackMarker marker;
   private final String self;
+  private final LongSupplier nanoClock;
 
   /** For each gateway, the sequence number below which the last check found everything. */
   private final Map<String, Long> checkedBelow = new HashMap<>();
 
-  private long markerDueNanos = System.nanoTime();
+  private long markerDueNanos;
 
   /**
    * Creates the guard of one gateway.
@@ -51,12 +53,18 @@ public final class LedgerGuard implements DepositProcessor.Guard {
    * @param self the address of this gateway
    */
   public LedgerGuard(
-      PrimaryLedger ledger, MeshAccountReader mesh, RollbackMarker marker, String self) {
+      PrimaryLedger ledger,
+      MeshAccountReader mesh,
+      RollbackMarker marker,
+      String self,
+      LongSupplier nanoClock) {
     this.ledger = ledger;
     recovery = new RecoveryRepository(ledger);
     this.mesh = mesh;
     this.marker = marker;
     this.self = self;
+    this.nanoClock = nanoClock;
+    markerDueNanos = nanoClock.getAsLong();
   }
 
   /**
@@ -83,9 +91,9 @@ public final class LedgerGuard implements DepositProcessor.Guard {
     if (isNew) {
       recovery.register(self);
     }
-    if (isNew || System.nanoTime() - markerDueNanos >= 0 || !marker.exists()) {
+    if (isNew || nanoClock.getAsLong() - markerDueNanos >= 0 || !marker.exists()) {
       marker.advance(ledger);
-      markerDueNanos = System.nanoTime() + MARKER_INTERVAL_NANOS;
+      markerDueNanos = nanoClock.getAsLong() + MARKER_INTERVAL_NANOS;
     }
     for (GatewayMember gateway : mesh.committee().gateways()) {
       String address = Address.format(gateway.key());

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -30,22 +31,35 @@ public final class RollbackMarker {
 
   private record State(String id, long revision, List<String> gateways) {}
 
-  private final Path file;
+  /** Holds the marker's text durably. */
+  interface Storage {
+    boolean exists();
 
-  private RollbackMarker(Path file) {
-    this.file = file;
+    /** Returns null if nothing was written. */
+    @Nullable String read() throws IOException;
+
+    void write(String text) throws IOException;
+  }
+
+  private final Storage storage;
+  private final Supplier<UUID> ids;
+
+  RollbackMarker(Storage storage, Supplier<UUID> ids) {
+    this.storage = storage;
+    this.ids = ids;
   }
 
   /** The marker of the gateway with this wallet. */
   public static RollbackMarker beside(Path wallet) {
     Path real = DurableFiles.target(wallet);
     String name = String.valueOf(real.getFileName()).replace(".wallet", "");
-    return new RollbackMarker(real.resolveSibling(name + ".ledger-marker"));
+    return new RollbackMarker(
+        new MarkerFile(real.resolveSibling(name + ".ledger-marker")), UUID::randomUUID);
   }
 
   /** Whether this gateway has had a ledger with entries. */
   public boolean exists() {
-    return Files.exists(file);
+    return storage.exists();
   }
 
   /** The gateways that shared the ledger when the marker was last written. */
@@ -86,12 +100,12 @@ public final class RollbackMarker {
 
   /** Refuses every ledger until {@link #reset}, so that an interrupted restore is noticed. */
   public void invalidate() throws IOException {
-    write(new State(UUID.randomUUID().toString(), 0, gateways()));
+    write(new State(ids.get().toString(), 0, gateways()));
   }
 
   /** Accepts this ledger as the current one. */
   public void reset(PrimaryLedger ledger) throws IOException, LedgerException {
-    String id = UUID.randomUUID().toString();
+    String id = ids.get().toString();
     var _ =
         ledger
             .transactions()
@@ -124,34 +138,61 @@ public final class RollbackMarker {
   }
 
   private @Nullable State read() throws IOException {
-    Matcher text;
-    try {
-      text = FORMAT.matcher(Files.readString(file, StandardCharsets.ISO_8859_1));
-    } catch (NoSuchFileException e) {
+    String stored = storage.read();
+    if (stored == null) {
       return null;
     }
+    Matcher text = FORMAT.matcher(stored);
     // A corrupt marker matches no ledger, and a restore replaces it.
     return text.matches()
         ? new State(text.group(1), Long.parseLong(text.group(2)), text.group(3).lines().toList())
         : new State("", 0, List.of());
   }
 
-  /** Commands and a running gateway may write concurrently, so each uses its own temporary file. */
   private void write(State state) throws IOException {
-    String text =
+    storage.write(
         String.join(
-            "\n", HEADER, state.id() + " " + state.revision(), String.join("\n", state.gateways()));
-    Path temporary =
-        Files.createTempFile(
-            file.toAbsolutePath().getParent(), file.getFileName() + ".", DurableFiles.DRAFT_SUFFIX);
-    try {
-      try (FileChannel channel = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
-        DurableFiles.writeAndForce(channel, ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)));
+            "\n",
+            HEADER,
+            state.id() + " " + state.revision(),
+            String.join("\n", state.gateways())));
+  }
+
+  private record MarkerFile(Path file) implements Storage {
+    @Override
+    public boolean exists() {
+      return Files.exists(file);
+    }
+
+    @Override
+    public @Nullable String read() throws IOException {
+      try {
+        return Files.readString(file, StandardCharsets.ISO_8859_1);
+      } catch (NoSuchFileException e) {
+        return null;
       }
-      DurableFiles.move(temporary, file);
-      DurableFiles.forceFolderOf(file);
-    } finally {
-      Files.deleteIfExists(temporary);
+    }
+
+    /**
+     * Commands and a running gateway may write concurrently, so each uses its own temporary file.
+     */
+    @Override
+    public void write(String text) throws IOException {
+      Path temporary =
+          Files.createTempFile(
+              file.toAbsolutePath().getParent(),
+              file.getFileName() + ".",
+              DurableFiles.DRAFT_SUFFIX);
+      try {
+        try (FileChannel channel = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
+          DurableFiles.writeAndForce(
+              channel, ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)));
+        }
+        DurableFiles.move(temporary, file);
+        DurableFiles.forceFolderOf(file);
+      } finally {
+        Files.deleteIfExists(temporary);
+      }
     }
   }
 }

@@ -157,7 +157,8 @@ public final class RunningGateway implements AutoCloseable {
             ledger,
             new MeshAccountReader(calls(client)),
             dependencies.marker(),
-            dependencies.wallet().address());
+            dependencies.wallet().address(),
+            System::nanoTime);
     DepositWorker worker =
         DepositWorker.start(
             new DepositProcessor(

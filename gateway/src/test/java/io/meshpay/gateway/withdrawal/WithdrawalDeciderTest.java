@@ -7,8 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.gateway.bank.PayoutEndToEndId;
 import io.meshpay.gateway.ledger.BookedWithdrawal;
-import io.meshpay.gateway.ledger.SimulatedWithdrawalRepository;
-import io.meshpay.gateway.ledger.SimulatedWithdrawalRepository.KilledError;
+import io.meshpay.gateway.ledger.InMemoryLedger;
+import io.meshpay.gateway.ledger.InMemoryLedger.KilledError;
+import io.meshpay.gateway.ledger.WithdrawalRepository;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.certificate.WithdrawalCertificate;
 import io.meshpay.protocol.crypto.SignatureVerifiers;
@@ -37,6 +38,7 @@ import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 final class WithdrawalDeciderTest {
@@ -47,8 +49,18 @@ final class WithdrawalDeciderTest {
   private final TestCommittee committee =
       TestCommittee.of(1, 1, 1, 1).withGateways(GATEWAY.publicKey());
   private final WithdrawalCertificate withdrawal = certificate(0);
-  private final SimulatedWithdrawalRepository withdrawals =
-      new SimulatedWithdrawalRepository(() -> 0);
+  @AutoClose private final InMemoryLedger database = new InMemoryLedger(() -> 0);
+  private int stepsUntilKill = Integer.MAX_VALUE;
+  private final WithdrawalRepository withdrawals =
+      database
+          .open(
+              () -> {},
+              () -> {
+                if (--stepsUntilKill <= 0) {
+                  throw new KilledError();
+                }
+              })
+          .withdrawals();
   private long nowMicros = TestCommittee.NOW_MICROS;
   private final WithdrawalDecider decider = decider(GATEWAY);
 
@@ -80,7 +92,8 @@ final class WithdrawalDeciderTest {
   }
 
   /** Asserts that a request is refused and that the ledger is unchanged. */
-  private void assertRefused(ErrorCode code, long detail, Message.Request request) {
+  private void assertRefused(ErrorCode code, long detail, Message.Request request)
+      throws Exception {
     int before = withdrawals.after(0, 10).size();
     assertEquals(
         new ErrorMessage(request.requestId(), code, request.templateId(), detail),
@@ -89,7 +102,7 @@ final class WithdrawalDeciderTest {
   }
 
   @Test
-  void withdrawalIsSettledOnce() {
+  void withdrawalIsSettledOnce() throws Exception {
     Settlement receipt = ended(payOut(withdrawal));
     assertEquals(Outcome.SETTLED, receipt.outcome());
     nowMicros += TimeUnit.DAYS.toMicros(1);
@@ -101,7 +114,7 @@ final class WithdrawalDeciderTest {
   }
 
   @Test
-  void payerMayVoidBeforeSettlement() {
+  void payerMayVoidBeforeSettlement() throws Exception {
     assertRefused(ErrorCode.BAD_SIGNATURE, 0, cancel(TestCommittee.key(2)));
     assertRefused(
         ErrorCode.BAD_SIGNATURE, 0, new VoidRequest(REQUEST, VoidRequest.UNSIGNED, withdrawal));
@@ -112,7 +125,7 @@ final class WithdrawalDeciderTest {
   }
 
   @Test
-  void anyoneMayVoidAfterExpiry() {
+  void anyoneMayVoidAfterExpiry() throws Exception {
     nowMicros = withdrawal.order().expiryMicros() + 1;
     assertRefused(
         ErrorCode.WITHDRAWAL_EXPIRED, withdrawal.order().expiryMicros(), payOut(withdrawal));
@@ -122,7 +135,7 @@ final class WithdrawalDeciderTest {
   }
 
   @Test
-  void invalidRequestChangesNothing() {
+  void invalidRequestChangesNothing() throws Exception {
     assertRefused(
         ErrorCode.TOO_FEW_VOTES,
         1,
@@ -158,7 +171,7 @@ final class WithdrawalDeciderTest {
       }
       for (Message.Request wish : requests) {
         if (random.nextBoolean()) {
-          withdrawals.killAfter(1 + random.nextInt(2));
+          stepsUntilKill = 1 + random.nextInt(2);
         }
         nowMicros++;
         try {
@@ -166,7 +179,7 @@ final class WithdrawalDeciderTest {
         } catch (KilledError killed) {
           kills++;
         }
-        withdrawals.restart();
+        stepsUntilKill = Integer.MAX_VALUE;
       }
       assertTrue(receipts.size() <= 1, receipts.toString());
     }
@@ -202,12 +215,12 @@ final class WithdrawalDeciderTest {
     return assertInstanceOf(SettlementResponse.class, decider.answer(request)).receipt().outcome();
   }
 
-  private BookedWithdrawal booked() {
+  private BookedWithdrawal booked() throws Exception {
     return withdrawals.after(0, 1).getFirst();
   }
 
   @Test
-  void strangerWithTheCertificateDoesNotWinARaceAgainstThePayer() {
+  void strangerWithTheCertificateDoesNotWinARaceAgainstThePayer() throws Exception {
     assertRefused(ErrorCode.OVERLOADED, 0, payOut(toBank()));
     nowMicros += DetailsGracePeriod.MICROS - 1;
     assertRefused(
@@ -219,7 +232,7 @@ final class WithdrawalDeciderTest {
   }
 
   @Test
-  void withdrawalWithoutItsDetailsIsVoided() {
+  void withdrawalWithoutItsDetailsIsVoided() throws Exception {
     assertRefused(ErrorCode.OVERLOADED, 0, withDetails(null));
     nowMicros += DetailsGracePeriod.MICROS;
     assertEquals(Outcome.VOIDED, outcome(withDetails(null)));
@@ -228,7 +241,7 @@ final class WithdrawalDeciderTest {
   }
 
   @Test
-  void withdrawalRecoveredFromTheMeshKeepsItsBankReferenceAndRegainsItsDetails() {
+  void withdrawalRecoveredFromTheMeshKeepsItsBankReferenceAndRegainsItsDetails() throws Exception {
     Settlement receipt =
         Settlement.sign(GATEWAY, committee.context(), 0, Outcome.SETTLED, toBank(), nowMicros);
     assertInstanceOf(SettlementResponse.class, decider.answer(payOut(toBank()), receipt));

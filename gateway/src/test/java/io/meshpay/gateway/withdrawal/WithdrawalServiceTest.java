@@ -10,7 +10,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.meshpay.client.flow.ReceiptConfirmation;
 import io.meshpay.gateway.ledger.BookedWithdrawal;
 import io.meshpay.gateway.ledger.BookedWithdrawal.State;
-import io.meshpay.gateway.ledger.SimulatedWithdrawalRepository;
+import io.meshpay.gateway.ledger.InMemoryLedger;
+import io.meshpay.gateway.ledger.WithdrawalRepository;
 import io.meshpay.protocol.certificate.WithdrawalCertificate;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.SignatureVerifiers;
@@ -26,12 +27,14 @@ import io.meshpay.protocol.sbe.Outcome;
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.testing.TestCommittee;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** A withdrawal has one outcome and one payout, whatever happens to the ledgers. */
@@ -43,8 +46,8 @@ final class WithdrawalServiceTest {
   private final TestCommittee committee =
       TestCommittee.of(1, 1, 1, 1).withGateways(FIRST.publicKey(), SECOND.publicKey());
   private final WithdrawalCertificate withdrawal = certificate(2_000, 0);
-  private final SimulatedWithdrawalRepository withdrawals =
-      new SimulatedWithdrawalRepository(() -> 0);
+  private final List<InMemoryLedger> databases = new ArrayList<>();
+  private final WithdrawalRepository withdrawals = newLedger();
   private final Mesh mesh = new Mesh();
   private Committee current = committee.committee();
   private long nowMicros = TestCommittee.NOW_MICROS;
@@ -92,16 +95,32 @@ final class WithdrawalServiceTest {
     }
   }
 
+  private WithdrawalRepository newLedger() {
+    databases.add(new InMemoryLedger(() -> 0));
+    return databases.getLast().open().withdrawals();
+  }
+
+  /** Returns a copy of the first ledger. */
+  private WithdrawalRepository copy() {
+    WithdrawalRepository copy = newLedger();
+    databases.getLast().restore(databases.getFirst().backup());
+    return copy;
+  }
+
+  @AfterEach
+  void closeLedgers() {
+    databases.forEach(InMemoryLedger::close);
+  }
+
   private WithdrawalCertificate certificate(long amount, long number) {
     return committee.certificate(committee.withdrawal(ALICE, amount, number), 0, 1, 2);
   }
 
-  private WithdrawalReconciler reconciler(SimulatedWithdrawalRepository ledger) {
+  private WithdrawalReconciler reconciler(WithdrawalRepository ledger) {
     return new WithdrawalReconciler(() -> current, ledger, mesh);
   }
 
-  private WithdrawalService gateway(SigningKey key, SimulatedWithdrawalRepository ledger)
-      throws Exception {
+  private WithdrawalService gateway(SigningKey key, WithdrawalRepository ledger) throws Exception {
     WithdrawalDecider desk =
         new WithdrawalDecider(
             () -> current, key, SignatureVerifiers.best(), ledger, () -> ++nowMicros, _ -> {});
@@ -128,7 +147,7 @@ final class WithdrawalServiceTest {
     return assertInstanceOf(ErrorMessage.class, response).code();
   }
 
-  private static BookedWithdrawal only(SimulatedWithdrawalRepository ledger) {
+  private static BookedWithdrawal only(WithdrawalRepository ledger) throws Exception {
     assertEquals(1, ledger.after(0, 10).size());
     return ledger.after(0, 1).getFirst();
   }
@@ -148,7 +167,7 @@ final class WithdrawalServiceTest {
 
   @Test
   void aRestoredLedgerAdoptsACancellation() throws Exception {
-    SimulatedWithdrawalRepository restored = withdrawals.copy();
+    WithdrawalRepository restored = copy();
     Settlement voided =
         receipt(
             gateway(FIRST, withdrawals)
@@ -159,8 +178,8 @@ final class WithdrawalServiceTest {
 
   @Test
   void restoredLedgerPutsPossiblyPaidWithdrawalOnHold() throws Exception {
-    SimulatedWithdrawalRepository asked = withdrawals.copy();
-    SimulatedWithdrawalRepository rebuilt = withdrawals.copy();
+    WithdrawalRepository asked = copy();
+    WithdrawalRepository rebuilt = copy();
     assertNull(reconciler(rebuilt).adopt(withdrawal), "it has not ended");
     Settlement settled = receipt(settle(gateway(FIRST, withdrawals), withdrawal));
     assertEquals(settled, receipt(settle(gateway(FIRST, asked), withdrawal)));
@@ -181,7 +200,7 @@ final class WithdrawalServiceTest {
     WithdrawalService second = gateway(SECOND, withdrawals);
     assertEquals(ErrorCode.NOT_VOTING, refusal(settle(second, withdrawal)));
     var _ = gateway(FIRST, withdrawals);
-    SimulatedWithdrawalRepository copy = withdrawals.copy();
+    WithdrawalRepository copy = copy();
     assertEquals(ErrorCode.NOT_VOTING, refusal(settle(gateway(SECOND, copy), withdrawal)));
     assertEquals(List.of(), copy.after(0, 10));
     assertEquals(1, receipt(settle(second, withdrawal)).gateway());
@@ -189,7 +208,7 @@ final class WithdrawalServiceTest {
 
   @Test
   void onlyOneOfTwoProcessesOfAGatewayPays() throws Exception {
-    SimulatedWithdrawalRepository other = withdrawals.copy();
+    WithdrawalRepository other = copy();
     mesh.undeliverable.add(withdrawal.order().digest());
     var _ = settle(gateway(FIRST, withdrawals), withdrawal);
     var _ = settle(gateway(FIRST, other), withdrawal);
@@ -274,7 +293,7 @@ final class WithdrawalServiceTest {
   }
 
   /** Books a receipt of the first gateway that does not reach the authorities. */
-  private void leavePending(WithdrawalService first) {
+  private void leavePending(WithdrawalService first) throws Exception {
     mesh.undeliverable.add(withdrawal.order().digest());
     var _ = receipt(settle(first, withdrawal));
     mesh.undeliverable.clear();
@@ -342,7 +361,7 @@ final class WithdrawalServiceTest {
     leavePending(gateway(FIRST, withdrawals));
     revokeFirst();
     assertThrows(IOException.class, () -> reconciler(withdrawals).confirm(only(withdrawals)));
-    SimulatedWithdrawalRepository own = new SimulatedWithdrawalRepository(() -> 0);
+    WithdrawalRepository own = newLedger();
     var _ = receipt(settle(gateway(SECOND, own), withdrawal));
     reconciler(withdrawals).confirm(only(withdrawals));
     assertEquals(State.PAYABLE, only(own).state());

@@ -13,6 +13,8 @@ public enum Invariant {
   NOTHING_FORGOTTEN("everything that an authority has acknowledged survives a crash"),
   ONE_END("a withdrawal ends exactly once: it is paid out or voided"),
   ONE_PAYOUT("a withdrawal is paid out once, and only after a quorum has acknowledged its receipt"),
+  ONE_MINT("a credit is paid on the mesh once, however often it is requested"),
+  LEDGER_ADDS_UP("a gateway's ledger adds up to what the committee has signed"),
   ONE_ACKNOWLEDGEMENT("an authority never acknowledges two contradicting receipts"),
   RESERVED_CAPACITY("a full account map still admits withdrawals and gateway credits"),
   BOUNDED_QUOTA("the money of one wallet creates no more accounts than its quota allows"),

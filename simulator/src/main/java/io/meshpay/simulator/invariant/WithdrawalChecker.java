@@ -188,6 +188,29 @@ public final class WithdrawalChecker {
     }
   }
 
+  /** Records that the bank has returned a payout, which is then owed again. */
+  public void payoutReturned(Settlement receipt) {
+    observed(receipt).isPaidOut = false;
+  }
+
+  public boolean isPaidOut(Settlement receipt) {
+    return observed(receipt).isPaidOut;
+  }
+
+  /** Returns whether a quorum can have acknowledged a receipt, and no other has been issued. */
+  public boolean isUndisputed(Settlement receipt) {
+    return isFinal(receipt) && !hasRival(receipt);
+  }
+
+  /** Returns whether a gateway has issued a receipt that settles an order. */
+  public boolean isSettledBy(int gateway, Order order) {
+    return receipts(order).stream().anyMatch(each -> rank(each) == gateway);
+  }
+
+  public boolean areGatewaysReliable() {
+    return areGatewaysReliable;
+  }
+
   /** Returns all receipts of a withdrawal, in order of issue. */
   public List<Settlement> receipts(Order order) {
     Observed withdrawal = withdrawals.get(OrderNumber.of(order));

@@ -1,5 +1,6 @@
 package io.meshpay.simulator.replica;
 
+import io.meshpay.client.flow.HistoryQuestion;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.message.ErrorMessage;
@@ -11,17 +12,17 @@ import io.meshpay.protocol.message.SyncRequest;
 import io.meshpay.protocol.message.SyncResponse;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.sbe.HistoryRoles;
-import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.simulator.engine.SimulatorMessages;
 import io.meshpay.state.journal.format.ChangeKind;
 import io.meshpay.state.journal.read.JournalReader;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers requests for an account's sent certificates by scanning the journals of one machine. It
+ * Answers requests for an account's certificates by scanning the journals of one machine. It
  * follows the rules of the production history: a page never spans two epochs, and an epoch that the
  * machine lacks is unavailable. Pages are short, so that clients need several.
  */
@@ -66,7 +67,10 @@ public final class JournalHistory {
     }
     List<Certificate> found = new ArrayList<>();
     for (ExecutedPayment payment :
-        sent(storedEpoch.storage, storedEpoch.lastPosition, asked.account())) {
+        scan(
+            storedEpoch.storage,
+            storedEpoch.lastPosition,
+            order -> order.payer().equals(asked.account()))) {
       long number = payment.certificate().order().sequenceNumber();
       // The certificates that follow a thaw have a lower number, and are left out.
       if (number >= Math.max(next, asked.firstSequenceNumber()) && found.isEmpty()) {
@@ -79,55 +83,71 @@ public final class JournalHistory {
   }
 
   public Message.Response answer(HistoryRequest asked) throws IOException {
+    HistoryQuestion question = new HistoryQuestion(asked.account(), asked.roles(), 0, 0, 1);
+    boolean isSent = asked.roles() == HistoryRoles.SENT;
     long before = asked.beforePosition() == 0 ? Long.MAX_VALUE : asked.beforePosition();
     for (int index = (int) Math.min(storedEpochs.size() - 1, (before - 1) >> POSITION_BITS);
         ;
         index--) {
       StoredEpoch storedEpoch = storedEpochs.get(index);
-      if (storedEpoch.storage == null || asked.roles() != HistoryRoles.SENT) {
+      if (storedEpoch.storage == null || !(isSent || asked.roles() == HistoryRoles.RECEIVED)) {
         return unavailable(asked, 0);
       }
       long base = (long) index << POSITION_BITS;
       List<ExecutedPayment> older =
-          sent(storedEpoch.storage, storedEpoch.lastPosition, asked.account()).reversed().stream()
+          scan(storedEpoch.storage, storedEpoch.lastPosition, question::includes)
+              .reversed()
+              .stream()
               .map(each -> new ExecutedPayment(base + each.position(), each.certificate()))
               .filter(each -> each.position() < before)
               .toList();
       long firstKept = storedEpoch.storage.firstKeptSequenceNumber(asked.account());
+      boolean isPruned =
+          isSent
+              ? firstKept > storedEpoch.start.nextSequenceNumber(asked.account())
+              : isPruned(storedEpoch.storage);
+      boolean isOldest = isSent ? firstKept == 0 : index == 0 && !isPruned;
       int size = Math.min(older.size(), Math.min(PAYMENTS_PER_PAGE, asked.certificatesMax()));
-      if (size > 0 || firstKept == 0) {
-        boolean isLast = size == older.size() && firstKept == 0;
+      if (size > 0 || isOldest) {
+        boolean isLast = size == older.size() && isOldest;
         return new HistoryResponse(
             asked.requestId(),
             asked.account(),
             isLast || size == 0 ? 0 : older.get(size - 1).position(),
             older.subList(0, size));
       }
-      if (firstKept > storedEpoch.start.nextSequenceNumber(asked.account())) {
-        return unavailable(asked, 0); // The segments were pruned.
+      if (isPruned) {
+        return unavailable(asked, 0);
       }
     }
   }
 
-  private static List<ExecutedPayment> sent(
-      SimulatedAuthorityStorage storage, long lastPosition, PublicKey account) throws IOException {
-    List<ExecutedPayment> sent = new ArrayList<>();
+  private static boolean isPruned(SimulatedAuthorityStorage storage) throws IOException {
+    try (JournalReader reader = storage.openReader()) {
+      return reader.firstPosition() > 1;
+    }
+  }
+
+  private static List<ExecutedPayment> scan(
+      SimulatedAuthorityStorage storage, long lastPosition, Predicate<Order> filter)
+      throws IOException {
+    List<ExecutedPayment> found = new ArrayList<>();
     try (JournalReader reader = storage.openReader()) {
       reader.forEach(
           reader.firstPosition(),
           lastPosition < 0 ? reader.findEnd(0).position() : lastPosition,
           record -> {
             if (record.kind() == ChangeKind.EXECUTION
-                && Order.read(record.orderKind(), record.order(), 0).payer().equals(account)) {
+                && filter.test(Order.read(record.orderKind(), record.order(), 0))) {
               byte[] certificate = new byte[record.certificate().capacity()];
               record.certificate().getBytes(0, certificate);
-              sent.add(
+              found.add(
                   new ExecutedPayment(
                       record.position(), SimulatorMessages.certificate(certificate)));
             }
           });
     }
-    return sent;
+    return found;
   }
 
   private static ErrorMessage unavailable(Message.Request asked, long firstAvailable) {

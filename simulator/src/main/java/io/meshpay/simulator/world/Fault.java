@@ -219,7 +219,24 @@ public enum Fault {
       if (world.gateways().size() > 1 && random.nextBoolean()) {
         // The operator wrongly declares it shared, so both gateways end withdrawals.
         world.checker().withdrawals().distrustGateways();
-        world.gateways().get(1).ledger().books().claim();
+        world.gateways().get(1).ledger().claim();
+      }
+    }
+  },
+
+  /**
+   * Cashiers request credits, and repeat their requests. Only the gateways sign with their keys.
+   */
+  REPEATED_CREDITS(Fault.OCCASIONAL) {
+    @Override
+    void inject(SimulatedWorld world, SplittableRandom random) {
+      // The spammer signs a credit of its own.
+      if (!world.has(FULL_ACCOUNT_MAP)) {
+        Consumer<Boolean> request =
+            isNew ->
+                world.anyGateway(random, gateway -> gateway.ledger().requestCredit(isNew, random));
+        world.repeatDuringFaultPhase(random, () -> request.accept(SeededRandom.oneIn(5, random)));
+        world.changes().aroundEveryChange(random, () -> request.accept(true));
       }
     }
   },

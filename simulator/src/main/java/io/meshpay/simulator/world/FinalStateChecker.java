@@ -85,9 +85,10 @@ public final class FinalStateChecker {
     if (digests.stream().distinct().count() != 1) {
       throw Invariant.SAME_STATE.violation("the state digests differ: " + digests);
     }
+    world.gateways().forEach(gateway -> new GatewayLedgerChecker(world, gateway).check());
     world.stop();
     for (WalletNode wallet : world.wallets()) {
-      if (!wallet.owner().isShared()) {
+      if (!wallet.owner().isShared() && !wallet.owner().isPassive()) {
         checkWallet(wallet, model);
       }
     }

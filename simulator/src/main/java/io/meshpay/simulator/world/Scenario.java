@@ -106,6 +106,7 @@ public record Scenario(
               "gateways",
               CALM.with(
                   EnumSet.of(
+                      Fault.REPEATED_CREDITS,
                       Fault.SEPARATE_LEDGERS,
                       Fault.LEDGER_RESTORE,
                       Fault.EQUIVOCATING_GATEWAY,

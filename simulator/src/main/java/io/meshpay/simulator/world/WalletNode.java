@@ -66,9 +66,11 @@ final class WalletNode implements Node {
             "wallet-" + (index + 1),
             world.topology().walletId(index),
             world.genesis().wallets().get(index));
-    node.owner.plan(
-        PlannedPayment.of(world.scenario(), world.genesis(), world.seededRandom(), index),
-        PlannedWithdrawal.of(world, index));
+    if (!node.owner.isPassive()) {
+      node.owner.plan(
+          PlannedPayment.of(world.scenario(), world.genesis(), world.seededRandom(), index),
+          PlannedWithdrawal.of(world, index));
+    }
     return node;
   }
 

@@ -95,6 +95,12 @@ final class WalletOwner {
     return isShared;
   }
 
+  /** Returns whether this is a copy of the wallet of a gateway that pays credits itself. */
+  boolean isPassive() {
+    return world.has(Fault.REPEATED_CREDITS)
+        && world.genesis().committee().issuers().contains(signer.publicKey());
+  }
+
   /** Returns whether all planned operations are complete. */
   boolean hasFinished() {
     return isRevoked
@@ -162,7 +168,7 @@ final class WalletOwner {
     }
     List<Token> tokens = epoch.committee().tokens();
     boolean isGateway = epoch.committee().issuers().contains(signer.publicKey());
-    if (isGateway && tokens.size() > world.genesis().committee().tokens().size()) {
+    if (isGateway && !isPassive() && tokens.size() > world.genesis().committee().tokens().size()) {
       payNow(
           new PlannedPayment(world.genesis().wallets().getLast().publicKey(), tokens.getLast(), 1));
     }

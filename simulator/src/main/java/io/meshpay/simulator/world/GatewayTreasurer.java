@@ -1,0 +1,144 @@
+package io.meshpay.simulator.world;
+
+import static java.util.Objects.requireNonNull;
+
+import io.meshpay.gateway.bank.BankStatement;
+import io.meshpay.gateway.bank.PayoutEndToEndId;
+import io.meshpay.gateway.ledger.BookedWithdrawal;
+import io.meshpay.gateway.ledger.InMemoryLedger;
+import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.PrimaryLedger;
+import io.meshpay.gateway.ledger.WithdrawalRepository;
+import io.meshpay.gateway.withdrawal.WithdrawalEntryMapper;
+import io.meshpay.gateway.withdrawal.WithdrawalReconciler;
+import io.meshpay.protocol.committee.Token;
+import io.meshpay.protocol.message.Settlement;
+import io.meshpay.simulator.engine.SeededRandom;
+import io.meshpay.simulator.engine.SimulatorMessages;
+import io.meshpay.simulator.invariant.WithdrawalChecker;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Pays out the withdrawals of one ledger, in cash or through a bank that returns some payments, and
+ * deals with holds and contradictions as {@code docs/gateway-withdrawals.md} says. It works at
+ * every gateway of the ledger at once, from lists that may be out of date.
+ */
+final class GatewayTreasurer {
+  private static final String STATEMENT =
+      "<Document><BkToCstmrStmt><Stmt>%s</Stmt></BkToCstmrStmt></Document>";
+  private static final String ENTRY =
+      """
+      <Ntry><Amt Ccy="%s">%s</Amt><CdtDbtInd>%s</CdtDbtInd><Sts>BOOK</Sts>
+      <BookgDt><Dt>%s</Dt></BookgDt><AcctSvcrRef>%s</AcctSvcrRef>
+      <NtryDtls><TxDtls><Refs><EndToEndId>%s</EndToEndId></Refs></TxDtls></NtryDtls></Ntry>""";
+
+  private final SimulatedWorld world;
+  private final SimulatedGatewayLedger ledger;
+  private final WithdrawalChecker checker;
+
+  /** All bookings of the bank account, as entries of a camt.053 statement. */
+  private final List<String> entries = new ArrayList<>();
+
+  private int references;
+
+  GatewayTreasurer(SimulatedWorld world, SimulatedGatewayLedger ledger) {
+    this.world = world;
+    this.ledger = ledger;
+    checker = world.checker().withdrawals();
+  }
+
+  /** Takes each withdrawal one step further. */
+  void work(PrimaryLedger books, WithdrawalReconciler reconciler, SplittableRandom random)
+      throws LedgerException, IOException {
+    for (BookedWithdrawal each : ledger.contents().withdrawals()) {
+      if (each.isPayable() && each.reference().isEmpty()) {
+        payOut(books.withdrawals(), each, random);
+      } else if (each.isPayable()) {
+        importStatement(books);
+      } else if (each.state() == BookedWithdrawal.State.HELD) {
+        endHold(books, each);
+      } else {
+        var _ = reconciler.resolve(each);
+      }
+    }
+  }
+
+  private void payOut(
+      WithdrawalRepository withdrawals, BookedWithdrawal due, SplittableRandom random)
+      throws LedgerException {
+    String reference = "payout-" + ++references;
+    boolean isCash = random.nextBoolean();
+    boolean isGranted = false;
+    try {
+      isGranted =
+          isCash
+              ? withdrawals.claimPayout(due.id(), reference)
+              : withdrawals.ordered(due.id(), "", reference);
+    } catch (InMemoryLedger.KilledError | LedgerException interrupted) {
+      // Without an answer, the reference in the ledger shows whose payout it is.
+      isGranted =
+          ledger.contents().withdrawals().stream()
+              .anyMatch(each -> each.reference().equals(reference));
+      throw interrupted;
+    } finally {
+      if (isGranted) {
+        pay(due, isCash, random);
+      }
+    }
+  }
+
+  private void pay(BookedWithdrawal due, boolean isCash, SplittableRandom random) {
+    Settlement receipt = WithdrawalEntryMapper.receipt(due);
+    world
+        .trace()
+        .log(isCash ? "cashier" : "bank", "pays out " + SimulatorMessages.describe(receipt));
+    checker.paidOut(receipt);
+    if (!isCash) {
+      bookAtBank(due, "DBIT");
+      if (world.isInFaultPhase() && SeededRandom.oneIn(3, random)) {
+        world.trace().log("bank", "returns that payout");
+        checker.payoutReturned(receipt);
+        bookAtBank(due, "CRDT");
+      }
+    }
+  }
+
+  private void bookAtBank(BookedWithdrawal due, String direction) {
+    Token token = requireNonNull(world.epoch().committee().tokenBySymbol(due.withdrawal().token()));
+    entries.add(
+        ENTRY.formatted(
+            token.symbol(),
+            token.format(due.withdrawal().amount()),
+            direction,
+            LocalDate.ofEpochDay(TimeUnit.MILLISECONDS.toDays(ledger.nowMillis())),
+            "entry-" + entries.size(),
+            PayoutEndToEndId.of(due)));
+  }
+
+  private void importStatement(PrimaryLedger books) throws LedgerException {
+    if (!entries.isEmpty()) {
+      byte[] file = STATEMENT.formatted(String.join("", entries)).getBytes(StandardCharsets.UTF_8);
+      var _ =
+          BankStatement.read(List.of(file), null, world.epoch().committee())
+              .reconcile(books, false);
+    }
+  }
+
+  /** The checker stands for the cash book, the bank account and the word of other operators. */
+  private void endHold(PrimaryLedger books, BookedWithdrawal held) throws LedgerException {
+    importStatement(books);
+    Settlement receipt = WithdrawalEntryMapper.receipt(held);
+    if (checker.isPaidOut(receipt)) {
+      var _ = books.withdrawals().paid(held.id(), "");
+    } else if (checker.isUndisputed(receipt)
+        && world.gateways().get(receipt.gateway()).ledger() == ledger) {
+      var _ = books.withdrawals().release(held.id());
+    }
+  }
+}
