@@ -8,7 +8,6 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
@@ -78,17 +77,11 @@ public final class BankLineRepository {
   /** All lines in the order in which they were stored; no line is inserted in between later. */
   public List<BankLine> all() throws LedgerException {
     return transactions.commit(
-        connection -> {
-          List<BankLine> lines = new ArrayList<>();
-          try (PreparedStatement select =
-                  connection.prepareStatement("SELECT " + COLUMNS + " FROM bank_line ORDER BY id");
-              ResultSet rows = select.executeQuery()) {
-            while (rows.next()) {
-              lines.add(line(rows));
-            }
-          }
-          return lines;
-        });
+        connection ->
+            Sql.query(
+                connection,
+                "SELECT " + COLUMNS + " FROM bank_line ORDER BY id",
+                BankLineRepository::line));
   }
 
   private static BankLine line(ResultSet row) throws SQLException {
@@ -119,28 +112,13 @@ public final class BankLineRepository {
   /** The credits whose idempotency keys begin with a prefix, which must contain no wildcard. */
   public List<CreditBooking> credits(String keyPrefix) throws LedgerException {
     return transactions.commit(
-        connection -> {
-          try (PreparedStatement select =
-              connection.prepareStatement(
-                  """
+        connection ->
+            Sql.query(
+                connection,
+                """
                   SELECT request_id, account, token, amount, name, booked_millis
-                  FROM credit WHERE request_id LIKE ? ORDER BY id""")) {
-            select.setString(1, keyPrefix + "%");
-            List<CreditBooking> found = new ArrayList<>();
-            try (ResultSet rows = select.executeQuery()) {
-              while (rows.next()) {
-                Credit credit =
-                    new Credit(
-                        rows.getString("request_id"),
-                        rows.getString("account"),
-                        rows.getString("token"),
-                        rows.getLong("amount"),
-                        rows.getString("name"));
-                found.add(new CreditBooking(credit, rows.getLong("booked_millis"), false));
-              }
-            }
-            return found;
-          }
-        });
+                  FROM credit WHERE request_id LIKE ? ORDER BY id""",
+                JdbcLedger::booking,
+                keyPrefix + "%"));
   }
 }

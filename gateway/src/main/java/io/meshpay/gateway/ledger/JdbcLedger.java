@@ -126,9 +126,13 @@ final class JdbcLedger implements PrimaryLedger {
             """
             SELECT request_id, account, token, amount, name, booked_millis
             FROM credit WHERE request_id = ?""",
-            row -> new CreditBooking(credit(row), row.getLong("booked_millis"), false),
+            JdbcLedger::booking,
             requestId);
     return found.isEmpty() ? null : found.getFirst();
+  }
+
+  static CreditBooking booking(ResultSet row) throws SQLException {
+    return new CreditBooking(credit(row), row.getLong("booked_millis"), false);
   }
 
   static Credit credit(ResultSet row) throws SQLException {
@@ -160,78 +164,54 @@ final class JdbcLedger implements PrimaryLedger {
   private List<BookedCredit> booked(String condition, Object value, int creditsMax)
       throws LedgerException {
     return transactions.commit(
-        connection -> {
-          try (PreparedStatement select =
-              connection.prepareStatement(
-                  """
+        connection ->
+            Sql.query(
+                connection,
+                """
                   SELECT id, request_id, account, token, amount, name, booked_millis, receipt,
                     paid_millis
                   FROM credit LEFT JOIN deposit ON credit_id = id
                   WHERE %s ORDER BY id LIMIT ?"""
-                      .formatted(condition))) {
-            select.setObject(1, value);
-            select.setInt(2, creditsMax);
-            List<BookedCredit> found = new ArrayList<>();
-            try (ResultSet rows = select.executeQuery()) {
-              while (rows.next()) {
-                long paidMillis = rows.getLong("paid_millis");
-                Long paid = rows.wasNull() ? null : paidMillis;
-                found.add(
+                    .formatted(condition),
+                row ->
                     new BookedCredit(
-                        rows.getLong("id"),
-                        credit(rows),
-                        rows.getLong("booked_millis"),
-                        paid,
-                        rows.getString("receipt")));
-              }
-            }
-            return found;
-          }
-        });
+                        row.getLong("id"),
+                        credit(row),
+                        row.getLong("booked_millis"),
+                        Sql.nullableLong(row, "paid_millis"),
+                        row.getString("receipt")),
+                value,
+                creditsMax));
   }
 
   @Override
   public List<OwedCredit> owed(String gateway, int creditsMax) throws LedgerException {
     return transactions.commit(
-        connection -> {
-          try (PreparedStatement select =
-              connection.prepareStatement(
-                  """
+        connection ->
+            Sql.query(
+                connection,
+                """
                   SELECT id, request_id, account, token, amount, name, number
                   FROM credit LEFT JOIN deposit ON credit_id = id
                   WHERE gateway IS NULL OR (gateway = ? AND receipt IS NULL)
-                  ORDER BY number IS NULL, id LIMIT ?""")) {
-            select.setString(1, gateway);
-            select.setInt(2, creditsMax);
-            List<OwedCredit> owed = new ArrayList<>();
-            try (ResultSet rows = select.executeQuery()) {
-              while (rows.next()) {
-                long number = rows.getLong("number");
-                Long assigned = rows.wasNull() ? null : number;
-                owed.add(new OwedCredit(rows.getLong("id"), credit(rows), assigned));
-              }
-            }
-            return owed;
-          }
-        });
+                  ORDER BY number IS NULL, id LIMIT ?""",
+                row ->
+                    new OwedCredit(row.getLong("id"), credit(row), Sql.nullableLong(row, "number")),
+                gateway,
+                creditsMax));
   }
 
   @Override
   public boolean assign(long credit, String gateway, long number) throws LedgerException {
-    return transactions.commit(
-        connection -> {
-          try (PreparedStatement upsert =
-              connection.prepareStatement(
-                  """
+    return transactions.update(
+            """
                   INSERT INTO deposit (credit_id, gateway, number) VALUES (?, ?, ?)
                   ON CONFLICT (credit_id) DO UPDATE SET number = excluded.number
-                  WHERE deposit.gateway = excluded.gateway AND deposit.receipt IS NULL""")) {
-            upsert.setLong(1, credit);
-            upsert.setString(2, gateway);
-            upsert.setLong(3, number);
-            return upsert.executeUpdate() == 1;
-          }
-        });
+                  WHERE deposit.gateway = excluded.gateway AND deposit.receipt IS NULL""",
+            credit,
+            gateway,
+            number)
+        == 1;
   }
 
   @Override
@@ -264,17 +244,14 @@ final class JdbcLedger implements PrimaryLedger {
   }
 
   private static Credit creditOf(Connection connection, long id) throws SQLException {
-    try (PreparedStatement select =
-        connection.prepareStatement(
-            "SELECT request_id, account, token, amount, name FROM credit WHERE id = ?")) {
-      select.setLong(1, id);
-      try (ResultSet found = select.executeQuery()) {
-        if (!found.next()) {
-          throw new SQLException("there is no credit " + id);
-        }
-        return credit(found);
-      }
-    }
+    return Sql.query(
+            connection,
+            "SELECT request_id, account, token, amount, name FROM credit WHERE id = ?",
+            JdbcLedger::credit,
+            id)
+        .stream()
+        .findFirst()
+        .orElseThrow(() -> new SQLException("there is no credit " + id));
   }
 
   @Override

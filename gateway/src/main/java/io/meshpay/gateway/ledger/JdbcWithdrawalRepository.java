@@ -2,10 +2,8 @@ package io.meshpay.gateway.ledger;
 
 import io.meshpay.gateway.ledger.BookedWithdrawal.Hold;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -89,27 +87,26 @@ final class JdbcWithdrawalRepository implements WithdrawalRepository {
   /** Inserts a withdrawal and returns its id, or null if it already exists. */
   private static @Nullable Long insert(
       Connection connection, WithdrawalRecord requested, long nowMillis) throws SQLException {
-    try (PreparedStatement insert =
-        connection.prepareStatement(
+    List<Long> inserted =
+        Sql.query(
+            connection,
             """
             INSERT INTO withdrawal (account, number, token, amount, recipient, outcome, gateway,
               certificate, receipt, ended_millis)
             VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
-            ON CONFLICT (account, number) DO NOTHING RETURNING id""")) {
-      insert.setString(1, requested.account());
-      insert.setLong(2, requested.number());
-      insert.setString(3, requested.token());
-      insert.setLong(4, requested.amount());
-      insert.setString(5, requested.recipient());
-      insert.setString(6, outcome(requested));
-      insert.setString(7, requested.gateway());
-      insert.setString(8, requested.certificate());
-      insert.setString(9, requested.receipt());
-      insert.setLong(10, nowMillis);
-      try (ResultSet inserted = insert.executeQuery()) {
-        return inserted.next() ? inserted.getLong(1) : null;
-      }
-    }
+            ON CONFLICT (account, number) DO NOTHING RETURNING id""",
+            row -> row.getLong(1),
+            requested.account(),
+            requested.number(),
+            requested.token(),
+            requested.amount(),
+            requested.recipient(),
+            outcome(requested),
+            requested.gateway(),
+            requested.certificate(),
+            requested.receipt(),
+            nowMillis);
+    return inserted.isEmpty() ? null : inserted.getFirst();
   }
 
   @Override
@@ -156,30 +153,19 @@ final class JdbcWithdrawalRepository implements WithdrawalRepository {
   private static List<BookedWithdrawal> select(
       Connection connection, String condition, int withdrawalsMax, Object... values)
       throws SQLException {
-    try (PreparedStatement select =
-        connection.prepareStatement(
-            """
+    return Sql.query(
+        connection,
+        """
             SELECT id, account, number, token, amount, recipient, outcome, gateway, certificate,
               receipt, ended_millis, paid_millis, reference, told_millis, hold
-            FROM withdrawal WHERE %s ORDER BY id LIMIT ?"""
-                .formatted(condition))) {
-      for (int i = 0; i < values.length; i++) {
-        select.setObject(i + 1, values[i]);
-      }
-      select.setInt(values.length + 1, withdrawalsMax);
-      List<BookedWithdrawal> found = new ArrayList<>();
-      try (ResultSet rows = select.executeQuery()) {
-        while (rows.next()) {
-          found.add(booked(rows));
-        }
-      }
-      return found;
-    }
+            FROM withdrawal WHERE %s ORDER BY id LIMIT %s"""
+            .formatted(condition, withdrawalsMax),
+        JdbcWithdrawalRepository::booked,
+        values);
   }
 
   private static BookedWithdrawal booked(ResultSet row) throws SQLException {
-    long paidMillis = row.getLong("paid_millis");
-    Long paid = row.wasNull() ? null : paidMillis;
+
     String reference = row.getString("reference");
     return new BookedWithdrawal(
         row.getLong("id"),
@@ -194,7 +180,7 @@ final class JdbcWithdrawalRepository implements WithdrawalRepository {
             row.getString("certificate"),
             row.getString("receipt")),
         row.getLong("ended_millis"),
-        paid,
+        Sql.nullableLong(row, "paid_millis"),
         reference == null ? "" : reference,
         row.getObject("told_millis") != null,
         Hold.valueOf(row.getString("hold")));

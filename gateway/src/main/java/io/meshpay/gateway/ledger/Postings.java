@@ -1,7 +1,6 @@
 package io.meshpay.gateway.ledger;
 
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 
 /**
@@ -44,14 +43,6 @@ final class Postings {
       long amount,
       long nowMillis)
       throws SQLException {
-    try (PreparedStatement statement = connection.prepareStatement(insert)) {
-      statement.setLong(1, subject);
-      statement.setString(2, debit);
-      statement.setString(3, credit);
-      statement.setString(4, token);
-      statement.setLong(5, amount);
-      statement.setLong(6, nowMillis);
-      statement.executeUpdate();
-    }
+    Sql.update(connection, insert, subject, debit, credit, token, amount, nowMillis);
   }
 }

@@ -35,58 +35,35 @@ public final class RecoveryRepository {
 
   /** The addresses of the gateways that use this ledger. */
   public List<String> gateways() throws LedgerException {
-    return transactions.read(
-        connection ->
-            Sql.query(
-                connection,
-                "SELECT gateway FROM ledger_gateway ORDER BY gateway",
-                row -> row.getString(1)));
+    return transactions.query(
+        "SELECT gateway FROM ledger_gateway ORDER BY gateway", row -> row.getString(1));
   }
 
   /** The addresses of all accounts that the ledger mentions. */
   public List<String> accounts() throws LedgerException {
-    return transactions.read(
-        connection ->
-            Sql.query(
-                connection,
-                """
+    return transactions.query(
+        """
                 SELECT account FROM withdrawal UNION SELECT account FROM credit
                 UNION SELECT payer FROM refund""",
-                row -> row.getString(1)));
+        row -> row.getString(1));
   }
 
   /** Records that a gateway uses this ledger. */
   public void register(String gateway) throws LedgerException {
-    var _ =
-        transactions.commit(
-            connection ->
-                Sql.update(
-                    connection,
-                    "INSERT INTO ledger_gateway (gateway) VALUES (?) ON CONFLICT DO NOTHING",
-                    gateway));
+    transactions.update(
+        "INSERT INTO ledger_gateway (gateway) VALUES (?) ON CONFLICT DO NOTHING", gateway);
   }
 
   /** Records the operator's decision not to take over a revoked gateway's ledger. */
   public void keepSeparate(String gateway) throws LedgerException {
-    var _ =
-        transactions.commit(
-            connection ->
-                Sql.update(
-                    connection,
-                    "INSERT INTO separate_gateway (gateway) VALUES (?) ON CONFLICT DO NOTHING",
-                    gateway));
+    transactions.update(
+        "INSERT INTO separate_gateway (gateway) VALUES (?) ON CONFLICT DO NOTHING", gateway);
   }
 
   /** Whether {@link #keepSeparate} was called for a gateway. */
   public boolean isSeparate(String gateway) throws LedgerException {
     return !transactions
-        .read(
-            connection ->
-                Sql.query(
-                    connection,
-                    "SELECT 1 FROM separate_gateway WHERE gateway = ?",
-                    _ -> true,
-                    gateway))
+        .query("SELECT 1 FROM separate_gateway WHERE gateway = ?", _ -> true, gateway)
         .isEmpty();
   }
 
@@ -105,10 +82,7 @@ public final class RecoveryRepository {
 
   private List<Long> numbers(String sql, String gateway, long from, long end)
       throws LedgerException {
-    return transactions.read(
-        connection ->
-            Sql.query(
-                connection, sql, row -> row.getLong(1), gateway, from, end, gateway, from, end));
+    return transactions.query(sql, row -> row.getLong(1), gateway, from, end, gateway, from, end);
   }
 
   /** Frees a credit from a sequence number under which it was certainly not paid. */
@@ -127,14 +101,10 @@ public final class RecoveryRepository {
 
   /** Records a sequence number that paid no known credit. */
   public void recordOtherOrder(String gateway, long number) throws LedgerException {
-    var _ =
-        transactions.commit(
-            connection ->
-                Sql.update(
-                    connection,
-                    "INSERT INTO other_order (gateway, number) VALUES (?, ?) ON CONFLICT DO NOTHING",
-                    gateway,
-                    number));
+    transactions.update(
+        "INSERT INTO other_order (gateway, number) VALUES (?, ?) ON CONFLICT DO NOTHING",
+        gateway,
+        number);
   }
 
   /** A credit that is not known to be paid, and the order that was assigned to it, if any. */
@@ -262,26 +232,19 @@ public final class RecoveryRepository {
   /** The recovered credits whose requests have not been repeated, by {@link CreditOrderId}. */
   public Map<UUID, Credit> unmatchedByOrderId() throws LedgerException {
     return transactions
-        .read(
-            connection ->
-                Sql.query(
-                    connection,
-                    """
+        .query(
+            """
                     SELECT request_id, account, token, amount, name, order_id
                     FROM recovered_credit JOIN credit ON id = credit_id
                     WHERE order_id IS NOT NULL ORDER BY id""",
-                    row ->
-                        Map.entry(
-                            UUID.fromString(row.getString("order_id")), JdbcLedger.credit(row))))
+            row -> Map.entry(UUID.fromString(row.getString("order_id")), JdbcLedger.credit(row)))
         .stream()
         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (first, _) -> first));
   }
 
   /** Stops matching new credits by account and amount, and returns how many credits were open. */
   public int stopMatchingByAmount() throws LedgerException {
-    return transactions.commit(
-        connection ->
-            Sql.update(connection, "DELETE FROM recovered_credit WHERE order_id IS NULL"));
+    return transactions.update("DELETE FROM recovered_credit WHERE order_id IS NULL");
   }
 
   /**

@@ -74,14 +74,11 @@ public final class RollbackMarker {
     return state != null
         && ledger
             .transactions()
-            .read(
-                connection ->
-                    Sql.query(
-                        connection,
-                        "SELECT 1 FROM rollback_marker WHERE id = ? AND revision >= ?",
-                        _ -> true,
-                        state.id(),
-                        state.revision()))
+            .query(
+                "SELECT 1 FROM rollback_marker WHERE id = ? AND revision >= ?",
+                _ -> true,
+                state.id(),
+                state.revision())
             .isEmpty();
   }
 
@@ -106,15 +103,7 @@ public final class RollbackMarker {
   /** Accepts this ledger as the current one. */
   public void reset(PrimaryLedger ledger) throws IOException, LedgerException {
     String id = ids.get().toString();
-    var _ =
-        ledger
-            .transactions()
-            .commit(
-                connection ->
-                    Sql.update(
-                        connection,
-                        "INSERT INTO rollback_marker (id, revision) VALUES (?, 0)",
-                        id));
+    ledger.transactions().update("INSERT INTO rollback_marker (id, revision) VALUES (?, 0)", id);
     write(new State(id, 0, new RecoveryRepository(ledger).gateways()));
   }
 

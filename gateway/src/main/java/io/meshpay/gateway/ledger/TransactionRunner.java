@@ -4,6 +4,7 @@ import io.meshpay.protocol.file.FailureText;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +33,17 @@ public final class TransactionRunner {
 
   <T> T commit(Work<T> work) throws LedgerException {
     return transact(work, true, false);
+  }
+
+  /** Commits one statement, and returns the number of changed rows. */
+  int update(String sql, @Nullable Object... parameters) throws LedgerException {
+    return commit(connection -> Sql.update(connection, sql, parameters));
+  }
+
+  /** {@linkplain #read Reads} with one statement. */
+  <T> List<T> query(String sql, Sql.RowMapper<T> mapper, @Nullable Object... parameters)
+      throws LedgerException {
+    return read(connection -> Sql.query(connection, sql, mapper, parameters));
   }
 
   /** Runs the work and rolls it back. */

@@ -66,33 +66,10 @@ public final class WithdrawalDecider {
   private SettlementCheck settlementCheck;
 
   /**
+   * Creates a decider that follows committee changes.
+   *
    * @param signer signs with the key of one of the committee's gateways
    * @param epochMicros the clock that determines whether a withdrawal has expired
-   */
-  public WithdrawalDecider(
-      Committee committee,
-      Signer signer,
-      SignatureVerifier verifier,
-      WithdrawalRepository withdrawals,
-      LongSupplier epochMicros) {
-    this(() -> committee, signer, verifier, withdrawals, epochMicros, _ -> {}, null);
-  }
-
-  /** Creates a decider that follows committee changes, without a log of payout details. */
-  public WithdrawalDecider(
-      Supplier<Committee> committees,
-      Signer signer,
-      SignatureVerifier verifier,
-      WithdrawalRepository withdrawals,
-      LongSupplier epochMicros,
-      Consumer<WithdrawalRecord> onOutcome) {
-    this(committees, signer, verifier, withdrawals, epochMicros, onOutcome, null);
-  }
-
-  /**
-   * Creates a decider that follows committee changes, and reports each withdrawal that it settles
-   * or voids.
-   *
    * @param onOutcome called once per withdrawal, unless the process dies right after booking it
    * @param detailsLog null to keep payout details only in the ledger
    */

@@ -39,12 +39,6 @@ public final class WithdrawalReconciler {
   private final WithdrawalRepository withdrawals;
   private final MeshReceipts mesh;
 
-  /** Creates a reconciler for a committee that does not change. */
-  public WithdrawalReconciler(
-      Committee committee, WithdrawalRepository withdrawals, MeshReceipts mesh) {
-    this(() -> committee, withdrawals, mesh);
-  }
-
   /**
    * @param committee supplies the newest committee that {@code mesh} knows
    */

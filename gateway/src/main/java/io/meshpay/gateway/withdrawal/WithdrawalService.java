@@ -38,18 +38,8 @@ public final class WithdrawalService {
 
   /**
    * @param isFirstGateway false if this gateway may settle withdrawals only in a ledger that the
-   *     first gateway has claimed
+   *     first gateway has claimed. A gateway becomes the first if those before it are revoked
    */
-  public WithdrawalService(
-      WithdrawalDecider decider,
-      WithdrawalRepository withdrawals,
-      MeshReceipts mesh,
-      WithdrawalReconciler reconciler,
-      boolean isFirstGateway) {
-    this(decider, withdrawals, mesh, reconciler, () -> isFirstGateway);
-  }
-
-  /** Creates a service for a gateway that becomes the first if those before it are revoked. */
   public WithdrawalService(
       WithdrawalDecider decider,
       WithdrawalRepository withdrawals,

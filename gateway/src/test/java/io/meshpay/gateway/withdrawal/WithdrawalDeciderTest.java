@@ -66,7 +66,13 @@ final class WithdrawalDeciderTest {
 
   private WithdrawalDecider decider(SigningKey key) {
     return new WithdrawalDecider(
-        committee.committee(), key, SignatureVerifiers.best(), withdrawals, () -> nowMicros);
+        committee::committee,
+        key,
+        SignatureVerifiers.best(),
+        withdrawals,
+        () -> nowMicros,
+        _ -> {},
+        null);
   }
 
   private WithdrawalCertificate certificate(long number) {

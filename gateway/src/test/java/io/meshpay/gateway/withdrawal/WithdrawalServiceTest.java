@@ -123,7 +123,13 @@ final class WithdrawalServiceTest {
   private WithdrawalService gateway(SigningKey key, WithdrawalRepository ledger) throws Exception {
     WithdrawalDecider desk =
         new WithdrawalDecider(
-            () -> current, key, SignatureVerifiers.best(), ledger, () -> ++nowMicros, _ -> {});
+            () -> current,
+            key,
+            SignatureVerifiers.best(),
+            ledger,
+            () -> ++nowMicros,
+            _ -> {},
+            null);
     WithdrawalService service =
         new WithdrawalService(
             desk,

@@ -291,7 +291,8 @@ final class GatewayNode implements Node {
             world.scenario().signatures().verifier(),
             books,
             clock::epochMicros,
-            _ -> {});
+            _ -> {},
+            null);
     WithdrawalService service =
         new WithdrawalService(
             desk,
