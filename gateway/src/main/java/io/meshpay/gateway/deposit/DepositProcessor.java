@@ -124,7 +124,7 @@ public final class DepositProcessor {
       abandon(e);
     }
     guard.check(issuance.nextNumber());
-    recordRefunds();
+    recordRefundsIfAvailable();
     int paid = 0;
     Set<Long> tried = new HashSet<>();
     for (List<OwedCredit> batch = next(tried); !batch.isEmpty(); batch = next(tried)) {
@@ -158,6 +158,22 @@ public final class DepositProcessor {
       ledger.recordRefunds(issuance.address(), refunds);
     }
     needsFullRefundScan = false;
+  }
+
+  /**
+   * Like {@link #recordRefunds}, but leaves them to a later call if no authority serves the
+   * history. All may have deleted the segment with the newest refund, and that must not stop
+   * credits for good.
+   */
+  void recordRefundsIfAvailable()
+      throws LedgerException, NotPaidException, IOException, WalletException {
+    try {
+      recordRefunds();
+    } catch (NotPaidException e) {
+      if (!e.code().equals(NotPaidException.NO_ANSWER)) {
+        throw e;
+      }
+    }
   }
 
   private boolean payOut(OwedCredit owed, Listener listener)

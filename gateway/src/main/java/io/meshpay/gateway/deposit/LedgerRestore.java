@@ -63,7 +63,8 @@ public record LedgerRestore(
     }
     LedgerRebuild.Result payments =
         LedgerRebuild.run(ledger, mesh, wallet.history(Integer.MAX_VALUE), isGapAccepted);
-    new DepositProcessor(ledger, IssuerAccount.of(wallet), wallet::committee).recordRefunds();
+    new DepositProcessor(ledger, IssuerAccount.of(wallet), wallet::committee)
+        .recordRefundsIfAvailable();
     WithdrawalRebuild.Result withdrawals = WithdrawalRebuild.run(ledger, mesh, self, payers);
     if (detailsLog != null) {
       detailsLog.restoreTo(ledger.withdrawals());

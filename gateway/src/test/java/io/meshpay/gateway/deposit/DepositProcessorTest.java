@@ -164,6 +164,21 @@ final class DepositProcessorTest {
   }
 
   @Test
+  void creditsArePaidWhileRefundsCannotBeFetched() throws Exception {
+    FakeIssuerAccount issuance = new FakeIssuerAccount(new SplittableRandom(1), Integer.MAX_VALUE);
+    issuance.isHistoryPruned = true;
+    try (PrimaryLedger ledger = LedgerDatabase.openFile(folder.resolve("desk.books"), () -> 0)) {
+      ledger.book(credits());
+      DepositProcessor depositor = new DepositProcessor(ledger, issuance, committee::committee);
+      assertEquals(CREDITS, depositor.payOut((_, _) -> {}));
+      assertThrows(NotPaidException.class, depositor::recordRefunds);
+      issuance.isHistoryPruned = false;
+      assertEquals(0, depositor.payOut((_, _) -> {}));
+      assertEquals(1, ledger.turnover(0, 1).getFirst().refunds());
+    }
+  }
+
+  @Test
   void refundDuringDatabaseOutageIsBookedLater() throws Exception {
     FakeIssuerAccount issuance = new FakeIssuerAccount(new SplittableRandom(1), Integer.MAX_VALUE);
     Path file = folder.resolve("desk.books");

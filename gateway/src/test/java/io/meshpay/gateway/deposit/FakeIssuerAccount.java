@@ -35,6 +35,9 @@ public final class FakeIssuerAccount implements IssuerAccount {
   /** Whether a refused payment has votes, so that it cannot be given up. */
   boolean hasVotes;
 
+  /** Whether every authority refuses to list the payments to this account. */
+  boolean isHistoryPruned;
+
   private @Nullable String pending;
 
   private final SplittableRandom random;
@@ -93,8 +96,11 @@ public final class FakeIssuerAccount implements IssuerAccount {
   }
 
   @Override
-  public List<Refund> refunds(boolean isFullScan) {
+  public List<Refund> refunds(boolean isFullScan) throws NotPaidException {
     maybeCrash();
+    if (isHistoryPruned) {
+      throw new NotPaidException(NotPaidException.NO_ANSWER, "no authority returned the history");
+    }
     boolean isReported = isFullScan || !hasReportedRefund;
     hasReportedRefund = true;
     return isReported ? List.of(new Refund("a", "mp1guest", "USD", 250)) : List.of();
