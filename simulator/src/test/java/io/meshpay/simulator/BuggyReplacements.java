@@ -3,8 +3,11 @@ package io.meshpay.simulator;
 import io.meshpay.client.flow.ReceiptConfirmation;
 import io.meshpay.client.session.PaymentResult;
 import io.meshpay.gateway.ledger.BookedWithdrawal;
+import io.meshpay.gateway.ledger.CreditOrderId;
 import io.meshpay.gateway.ledger.InMemoryLedger;
 import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.MeshPayment;
+import io.meshpay.gateway.ledger.OwedCredit;
 import io.meshpay.gateway.ledger.WithdrawalRecord;
 import io.meshpay.gateway.ledger.WithdrawalRepository;
 import io.meshpay.gateway.withdrawal.MeshReceipts;
@@ -29,6 +32,7 @@ import java.lang.reflect.Method;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.List;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -229,6 +233,25 @@ public final class BuggyReplacements {
   public static BookedWithdrawal unbookedIfVoided(
       WithdrawalRepository books, WithdrawalRecord withdrawal) throws LedgerException {
     return withdrawal.isVoided() ? unbooked(books, withdrawal) : books.recordOutcome(withdrawal);
+  }
+
+  public static @Nullable Long noNumber(OwedCredit credit) {
+    return null;
+  }
+
+  public static UUID otherCreditId(MeshPayment payment) {
+    return CreditOrderId.of("another request");
+  }
+
+  public static int noWithdrawals(WithdrawalRepository books) {
+    return 0;
+  }
+
+  /** Grants a payout even if another cashier has claimed it first. */
+  public static boolean claimUnchecked(WithdrawalRepository books, long id, String reference)
+      throws LedgerException {
+    var _ = books.claimPayout(id, reference);
+    return true;
   }
 
   /** Continues even though the ledger transaction was interrupted. */

@@ -11,6 +11,9 @@ import io.meshpay.core.change.ballot.SealingState;
 import io.meshpay.core.change.member.ChangeLedger;
 import io.meshpay.core.change.opening.CarryRule;
 import io.meshpay.core.change.opening.ReportQuorum;
+import io.meshpay.gateway.deposit.DepositProcessor;
+import io.meshpay.gateway.ledger.MeshPayment;
+import io.meshpay.gateway.ledger.OwedCredit;
 import io.meshpay.gateway.ledger.WithdrawalRepository;
 import io.meshpay.gateway.withdrawal.MeshReceipts;
 import io.meshpay.mesh.fair.FairQueue;
@@ -88,10 +91,12 @@ enum InjectedBug {
       "isValid",
       "yes"),
   GATEWAY_RESPONDS_BEFORE_LEDGER_COMMIT(
-      "io.meshpay.gateway.withdrawal.WithdrawalDecider",
-      WithdrawalRepository.class,
-      "recordOutcome",
-      "unkept"),
+      "gateway-kill",
+      new Patch(
+          "io.meshpay.gateway.withdrawal.WithdrawalDecider",
+          WithdrawalRepository.class,
+          "recordOutcome",
+          "unkept")),
   A_GATEWAY_FORGETS_WHAT_IT_HAS_VOIDED(
       "io.meshpay.gateway.withdrawal.WithdrawalDecider",
       WithdrawalRepository.class,
@@ -111,6 +116,16 @@ enum InjectedBug {
       "ledger-restore",
       new Patch("", MeshReceipts.class, "find", "noReceipt"),
       new Patch("", MeshReceipts.class, "deliver", "deliverUnchecked")),
+  A_RESTARTED_GATEWAY_FORGETS_THE_NUMBER_OF_A_CREDIT(
+      "repeated-credits,gateway-kill",
+      new Patch(DepositProcessor.class.getName(), OwedCredit.class, "number", "noNumber")),
+  A_RESTORE_DOES_NOT_RECOGNIZE_PAID_CREDITS(
+      "repeated-credits,ledger-restore",
+      new Patch("", MeshPayment.class, "orderId", "otherCreditId")),
+  A_RESTORE_LEAVES_WITHDRAWALS_PAYABLE(
+      "ledger-restore", new Patch("", WithdrawalRepository.class, "holdUnpaid", "noWithdrawals")),
+  TWO_CASHIERS_PAY_ONE_WITHDRAWAL(
+      "none", new Patch("", WithdrawalRepository.class, "claimPayout", "claimUnchecked")),
   A_PAYOUT_DOES_NOT_WAIT_FOR_A_QUORUM(
       "loss", new Patch("", MeshReceipts.class, "deliver", "acknowledged")),
   SEPARATE_LEDGERS_ARE_TAKEN_FOR_SHARED(

@@ -148,7 +148,7 @@ final class GatewayNode implements Node {
       case 0 -> stop();
       case 1 -> storage.killAfter(1 + random.nextInt(10));
       default -> {
-        stepsUntilFault = (int) SeededRandom.logUniform(1, 8, random);
+        stepsUntilFault = (int) SeededRandom.logUniform(1, 12, random);
         isFaultAKill = !SeededRandom.oneIn(4, random);
       }
     }
@@ -318,6 +318,7 @@ final class GatewayNode implements Node {
         Pending next = requests.poll();
         if (next != null) {
           answer(next.from(), service.answer(next.request()));
+          ledger.gateways().forEach(GatewayNode::wake); // Their cashiers race for the payout.
         } else if (ledger.unrestored.contains(this)) {
           restore(new LedgerRestore(requireNonNull(wallet), accounts, marker, null), primary);
           var _ = reconciler.compare(); // As "gateway status" does.
