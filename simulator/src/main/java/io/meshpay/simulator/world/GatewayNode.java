@@ -148,7 +148,7 @@ final class GatewayNode implements Node {
       case 0 -> stop();
       case 1 -> storage.killAfter(1 + random.nextInt(10));
       default -> {
-        stepsUntilFault = (int) SeededRandom.logUniform(1, 12, random);
+        stepsUntilFault = 1 + random.nextInt(random.nextBoolean() ? 2 : 12);
         isFaultAKill = !SeededRandom.oneIn(4, random);
       }
     }

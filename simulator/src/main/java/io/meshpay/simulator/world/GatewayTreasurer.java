@@ -30,14 +30,6 @@ import java.util.concurrent.TimeUnit;
  * every gateway of the ledger at once, from lists that may be out of date.
  */
 final class GatewayTreasurer {
-  private static final String STATEMENT =
-      "<Document><BkToCstmrStmt><Stmt>%s</Stmt></BkToCstmrStmt></Document>";
-  private static final String ENTRY =
-      """
-      <Ntry><Amt Ccy="%s">%s</Amt><CdtDbtInd>%s</CdtDbtInd><Sts>BOOK</Sts>
-      <BookgDt><Dt>%s</Dt></BookgDt><AcctSvcrRef>%s</AcctSvcrRef>
-      <NtryDtls><TxDtls><Refs><EndToEndId>%s</EndToEndId></Refs></TxDtls></NtryDtls></Ntry>""";
-
   private final SimulatedWorld world;
   private final SimulatedGatewayLedger ledger;
   private final WithdrawalChecker checker;
@@ -112,18 +104,26 @@ final class GatewayTreasurer {
   private void bookAtBank(BookedWithdrawal due, String direction) {
     Token token = requireNonNull(world.epoch().committee().tokenBySymbol(due.withdrawal().token()));
     entries.add(
-        ENTRY.formatted(
-            token.symbol(),
-            token.format(due.withdrawal().amount()),
-            direction,
-            LocalDate.ofEpochDay(TimeUnit.MILLISECONDS.toDays(ledger.nowMillis())),
-            "entry-" + entries.size(),
-            PayoutEndToEndId.of(due)));
+        """
+      <Ntry><Amt Ccy="%s">%s</Amt><CdtDbtInd>%s</CdtDbtInd><Sts>BOOK</Sts>
+      <BookgDt><Dt>%s</Dt></BookgDt><AcctSvcrRef>%s</AcctSvcrRef>
+      <NtryDtls><TxDtls><Refs><EndToEndId>%s</EndToEndId></Refs></TxDtls></NtryDtls></Ntry>"""
+            .formatted(
+                token.symbol(),
+                token.format(due.withdrawal().amount()),
+                direction,
+                LocalDate.ofEpochDay(TimeUnit.MILLISECONDS.toDays(ledger.nowMillis())),
+                "entry-" + entries.size(),
+                PayoutEndToEndId.of(due)));
   }
 
   private void importStatement(PrimaryLedger books) throws LedgerException {
     if (!entries.isEmpty()) {
-      byte[] file = STATEMENT.formatted(String.join("", entries)).getBytes(StandardCharsets.UTF_8);
+      String xml =
+          "<Document><BkToCstmrStmt><Stmt>"
+              + String.join("", entries)
+              + "</Stmt></BkToCstmrStmt></Document>";
+      byte[] file = xml.getBytes(StandardCharsets.UTF_8);
       var _ =
           BankStatement.read(List.of(file), null, world.epoch().committee())
               .reconcile(books, false);

@@ -24,6 +24,7 @@ public record PlannedWithdrawal(Token token, long amount, long validMicros, bool
     if (wallet > 0 && !world.genesis().committee().gateways().isEmpty()) {
       SplittableRandom random = world.seededRandom().streamFor("withdrawals-" + (wallet + 1));
       List<Token> tokens = world.genesis().committee().tokens();
+      long validMicrosMax = 4 * world.pauseMicrosMax();
       for (int left = random.nextInt(SimulatedGenesis.WITHDRAWALS_PER_WALLET_MAX + 1);
           left > 0;
           left--) {
@@ -31,7 +32,10 @@ public record PlannedWithdrawal(Token token, long amount, long validMicros, bool
             new PlannedWithdrawal(
                 tokens.get(random.nextInt(tokens.size())),
                 SeededRandom.logUniform(1, PlannedPayment.AMOUNT_MAX, random),
-                SeededRandom.logUniform(1, 4 * world.pauseMicrosMax(), random),
+                // Most short periods expire, and only a settled withdrawal is paid out.
+                random.nextBoolean()
+                    ? validMicrosMax
+                    : SeededRandom.logUniform(1, validMicrosMax, random),
                 SeededRandom.oneIn(CANCELLED_ONE_IN, random)));
       }
     }
