@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Locale;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
@@ -40,7 +41,7 @@ final class TlsCertificateCheckTest {
     WebConfig config = WebConfig.read(Files.writeString(folder.resolve("web.toml"), toml));
     return TlsCertificateCheck.run(config, roots, Instant.now().plus(Duration.ofDays(daysFromNow)))
         .stream()
-        .map(finding -> finding.check() + " " + finding.result().text())
+        .map(finding -> finding.check() + " " + finding.result().name().toLowerCase(Locale.ROOT))
         .collect(Collectors.joining(", "));
   }
 
