@@ -188,7 +188,8 @@ inline clearRequest() {
 
 inline endStep() {
   countSignatures();
-  WITNESS(sealsAreSplit, HAS_SEVERAL(member[0].disk.lock | member[1].disk.lock | member[2].disk.lock));
+  WITNESS(sealsAreSplit,
+    HAS_SEVERAL(member[0].disk.lock | member[1].disk.lock | member[2].disk.lock));
   WITNESS(linkOfFirstPlan, HAS(links, SUCCESSORS_OF(1)));
   WITNESS(linkOfSecondPlan, HAS(links, SUCCESSORS_OF(2)));
   forgetSignatures();

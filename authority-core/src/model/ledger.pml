@@ -395,7 +395,8 @@ inline clearRequest() {
 
 inline endStep() {
   countSignatures();
-  WITNESS(votesAreSplit, COST(member[0].disk.pending | member[1].disk.pending | member[2].disk.pending) == 3);
+  WITNESS(votesAreSplit,
+    COST(member[0].disk.pending | member[1].disk.pending | member[2].disk.pending) == 3);
   WITNESS(carriedOrderIsCertifiedAgain, HAS_SEVERAL(carried) && HAS(certified, certifiedEarlier));
   WITNESS(thawGivesSeveralReceipts, HAS_SEVERAL(certified & UNDER(0)));
   WITNESS(thawOfSecondNumber, HAS(finalThaws, THAW(N)));
@@ -526,16 +527,11 @@ end:
         PICK_NUMBER(list, IS_RECEIPT_THAW);
         PICK_ELEMENT(order, list);
         HANDLE(RECEIPT_GETS_VOTE, voteForReceipt())
-#ifdef LARGE
-      /* To keep the search short, the large instance stops and reports in one step. */
-      :: d_step { !member[m].hasReported -> stop(); signReport(); endStep() }
-#else
       :: d_step { !member[m].isStopped -> stop(); endStep() }
       :: d_step {
           !member[m].hasReported && (member[m].isStopped || !RULE(stopPrecedesReport)) ->
           signReport(); endStep()
         }
-#endif
       :: d_step { crashes = true; commit(); endStep() }
       /* A member that has lost its journal signs nothing, like one that never takes a step. */
       :: d_step {
