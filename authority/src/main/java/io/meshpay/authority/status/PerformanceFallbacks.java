@@ -35,7 +35,7 @@ public final class PerformanceFallbacks {
             prefixed("signing or encryption may use slower code: ", SigningKey.obstacle()),
             HugePagesCheck.warning(),
             UdpReceiveBuffer.limitWarning(),
-            FileDescriptorLimit.warning(config.mesh().connectionsMax()),
+            FileDescriptorLimit.warning("mesh", config.mesh().connectionsMax()),
             Files.isWritable(JVM_ATTACH_DIRECTORY)
                 ? null
                 : "jcmd and jstack cannot attach to this process: "

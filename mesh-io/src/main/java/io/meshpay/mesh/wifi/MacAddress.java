@@ -1,10 +1,8 @@
 package io.meshpay.mesh.wifi;
 
 import java.net.Inet6Address;
-import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.HexFormat;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The MAC address of a network interface.
@@ -36,25 +34,6 @@ public record MacAddress(long bits) implements Comparable<MacAddress> {
   /** Parses the format of {@link #toString}. */
   public static MacAddress parse(String text) {
     return of(TEXT.parseHex(text));
-  }
-
-  /**
-   * Returns the MAC address from which a link-local IPv6 address was derived, as Linux does for
-   * mesh interfaces (modified EUI-64, RFC 4291, appendix A); null if it was not derived from one.
-   */
-  public static @Nullable MacAddress ofLinkLocal(InetAddress address) {
-    byte[] ip = address.getAddress();
-    boolean isEui64 =
-        address instanceof Inet6Address
-            && address.isLinkLocalAddress()
-            && ip[11] == (byte) 0xFF
-            && ip[12] == (byte) 0xFE;
-    return isEui64
-        ? of(
-            new byte[] {
-              (byte) (ip[8] ^ LOCAL_BIT), ip[9], ip[10], ip[13], ip[14], ip[15],
-            })
-        : null;
   }
 
   /** Returns the link-local IPv6 address derived from this MAC address, without a zone. */

@@ -2,7 +2,6 @@ package io.meshpay.mesh.wifi;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.net.InetAddress;
@@ -21,18 +20,10 @@ final class MacAddressTest {
 
   /** Uses the example of RFC 4291, appendix A: 34-56-78-9A-BC-DE becomes 3656:78FF:FE9A:BCDE. */
   @Test
-  void convertsToAndFromLinkLocalAddress() {
+  void convertsToLinkLocalAddress() {
     InetAddress made = InetAddress.ofLiteral("fe80::3656:78ff:fe9a:bcde");
     MacAddress mac = MacAddress.parse("34:56:78:9a:bc:de");
-    assertEquals(mac, MacAddress.ofLinkLocal(made));
-    assertEquals(made, mac.toLinkLocal());
-    assertEquals(RADIO, MacAddress.ofLinkLocal(RADIO.toLinkLocal()));
-  }
 
-  @Test
-  void otherIpAddressesYieldNoMacAddress() {
-    assertNull(MacAddress.ofLinkLocal(InetAddress.ofLiteral("fe80::1")));
-    assertNull(MacAddress.ofLinkLocal(InetAddress.ofLiteral("fd00::3656:78ff:fe9a:bcde")));
-    assertNull(MacAddress.ofLinkLocal(InetAddress.ofLiteral("10.0.0.1")));
+    assertEquals(made, mac.toLinkLocal());
   }
 }

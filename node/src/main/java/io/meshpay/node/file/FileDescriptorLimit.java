@@ -14,23 +14,18 @@ public final class FileDescriptorLimit {
 
   private FileDescriptorLimit() {}
 
-  /** Returns a warning for the operator, or null if the limit is sufficient or unknown. */
-  public static @Nullable String warning(int connectionsMax) {
-    return warning("mesh", connectionsMax);
-  }
-
-  /** Like {@link #warning(int)}, for the {@code connectionsMax} setting of another section. */
+  /**
+   * Returns a warning for the operator, or null if the limit is sufficient or unknown.
+   *
+   * @param section the section of the settings file that holds {@code connectionsMax}
+   */
   public static @Nullable String warning(String section, int connectionsMax) {
     return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system
         ? warning(section, connectionsMax, system.getMaxFileDescriptorCount())
         : null;
   }
 
-  public static @Nullable String warning(int connectionsMax, long filesMax) {
-    return warning("mesh", connectionsMax, filesMax);
-  }
-
-  private static @Nullable String warning(String section, int connectionsMax, long filesMax) {
+  static @Nullable String warning(String section, int connectionsMax, long filesMax) {
     return filesMax >= (long) connectionsMax + OTHER_FILES
         ? null
         : ("%s.connectionsMax = %d, but this process may open only %d files"

@@ -8,13 +8,13 @@ import org.junit.jupiter.api.Test;
 final class FileDescriptorLimitTest {
   @Test
   void sufficientLimitGivesNoWarning() {
-    assertNull(FileDescriptorLimit.warning(10_000, 20_000));
-    assertNull(FileDescriptorLimit.warning(10_000, Long.MAX_VALUE));
+    assertNull(FileDescriptorLimit.warning("mesh", 10_000, 20_000));
+    assertNull(FileDescriptorLimit.warning("mesh", 10_000, Long.MAX_VALUE));
   }
 
   @Test
   void warningNamesConnectionCountAndFileLimit() {
-    String obstacle = FileDescriptorLimit.warning(10_000, 4_096);
+    String obstacle = FileDescriptorLimit.warning("mesh", 10_000, 4_096);
     assertTrue(obstacle != null && obstacle.contains("connectionsMax = 10000"), obstacle);
     assertTrue(obstacle.contains("4096 files"), obstacle);
   }
