@@ -1,0 +1,162 @@
+package io.meshpay.mesh.link;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.meshpay.mesh.CloseableLink;
+import io.meshpay.mesh.Futures;
+import io.meshpay.mesh.discovery.MeshDiscovery;
+import io.meshpay.mesh.security.MeshSecurity;
+import io.meshpay.protocol.buffer.Buffers;
+import io.meshpay.protocol.transport.FrameReceiver;
+import io.meshpay.testing.Await;
+import io.meshpay.testing.TestCommittee;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Objects;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
+import org.agrona.DirectBuffer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Tests the pool with links that have no sockets. */
+final class CommitteeLinksTest implements LinkConnector {
+  private static final TestCommittee COMMITTEE = TestCommittee.atPorts(7001, 7002, 7003, 7004);
+
+  private final Vertx vertx = Vertx.vertx();
+  private final Context context = vertx.getOrCreateContext();
+  private final List<FakeLink> opened = new CopyOnWriteArrayList<>();
+  private final List<Integer> senders = new CopyOnWriteArrayList<>();
+  private final CommitteeLinks pool =
+      new CommitteeLinks(
+          COMMITTEE.committee(),
+          MeshDiscovery.of(MeshSecurity.of(COMMITTEE.committee(), null), null),
+          false,
+          _ -> this,
+          new SplittableRandom(1),
+          context,
+          (node, _, _, _) -> senders.add(node));
+
+  private static final class FakeLink implements CloseableLink {
+    final int port;
+    final FrameReceiver receiver;
+    final List<String> calls = new CopyOnWriteArrayList<>();
+
+    FakeLink(int port, FrameReceiver receiver) {
+      this.port = port;
+      this.receiver = receiver;
+    }
+
+    void deliver() {
+      receiver.onFrame(this, Buffers.of(new byte[16]), 0, 16);
+    }
+
+    @Override
+    public int messageBytesMax() {
+      return 100;
+    }
+
+    @Override
+    public void send(DirectBuffer buffer, int offset, int length) {
+      calls.add("send");
+    }
+
+    @Override
+    public void flush() {
+      calls.add("flush");
+    }
+
+    @Override
+    public void completed(int frames) {}
+
+    @Override
+    public Future<Void> close() {
+      calls.add("close");
+      return Future.succeededFuture();
+    }
+  }
+
+  @Override
+  public Future<CloseableLink> connectTcp(
+      int node, InetSocketAddress address, FrameReceiver receiver) {
+    FakeLink link = new FakeLink(address.getPort(), receiver);
+    opened.add(link);
+    return Future.succeededFuture(link);
+  }
+
+  @Override
+  public Future<CloseableLink> connectUdp(
+      int node, InetSocketAddress address, FrameReceiver receiver) {
+    throw new AssertionError("the pool does not use datagrams");
+  }
+
+  @AfterEach
+  void close() {
+    Futures.result(vertx.close());
+  }
+
+  private <T> T onLoop(Supplier<T> task) {
+    return CompletableFuture.supplyAsync(task, each -> context.runOnContext(_ -> each.run()))
+        .join();
+  }
+
+  private void run(Runnable task) {
+    CompletableFuture.runAsync(task, each -> context.runOnContext(_ -> each.run())).join();
+  }
+
+  private FakeLink connect(int node) {
+    Await.until(() -> onLoop(() -> Objects.requireNonNull(pool.open(node)).isReachable()));
+    return opened.getLast();
+  }
+
+  @Test
+  void sendsTheMessagesOfOneIterationWithOneFlush() {
+    FakeLink link = connect(1);
+    run(
+        () -> {
+          pool.send(1, Buffers.of(new byte[8]), 8, true);
+          pool.send(1, Buffers.of(new byte[8]), 8, true);
+        });
+    Await.until(() -> link.calls.contains("flush"));
+    assertEquals(List.of("send", "send", "flush"), link.calls);
+  }
+
+  @Test
+  void aDroppedLinkDeliversNothing() {
+    FakeLink dropped = connect(1);
+    assertTrue(onLoop(() -> pool.drop(1)));
+    assertFalse(onLoop(() -> pool.drop(1)));
+    FakeLink replacement = connect(1);
+    run(dropped::deliver);
+    assertEquals(List.of(), senders);
+    run(replacement::deliver);
+    assertEquals(List.of(1), senders);
+    assertEquals(List.of("close"), dropped.calls);
+  }
+
+  @Test
+  void reconnectsOnlyOpenLinksWhoseMemberHasMoved() {
+    FakeLink staying = connect(0);
+    FakeLink moving = connect(1);
+    run(() -> pool.moveTo(COMMITTEE.movedTo(7001, 7012, 7013, 7004).committee()));
+    Await.until(() -> opened.size() == 3);
+    assertEquals(7012, opened.getLast().port);
+    assertEquals(List.of(), staying.calls);
+    assertEquals(List.of("close"), moving.calls);
+    run(() -> assertNull(pool.link(2)));
+  }
+
+  @Test
+  void aStoppedPoolOpensNoLink() {
+    run(pool::stop);
+    run(() -> assertNull(pool.open(0)));
+  }
+}
