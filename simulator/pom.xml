@@ -92,6 +92,7 @@
             <configuration>
               <sources>
                 <source>${root.dir}/state-store/src/testing/java</source>
+                <source>${root.dir}/authority-core/src/testing/java</source>
                 <source>${root.dir}/client/src/testing/java</source>
                 <source>${root.dir}/gateway/src/testing/java</source>
               </sources>

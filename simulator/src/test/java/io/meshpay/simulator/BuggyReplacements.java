@@ -2,6 +2,8 @@ package io.meshpay.simulator;
 
 import io.meshpay.client.flow.ReceiptConfirmation;
 import io.meshpay.client.session.PaymentResult;
+import io.meshpay.core.lifecycle.LedgerHost;
+import io.meshpay.core.lifecycle.Lifecycle;
 import io.meshpay.gateway.ledger.BookedWithdrawal;
 import io.meshpay.gateway.ledger.CreditOrderId;
 import io.meshpay.gateway.ledger.InMemoryLedger;
@@ -27,6 +29,8 @@ import io.meshpay.state.shard.ShardPostings;
 import io.meshpay.state.store.EntryReservations;
 import io.meshpay.state.store.Int128;
 import java.io.IOException;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.nio.ByteBuffer;
@@ -43,6 +47,9 @@ import org.jspecify.annotations.Nullable;
 public final class BuggyReplacements {
   private static final int RECORD_CRC = 4;
 
+  /** The lifecycle whose stop has yet to record its last data id. */
+  private static @Nullable Lifecycle stopping;
+
   private BuggyReplacements() {}
 
   public static void nothing(Object callee) {}
@@ -55,6 +62,28 @@ public final class BuggyReplacements {
 
   public static boolean no(Object callee, Object argument) {
     return false;
+  }
+
+  public static void nothing(Object callee, long argument) {}
+
+  public static boolean hasStarted(Lifecycle lifecycle) {
+    return lifecycle.phase() == Lifecycle.Phase.RUNNING
+        || (lifecycle.phase() == Lifecycle.Phase.RECOVERED && !lifecycle.revocation().isEmpty());
+  }
+
+  public static void postponeLastId(Lifecycle lifecycle) {
+    stopping = lifecycle;
+  }
+
+  public static void forceAccountsThenRecordId(LedgerHost ledger) throws Throwable {
+    Lifecycle lifecycle = stopping;
+    stopping = null;
+    ledger.forceAccounts();
+    if (lifecycle != null) {
+      MethodHandles.privateLookupIn(Lifecycle.class, MethodHandles.lookup())
+          .findVirtual(Lifecycle.class, "recordLastId", MethodType.methodType(void.class))
+          .invoke(lifecycle);
+    }
   }
 
   public static void keepQuota(Object record, int units) {}

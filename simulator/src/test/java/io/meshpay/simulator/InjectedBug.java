@@ -11,6 +11,10 @@ import io.meshpay.core.change.ballot.SealingState;
 import io.meshpay.core.change.member.ChangeLedger;
 import io.meshpay.core.change.opening.CarryRule;
 import io.meshpay.core.change.opening.ReportQuorum;
+import io.meshpay.core.data.DataLossGuard;
+import io.meshpay.core.data.EpochDirectories;
+import io.meshpay.core.lifecycle.LedgerHost;
+import io.meshpay.core.lifecycle.Lifecycle;
 import io.meshpay.gateway.deposit.DepositProcessor;
 import io.meshpay.gateway.ledger.MeshPayment;
 import io.meshpay.gateway.ledger.OwedCredit;
@@ -161,12 +165,30 @@ enum InjectedBug {
   SEGMENTS_ARE_PRUNED_BEFORE_ALL_HAVE_THEM(
       "pruned-segments,partition,kill",
       new Patch("", PruneGuard.class, "deletablePosition", "asWanted")),
+  AN_OLDER_COPY_IS_NOT_REFUSED(
+      "old-copy,kill", new Patch("", DataLossGuard.class, "requireNewest", "nothing")),
+  /** The stop renews the data id although the peers had kept the copy from voting. */
+  STOPPING_AN_OLDER_COPY_LOCKS_OUT_THE_NEWEST_DATA(
+      "faulty-authorities", new Patch("", Lifecycle.class, "hasBegunVoting", "hasStarted")),
+  /** The stop renews the data id only after it has saved the account map. */
+  A_KILL_WHILE_THE_MAP_IS_SAVED_LETS_AN_OLDER_COPY_VOTE(
+      "restart,lifecycle-crash,old-copy",
+      new Patch("", Lifecycle.class, "recordLastId", "postponeLastId"),
+      new Patch("", LedgerHost.class, "forceAccounts", "forceAccountsThenRecordId")),
+  A_COPY_FROM_BEFORE_THE_STOP_VOTES_AGAIN(
+      "committee-change,old-copy,kill", new Patch("", Lifecycle.class, "renewDataId", "nothing")),
+  A_STOPPED_MEMBER_STARTS_WITHOUT_ITS_RECORDS(
+      "committee-change,old-copy,kill",
+      new Patch("", EpochDirectories.class, "markStopped", "nothing")),
   A_MEMBER_VOTES_AFTER_THE_STOP(
-      "committee-change", new Patch("", ChangeLedger.class, "stop", "nothing")),
+      "committee-change",
+      new Patch("", ChangeLedger.class, "stop", "nothing"),
+      new Patch("", Lifecycle.Voter.class, "stopEpoch", "nothing")),
   A_RESTART_FORGETS_THE_STOP(
       "committee-change,kill,power-cut,coordinator-kill",
       new Patch(
-          "io.meshpay.core.change.member.ChangeParticipant", ReadableDisk.class, "exists", "no")),
+          "io.meshpay.core.change.member.ChangeParticipant", ReadableDisk.class, "exists", "no"),
+      new Patch("", EpochDirectories.class, "markStopped", "nothing")),
   THE_CARRY_RULE_IGNORES_ABSENT_MEMBERS(
       "committee-change,hidden-certificates,faulty-authorities,loss",
       new Patch("", CarryRule.class, "absentPower", "zero")),

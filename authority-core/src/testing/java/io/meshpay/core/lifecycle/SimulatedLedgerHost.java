@@ -34,7 +34,7 @@ public class SimulatedLedgerHost implements LedgerHost {
   private static final String SNAPSHOTS = "snapshots";
   private static final Pattern CLEAN_STOP =
       Pattern.compile(
-          "journalPosition = (\\d+)\nstateDigest = \"(\\w{64})\"\nrecords = \"(\\w{16})\"");
+          "journalPosition = (\\d+)\nstateDigest = \"(\\p{XDigit}{64})\"\nrecords = \"(\\p{XDigit}{16})\"");
 
   private final SimulatedDiskTree tree;
   private final Path folder;
@@ -142,7 +142,12 @@ public class SimulatedLedgerHost implements LedgerHost {
   @Override
   public RebuiltState loadAccounts(Journal journal, @Nullable CleanStop cleanStop)
       throws IOException {
-    return rebuild.rebuildAt(journal.position(), contents.stores(), new SilentProgress());
+    return rebuildAt(journal.position());
+  }
+
+  /** Rebuilds the state at a journal position from the newest snapshot and the journal. */
+  public RebuiltState rebuildAt(long position) throws IOException {
+    return rebuild.rebuildAt(position, contents.stores(), new SilentProgress());
   }
 
   @Override

@@ -50,6 +50,10 @@ final class ClusterFaults {
       case DELAY -> cluster.network().delay(3 + random.nextInt(20));
       case POWER_CUT -> repeat(random, shard -> cutPower(shard, random));
       case KILL -> repeat(random, shard -> victim(shard, random).crash(false));
+      case RESTART -> repeat(random, shard -> victim(shard, random).restart());
+      case LIFECYCLE_CRASH ->
+          repeat(random, shard -> victim(shard, random).machine().allowCrashes(2));
+      case OLD_COPY -> repeat(random, shard -> victim(shard, random).machine().takeCopy());
       case DISK_FAILURE -> repeat(random, shard -> failDisk(victim(shard, random), random));
       case FAILOVER -> whileCommitting(random, group -> group.depose(0));
       case DEPOSED_LEADER ->

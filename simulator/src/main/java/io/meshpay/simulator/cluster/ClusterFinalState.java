@@ -58,7 +58,7 @@ final class ClusterFinalState {
     try (JournalReader reader = first.storage().openReader()) {
       committed.requireAllIn(first.name(), reader);
     }
-    Ledger recovered = first.storage().rebuild(committed.position()).ledger();
+    Ledger recovered = first.storage().rebuildAt(committed.position()).ledger();
     Digest digest = StateRebuilder.digestOf(recovered);
     for (SimulatedReplica replica : cluster.replicasOf(shard)) {
       SteppedPipeline opened = Objects.requireNonNull(replica.opened());

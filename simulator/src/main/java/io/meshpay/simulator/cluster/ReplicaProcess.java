@@ -5,9 +5,15 @@ import io.meshpay.cluster.log.ReplicaStateMachine;
 import io.meshpay.cluster.log.ReplicatedCommit;
 import io.meshpay.cluster.log.ReplicatedFiles;
 import io.meshpay.cluster.log.ReplicatedLog;
+import io.meshpay.core.data.DataRefusedException;
+import io.meshpay.core.lifecycle.Lifecycle;
 import io.meshpay.pipeline.FailureListeners;
 import io.meshpay.pipeline.commit.Role;
+import io.meshpay.simulator.engine.SeededRandom;
 import io.meshpay.simulator.invariant.Invariant;
+import io.meshpay.simulator.replica.SimulatedAuthorityStorage;
+import io.meshpay.simulator.replica.SimulatedMachine;
+import io.meshpay.simulator.replica.SimulatedMachine.DiskAction;
 import io.meshpay.simulator.replica.SteppedPipeline;
 import io.meshpay.state.journal.read.JournalReader;
 import io.meshpay.state.journal.write.Journal;
@@ -20,23 +26,21 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One run of a replica, from its start to its crash. It stands in for a machine's assembly: it
- * steps the pipeline's stages in random order, and replaces a pipeline that has diverged.
+ * calls the machine's {@link Lifecycle}, steps the pipeline's stages in random order, and replaces
+ * a pipeline that has diverged.
  */
-final class ReplicaProcess implements ReplicatedLog.Listener, ReplicaStateMachine.Observer {
+final class ReplicaProcess
+    implements Lifecycle.Voter, ReplicatedLog.Listener, ReplicaStateMachine.Observer {
   private static final long STEP_MICROS_MAX = 300;
   private static final long REBUILD_MICROS_MAX = 20_000;
   private static final long PUMP_MICROS = 50_000;
-
-  /** An action that may hit a disk failure. */
-  interface DiskAction {
-    void run() throws IOException;
-  }
 
   private final SimulatedCluster cluster;
   private final SimulatedReplica replica;
   private final SplittableRandom random;
   private final ReplicaStateMachine machine;
-  private final Executor lifecycle = new SerialThread();
+  private final Lifecycle lifecycle;
+  private final Executor control = new SerialThread();
   private @Nullable SteppedPipeline opened;
   private @Nullable ReplicatedCommit port;
   private @Nullable JournalReader reader;
@@ -53,6 +57,7 @@ final class ReplicaProcess implements ReplicatedLog.Listener, ReplicaStateMachin
     this.cluster = cluster;
     this.replica = replica;
     this.random = random;
+    lifecycle = replica.storage().newLifecycle(Lifecycle.Mode.CLUSTER, Lifecycle.Start.NORMAL);
     machine =
         new ReplicaStateMachine(start, replica.files(), this, new SerialThread(), random::nextLong);
     machine.connect(
@@ -86,6 +91,11 @@ final class ReplicaProcess implements ReplicatedLog.Listener, ReplicaStateMachin
     }
     try {
       action.run();
+    } catch (SimulatedMachine.StepCrash _) {
+      replica.crash(random.nextBoolean());
+    } catch (DataRefusedException refusal) {
+      replica.crash(false);
+      replica.machine().onRefused(replica.name(), refusal);
     } catch (IOException failure) {
       onDiskFailure(failure);
     }
@@ -109,32 +119,86 @@ final class ReplicaProcess implements ReplicatedLog.Listener, ReplicaStateMachin
     replica.storage().journalDisk().failAfter(operations);
   }
 
-  /** Recovers the state from the disk, and attaches a new pipeline. */
-  void open() {
-    run(
+  /** Starts the machine, sometimes on outdated data. The other machines admit it at once. */
+  void start() {
+    SimulatedAuthorityStorage storage = replica.storage();
+    if (SeededRandom.oneIn(2, random) && replica.machine().restoreOutdatedCopy()) {
+      cluster.trace().log(replica.name(), "is given outdated data");
+    }
+    runSteps(
         () -> {
-          SteppedPipeline started =
-              SteppedPipeline.open(
-                  replica.storage(),
-                  cluster.identity(),
-                  cluster.signatures().verifier(),
-                  cluster.pipelineLimits(),
-                  cluster.scheduler().new Clock()::epochMicros,
-                  new FailureListeners(broken -> after(0, () -> onDiskFailure(broken)), _ -> {}),
-                  journal -> port = machine.newPort(journal));
-          opened = started;
-          machine.attach(started.pipeline());
+          lifecycle.checkForRollback(
+              !lifecycle.open(storage::lock).markers().isNew(), SimulatedMachine.DATA);
+          replica.machine().onAccepted(replica.name());
+          lifecycle.attach(this);
+          open();
+          replica.machine().runAndOutdateCopies(lifecycle::beginVoting);
+          lifecycle.onPeersHeard();
         });
+  }
+
+  /** Stops the machine cleanly. */
+  void stop() {
+    runSteps(
+        () -> {
+          cluster.trace().log(replica.name(), "stops");
+          if (opened != null) {
+            close();
+          }
+          replica.machine().runAndOutdateCopies(lifecycle::renewDataId);
+          lifecycle.close();
+          replica.crash(false);
+        });
+  }
+
+  private void runSteps(DiskAction calls) {
+    run(() -> replica.machine().run(calls));
+  }
+
+  boolean mayVote() {
+    return lifecycle.mayVote();
+  }
+
+  @Override
+  public void setVoting(boolean isVoting) {
+    if (leader != null) {
+      Objects.requireNonNull(opened).setVoting(isVoting);
+    }
+  }
+
+  @Override
+  public void stopEpoch() {
+    throw new IllegalStateException("a simulated cluster never changes its committee");
+  }
+
+  /** Recovers the state from the disk, and attaches a new pipeline. */
+  private void open() throws IOException {
+    SteppedPipeline started =
+        SteppedPipeline.open(
+            lifecycle.recover(replica.storage()),
+            cluster.identity(),
+            cluster.signatures().verifier(),
+            cluster.pipelineLimits(),
+            cluster.scheduler().new Clock()::epochMicros,
+            new FailureListeners(broken -> after(0, () -> onDiskFailure(broken)), _ -> {}),
+            journal -> port = machine.newPort(journal));
+    opened = started;
+    machine.attach(started.pipeline());
+  }
+
+  private void openLater() {
+    after(random.nextLong(REBUILD_MICROS_MAX), () -> runSteps(this::open));
   }
 
   private void close() throws IOException {
     SteppedPipeline closing = Objects.requireNonNull(opened);
+    boolean hasDiverged = closing.pipeline().role() == Role.DIVERGED;
     machine.detach();
     endLeadership();
     opened = null;
     reader = null;
     closing.pipeline().close();
-    closing.journal().close();
+    lifecycle.stop(replica.storage(), closing.state(), hasDiverged);
   }
 
   private void pump() throws IOException {
@@ -225,7 +289,7 @@ final class ReplicaProcess implements ReplicatedLog.Listener, ReplicaStateMachin
             replica.copy(donor, copied);
             machine.reset(copied);
             replica.member().skipTo(copied.index());
-            after(random.nextLong(REBUILD_MICROS_MAX), this::open);
+            openLater();
           });
     }
   }
@@ -253,7 +317,7 @@ final class ReplicaProcess implements ReplicatedLog.Listener, ReplicaStateMachin
     SteppedPipeline leading = Objects.requireNonNull(opened);
     LeadershipCounter counter = cluster.checker().leaderships(replica.shard());
     long fencingToken = machine.checkpoint().fencingToken();
-    lifecycle.execute(
+    control.execute(
         () -> {
           if (leading.equals(opened)) {
             counter.increment(replica.name(), files, fencingToken);
@@ -265,7 +329,7 @@ final class ReplicaProcess implements ReplicatedLog.Listener, ReplicaStateMachin
   @Override
   public void onFollowing() {
     cluster.trace().log(replica.name(), "follows");
-    lifecycle.execute(() -> run(this::endLeadership));
+    control.execute(() -> run(this::endLeadership));
   }
 
   private void endLeadership() throws IOException {
@@ -279,13 +343,13 @@ final class ReplicaProcess implements ReplicatedLog.Listener, ReplicaStateMachin
   @Override
   public void onDiverged() {
     cluster.trace().log(replica.name(), "has diverged");
-    lifecycle.execute(() -> run(this::rebuild));
+    control.execute(() -> runSteps(this::rebuild));
   }
 
   private void rebuild() throws IOException {
     if (opened != null && opened.pipeline().role() == Role.DIVERGED) {
       close();
-      after(random.nextLong(REBUILD_MICROS_MAX), this::open);
+      openLater();
     }
   }
 

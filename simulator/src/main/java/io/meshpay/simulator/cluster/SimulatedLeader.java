@@ -52,7 +52,7 @@ final class SimulatedLeader {
     this.process = process;
     this.random = random;
     Pipeline pipeline = opened.pipeline();
-    pipeline.setVoting(true);
+    pipeline.setVoting(process.mayVote());
     pipeline.setWithdrawing(true);
     FrameReceiver ungated = pipeline.receiver(Map.of());
     if (cluster.map().shards() == 1) {

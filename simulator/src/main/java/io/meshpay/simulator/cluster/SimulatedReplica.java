@@ -3,6 +3,7 @@ package io.meshpay.simulator.cluster;
 import io.meshpay.cluster.log.Checkpoint;
 import io.meshpay.simulator.replica.EpochStart;
 import io.meshpay.simulator.replica.SimulatedAuthorityStorage;
+import io.meshpay.simulator.replica.SimulatedMachine;
 import io.meshpay.simulator.replica.SteppedPipeline;
 import io.meshpay.state.disk.SimulatedDisk;
 import io.meshpay.state.shard.Shard;
@@ -18,6 +19,7 @@ final class SimulatedReplica {
   private final String name;
   private final SimulatedGroup.Member member;
   private final SplittableRandom random;
+  private final SimulatedMachine machine;
   private final SimulatedAuthorityStorage storage;
   private final SimulatedDisk files;
 
@@ -32,12 +34,20 @@ final class SimulatedReplica {
     this.member = member;
     name = "shard-" + shard + "/" + member.number();
     random = cluster.random().streamFor(name);
+    machine = new SimulatedMachine(random.split());
     storage =
         new SimulatedAuthorityStorage(
+            machine,
+            "replica",
             EpochStart.of(cluster.genesis(), Shard.of(cluster.map(), shard), cluster.entriesMax()),
             0,
-            random);
-    files = new SimulatedDisk(random.split());
+            cluster.pipelineLimits().messageBytesMax(),
+            random.split());
+    files = machine.files().disk(storage.folder().resolve("files"));
+  }
+
+  SimulatedMachine machine() {
+    return machine;
   }
 
   int shard() {
@@ -77,7 +87,14 @@ final class SimulatedReplica {
       ReplicaProcess started = new ReplicaProcess(cluster, this, checkpoint, random.split());
       process = started;
       member.start(started, checkpoint.index() - random.nextInt(4));
-      started.open();
+      started.start();
+    }
+  }
+
+  /** Stops the process cleanly, and starts another one soon. */
+  void restart() {
+    if (process != null) {
+      process.stop();
     }
   }
 
@@ -100,11 +117,9 @@ final class SimulatedReplica {
     crashed.kill();
     member.stop();
     if (losesPower) {
-      storage.crash();
-      files.crash();
+      machine.files().crash();
     } else {
-      storage.kill();
-      files.kill();
+      machine.files().kill();
     }
     cluster.scheduler().after(downMicros, this::start);
   }
@@ -119,7 +134,7 @@ final class SimulatedReplica {
   void copy(SimulatedReplica donor, Checkpoint copied) {
     cluster.trace().log(name, "becomes a copy of " + donor.name + " at " + copied);
     checkpoint = copied;
-    storage.restore(donor.storage);
-    files.restore(donor.files);
+    machine.putNewestBack();
+    machine.files().restore(donor.machine.files(), storage.folder());
   }
 }

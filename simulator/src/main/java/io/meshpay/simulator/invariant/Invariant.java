@@ -11,6 +11,7 @@ public enum Invariant {
   DURABLE_VOTE("a vote is durable before it is sent"),
   ONE_CERTIFICATE("at most one certificate exists per account and sequence number"),
   NOTHING_FORGOTTEN("everything that an authority has acknowledged survives a crash"),
+  NO_ROLLBACK("a key refuses outdated data, and never its newest data"),
   ONE_END("a withdrawal ends exactly once: it is paid out or voided"),
   ONE_PAYOUT("a withdrawal is paid out once, and only after a quorum has acknowledged its receipt"),
   ONE_MINT("a credit is paid on the mesh once, however often it is requested"),

@@ -1,8 +1,10 @@
 package io.meshpay.simulator.replica;
 
+import io.meshpay.core.lifecycle.Lifecycle;
 import io.meshpay.pipeline.AuthorityIdentity;
 import io.meshpay.pipeline.FailureListeners;
 import io.meshpay.pipeline.PipelineLimits;
+import io.meshpay.pipeline.commit.LocalCommit;
 import io.meshpay.pipeline.request.AuxiliaryService;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.SignatureVerifier;
@@ -18,6 +20,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.SplittableRandom;
 import java.util.function.LongSupplier;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -81,14 +84,21 @@ public final class FaultFreeCommittee {
     private final List<Message.Response> responses = new ArrayList<>();
 
     Authority(int index, SeededRandom seededRandom, LongSupplier epochMicros) throws IOException {
+      messageBytesMax = MessageLimits.of(committee(), 1).messageBytesMax();
+      SplittableRandom random = seededRandom.streamFor("authority-" + (index + 1));
       SimulatedAuthorityStorage storage =
           new SimulatedAuthorityStorage(
-              EpochStart.of(genesis), index, seededRandom.streamFor("authority-" + (index + 1)));
-      messageBytesMax = MessageLimits.of(committee(), 1).messageBytesMax();
+              new SimulatedMachine(random),
+              "",
+              EpochStart.of(genesis),
+              index,
+              messageBytesMax,
+              random);
+      Lifecycle lifecycle = storage.newLifecycle(Lifecycle.Mode.SINGLE, Lifecycle.Start.WITNESSED);
       Signer signer = SignatureMode.QUICK.signer(genesis.members().get(index));
       opened =
           SteppedPipeline.open(
-              storage,
+              storage.recover(lifecycle),
               new AuthorityIdentity(committee(), index, signer),
               verifier(),
               new PipelineLimits(SLOTS, messageBytesMax, BATCH_SLOTS_MAX, 1, false),
@@ -98,8 +108,10 @@ public final class FaultFreeCommittee {
                     throw new IllegalStateException(
                         "unexpected disk failure in a fault-free committee", broken);
                   },
-                  failure -> {}));
-      opened.pipeline().setVoting(true);
+                  failure -> {}),
+              LocalCommit::new);
+      lifecycle.attach(opened);
+      var _ = lifecycle.beginVoting();
       receiver =
           opened
               .pipeline()

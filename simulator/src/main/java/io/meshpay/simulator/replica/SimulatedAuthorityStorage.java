@@ -2,75 +2,133 @@ package io.meshpay.simulator.replica;
 
 import io.meshpay.authority.maintenance.PruneGuard;
 import io.meshpay.authority.peer.sync.ReplicationTracker;
+import io.meshpay.core.data.DataLossGuard;
+import io.meshpay.core.data.DataMarkerFiles;
+import io.meshpay.core.data.EpochDirectories;
+import io.meshpay.core.data.OpenedStorage;
+import io.meshpay.core.lifecycle.Lifecycle;
+import io.meshpay.core.lifecycle.SimulatedLedgerHost;
+import io.meshpay.protocol.committee.AuthorityMember;
+import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.simulator.engine.SeededRandom;
 import io.meshpay.state.disk.SimulatedDisk;
 import io.meshpay.state.journal.PrunableSegment;
 import io.meshpay.state.journal.format.ChangeKind;
 import io.meshpay.state.journal.format.JournalIdentity;
 import io.meshpay.state.journal.read.JournalReader;
 import io.meshpay.state.journal.read.JournalRecord;
-import io.meshpay.state.journal.write.Journal;
-import io.meshpay.state.journal.write.JournalEnvironment;
-import io.meshpay.state.journal.write.JournalExpectation;
-import io.meshpay.state.journal.write.JournalSettings;
-import io.meshpay.state.journal.write.JournalSync;
 import io.meshpay.state.recovery.StateRebuilder;
 import io.meshpay.state.rules.TokenSet;
 import io.meshpay.state.snapshot.SnapshotStore;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SplittableRandom;
+import java.util.UUID;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/**
- * The simulated journal and snapshot directories of one authority, and the recovery of its state
- * from them.
- */
-public final class SimulatedAuthorityStorage {
+/** The data directory of one ledger on a {@link SimulatedMachine}. */
+public final class SimulatedAuthorityStorage extends SimulatedLedgerHost {
+  private final SimulatedMachine machine;
   private final EpochStart start;
   private final int authority;
+  private final int certificateBytesMax;
   private final JournalIdentity identity;
   private final TokenSet tokens;
 
   /** By payer, the lowest sequence number whose certificate was not pruned; absent if none was. */
   private final Map<PublicKey, Long> firstKept = new HashMap<>();
 
-  private final SplittableRandom salts;
+  private final SplittableRandom random;
   private final SimulatedDisk journal;
-  private final SimulatedDisk snapshots;
+  private boolean hasVoted;
 
-  public SimulatedAuthorityStorage(EpochStart start, int authority, SplittableRandom random) {
-    this(
-        start,
-        authority,
-        random.split(),
-        new SimulatedDisk(random.split()),
-        new SimulatedDisk(random.split()));
-  }
-
-  private SimulatedAuthorityStorage(
+  /**
+   * @param subdirectory below the epoch's directory; empty on a single machine
+   */
+  public SimulatedAuthorityStorage(
+      SimulatedMachine machine,
+      String subdirectory,
       EpochStart start,
       int authority,
-      SplittableRandom salts,
-      SimulatedDisk journal,
-      SimulatedDisk snapshots) {
+      int certificateBytesMax,
+      SplittableRandom random) {
+    Committee committee = start.committee();
+    JournalIdentity own =
+        new JournalIdentity(
+                committee.epoch(), committee.id(), committee.members().get(authority).key())
+            .ofShard(start.shard());
+    super(
+        machine.files(),
+        directories(machine, committee).folder(committee.epoch()).resolve(subdirectory),
+        new Contents(
+            own,
+            start::emptyStore,
+            store -> start.ledger(store, random::nextLong),
+            start::funding,
+            certificateBytesMax),
+        random);
+    this.machine = machine;
     this.start = start;
     this.authority = authority;
-    this.salts = salts;
-    this.journal = journal;
-    this.snapshots = snapshots;
-    identity =
-        new JournalIdentity(
-                start.committee().epoch(),
-                start.committee().id(),
-                start.committee().members().get(authority).key())
-            .ofShard(start.shard());
-    tokens = TokenSet.of(start.committee());
+    this.certificateBytesMax = certificateBytesMax;
+    this.random = random;
+    identity = own;
+    journal = machine.files().disk(folder().resolve(DataMarkerFiles.JOURNAL));
+    tokens = TokenSet.of(committee);
+  }
+
+  public static EpochDirectories directories(SimulatedMachine machine, Committee committee) {
+    return new EpochDirectories(machine.files(), SimulatedMachine.DATA, committee.genesisEpoch());
+  }
+
+  /** Returns the lifecycle of a new process. */
+  public Lifecycle newLifecycle(Lifecycle.Mode mode, Lifecycle.Start kind) {
+    AuthorityMember self = start.committee().members().get(authority);
+    Supplier<UUID> ids = () -> new UUID(random.nextLong(), random.nextLong());
+    return new Lifecycle(
+        mode,
+        kind,
+        self.name(),
+        directories(machine, start.committee()),
+        start.committee(),
+        new DataLossGuard(machine.files(), SimulatedMachine.KEY, self.key(), ids));
+  }
+
+  /** Starts a single machine, as far as it goes without a pipeline. */
+  public OpenedStorage recover(Lifecycle lifecycle) throws IOException {
+    lifecycle.checkForRollback(lifecycle.open(this::lock));
+    return lifecycle.recover(this);
+  }
+
+  /** Stops a single machine whose pipeline has drained. */
+  public void stop(Lifecycle lifecycle, OpenedStorage state, boolean hasFailed) throws IOException {
+    hasVoted = lifecycle.phase() == Lifecycle.Phase.RUNNING;
+    lifecycle.stop(this, state, hasFailed);
+    lifecycle.close();
+  }
+
+  @Override
+  public void deleteAccounts() {
+    hasVoted = false; // The key's epoch is over.
+  }
+
+  /** Saving a large map takes so long that a service manager may kill the process. */
+  @Override
+  public void forceAccounts() {
+    if (hasVoted) {
+      machine.outdateCopies();
+    }
+    machine.step();
   }
 
   public PruneGuard newPruneGuard(ReplicationTracker replicas, LongSupplier nanoClock) {
@@ -95,61 +153,51 @@ public final class SimulatedAuthorityStorage {
     return journal;
   }
 
-  /** Returns an independent copy of both directories. */
-  public SimulatedAuthorityStorage copy(SplittableRandom random) {
+  /** Returns a single machine's directory on an independent copy of the machine. */
+  public SimulatedAuthorityStorage copy(boolean losesPower) {
+    SimulatedMachine other = new SimulatedMachine(machine.image().files(), random.split());
+    if (losesPower) {
+      other.files().crash();
+    }
     return new SimulatedAuthorityStorage(
-        start,
-        authority,
-        random.split(),
-        journal.copy(random.split()),
-        snapshots.copy(random.split()));
+        other, "", start, authority, certificateBytesMax, random.split());
   }
 
-  /** Replaces the contents with a backup. */
-  public void restore(SimulatedAuthorityStorage backup) {
-    journal.restore(backup.journal);
-    snapshots.restore(backup.snapshots);
+  /** Has the disk of the journal or of the snapshots fail during the next start. */
+  public void failDisk() {
+    Path below = folder().resolve(random.nextBoolean() ? DataMarkerFiles.JOURNAL : "snapshots");
+    machine.files().disk(below).failAfter(random.nextInt(8));
   }
 
-  /** Simulates a power loss: fsynced data survives, and a random part of the other data. */
-  public void crash() {
-    journal.crash();
-    snapshots.crash();
-  }
-
-  /** Simulates a process crash on a machine that keeps running. */
-  public void kill() {
-    journal.kill();
-    snapshots.kill();
-  }
-
-  public Journal openJournal(int certificateBytesMax) throws IOException {
-    int bytes = JournalSettings.bytesMin(certificateBytesMax);
-    return Journal.open(
-        new JournalEnvironment(journal, () -> 0, salts::nextLong, Runnable::run),
-        identity,
-        new JournalSettings(bytes, bytes, JournalSync.COMMIT, certificateBytesMax),
-        new JournalExpectation(0, newestSnapshotPosition()));
-  }
-
-  private long newestSnapshotPosition() throws IOException {
-    return new SnapshotStore(snapshots, identity).positions().stream().findFirst().orElse(0L);
+  /**
+   * Deletes one file of this directory or the key's marker, flips a bit in it, or adds a marker.
+   */
+  public String damage() throws IOException {
+    Map<Path, ByteBuffer> contents = machine.files().contents();
+    Path marker = SimulatedMachine.KEY.getParent();
+    List<Path> paths =
+        contents.keySet().stream()
+            .filter(path -> path.startsWith(folder()) || path.startsWith(marker))
+            .toList();
+    Path file = paths.get(random.nextInt(paths.size()));
+    long bits = Byte.SIZE * (long) Objects.requireNonNull(contents.get(file)).remaining();
+    if (SeededRandom.oneIn(8, random)) {
+      markers().write(DataMarkerFiles.NEW, "");
+      return "a stray marker";
+    } else if (bits == 0 || random.nextBoolean()) {
+      machine.files().discard(file);
+      return "the loss of " + file;
+    }
+    machine
+        .files()
+        .disk(Objects.requireNonNull(file.getParent()))
+        .flip(String.valueOf(file.getFileName()), random.nextLong(bits));
+    return "a flipped bit in " + file;
   }
 
   /** Opens a journal reader, which tolerates concurrent appends. */
   public JournalReader openReader() throws IOException {
     return JournalReader.open(journal, identity);
-  }
-
-  /** Rebuilds the state at a journal position from the newest snapshot and the journal. */
-  public StateRebuilder.RebuiltState rebuild(long position) throws IOException {
-    return new StateRebuilder(
-            journal,
-            identity,
-            new SnapshotStore(snapshots, identity),
-            store -> start.ledger(store, salts::nextLong),
-            () -> start.funding())
-        .rebuildAt(position, start::emptyStore, new SilentProgress());
   }
 
   public static UnsafeBuffer bytes(PublicKey account) {
@@ -158,9 +206,9 @@ public final class SimulatedAuthorityStorage {
 
   /** Writes a snapshot of the state at a durable journal position. */
   public void writeSnapshot(long position) throws IOException {
-    StateRebuilder.RebuiltState built = rebuild(position);
+    StateRebuilder.RebuiltState built = rebuildAt(position);
     Digest digest = StateRebuilder.digestOf(built.ledger());
-    SnapshotStore kept = new SnapshotStore(snapshots, identity);
+    SnapshotStore kept = rebuilder().snapshots();
     kept.deleteTempFile();
     kept.write(built.store(), position, digest);
     kept.prune(2);
@@ -196,16 +244,5 @@ public final class SimulatedAuthorityStorage {
       Order order = Order.read(record.orderKind(), record.order(), 0);
       firstKept.merge(order.payer(), order.sequenceNumber() + 1, Math::max);
     }
-  }
-
-  private static final class SilentProgress implements StateRebuilder.Progress {
-    @Override
-    public void skipped(long position, String why) {}
-
-    @Override
-    public void loaded(long entries) {}
-
-    @Override
-    public void replayed(long position, long to) {}
   }
 }

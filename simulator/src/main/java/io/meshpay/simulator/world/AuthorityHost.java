@@ -1,10 +1,11 @@
 package io.meshpay.simulator.world;
 
-import static java.util.Objects.requireNonNull;
-
 import io.meshpay.core.change.codec.BlobId;
 import io.meshpay.core.change.message.Answer;
 import io.meshpay.core.change.plan.ChangePlan;
+import io.meshpay.core.data.DataRefusedException;
+import io.meshpay.core.data.EpochDirectories;
+import io.meshpay.core.lifecycle.Lifecycle;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.CommitteeChain;
 import io.meshpay.protocol.committee.Endpoint;
@@ -20,7 +21,7 @@ import io.meshpay.simulator.engine.EventScheduler;
 import io.meshpay.simulator.engine.SeededRandom;
 import io.meshpay.simulator.engine.SimulatorMessages;
 import io.meshpay.simulator.replica.JournalHistory;
-import io.meshpay.simulator.replica.SimulatedAuthorityStorage;
+import io.meshpay.simulator.replica.SimulatedMachine;
 import io.meshpay.simulator.world.SimulatedNetwork.Node;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -43,6 +44,7 @@ final class AuthorityHost implements Node {
   private final Endpoint endpoint;
   private final SplittableRandom random;
   private final EventScheduler.Clock clock;
+  private final SimulatedMachine machine;
 
   /** One authority for each epoch that this machine has started, oldest first. */
   private final List<AuthorityNode> authorities = new ArrayList<>();
@@ -66,6 +68,12 @@ final class AuthorityHost implements Node {
     this.endpoint = endpoint;
     random = world.seededRandom().streamFor(name);
     clock = world.scheduler().new Clock();
+    machine = new SimulatedMachine(random.split());
+    machine.allowCrashes(world.has(Fault.LIFECYCLE_CRASH) ? random.nextInt(2) : 0);
+  }
+
+  SimulatedMachine machine() {
+    return machine;
   }
 
   @Override
@@ -90,6 +98,7 @@ final class AuthorityHost implements Node {
   void join(SimulatedEpoch epoch, SigningKey key) {
     current = new AuthorityNode(world, this, epoch, key, random.split());
     authorities.add(current);
+    machine.onNewKey();
     if (changes == null && world.changes().count() > 0) {
       changes =
           new MemberChangeService(
@@ -103,14 +112,11 @@ final class AuthorityHost implements Node {
     start();
   }
 
-  /**
-   * Shuts the current authority down permanently.
-   *
-   * @param isHistoryComplete whether it has executed exactly what the next opening lists
-   */
-  void leaveEpoch(boolean isHistoryComplete) {
-    withAuthority(authority -> authority.archive(isHistoryComplete));
-    halt();
+  /** Leaves the epoch of the current authority, which is not running. */
+  void leaveEpoch(EpochDirectories directories) throws IOException {
+    if (current != null) {
+      current.archive(directories);
+    }
     current = null;
   }
 
@@ -191,21 +197,49 @@ final class AuthorityHost implements Node {
 
   /** Recovers from disk and starts. If that fails, schedules another attempt. */
   void start() {
+    start(Lifecycle.Start.NORMAL);
+  }
+
+  private void start(Lifecycle.Start kind) {
     if (isRunning || isDestroyed) {
       return;
     }
     isRunning = true;
-    try {
-      if (current != null) {
-        current.start(changes != null && changes.isStopped());
-      }
+    if (changes != null && !run(changes::enterStoredEpoch)) {
+      return;
+    }
+    if (world.has(Fault.OLD_COPY)
+        && current != null
+        && current.epoch().isHonest(this)
+        && random.nextBoolean()
+        && ((changes != null && changes.loseRecords()) || machine.restoreOutdatedCopy())) {
+      trace("is given outdated data");
+    }
+    AuthorityNode authority = current;
+    if (run(authority == null ? this::startChanges : () -> authority.start(kind))) {
       world.reachable(this);
-      if (changes != null) {
-        changes.start(current);
+    }
+  }
+
+  /** A member takes part in changes only once it has decided whether it votes. */
+  void startChanges() throws IOException {
+    if (changes != null) {
+      changes.start(current);
+    }
+  }
+
+  /** Runs calls of the lifecycle, and returns false if the process has ended in them. */
+  boolean run(SimulatedMachine.DiskAction calls) {
+    try {
+      machine.run(calls);
+      return true;
+    } catch (IOException | SimulatedMachine.StepCrash failure) {
+      trace("fails: " + failure.getMessage());
+      stop(random.nextBoolean());
+      if (failure instanceof DataRefusedException refusal && !refusal.isTransient()) {
+        machine.onRefused(name, refusal);
       }
-    } catch (IOException e) {
-      trace("cannot start: " + e.getMessage());
-      stop(true);
+      return false;
     }
   }
 
@@ -216,12 +250,44 @@ final class AuthorityHost implements Node {
    */
   void stop(boolean isPowerLoss) {
     trace(isPowerLoss ? "loses power" : "is killed");
-    withAuthority(authority -> authority.crash(isPowerLoss));
-    if (changes != null) {
-      changes.crash(isPowerLoss);
+    withAuthority(AuthorityNode::onCrash);
+    halt();
+    if (isPowerLoss) {
+      machine.files().crash();
+    } else {
+      machine.files().kill();
+    }
+    world.scheduler().after(restartMicros(), this::start);
+  }
+
+  /** Stops cleanly and restarts after a random delay. */
+  void restart() {
+    withAuthority(AuthorityNode::checkSecondStart);
+    if (stopCleanly()) {
+      if (SeededRandom.oneIn(8, random)) {
+        machine.moveKey();
+      }
+      withAuthority(AuthorityNode::checkDamagedStart);
+      world.scheduler().after(restartMicros(), this::start);
+    }
+  }
+
+  /** Stops cleanly and starts the epoch that has just been stored. */
+  void moveOn(Lifecycle.Start kind) {
+    if (stopCleanly()) {
+      start(kind);
+    }
+  }
+
+  private boolean stopCleanly() {
+    trace("stops");
+    withAuthority(AuthorityNode::drainAndGetLedger);
+    if (current != null && !run(current::stop)) {
+      return false;
     }
     halt();
-    world.scheduler().after(restartMicros(), this::start);
+    machine.files().kill(); // The disk faults of a process end with it.
+    return true;
   }
 
   private void halt() {
@@ -238,25 +304,27 @@ final class AuthorityHost implements Node {
   }
 
   /**
-   * Takes a backup now and restores it later in the same epoch, an operator error that the manual
-   * forbids. The authority must count as faulty, because it may vote twice for one sequence number.
+   * Copies the machine now and restores the copy later in the same epoch, an operator error that
+   * the manual forbids. The authority must count as faulty: if the copy includes the key's marker,
+   * or its run has crashed, only the peers can notice the loss, and it may vote twice before they
+   * do.
    */
   void restoreLater(SimulatedEpoch epoch, long micros) {
     AuthorityNode authority = authorityIn(epoch);
     if (authority == null) {
       return;
     }
-    SimulatedAuthorityStorage backup = authority.storage().copy(random);
+    SimulatedMachine.Image backup = machine.image();
     world
         .scheduler()
         .after(
             micros,
             () -> {
-              if (authority() == authority && !isDestroyed) {
+              if (authority() == authority && isUp()) {
+                stop(false);
                 trace("is restored from an old backup");
-                halt();
-                authority.restore(backup);
-                start();
+                machine.restore(backup, random.nextBoolean());
+                authority.onRestored();
               }
             });
   }
@@ -310,7 +378,7 @@ final class AuthorityHost implements Node {
       case LinkRequest request -> {
         boolean isForged =
             byzantine != null || (world.has(Fault.FORGED_LINKS) && world.isInFaultPhase());
-        CommitteeChain chain = requireNonNull(service.chain());
+        CommitteeChain chain = service.chain();
         send(
             from,
             isForged && random.nextBoolean()

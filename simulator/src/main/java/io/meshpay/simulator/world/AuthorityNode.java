@@ -5,10 +5,14 @@ import static java.util.Objects.requireNonNull;
 import io.meshpay.core.change.member.ChangeLedger;
 import io.meshpay.core.change.member.PipelineLedger;
 import io.meshpay.core.change.message.MemberHealth;
+import io.meshpay.core.data.DataMarkerFiles;
+import io.meshpay.core.data.EpochDirectories;
+import io.meshpay.core.lifecycle.Lifecycle;
 import io.meshpay.pipeline.AuthorityIdentity;
 import io.meshpay.pipeline.FailureListeners;
 import io.meshpay.pipeline.Pipeline;
 import io.meshpay.pipeline.PipelineLimits;
+import io.meshpay.pipeline.commit.LocalCommit;
 import io.meshpay.pipeline.request.SlotQueue;
 import io.meshpay.protocol.crypto.Signer;
 import io.meshpay.protocol.crypto.SigningKey;
@@ -39,8 +43,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The authority of one epoch on one machine: the production pipeline, journal and recovery code on
- * a simulated disk.
+ * The authority of one epoch on one machine: the production lifecycle, pipeline and journal on a
+ * simulated disk.
  */
 final class AuthorityNode {
   private static final int SLOTS = 8;
@@ -66,6 +70,11 @@ final class AuthorityNode {
 
   private boolean hasCompleteHistory;
 
+  /** Whether the running process has heard its peers, and whether it has then tried to vote. */
+  private boolean isDeciding;
+
+  private boolean isDecided;
+
   /** The contents of its {@code peers} file. */
   private SimulatedPeerServices.SavedProgress saved = SimulatedPeerServices.SavedProgress.NONE;
 
@@ -87,8 +96,10 @@ final class AuthorityNode {
     this.random = random;
     index = epoch.indexOf(host);
     signer = world.scenario().signatures().signer(key);
-    storage = new SimulatedAuthorityStorage(epoch.start(), index, random);
     messageBytesMax = MessageLimits.of(epoch.committee()).messageBytesMax();
+    storage =
+        new SimulatedAuthorityStorage(
+            host.machine(), "", epoch.start(), index, messageBytesMax, random.split());
   }
 
   String name() {
@@ -149,21 +160,23 @@ final class AuthorityNode {
 
   /** Returns whether the authority has finished starting. */
   boolean isReady() {
-    return incarnation != null && !hasDiskFailed && incarnation.peers.isDecided();
+    return incarnation != null && !hasDiskFailed && isDecided;
   }
 
-  /**
-   * Recovers from disk and starts.
-   *
-   * @param isStopped whether a change has ended this epoch's voting
-   */
-  void start(boolean isStopped) throws IOException {
-    Incarnation launched = open();
-    if (isStopped) {
-      var _ = launched.pipeline.stopEpoch(() -> {});
+  Lifecycle lifecycle() {
+    return requireNonNull(incarnation, "the authority is not running").lifecycle;
+  }
+
+  /** Recovers from disk and starts. It votes later, in {@link #decide}. */
+  void start(Lifecycle.Start kind) throws IOException {
+    if (world.has(Fault.DISK_FAILURE) && world.isInFaultPhase() && SeededRandom.oneIn(8, random)) {
+      storage.failDisk();
     }
+    Incarnation launched = open(storage.newLifecycle(Lifecycle.Mode.SINGLE, kind));
     incarnation = launched;
     hasDiskFailed = false;
+    isDeciding = false;
+    isDecided = false;
     links.clear();
     trace(
         "starts epoch "
@@ -172,20 +185,133 @@ final class AuthorityNode {
             + launched.ledger.journalPosition());
     epoch.checker().checkAfterRestart(index, launched.ledger, new AccountView(storage.tokens()));
     launched.peers.start(saved);
+    if (!launched.lifecycle.isReadOnly()) {
+      host.machine().onAccepted(name());
+    }
+    if (!launched.lifecycle.awaitsPeers()) {
+      decideSoon();
+    }
   }
 
-  private Incarnation open() throws IOException {
+  /** Ends the wait for the peers, in an event of its own because the process may crash in it. */
+  void decideSoon() {
+    if (!isDeciding) {
+      isDeciding = true;
+      afterUnlessHalted(0, () -> host.run(this::decide));
+    }
+  }
+
+  private void decide() throws IOException {
+    Lifecycle lifecycle = lifecycle();
+    lifecycle.onPeersHeard();
+    if (lifecycle.isReadOnly() || !lifecycle.revocation().isEmpty()) {
+      var _ = lifecycle.beginVoting();
+    } else {
+      host.machine().runAndOutdateCopies(lifecycle::beginVoting);
+    }
+    trace(lifecycle.mayVote() ? "votes" : "does not vote");
+    isDecided = true;
+    if (lifecycle.isReadOnly() || host.machine().hasNewerData()) {
+      afterUnlessHalted(host.restartMicros(), this::replaceBackup);
+    }
+    if (!lifecycle.isReadOnly()) {
+      host.startChanges();
+    }
+  }
+
+  /** The operator puts the newest data back or, if the copy has displaced it, unmarks the copy. */
+  private void replaceBackup() {
+    host.restart();
+    host.machine().putNewestBack();
+    host.run(() -> host.machine().files().disk(storage.folder()).delete(DataMarkerFiles.BACKUP));
+  }
+
+  void revoke(String evidence) {
+    lifecycle().revoke(evidence);
+    decideSoon();
+  }
+
+  private void afterUnlessHalted(long micros, Runnable task) {
+    Incarnation current = incarnation;
+    world
+        .scheduler()
+        .after(
+            micros,
+            () -> {
+              if (incarnation == current && current != null) {
+                task.run();
+              }
+            });
+  }
+
+  /** Stops once the pipeline has drained: cleanly, or sometimes as after a fatal error. */
+  void stop() throws IOException {
+    Incarnation current = requireNonNull(incarnation);
+    boolean hasFailed = world.has(Fault.RESTART) && SeededRandom.oneIn(8, random);
+    if (hasFailed) {
+      current.lifecycle.halt();
+    }
+    current.pipeline.close();
+    saved = current.peers.progress();
+    storage.stop(current.lifecycle, current.state, hasFailed);
+  }
+
+  /** Requires that a second process cannot use the key of the running one. */
+  void checkSecondStart() {
+    Lifecycle second = storage.newLifecycle(Lifecycle.Mode.SINGLE, Lifecycle.Start.NORMAL);
+    try {
+      if (random.nextBoolean()) {
+        second.inspect();
+      } else {
+        var _ = second.open(() -> storage);
+      }
+    } catch (IOException refusal) {
+      return;
+    }
+    if (!second.isReadOnly()) {
+      throw Invariant.ONE_VOTE.violation("two processes run the key of " + name());
+    }
+  }
+
+  /**
+   * Checks, on a copy of cleanly stopped data, that one damaged file either prevents the start or
+   * loses nothing. The operator may first check the data, or only read it.
+   */
+  void checkDamagedStart() {
+    SimulatedAuthorityStorage copy = storage.copy(false);
+    Lifecycle.Mode mode =
+        SeededRandom.oneIn(4, random) ? Lifecycle.Mode.READ_ONLY : Lifecycle.Mode.SINGLE;
+    try {
+      trace("tries a copy of its data with " + copy.damage());
+      if (random.nextBoolean()) {
+        Lifecycle check = copy.newLifecycle(mode, Lifecycle.Start.NORMAL);
+        check.inspect();
+        check.checkForRollback(copy);
+        var _ = check.verify(copy);
+      }
+      Ledger ledger = copy.recover(copy.newLifecycle(mode, Lifecycle.Start.NORMAL)).ledger();
+      if (mode == Lifecycle.Mode.SINGLE) {
+        epoch.checker().checkAfterRestart(index, ledger, new AccountView(copy.tokens()));
+      }
+    } catch (IOException refusal) {
+      trace("refuses the copy: " + refusal.getMessage());
+    }
+  }
+
+  private Incarnation open(Lifecycle lifecycle) throws IOException {
     // Only a ring of this size or more reserves a slot for the authority's own tasks.
     int slots = world.has(Fault.CLIENT_FLOOD) ? SlotQueue.SLOTS_PER_RESERVED : SLOTS;
     SteppedPipeline opened =
         SteppedPipeline.open(
-            storage,
+            storage.recover(lifecycle),
             new AuthorityIdentity(epoch.committee(), index, signer),
             world.scenario().signatures().verifier(),
             new PipelineLimits(
                 slots, messageBytesMax, BATCH_SLOTS_MAX, LEAVES_MAX, random.nextBoolean()),
             host.clock()::epochMicros,
-            new FailureListeners(broken -> onDiskFailure(), failure -> {}));
+            new FailureListeners(broken -> onDiskFailure(), failure -> {}),
+            LocalCommit::new);
+    lifecycle.attach(opened);
     if (world.has(Fault.RECYCLED_CENT) && !world.has(Fault.FULL_ACCOUNT_MAP)) {
       opened
           .ledger()
@@ -203,7 +329,7 @@ final class AuthorityNode {
             peers.inbox()::memberOf,
             () -> isCurrentIncarnation(peers),
             this::planTurn);
-    return new Incarnation(world, this, opened, history, peers, random);
+    return new Incarnation(world, this, lifecycle, opened, history, peers, random);
   }
 
   /** Returns whether {@code peers} belongs to the currently running process. */
@@ -215,27 +341,13 @@ final class AuthorityNode {
   private void onDiskFailure() {
     trace("has a disk failure");
     hasDiskFailed = true;
-    Incarnation broken = incarnation;
-    world
-        .scheduler()
-        .after(
-            host.restartMicros(),
-            () -> {
-              if (incarnation == broken && broken != null) {
-                host.stop(random.nextBoolean());
-              }
-            });
+    afterUnlessHalted(host.restartMicros(), () -> host.stop(random.nextBoolean()));
   }
 
-  /** Loses what a killed process or, in a power loss, the machine had not made durable. */
-  void crash(boolean isPowerLoss) {
+  /** The {@code peers} file is saved now and then, so it may be recent after a crash. */
+  void onCrash() {
     if (incarnation != null && !hasDiskFailed && random.nextBoolean()) {
       saved = incarnation.peers.progress();
-    }
-    if (isPowerLoss) {
-      storage.crash();
-    } else {
-      storage.kill();
     }
   }
 
@@ -246,14 +358,20 @@ final class AuthorityNode {
 
   MemberHealth health() {
     Incarnation current = incarnation;
-    return current == null ? new MemberHealth(false, false, false) : current.peers.health();
+    if (current == null) {
+      return new MemberHealth(false, false, false);
+    }
+    Lifecycle lifecycle = current.lifecycle;
+    return new MemberHealth(
+        lifecycle.isEnabled() && !hasDiskFailed,
+        !lifecycle.revocation().isEmpty(),
+        current.peers.allowsWithdrawals());
   }
 
   /** Keeps the data of an ended epoch for history requests, if it is complete. */
-  void archive(boolean isHistoryComplete) {
-    hasCompleteHistory = isHistoryComplete;
-    // The disk faults of an epoch end with it.
-    storage.kill();
+  void archive(EpochDirectories directories) throws IOException {
+    long number = epoch.committee().epoch();
+    hasCompleteHistory = directories.epochs().contains(number) && directories.isComplete(number);
   }
 
   boolean hasCompleteHistory() {
@@ -265,9 +383,11 @@ final class AuthorityNode {
     incarnation = null;
   }
 
-  /** Replaces the data of a halted authority with a backup. */
-  void restore(SimulatedAuthorityStorage backup) {
-    storage.restore(backup);
+  /** A restore replaces the {@code peers} file too, and may fill the disk. */
+  void onRestored() {
+    if (world.has(Fault.FULL_DISK)) {
+      host.machine().files().disk(storage.folder()).fill();
+    }
     saved = SimulatedPeerServices.SavedProgress.NONE;
   }
 
@@ -289,10 +409,10 @@ final class AuthorityNode {
    * Checks that a power loss at this moment would preserve the state behind every response sent.
    */
   private void checkDurability() {
-    SimulatedAuthorityStorage left = storage.copy(random.split());
-    left.crash();
+    SimulatedAuthorityStorage left = storage.copy(true);
     try {
-      Ledger ledger = left.rebuild(left.openJournal(messageBytesMax).position()).ledger();
+      Ledger ledger =
+          left.recover(left.newLifecycle(Lifecycle.Mode.SINGLE, Lifecycle.Start.NORMAL)).ledger();
       epoch.checker().checkDurable(index, ledger, new AccountView(left.tokens()));
     } catch (IOException e) {
       throw Invariant.DURABLE_VOTE.violation(name() + " could not restart: " + e, e);

@@ -70,26 +70,36 @@ public enum Fault {
   POWER_CUT {
     @Override
     void inject(SimulatedWorld world, SplittableRandom random) {
-      Runnable crash = () -> world.anyHost(random, host -> host.stop(true));
-      world.repeatDuringFaultPhase(random, crash);
-      world
-          .changes()
-          .beforeEveryChange(
-              () -> world.scheduler().after(ChangeSchedule.raceMicros(random), crash));
+      hitHosts(world, random, host -> host.stop(true));
     }
   },
   KILL {
     @Override
     void inject(SimulatedWorld world, SplittableRandom random) {
-      Runnable crash = () -> world.anyHost(random, host -> host.stop(false));
-      world.repeatDuringFaultPhase(random, crash);
-      world
-          .changes()
-          .beforeEveryChange(
-              () -> world.scheduler().after(ChangeSchedule.raceMicros(random), crash));
+      hitHosts(world, random, host -> host.stop(false));
     }
   },
-
+  /** An authority stops cleanly, and a copy of its data is started with one damaged file. */
+  RESTART(Fault.OCCASIONAL) {
+    @Override
+    void inject(SimulatedWorld world, SplittableRandom random) {
+      hitHosts(world, random, AuthorityHost::restart);
+    }
+  },
+  /** An authority crashes at any disk operation of its start, clean stop or epoch switch. */
+  LIFECYCLE_CRASH(Fault.OCCASIONAL) {
+    @Override
+    void inject(SimulatedWorld world, SplittableRandom random) {
+      hitHosts(world, random, host -> host.machine().allowCrashes(2));
+    }
+  },
+  /** An honest authority is started on data that it must refuse, and then on its newest data. */
+  OLD_COPY(Fault.OCCASIONAL) {
+    @Override
+    void inject(SimulatedWorld world, SplittableRandom random) {
+      hitHosts(world, random, host -> host.machine().takeCopy());
+    }
+  },
   /** An fsync or write fails and loses the data that it should have stored. */
   DISK_FAILURE {
     @Override
@@ -455,6 +465,16 @@ public enum Fault {
   /** The fault occurs in one of so many runs of a scenario that has several faults. */
   int rarity() {
     return rarity;
+  }
+
+  /** Hits a random machine repeatedly during the fault phase, and once during every change. */
+  private static void hitHosts(
+      SimulatedWorld world, SplittableRandom random, Consumer<AuthorityHost> fault) {
+    Runnable hit = () -> world.anyHost(random, fault);
+    world.repeatDuringFaultPhase(random, hit);
+    world
+        .changes()
+        .beforeEveryChange(() -> world.scheduler().after(ChangeSchedule.raceMicros(random), hit));
   }
 
   /** Floods all authorities at once, at a random time while wallets are paying. */

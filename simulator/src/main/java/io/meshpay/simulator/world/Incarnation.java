@@ -1,6 +1,8 @@
 package io.meshpay.simulator.world;
 
 import io.meshpay.authority.peer.PeerMessageHandler;
+import io.meshpay.core.data.OpenedStorage;
+import io.meshpay.core.lifecycle.Lifecycle;
 import io.meshpay.pipeline.Pipeline;
 import io.meshpay.pipeline.driver.SteppingDriver;
 import io.meshpay.pipeline.request.AuxiliaryService;
@@ -19,6 +21,8 @@ final class Incarnation {
   private static final long TURN_MICROS = 5;
   private static final long TURN_MICROS_MAX = 500;
 
+  final Lifecycle lifecycle;
+  final OpenedStorage state;
   final Pipeline pipeline;
   final SteppingDriver driver;
   final Ledger ledger;
@@ -36,6 +40,7 @@ final class Incarnation {
   Incarnation(
       SimulatedWorld world,
       AuthorityNode node,
+      Lifecycle lifecycle,
       SteppedPipeline opened,
       CheckedHistoryQueue history,
       SimulatedPeerServices peers,
@@ -45,6 +50,8 @@ final class Incarnation {
     this.history = history;
     this.peers = peers;
     this.random = random;
+    this.lifecycle = lifecycle;
+    state = opened.state();
     pipeline = opened.pipeline();
     driver = opened.driver();
     ledger = opened.ledger();

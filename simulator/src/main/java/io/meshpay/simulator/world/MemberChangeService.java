@@ -8,10 +8,13 @@ import io.meshpay.core.change.member.ChangeParticipant;
 import io.meshpay.core.change.member.ChangePorts;
 import io.meshpay.core.change.message.Answer;
 import io.meshpay.core.change.message.MemberHealth;
+import io.meshpay.core.change.message.MemberPhase;
 import io.meshpay.core.change.message.Query;
 import io.meshpay.core.change.opening.Opening;
 import io.meshpay.core.change.plan.Approval;
 import io.meshpay.core.change.plan.ChangePlan;
+import io.meshpay.core.data.EpochDirectories;
+import io.meshpay.core.lifecycle.Lifecycle;
 import io.meshpay.protocol.committee.AuthorityMember;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.CommitteeChain;
@@ -22,12 +25,16 @@ import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.simulator.engine.SeededRandom;
 import io.meshpay.simulator.invariant.Invariant;
+import io.meshpay.simulator.replica.SimulatedAuthorityStorage;
+import io.meshpay.simulator.replica.SimulatedMachine;
 import io.meshpay.simulator.world.SimulatedNetwork.Node;
 import io.meshpay.state.disk.SimulatedDisk;
 import io.meshpay.state.epoch.EpochState;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
@@ -46,6 +53,7 @@ final class MemberChangeService implements ChangeHost {
   private final SimulatedWorld world;
   private final AuthorityHost host;
   private final SplittableRandom random;
+  private final EpochDirectories directories;
   private final SimulatedDisk disk;
   private final Set<PublicKey> keys = new HashSet<>();
   private final MemberDialer dialer;
@@ -61,6 +69,17 @@ final class MemberChangeService implements ChangeHost {
   private long wakeAtMicros = Long.MAX_VALUE;
   private boolean isDiskFailing;
 
+  /** The phase that the lifecycle knows of. */
+  private MemberPhase phase = MemberPhase.VOTING;
+
+  /** Whether this process has seen its epoch stop, and whether any has. */
+  private boolean hasSeenStop;
+
+  private boolean hasStopped;
+
+  /** The committee that the machine last tried to store. */
+  private @Nullable Committee storing;
+
   MemberChangeService(
       SimulatedWorld world,
       AuthorityHost host,
@@ -74,14 +93,42 @@ final class MemberChangeService implements ChangeHost {
     this.key = key;
     this.standbyPlan = standbyPlan;
     this.random = random;
-    disk = new SimulatedDisk(random.split());
+    directories = SimulatedAuthorityStorage.directories(host.machine(), committee);
+    disk = host.machine().files().disk(directories.change());
     dialer = new MemberDialer(world, host);
     keys.add(key);
   }
 
-  /** Returns whether the pipeline must start stopped. */
-  boolean isStopped() throws IOException {
-    return ChangeParticipant.isStopped(disk, committee);
+  /** Enters the next epoch if the switch has reached its commit point. */
+  void enterStoredEpoch() throws IOException {
+    if (storing != null
+        && EpochDirectories.laterEpochs(directories.disk(), directories.data())
+            .contains(storing.epoch())
+        && directories.disk().exists(directories.committee(storing.epoch()))) {
+      host.leaveEpoch(directories);
+      committee = storing;
+      storing = null;
+      standbyPlan = null;
+      hasStopped = false;
+      if (directories.hasRetired(committee.epoch())) {
+        keys.clear();
+      } else {
+        SimulatedEpoch epoch = world.epoch(committee.epoch());
+        key = committee.members().get(epoch.indexOf(host)).key();
+        keys.retainAll(Set.of(key));
+        host.join(epoch, world.keys().of(key));
+      }
+    }
+  }
+
+  /** Loses the records of a change that has stopped this member, at most once for each step. */
+  boolean loseRecords() {
+    if (!hasStopped) {
+      return false;
+    }
+    hasStopped = false;
+    host.machine().lose(directories.change());
+    return true;
   }
 
   /**
@@ -104,8 +151,10 @@ final class MemberChangeService implements ChangeHost {
     } else {
       participant = ChangeParticipant.retired(committee, ports);
     }
+    phase = participant.phase();
+    hasSeenStop = false;
     wakeAtMicros = Long.MAX_VALUE;
-    tick();
+    execute(() -> {});
   }
 
   /** Queues a task for the participant's thread. */
@@ -133,15 +182,7 @@ final class MemberChangeService implements ChangeHost {
 
   void halt() {
     participant = null;
-  }
-
-  void crash(boolean isPowerLoss) {
     isDiskFailing = false;
-    if (isPowerLoss) {
-      disk.crash();
-    } else {
-      disk.kill();
-    }
   }
 
   /** Lets the given number of disk operations succeed; the machine loses power during the next. */
@@ -173,6 +214,9 @@ final class MemberChangeService implements ChangeHost {
       world.changes().checkLink(next);
     }
     long dueMicros = current.tick();
+    if (!recordPhase(current.phase())) {
+      return;
+    }
     host.withAuthority(AuthorityNode::planTurn);
     if (dueMicros < wakeAtMicros) {
       wakeAtMicros = dueMicros;
@@ -188,15 +232,37 @@ final class MemberChangeService implements ChangeHost {
     crashIfDiskFailed();
   }
 
-  /** Returns the chain from which this machine serves links, or null if it is not running. */
-  @Nullable CommitteeChain chain() {
-    return participant == null ? null : participant.chain();
+  /** Tells the lifecycle of a new phase, and returns false if the process crashes meanwhile. */
+  private boolean recordPhase(MemberPhase now) {
+    AuthorityNode authority = host.authority();
+    if (now == phase || authority == null) {
+      return true;
+    }
+    hasSeenStop |= phase == MemberPhase.VOTING && now == MemberPhase.STOPPED;
+    phase = now;
+    SimulatedMachine.DiskAction step = () -> authority.lifecycle().onChangeStep(now);
+    if (now == MemberPhase.FOLLOWING) {
+      return host.run(step);
+    }
+    boolean isRecorded = host.run(() -> host.machine().runAndOutdateCopies(step));
+    hasStopped |= isRecorded;
+    return isRecorded;
+  }
+
+  /** Returns the chain from which this machine serves links. */
+  CommitteeChain chain() {
+    return participant == null ? committee.chain() : participant.chain();
   }
 
   void onRequest(ChangeRequest request, Consumer<ChangeResponse> reply) {
-    if (participant != null) {
-      participant.onRequest(request, reply);
-      tick();
+    ChangeParticipant current = participant;
+    if (current != null) {
+      List<ChangeResponse> responses = new ArrayList<>();
+      current.onRequest(request, responses::add);
+      if (recordPhase(current.phase())) {
+        responses.forEach(reply);
+        tick();
+      }
     }
   }
 
@@ -261,33 +327,41 @@ final class MemberChangeService implements ChangeHost {
 
   @Override
   public void start(Committee next, Opening opening, EpochState state, boolean isHistoryComplete) {
-    SimulatedEpoch epoch = world.changes().open(next, opening, state);
+    var _ = world.changes().open(next, opening, state);
+    AuthorityNode authority = host.authority();
     switchTo(
         next,
         isHistoryComplete,
-        () -> {
-          key = next.members().get(epoch.indexOf(host)).key();
-          keys.retainAll(Set.of(key));
-          host.join(epoch, world.keys().of(key));
-        });
+        authority == null
+            ? () -> directories.install(next, opening, state)
+            : () -> authority.lifecycle().switchEpoch(next, opening, state));
   }
 
   @Override
   public void retire(Committee next, boolean isHistoryComplete) {
     world.changes().checkLink(next);
-    switchTo(next, isHistoryComplete, keys::clear);
+    AuthorityNode authority = host.authority();
+    switchTo(
+        next,
+        isHistoryComplete,
+        authority == null
+            ? () -> directories.install(next)
+            : () -> authority.lifecycle().retire(next));
   }
 
-  /** The switch takes time, so the process can crash before it is durable. */
-  private void switchTo(Committee next, boolean isHistoryComplete, Runnable enter) {
+  /** The switch takes time, and the process can crash at each of its steps. */
+  private void switchTo(
+      Committee next, boolean isHistoryComplete, SimulatedMachine.DiskAction store) {
     afterUnlessHalted(
         SeededRandom.logUniform(SWITCH_MICROS_MIN, SWITCH_MICROS_MAX, random),
         () -> {
-          host.leaveEpoch(isHistoryComplete);
-          committee = next;
-          standbyPlan = null;
-          enter.run();
-          host.start();
+          storing = next;
+          AuthorityNode authority = host.authority();
+          if ((authority == null
+                  || host.run(() -> authority.lifecycle().endEpoch(isHistoryComplete)))
+              && host.run(store)) {
+            host.moveOn(hasSeenStop ? Lifecycle.Start.WITNESSED : Lifecycle.Start.NORMAL);
+          }
         });
   }
 }

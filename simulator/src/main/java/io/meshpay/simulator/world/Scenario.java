@@ -53,6 +53,9 @@ public record Scenario(
           Fault.DELAY,
           Fault.POWER_CUT,
           Fault.KILL,
+          Fault.RESTART,
+          Fault.LIFECYCLE_CRASH,
+          Fault.OLD_COPY,
           Fault.DISK_FAILURE,
           Fault.EQUIVOCATING_GATEWAY,
           Fault.FULL_ACCOUNT_MAP);
@@ -94,7 +97,14 @@ public record Scenario(
               CALM.with(EnumSet.of(Fault.LOSS, Fault.REPETITION, Fault.DELAY, Fault.PARTITION)),
               "crashes",
               CALM.with(
-                  EnumSet.of(Fault.POWER_CUT, Fault.KILL, Fault.WALLET_KILL, Fault.GATEWAY_KILL)),
+                  EnumSet.of(
+                      Fault.POWER_CUT,
+                      Fault.KILL,
+                      Fault.RESTART,
+                      Fault.LIFECYCLE_CRASH,
+                      Fault.OLD_COPY,
+                      Fault.WALLET_KILL,
+                      Fault.GATEWAY_KILL)),
               "disks",
               CALM.with(
                   EnumSet.of(

@@ -8,7 +8,6 @@ import io.meshpay.authority.peer.chain.ChainRequestHandler;
 import io.meshpay.authority.peer.equivocation.Equivocation;
 import io.meshpay.authority.peer.equivocation.EquivocationDetector;
 import io.meshpay.authority.peer.sync.AntiEntropy;
-import io.meshpay.core.change.message.MemberHealth;
 import io.meshpay.mesh.fair.Sender;
 import io.meshpay.pipeline.Pipeline;
 import io.meshpay.protocol.certificate.Certificate;
@@ -55,8 +54,6 @@ public final class SimulatedPeerServices
   private final CheckedInbox inbox;
   private final PruneGuard pruneGuard;
   private long wakeAtMicros = Long.MAX_VALUE;
-  private boolean isDecided;
-  private boolean hasLostData;
 
   SimulatedPeerServices(
       SimulatedWorld world,
@@ -160,16 +157,8 @@ public final class SimulatedPeerServices
     peers.connected(authority);
   }
 
-  /**
-   * Returns whether the authority has either started voting or determined that it must not vote.
-   */
-  boolean isDecided() {
-    return isDecided;
-  }
-
-  MemberHealth health() {
-    boolean canVote = isDecided && !hasLostData && !node.hasDiskFailed();
-    return new MemberHealth(canVote, hasLostData, peers.view().contact().allowsWithdrawals());
+  boolean allowsWithdrawals() {
+    return peers.view().contact().allowsWithdrawals();
   }
 
   @Override
@@ -197,12 +186,10 @@ public final class SimulatedPeerServices
 
   /** Schedules the next timer. Call this after every event. */
   void scheduleWakeup() {
-    if (!isDecided && peers.isInformed()) {
-      isDecided = true;
-      world.trace().log(node.name(), "votes");
-      pipeline.setVoting(true);
+    if (peers.isInformed()) {
+      node.decideSoon();
     }
-    boolean isWithdrawing = peers.view().contact().allowsWithdrawals();
+    boolean isWithdrawing = allowsWithdrawals();
     pipeline.setWithdrawing(isWithdrawing);
     node.setWithdrawing(isWithdrawing);
     long dueMicros =
@@ -238,9 +225,7 @@ public final class SimulatedPeerServices
       throw Invariant.NOTHING_FORGOTTEN.violation(node.name() + " has lost " + missing);
     }
     world.trace().log(node.name(), STALE);
-    isDecided = true;
-    hasLostData = true;
-    pipeline.setVoting(false);
+    node.revoke("it has lost " + missing);
   }
 
   @Override

@@ -9,9 +9,11 @@ import io.meshpay.cluster.credit.CreditRequest;
 import io.meshpay.cluster.credit.ShardCredits;
 import io.meshpay.cluster.log.ReplicatedFiles;
 import io.meshpay.core.change.codec.FieldWriter;
+import io.meshpay.core.lifecycle.Lifecycle;
 import io.meshpay.pipeline.AuthorityIdentity;
 import io.meshpay.pipeline.FailureListeners;
 import io.meshpay.pipeline.PipelineLimits;
+import io.meshpay.pipeline.commit.LocalCommit;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.ShardMap;
 import io.meshpay.protocol.message.MessageLimits;
@@ -21,6 +23,7 @@ import io.meshpay.simulator.engine.SignatureMode;
 import io.meshpay.simulator.replica.EpochStart;
 import io.meshpay.simulator.replica.SimulatedAuthorityStorage;
 import io.meshpay.simulator.replica.SimulatedGenesis;
+import io.meshpay.simulator.replica.SimulatedMachine;
 import io.meshpay.simulator.replica.SteppedPipeline;
 import io.meshpay.state.disk.DiskFile;
 import io.meshpay.state.disk.ReadableDisk;
@@ -59,17 +62,25 @@ final class ShardCreditsTest {
   void open() throws IOException {
     Committee committee = genesis.committee();
     Shard shard = Shard.of(ShardMap.of(committee, 2), 0);
+    int messageBytesMax = MessageLimits.of(committee, 1).messageBytesMax();
+    SplittableRandom random = new SplittableRandom(1);
     storage =
         new SimulatedAuthorityStorage(
-            EpochStart.of(genesis, shard, genesis.entriesMax()), 0, new SplittableRandom(1));
+            new SimulatedMachine(random),
+            "",
+            EpochStart.of(genesis, shard, genesis.entriesMax()),
+            0,
+            messageBytesMax,
+            random);
     opened =
         SteppedPipeline.open(
-            storage,
+            storage.recover(storage.newLifecycle(Lifecycle.Mode.SINGLE, Lifecycle.Start.NORMAL)),
             new AuthorityIdentity(committee, 0, genesis.members().getFirst()),
             SignatureMode.QUICK.verifier(),
-            new PipelineLimits(8, MessageLimits.of(committee, 1).messageBytesMax(), 4, 1, false),
+            new PipelineLimits(8, messageBytesMax, 4, 1, false),
             () -> 0,
-            new FailureListeners(_ -> {}, _ -> {}));
+            new FailureListeners(_ -> {}, _ -> {}),
+            LocalCommit::new);
     lead();
   }
 
