@@ -10,59 +10,31 @@ import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.order.TransferOrder;
+import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.simulator.invariant.Invariant;
 import io.meshpay.simulator.invariant.WithdrawalChecker;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Compares a gateway's ledger with what the committee has signed, at the end of a run. */
 record GatewayLedgerChecker(SimulatedWorld world, GatewayNode gateway) {
   void check() {
     SimulatedGatewayLedger ledger = gateway.ledger();
-    List<TransferOrder> transfers =
-        world.checker().certificates().stream()
-            .map(Certificate::order)
-            .filter(TransferOrder.class::isInstance)
-            .map(TransferOrder.class::cast)
-            .toList();
     // Otherwise the gateway's key also pays by hand, or the operator has waived the guarantee.
     boolean hasAllCredits = !ledger.requests.isEmpty() && !ledger.isGapAccepted;
-    for (Credit request : hasAllCredits ? ledger.requests : List.<Credit>of()) {
-      checkCredit(request, transfers);
+    if (hasAllCredits) {
+      ledger.requests.forEach(this::checkCredit);
     }
     try {
       for (PeriodClosing closing : ledger.view.closings(0, Long.MAX_VALUE)) {
-        require("postings that no entry explains", closing.unexplained(), 0, 0);
+        require("unexplained postings", closing.unexplained(), 0, true);
       }
-      List<Turnover> totals = ledger.view.turnoverOf(gateway.address());
-      for (Token token :
-          gateway.isMember() ? world.genesis().committee().tokens() : List.<Token>of()) {
-        Turnover booked =
-            totals.stream()
-                .filter(each -> each.token().equals(token.symbol()))
-                .findFirst()
-                .orElse(Turnover.none(token.symbol()));
-        long issued =
-            sum(token, transfers.stream().filter(each -> each.payer().equals(gateway.key())));
-        require("issued " + token.symbol(), booked.issued(), hasAllCredits ? issued : 0, issued);
-        // Refunds are collected only before credits are paid.
-        long returned =
-            sum(token, transfers.stream().filter(each -> each.recipient().equals(gateway.key())));
-        require("refunded " + token.symbol(), booked.returned(), 0, returned);
-        WithdrawalChecker checker = world.checker().withdrawals();
-        long withdrawn =
-            sum(
-                token,
-                world.checker().certificates().stream()
-                    .map(Certificate::order)
-                    .filter(each -> checker.isSettledBy(gateway.index(), each)));
-        require(
-            "withdrawn " + token.symbol(),
-            booked.withdrawn(),
-            checker.areGatewaysReliable() ? withdrawn : 0,
-            withdrawn);
+      if (gateway.isMember()) {
+        List<Turnover> totals = ledger.view.turnoverOf(gateway.address());
+        world.genesis().committee().tokens().forEach(each -> check(each, totals, hasAllCredits));
       }
     } catch (LedgerException e) {
       throw new IllegalStateException(e);
@@ -70,9 +42,9 @@ record GatewayLedgerChecker(SimulatedWorld world, GatewayNode gateway) {
   }
 
   /** A credit that is assigned to a revoked gateway may stay unpaid, or paid but not recorded. */
-  private void checkCredit(Credit request, List<TransferOrder> transfers) {
+  private void checkCredit(Credit request) {
     UUID id = CreditOrderId.of(request.requestId());
-    long payments = transfers.stream().filter(each -> each.orderId().equals(id)).count();
+    long payments = certified().filter(each -> each.orderId().equals(id)).count();
     List<BookedCredit> rows =
         gateway.ledger().contents().credits().stream()
             .filter(each -> each.credit().equals(request))
@@ -85,15 +57,45 @@ record GatewayLedgerChecker(SimulatedWorld world, GatewayNode gateway) {
     }
   }
 
-  private static long sum(Token token, Stream<? extends Order> orders) {
-    return orders.filter(each -> each.token() == token.id()).mapToLong(Order::amount).sum();
+  private void check(Token token, List<Turnover> totals, boolean hasAllCredits) {
+    String symbol = token.symbol();
+    Turnover booked =
+        totals.stream()
+            .filter(each -> each.token().equals(symbol))
+            .findFirst()
+            .orElse(Turnover.none(symbol));
+    PublicKey key = gateway.key();
+    WithdrawalChecker checker = world.checker().withdrawals();
+    long issued = sum(token, each -> each.payer().equals(key));
+    long returned =
+        sum(token, each -> each instanceof TransferOrder to && to.recipient().equals(key));
+    long withdrawn = sum(token, each -> checker.isSettledBy(gateway.index(), each));
+    require("issued " + symbol, booked.issued(), issued, hasAllCredits);
+    // Refunds are collected only before credits are paid.
+    require("refunded " + symbol, booked.returned(), returned, false);
+    require("withdrawn " + symbol, booked.withdrawn(), withdrawn, checker.areGatewaysReliable());
   }
 
-  private void require(String what, BigInteger booked, long min, long max) {
-    if (booked.longValueExact() < min || booked.longValueExact() > max) {
+  private Stream<Order> certified() {
+    return world.checker().certificates().stream().map(Certificate::order);
+  }
+
+  private long sum(Token token, Predicate<Order> filter) {
+    return certified()
+        .filter(filter)
+        .filter(each -> each.token() == token.id())
+        .mapToLong(Order::amount)
+        .sum();
+  }
+
+  /**
+   * @param isExact false if the ledger may lack part of the signed amount
+   */
+  private void require(String what, BigInteger booked, long signed, boolean isExact) {
+    if (isExact ? booked.longValueExact() != signed : booked.longValueExact() > signed) {
       throw Invariant.LEDGER_ADDS_UP.violation(
-          "the ledger of %s has %s of %d, expected %d..%d"
-              .formatted(gateway.name(), what, booked, min, max));
+          "the ledger of %s has %s of %d instead of %d"
+              .formatted(gateway.name(), what, booked, signed));
     }
   }
 }

@@ -37,6 +37,9 @@ final class GatewayTreasurer {
   /** All bookings of the bank account, as entries of a camt.053 statement. */
   private final List<String> entries = new ArrayList<>();
 
+  /** How many entries a complete import has read since the last restore. */
+  private int imported;
+
   private int references;
 
   GatewayTreasurer(SimulatedWorld world, SimulatedGatewayLedger ledger) {
@@ -45,14 +48,24 @@ final class GatewayTreasurer {
     checker = world.checker().withdrawals();
   }
 
+  boolean hasStatementToImport() {
+    return imported < entries.size();
+  }
+
+  void onRestore() {
+    imported = 0;
+  }
+
   /** Takes each withdrawal one step further. */
   void work(PrimaryLedger books, WithdrawalReconciler reconciler, SplittableRandom random)
       throws LedgerException, IOException {
+    if (hasStatementToImport()) {
+      importStatement(books);
+    }
     for (BookedWithdrawal each : ledger.contents().withdrawals()) {
       if (each.isPayable() && each.reference().isEmpty()) {
         payOut(books.withdrawals(), each, random);
-      } else if (each.isPayable()) {
-        importStatement(books);
+
       } else if (each.state() == BookedWithdrawal.State.HELD) {
         endHold(books, each);
       } else {
@@ -118,7 +131,8 @@ final class GatewayTreasurer {
   }
 
   private void importStatement(PrimaryLedger books) throws LedgerException {
-    if (!entries.isEmpty()) {
+    int count = entries.size();
+    if (count > 0) {
       String xml =
           "<Document><BkToCstmrStmt><Stmt>"
               + String.join("", entries)
@@ -127,6 +141,7 @@ final class GatewayTreasurer {
       var _ =
           BankStatement.read(List.of(file), null, world.epoch().committee())
               .reconcile(books, false);
+      imported = Math.max(imported, count);
     }
   }
 

@@ -92,6 +92,7 @@ final class SimulatedGatewayLedger {
   boolean isIdle(GatewayNode gateway) {
     return unrestored.isEmpty()
         && unanswered.isEmpty()
+        && !treasurer.hasStatementToImport()
         && !contents().owing().contains(gateway)
         && contents().withdrawals().stream().noneMatch(this::isUnfinished);
   }
@@ -161,6 +162,7 @@ final class SimulatedGatewayLedger {
     unrestored.clear();
     unrestored.addAll(gateways());
     unanswered.addAll(requests);
+    treasurer.onRestore();
   }
 
   boolean isBeingRestored() {
