@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.protocol.certificate.Certificate;
+import io.meshpay.protocol.certificate.QuorumProof;
 import io.meshpay.protocol.certificate.SignedLeaf;
 import io.meshpay.protocol.certificate.ThawCertificate;
 import io.meshpay.protocol.certificate.TransferCertificate;
@@ -46,6 +47,7 @@ import java.math.BigInteger;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.BiFunction;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -79,6 +81,11 @@ final class EpochPipelineTest {
     authority.receive(request);
     authority.finish();
     return authority.link().take();
+  }
+
+  private void assertRefused(ErrorCode code, long detail, Message request) throws Exception {
+    assertRefused(code, request);
+    assertEquals(detail, assertInstanceOf(ErrorMessage.class, ask(request)).detail());
   }
 
   private void assertRefused(ErrorCode code, Message request) throws Exception {
@@ -170,6 +177,47 @@ final class EpochPipelineTest {
     assertRefused(ErrorCode.WRONG_EPOCH, new ThawRequest(1, EPOCH - 1, THAW));
     assertRefused(ErrorCode.WRONG_EPOCH, new ConfirmationRequest(1, certified(SECOND)));
     assertRefused(ErrorCode.BAD_VOTE, new ConfirmationRequest(1, acknowledged(NOW, 3)));
+  }
+
+  /** Each certificate also has all the defects that are checked later. */
+  @Test
+  void everyKindOfCertificateIsRefusedForItsFirstDefect() throws Exception {
+    List<BiFunction<Long, List<SignedLeaf>, Message>> kinds =
+        List.of(
+            (epoch, votes) -> new ConfirmationRequest(1, new TransferCertificate(epoch, A, votes)),
+            (epoch, votes) -> new ConfirmationRequest(1, new ThawCertificate(epoch, THAW, votes)),
+            (epoch, votes) -> new ThawReceiptRequest(1, 0, new ThawCertificate(epoch, THAW, votes)),
+            (epoch, votes) -> withdrawal(new QuorumProof(epoch, 3, 3), W.expiryMicros(), votes));
+    for (var kind : kinds) {
+      assertRefused(ErrorCode.WRONG_EPOCH, EPOCH, kind.apply(EPOCH + 1, withoutPaths(4)));
+      assertRefused(ErrorCode.UNKNOWN_AUTHORITY, 4, kind.apply(EPOCH, withoutPaths(0, 1, 2, 4)));
+      assertRefused(ErrorCode.VOTES_OUT_OF_ORDER, 2, kind.apply(EPOCH, withoutPaths(0, 1, 2, 2)));
+      assertRefused(ErrorCode.TOO_FEW_VOTES, 1, kind.apply(EPOCH, withoutPaths(1, 2)));
+      assertRefused(ErrorCode.BAD_VOTE, 1, kind.apply(EPOCH, withoutPaths(1, 2, 3)));
+    }
+    List<SignedLeaf> votes = withoutPaths(0, 1, 2);
+    long expiry = W.expiryMicros();
+    assertRefused(ErrorCode.MALFORMED, withdrawal(new QuorumProof(EPOCH, 4, 3), expiry, votes));
+    assertRefused(ErrorCode.MALFORMED, withdrawal(new QuorumProof(EPOCH, 3, 2), expiry, votes));
+    assertRefused(ErrorCode.MALFORMED, withdrawal(new QuorumProof(EPOCH, 3, 3), expiry + 1, votes));
+    assertEquals(0, authority.pipeline.counters().signaturesVerified());
+
+    TransferOrder unsigned = A.withSignature(B.signature());
+    assertRefused(
+        ErrorCode.BAD_SIGNATURE, new ConfirmationRequest(1, NOW.certificate(unsigned, 0, 1, 2)));
+  }
+
+  private static Message withdrawal(
+      QuorumProof proof, long expiresAtMicros, List<SignedLeaf> votes) {
+    return new ConfirmationRequest(
+        1, new WithdrawalCertificate(W, proof, 0, expiresAtMicros, votes));
+  }
+
+  /** Returns votes that claim a tree of two leaves, but have no Merkle path. */
+  private static List<SignedLeaf> withoutPaths(int... authorities) {
+    return IntStream.of(authorities)
+        .mapToObj(authority -> new SignedLeaf(authority, 0, 2, A.signature(), List.of()))
+        .toList();
   }
 
   @Test

@@ -225,6 +225,7 @@ final class CarriedOrdersTest {
   void gatewaysOwnFundsAreOutsideTheSupplyLimitAndDoNotRaiseIt() {
     old.executed(pay(ALICE, GATEWAY, 10, 0), pay(OTHER_GATEWAY, BOB, Long.MAX_VALUE, 0));
     assertEquals(ErrorCode.INSUFFICIENT_BALANCE, old.vote(pay(GATEWAY, BOB, 11, 0)));
+    assertEquals(ErrorCode.INSUFFICIENT_BALANCE, old.vote(thaw(pay(OTHER_GATEWAY, BOB, 1, 1))));
     // Other members have certified a credit beyond the limit.
     old.executed(pay(OTHER_GATEWAY, BOB, 1, 1));
     assertEquals(ErrorCode.INSUFFICIENT_BALANCE, old.vote(thaw(pay(GATEWAY, BOB, 11, 0))));
@@ -250,5 +251,20 @@ final class CarriedOrdersTest {
     assertNull(old.executed(W).settle(receipt(W, 1, Outcome.VOIDED, 1)));
     assertEquals(ErrorCode.UNKNOWN_WITHDRAWAL, old.settle(settled));
     assertEquals(ErrorCode.UNKNOWN_WITHDRAWAL, old.change(NEXT).settle(settled));
+  }
+
+  @Test
+  void voteForACarriedOrderIsChargedForItsOwnAccounts() {
+    TransferOrder toExisting = pay(ALICE, GATEWAY, 1, 0);
+    EpochLedger paying = old.change(NEXT, toExisting, B);
+    assertNull(paying.recertify(toExisting));
+    assertEquals(0, paying.ledger.entriesReserved());
+
+    // Another account's earlier withdrawal does not make this first one cost quota.
+    EpochLedger next = old.executed(withdrawal(BOB, 1, 0)).change(NEXT, A, W);
+    int quota = EntryQuotaTest.quota(next.store, ALICE);
+    assertNull(next.vote(withdrawal(BOB, 1, 0)));
+    assertNull(next.recertify(W));
+    assertEquals(quota, EntryQuotaTest.quota(next.store, ALICE));
   }
 }

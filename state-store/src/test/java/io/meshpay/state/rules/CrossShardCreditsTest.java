@@ -17,6 +17,7 @@ import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.committee.ShardMap;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.order.Order;
+import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.sbe.Outcome;
 import io.meshpay.protocol.sbe.TransferOrderDecoder;
@@ -33,6 +34,7 @@ import io.meshpay.state.store.WriteBackAccountStore;
 import io.meshpay.testing.TestCommittee;
 import java.io.IOException;
 import java.nio.ByteOrder;
+import java.util.Arrays;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Tag;
@@ -73,6 +75,8 @@ final class CrossShardCreditsTest {
     assertEquals(ErrorCode.INVALID_ACCOUNT_KEY, shard.vote(order));
     assertEquals(ErrorCode.INVALID_ACCOUNT_KEY, shard.vote(thaw(order, pay(payer, payer, 2, 0))));
     assertEquals(before, shard.state());
+    assertNull(shard.execute(order));
+    assertNull(shard.vote(pay(payer, EpochLedger.UNACCEPTABLE, 1, 1)), "the account now exists");
   }
 
   @Test
@@ -159,6 +163,16 @@ final class CrossShardCreditsTest {
                 IllegalStateException.class, () -> source.ledger().credits().requireOutgoing(none))
             .getMessage();
     assertEquals("the postings at position 2 do not follow from the change", message);
+  }
+
+  @Test
+  void largestThawIsOneCredit() throws IOException {
+    TransferOrder[] orders = new TransferOrder[ThawOrder.ORDERS_MAX];
+    Arrays.setAll(orders, i -> pay(PAYER, PAYEE, 1 << i, 0));
+    assertNull(source.execute(thaw(orders)));
+    assertEquals(1, shards.undelivered(1, 2).size());
+    shards.quiesce();
+    assertEquals((1 << orders.length) - 1, shards.balance(PAYEE));
   }
 
   @Test

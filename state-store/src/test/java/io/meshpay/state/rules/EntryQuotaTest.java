@@ -92,6 +92,7 @@ final class EntryQuotaTest {
     assertEquals(63, quota(shard.store(), payer));
     assertNull(shard.vote(thaw(pay(payer, foreign, 1, 1), pay(payer, payer, 1, 1))));
     assertEquals(58, quota(shard.store(), payer));
+    assertNull(shard.vote(pay(payer, foreign, 1, 1)));
     assertEquals(0, shard.ledger().entriesReserved());
   }
 

@@ -11,6 +11,7 @@ import static io.meshpay.testing.TestCommittee.USD;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.protocol.error.ErrorCode;
@@ -22,6 +23,7 @@ import io.meshpay.state.rules.CapacityMessage.Pair;
 import io.meshpay.state.rules.CapacityMessage.Question;
 import io.meshpay.state.store.AccountStore;
 import io.meshpay.state.store.HeapAccountStore;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
@@ -66,6 +68,7 @@ final class ForeignCapacityTest {
     assertEquals(payees, credits.capacity().unreported(1));
     assertEquals(payees, reopened.credits().capacity().unreported(1));
     assertEquals(source.ledger().usage(), reopened.usage());
+    assertEquals(source.state(), LedgerState.of(reopened, source.store()));
   }
 
   private Ledger open(AccountStore store) {
@@ -76,14 +79,13 @@ final class ForeignCapacityTest {
   void shareExcludesTheGenesisEntriesOfAllShards() {
     AccountStore store = new HeapAccountStore(1000);
     Ledger ledger = open(store);
-    assertEquals(open(store).usage(), ledger.usage());
+    // Genesis has 4 gateway entries, the salt and 2 shard entries. The window is 31.
+    assertEquals(7.0 / (7 + Math.floorDiv(800 - 7, 2) - 31), ledger.usage());
     for (PublicKey account : List.of(PAYER, KNOWN, NEW)) {
       ledger.credit(TestOrder.buffer(account), 0, USD, 1);
     }
-    // Genesis has 3 balances, 4 gateway entries, the salt and 2 shard entries. The window is 30.
-    double limit = store.entries() + (800 - 10) / 2 - 30;
-    assertEquals(store.entries() / limit, ledger.usage());
-    assertEquals(store.entries() / limit, open(store).usage());
+    assertEquals(8.0 / (8 + Math.floorDiv(800 - 10, 2) - 30), ledger.usage());
+    assertEquals(ledger.usage(), open(store).usage());
   }
 
   @Test
@@ -104,7 +106,7 @@ final class ForeignCapacityTest {
     long full = 0;
     do {
       report(1, ++full);
-    } while (credits.capacity().allows(1, 1, false));
+    } while (credits.capacity().allows(1, 1, false) && full < FULL);
     assertEquals(ErrorCode.OVERLOADED, ask(0));
     report(1, full - 1, answer(0, false));
     assertEquals(ErrorCode.ACCOUNTS_FULL, ask(0));
@@ -153,10 +155,42 @@ final class ForeignCapacityTest {
     // The entry takes the place of its reservation, also for the next leader.
     assertNull(source.execute(pay(PAYER, NEW, 1, 0)));
     double usage = destination.ledger().usage();
+    destination.lead();
+    assertEquals(usage, destination.ledger().usage());
     shards.quiesce();
     assertEquals(usage, destination.ledger().usage());
     destination.lead();
     assertEquals(usage, destination.ledger().usage());
+  }
+
+  @Test
+  void reservationIsLoggedOnceAndEveryReportWaitsForIt() {
+    ByteArrayOutputStream records = new ByteArrayOutputStream();
+    TestReservationLog log = new TestReservationLog(records);
+    CrossShardCredits destination = shards.get(1).ledger().credits();
+    assertThrows(IllegalArgumentException.class, () -> destination.lead(new byte[1], log));
+    destination.lead(new byte[0], log);
+    for (int again = 0; again < 2; again++) {
+      byte[] report = destination.report(query(0)).resultNow();
+      assertEquals(
+          List.of(answer(0, true)),
+          CapacityMessage.parse(report, source.ledger().shard()).questions());
+      assertEquals(PayeeReservations.RECORD_BYTES, records.size());
+    }
+    log.isStalled = true;
+    assertFalse(destination.report(query(1)).isDone());
+    log.isStalled = false;
+    assertFalse(destination.report(query(1)).isDone());
+  }
+
+  private static byte[] query(int number) {
+    return new CapacityMessage(0, 1, 0, 0, 0, List.of(answer(number, false))).toBytes();
+  }
+
+  @Test
+  void executionWithoutAVoteEndsNoVote() {
+    assertNull(shards.get(1).execute(pay(KNOWN, KNOWN, 1, 0)));
+    assertEquals(0, shards.get(1).ledger().credits().capacity().unreported(0));
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.meshpay.state.rules;
 
 import static io.meshpay.state.rules.EpochLedger.ALICE;
 import static io.meshpay.state.rules.EpochLedger.BOB;
+import static io.meshpay.state.rules.EpochLedger.CAROL;
 import static io.meshpay.state.rules.EpochLedger.GATEWAY;
 import static io.meshpay.state.rules.EpochLedger.GENESIS;
 import static io.meshpay.state.rules.EpochLedger.KEYS;
@@ -99,13 +100,14 @@ final class LedgerReplayTest {
 
   @Test
   void voteThatTheRulesForbidIsNotReplayed() {
-    EpochLedger authority = EpochLedger.funded();
+    EpochLedger authority = EpochLedger.funded().executed(pay(GATEWAY, CAROL, Long.MAX_VALUE, 0));
     assertImpossibleVotes(
         authority,
         pay(ALICE, BOB, 0, 0),
         pay(ALICE, BOB, 101, 0),
         pay(ALICE, BOB, 1, 1),
         pay(BOB, ALICE, 1, 0),
+        pay(GATEWAY, BOB, 1, 1),
         thaw(pay(ALICE, BOB, 0, 0)));
 
     TransferOrder listed = pay(ALICE, BOB, 1, 0);

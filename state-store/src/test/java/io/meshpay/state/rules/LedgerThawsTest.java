@@ -23,6 +23,8 @@ import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.protocol.value.Digest;
+import io.meshpay.state.store.AccountRecord;
+import io.meshpay.state.store.AccountStore;
 import io.meshpay.state.store.HeapAccountStore;
 import io.meshpay.testing.Seed;
 import io.meshpay.testing.TestCommittee;
@@ -318,7 +320,31 @@ final class LedgerThawsTest {
   void olderCertificateIsADuplicateWhateverWasExecutedSince() {
     authority.executed(A, NEXT);
     assertNull(authority.execute(A));
+    assertNull(authority.change(EpochLedger.REVOKED).execute(NEXT));
     assertEquals(69, authority.balance(ALICE));
+  }
+
+  @Test
+  void payerAwaitsCertificatesOnlyWhileATransferOfTheThawLacksOne() {
+    assertTrue(awaitsCertificates(authority.executed(AB, A)));
+    assertEquals(ErrorCode.MISSING_PREDECESSOR, authority.execute(pay(ALICE, BOB, 1, 3)));
+    String payee = requireNonNull(authority.state().entries().get(CAROL.toHex() + "/0"));
+    assertFalse(awaitsCertificates(authority.executed(B)));
+    assertEquals(payee, authority.state().entries().get(CAROL.toHex() + "/0"));
+    assertFalse(awaitsCertificates(EpochLedger.funded().executed(A, thaw(A))));
+  }
+
+  private static boolean awaitsCertificates(EpochLedger ledger) {
+    AccountRecord head = new AccountRecord();
+    assertTrue(ledger.store.load(TestOrder.buffer(ALICE), 0, AccountStore.HEAD_SLOT, head));
+    return head.awaitsCertificates();
+  }
+
+  @Test
+  void unknownPayerGetsAnEntryOnlyForTheTokenThatItPays() {
+    long entries = authority.ledger.entries();
+    authority.executed(thaw(pay(BOB, GATEWAY, BEANS, 4, 0)));
+    assertEquals(entries + 2, authority.ledger.entries(), "the balance and the executed thaw");
   }
 
   /** Three honest authorities get requests in random order; the fourth member signs anything. */

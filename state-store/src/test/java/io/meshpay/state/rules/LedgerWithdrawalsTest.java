@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -132,6 +133,7 @@ final class LedgerWithdrawalsTest {
 
   private void refuses(ErrorCode code, long detail, Request request) {
     LedgerState before = authority.state();
+    authority.verdict.accept(false); // The previous verdict must not pass for this one.
     request.to(authority);
     assertEquals(code, authority.verdict.error());
     assertEquals(detail, authority.verdict.detail());
@@ -400,6 +402,7 @@ final class LedgerWithdrawalsTest {
     LedgerWithdrawals withdrawals = upgraded.ledger.withdrawals();
     assertTrue(withdrawals.lacksReceipts());
     Settlement first = receipt(order, Outcome.SETTLED, 0).withRequestId(0);
+    assertNull(withdrawals.receipt(BOB, 0));
     withdrawals.recordEarlierReceipt(order, first, 2);
     withdrawals.recordEarlierReceipt(order, receipt(order, Outcome.VOIDED, 0), 2);
     assertEquals(first, withdrawals.receipt(ALICE, 0));
@@ -516,6 +519,51 @@ final class LedgerWithdrawalsTest {
   }
 
   @Test
+  void voteCreatesBothEntriesAndAnEndedWithdrawalUnlocksItsOwnToken() {
+    long entries = authority.ledger.entries();
+    WithdrawalOrder order = withdraw(ALICE, EUR, 50, 0, "x");
+    accepts(vote(order));
+    assertEquals(entries + 2, authority.ledger.entries());
+    accepts(execute(order));
+    accepts(settle(receipt(order, Outcome.SETTLED, 0)));
+    assertEquals(List.of("1000", "60"), List.of(authority.total(USD), authority.total(EUR)));
+    assertNull(authority.ledger.withdrawals().receipt(BOB, 0));
+  }
+
+  @Test
+  void receiptNeedsAnOpenWithdrawalWithBothItsDigestAndItsNumber() {
+    authority.assertExecute(pay(ALICE, BOB, 1, 0));
+    WithdrawalOrder order = withdraw(ALICE, 400, 1);
+    refuses(ErrorCode.UNKNOWN_WITHDRAWAL, 0, voiding(Digest.of(new byte[Digest.BYTES]), -1));
+    accepts(execute(order));
+    authority.assertExecute(pay(ALICE, BOB, 1, 2));
+    refuses(ErrorCode.UNKNOWN_WITHDRAWAL, 0, voiding(order.digest(), 2));
+  }
+
+  private static Request voiding(Digest order, long number) {
+    Signature unsigned = Signature.of(new byte[Signature.BYTES]);
+    return settle(new Settlement(9, 1, 0, Outcome.VOIDED, order, ALICE, number, 5, unsigned));
+  }
+
+  @Test
+  void accountThatHasUsedItsPartOfTheReserveWithdrawsAgainOnceThereIsRoom() {
+    LedgerFixture ledger = authority(100);
+    List<PublicKey> payers = IntStream.range(100, 137).mapToObj(TestOrder::account).toList();
+    payers.forEach(payer -> ledger.credit(payer, USD, 1));
+    payers.forEach(payer -> ledger.vote(pay(payer, account(5), 1, 0)));
+    for (int number = 0; number < WithdrawalReserveQuota.WITHDRAWALS_MAX; number++) {
+      vote(withdraw(ALICE, 1, number)).to(ledger);
+      ledger.execute(pay(ALICE, ALICE, 1, number));
+    }
+    Request next = vote(withdraw(ALICE, 1, WithdrawalReserveQuota.WITHDRAWALS_MAX));
+    next.to(ledger);
+    assertEquals(ErrorCode.ACCOUNTS_FULL, ledger.verdict.error());
+    payers.forEach(payer -> ledger.execute(pay(payer, account(5), 1, 0)));
+    next.to(ledger);
+    assertNull(ledger.verdict.error());
+  }
+
+  @Test
   void aGatewayMayWithdrawFromItself() {
     authority.assertExecute(pay(ALICE, GATEWAY, 100, 0));
     WithdrawalOrder order = withdraw(GATEWAY, 70, 0);
@@ -527,8 +575,8 @@ final class LedgerWithdrawalsTest {
 
   @Test
   void voteRequiresCapacityForReceipt() {
-    // Two tokens of each gateway, two of Alice, and one of Bob.
-    LedgerFixture full = authority(7);
+    // Two tokens of each gateway, two of Alice and one of Bob leave room for one entry.
+    LedgerFixture full = authority(8);
     vote(withdraw(ALICE, 400, 0)).to(full);
     assertEquals(ErrorCode.ACCOUNTS_FULL, full.verdict.error());
     // A certificate is still executed.

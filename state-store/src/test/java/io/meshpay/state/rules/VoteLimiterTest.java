@@ -192,7 +192,7 @@ final class VoteLimiterTest {
   }
 
   @Test
-  void everyKindOfVoteIsLimitedButNoCarriedWithdrawal() {
+  void everyNewVoteIsLimitedOnceItHasPassedTheOtherChecks() {
     QuotaSettings closed = new QuotaSettings(0, 1_000_000, 0, 1_000_000, 0, 1_000_000);
     EpochLedger ledger = limited(EpochLedger.funded(), closed);
     TransferOrder transfer = pay(ALICE, BOB, 1, 0);
@@ -202,10 +202,14 @@ final class VoteLimiterTest {
     }
     EpochLedger later = ledger.change(EpochLedger.REVOKED, transfer, withdrawal);
     assertNull(limited(later, closed).recertify(withdrawal));
+    EpochLedger voted = EpochLedger.funded();
+    assertNull(voted.vote(withdrawal));
+    assertNull(limited(voted, closed).vote(withdrawal));
+    assertEquals(ACCOUNTS_FULL, limited(EpochLedger.funded(7), closed).vote(withdrawal));
   }
 
   @Test
-  void payerWithoutQuotaPaysOnlyKnownPayeesOfAnotherShard() throws IOException {
+  void payerWithoutQuotaPaysOnlyKnownPayeesInEveryShard() throws IOException {
     PublicKey payer = TestShards.account(0, 1);
     PublicKey known = TestShards.account(1, 2);
     TestShards shards = TestShards.funding(2, known);
@@ -216,6 +220,8 @@ final class VoteLimiterTest {
     source.ledger().limiter().enforce(noEntries, 1000, () -> clockMicros, () -> 7);
     assertEquals(ACCOUNTS_FULL, source.vote(pay(payer, TestShards.account(1, 3), 1, 0)));
     assertNull(source.vote(pay(payer, known, 1, 0)));
+    assertNull(source.execute(pay(payer, known, 1, 0)));
+    assertNull(source.vote(pay(payer, GATEWAY, 1, 1)));
   }
 
   @Test
