@@ -105,6 +105,8 @@
     <junit.version>6.1.3</junit.version>
     <archunit.version>1.5.0</archunit.version>
     <jmh.version>1.37</jmh.version>
+    <pitest.version>1.30.2</pitest.version>
+    <pitest-junit5.version>1.2.3</pitest-junit5.version>
     <errorprone.version>2.50.0</errorprone.version>
     <nullaway.version>0.14.1</nullaway.version>
     <google-java-format.version>1.35.0</google-java-format.version>
@@ -752,6 +754,56 @@
             </plugin>
           </plugins>
         </pluginManagement>
+      </build>
+    </profile>
+    <profile>
+      <!-- Mutation testing. .ci/mutation runs it with the profile "quick", whose excluded tags PIT also skips, and passes the scope. -->
+      <id>mutation</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.pitest</groupId>
+            <artifactId>pitest-maven</artifactId>
+            <version>${pitest.version}</version>
+            <dependencies>
+              <dependency>
+                <groupId>org.pitest</groupId>
+                <artifactId>pitest-junit5-plugin</artifactId>
+                <version>${pitest-junit5.version}</version>
+              </dependency>
+            </dependencies>
+            <executions>
+              <execution>
+                <phase>process-test-classes</phase>
+                <goals>
+                  <goal>mutationCoverage</goal>
+                </goals>
+                <configuration>
+                  <!-- PIT's defaults, but each condition is forced to true and to false. Any successful payment detects a negated
+                       check, whereas only a test of that check detects its removal. -->
+                  <mutators>CONDITIONALS_BOUNDARY,INCREMENTS,INVERT_NEGS,MATH,REMOVE_CONDITIONALS,VOID_METHOD_CALLS,RETURNS</mutators>
+                  <!-- A committee's addresses decide no vote. -->
+                  <excludedMethods>toString,*Endpoint*,*endpoint*,*Machines*,*machines*</excludedMethods>
+                  <!-- The modules on which the tested one depends have nothing in the scope. -->
+                  <failWhenNoMutations>false</failWhenNoMutations>
+                  <!-- A timeout counts as a kill, so a busy machine must not cause one. -->
+                  <timeoutConstant>6000</timeoutConstant>
+                  <outputFormats>CSV,HTML</outputFormats>
+                  <parseSurefireConfig>false</parseSurefireConfig>
+                  <parseSurefireArgLine>false</parseSurefireArgLine>
+                  <jvmArgs>
+                    <jvmArg>@${root.dir}/.mvn/meshpay.jvmargs</jvmArg>
+                    <jvmArg>@${root.dir}/.mvn/short-tests.jvmargs</jvmArg>
+                    <jvmArg>-Xmx1g</jvmArg>
+                    <jvmArg>-Dmeshpay.root=${root.dir}</jvmArg>
+                    <!-- The same mutants must survive in every run. -->
+                    <jvmArg>-Dmeshpay.seed=1</jvmArg>
+                  </jvmArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
       </build>
     </profile>
     <profile>
