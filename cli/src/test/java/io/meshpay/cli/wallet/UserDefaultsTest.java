@@ -9,8 +9,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Tests the defaults of {@code --wallet} and {@code --committee}. */
+@Isolated("sets a system property that others read")
 final class UserDefaultsTest extends WalletCommandFixture {
   @Test
   void savedDefaultsApplyUnlessAnOptionOrTheEnvironmentOverridesThem() throws Exception {
