@@ -31,7 +31,8 @@ import org.slf4j.LoggerFactory;
  * any phase -close-> CLOSED
  * </pre>
  *
- * <p>A key votes only while all of these hold; see {@link #mayVote}:
+ * <p>A key votes only while all of these hold. {@link #mayVote} sums them up, and the {@link Voter}
+ * enforces them:
  *
  * <ol>
  *   <li>This process has locked the data and the key ({@link #open}).
@@ -43,6 +44,9 @@ import org.slf4j.LoggerFactory;
  *       ({@link #halt}).
  *   <li>No committee change has stopped the epoch ({@link #onChangeStep}).
  * </ol>
+ *
+ * <p>The lock on the key and the data's ids need a writable marker beside the key. Without one, the
+ * key votes with a warning, and only the peers can detect an older copy.
  *
  * <p>A cluster differs in three ways. Its replicas are recovered and stopped independently, any
  * number of times. It begins voting when the other machines have accepted its data, possibly before

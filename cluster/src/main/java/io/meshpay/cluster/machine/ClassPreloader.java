@@ -30,7 +30,7 @@ final class ClassPreloader {
           new PackageTree("org.apache.ratis.grpc", "org.apache.ratis.grpc.GrpcFactory"),
           new PackageTree("io.meshpay.cluster", "io.meshpay.cluster.shard.Shards"),
           new PackageTree("io.meshpay.authority.peer", "io.meshpay.authority.Authority"),
-          new PackageTree("io.meshpay.authority.change", "io.meshpay.authority.Authority"));
+          new PackageTree("io.meshpay.core.change", "io.meshpay.core.lifecycle.Lifecycle"));
 
   private ClassPreloader() {}
 
