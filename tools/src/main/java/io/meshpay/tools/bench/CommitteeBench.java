@@ -281,7 +281,7 @@ public final class CommitteeBench {
     differences.addAll(findings);
     boolean isAllKnown = payers.failed() == 0;
     long executions = LoadResult.StateCheck.UNKNOWN;
-    for (ClusterAudit.Finding finding : audit.authorities()) {
+    for (ClusterAudit.AuthorityTotals finding : audit.authorities()) {
       executions = finding.executions();
       // A payment that failed at the client may still have been executed.
       if (isAllKnown ? executions != confirmed : executions < confirmed) {

@@ -64,7 +64,7 @@ record DemoResult(
     latency.put("p999", millis(percentiles.getValueAtPercentile(99.9)));
     latency.put("max", millis(percentiles.getMaxValue()));
     ArrayNode authorities = root.putArray("authorities");
-    for (ClusterAudit.Finding finding : audit.authorities()) {
+    for (ClusterAudit.AuthorityTotals finding : audit.authorities()) {
       authorities
           .addObject()
           .put("name", finding.name())
@@ -105,7 +105,7 @@ record DemoResult(
     text.format(
         "%-12s %-9s %10s %9s %18s  %s%n",
         "authority", "transport", "executed", "accounts", "total balance", "state digest");
-    for (ClusterAudit.Finding finding : audit.authorities()) {
+    for (ClusterAudit.AuthorityTotals finding : audit.authorities()) {
       text.format(
           "%-12s %-9s %,10d %,9d %18s  %s%n",
           finding.name(),

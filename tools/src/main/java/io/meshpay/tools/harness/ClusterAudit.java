@@ -26,7 +26,8 @@ import tools.jackson.databind.JsonNode;
  * @param ended descriptions of the authorities that have exited
  * @param supply the token's total supply
  */
-public record ClusterAudit(List<Finding> authorities, List<String> ended, BigInteger supply) {
+public record ClusterAudit(
+    List<AuthorityTotals> authorities, List<String> ended, BigInteger supply) {
   private static final long CONVERGENCE_TIMEOUT_MILLIS = 30_000;
   private static final long POLL_MILLIS = 100;
 
@@ -43,7 +44,7 @@ public record ClusterAudit(List<Finding> authorities, List<String> ended, BigInt
    * @param locked the amount locked by pending withdrawals
    * @param accountsRead the number of accounts read
    */
-  public record Finding(
+  public record AuthorityTotals(
       String name,
       String transport,
       String stateDigest,
@@ -63,7 +64,7 @@ public record ClusterAudit(List<Finding> authorities, List<String> ended, BigInt
 
   /** Returns whether all authorities have the same state. */
   public boolean areDigestsEqual() {
-    return authorities.stream().map(Finding::stateDigest).distinct().count() == 1;
+    return authorities.stream().map(AuthorityTotals::stateDigest).distinct().count() == 1;
   }
 
   /** Returns whether the supply is conserved at every authority. */
@@ -80,7 +81,7 @@ public record ClusterAudit(List<Finding> authorities, List<String> ended, BigInt
               .map(finding -> finding.name() + " " + finding.stateDigest())
               .collect(Collectors.joining(", ", "the authorities' states differ: ", "")));
     }
-    for (Finding finding : authorities) {
+    for (AuthorityTotals finding : authorities) {
       if (!finding.isConserved(supply)) {
         differences.add(
             "%s holds %s in %,d of its %,d accounts, but the genesis supply is %s"
@@ -117,7 +118,7 @@ public record ClusterAudit(List<Finding> authorities, List<String> ended, BigInt
             .flatMap(each -> each)
             .distinct()
             .toList();
-    List<Finding> findings = new ArrayList<>();
+    List<AuthorityTotals> findings = new ArrayList<>();
     List<String> ended = new ArrayList<>();
     List<String> members = new ArrayList<>();
     for (AuthorityProcess process : processes) {
@@ -137,7 +138,7 @@ public record ClusterAudit(List<Finding> authorities, List<String> ended, BigInt
       JsonNode status = process.http().status(AuthorityHttpClient.UNDER_LOAD_TIMEOUT);
       Holdings held = read(committee, i, accounts, token, progress);
       findings.add(
-          new Finding(
+          new AuthorityTotals(
               member.name(),
               status.path("transport").asString("unknown"),
               status.path("stateDigest").asString("unknown"),
