@@ -23,12 +23,15 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Pays the credits booked in the gateway's ledger on the mesh, one at a time. It can be interrupted
  * at any point and run again: {@link PrimaryLedger} explains why no credit is paid twice.
  */
 public final class DepositProcessor {
+  private static final Logger LOG = LoggerFactory.getLogger(DepositProcessor.class);
   private static final int BATCH_CREDITS = 500;
 
   /** Each refused attempt costs a sequence number, so only one is made in this time. */
@@ -59,6 +62,7 @@ public final class DepositProcessor {
   /** Credits that were refused when they were last tried. They are tried after all others. */
   private final Map<Long, Deferral> deferred = new HashMap<>();
 
+  private boolean hasWarnedOfRefunds;
   private long deferrals;
   private long pausedAtNanos;
 
@@ -148,12 +152,27 @@ public final class DepositProcessor {
     return credit.number() != null || deferral == null ? 0 : deferral.serial();
   }
 
-  /** Records refunds (payments to the gateway's account) in the ledger. */
+  /**
+   * Records refunds (payments to the gateway's account) in the ledger.
+   *
+   * @throws NotPaidException with the code {@code NO_ANSWER} if no authority serves the history;
+   *     the refunds that the wallet already has are then recorded
+   */
   public void recordRefunds()
       throws LedgerException, NotPaidException, IOException, WalletException {
     boolean isFullScan = needsFullRefundScan;
     needsFullRefundScan = true;
-    List<Refund> refunds = issuance.refunds(isFullScan);
+    try {
+      record(issuance.refunds(isFullScan));
+    } catch (NotPaidException e) {
+      if (e.code().equals(NotPaidException.NO_ANSWER)) {
+        record(isFullScan ? issuance.storedRefunds() : List.of());
+      }
+      throw e;
+    }
+  }
+
+  private void record(List<Refund> refunds) throws LedgerException {
     if (!refunds.isEmpty()) {
       ledger.recordRefunds(issuance.address(), refunds);
     }
@@ -161,18 +180,24 @@ public final class DepositProcessor {
   }
 
   /**
-   * Like {@link #recordRefunds}, but leaves them to a later call if no authority serves the
-   * history. All may have deleted the segment with the newest refund, and that must not stop
-   * credits for good.
+   * Like {@link #recordRefunds}, but only warns if no authority serves the history. All may have
+   * deleted the segment with the newest refund, and that must not stop credits for good.
    */
   void recordRefundsIfAvailable()
       throws LedgerException, NotPaidException, IOException, WalletException {
     try {
       recordRefunds();
+      hasWarnedOfRefunds = false;
     } catch (NotPaidException e) {
       if (!e.code().equals(NotPaidException.NO_ANSWER)) {
         throw e;
       }
+      if (!hasWarnedOfRefunds) {
+        LOG.warn(
+            "no authority returns the history of the gateway's account, so the ledger may lack"
+                + " refunds; check the network and the authorities' archives");
+      }
+      hasWarnedOfRefunds = true;
     }
   }
 

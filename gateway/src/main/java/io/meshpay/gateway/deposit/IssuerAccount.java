@@ -41,6 +41,9 @@ public interface IssuerAccount {
    */
   List<Refund> refunds(boolean isFullScan) throws NotPaidException, IOException, WalletException;
 
+  /** Returns the received payments that the wallet already has, without using the network. */
+  List<Refund> storedRefunds() throws IOException, WalletException;
+
   /** Returns the account of an open gateway wallet. */
   static IssuerAccount of(MeshPay meshpay) {
     return new WalletIssuerAccount(meshpay);

@@ -41,7 +41,8 @@ public record LedgerRestore(
    * @param self the wallet's account
    * @param others the addresses of gateways that used the ledger, besides those in the marker
    * @param payers further accounts to search for lost withdrawals
-   * @param isGapAccepted whether to go on without payments whose certificates are unavailable
+   * @param isGapAccepted whether to go on without payments and refunds whose certificates are
+   *     unavailable
    */
   public Result run(
       PrimaryLedger ledger,
@@ -63,8 +64,13 @@ public record LedgerRestore(
     }
     LedgerRebuild.Result payments =
         LedgerRebuild.run(ledger, mesh, wallet.history(Integer.MAX_VALUE), isGapAccepted);
-    new DepositProcessor(ledger, IssuerAccount.of(wallet), wallet::committee)
-        .recordRefundsIfAvailable();
+    DepositProcessor deposits =
+        new DepositProcessor(ledger, IssuerAccount.of(wallet), wallet::committee);
+    if (isGapAccepted) {
+      deposits.recordRefundsIfAvailable();
+    } else {
+      deposits.recordRefunds();
+    }
     WithdrawalRebuild.Result withdrawals = WithdrawalRebuild.run(ledger, mesh, self, payers);
     if (detailsLog != null) {
       detailsLog.restoreTo(ledger.withdrawals());

@@ -53,7 +53,15 @@ final class WalletIssuerAccount implements IssuerAccount {
   public List<Refund> refunds(boolean isFullScan)
       throws NotPaidException, IOException, WalletException {
     List<Payment> fresh = meshpay.collect();
-    List<Payment> payments = isFullScan ? meshpay.history(Integer.MAX_VALUE) : fresh;
+    return isFullScan ? storedRefunds() : refundsAmong(fresh);
+  }
+
+  @Override
+  public List<Refund> storedRefunds() throws IOException, WalletException {
+    return refundsAmong(meshpay.history(Integer.MAX_VALUE));
+  }
+
+  private List<Refund> refundsAmong(List<Payment> payments) {
     List<Refund> refunds = new ArrayList<>();
     for (Payment payment : payments) {
       if (payment.payee().equals(address()) && !payment.payer().equals(address())) {

@@ -171,10 +171,11 @@ final class DepositProcessorTest {
       ledger.book(credits());
       DepositProcessor depositor = new DepositProcessor(ledger, issuance, committee::committee);
       assertEquals(CREDITS, depositor.payOut((_, _) -> {}));
+      assertEquals(1, ledger.turnover(0, 1).getFirst().refunds(), "the one in the wallet");
       assertThrows(NotPaidException.class, depositor::recordRefunds);
       issuance.isHistoryPruned = false;
       assertEquals(0, depositor.payOut((_, _) -> {}));
-      assertEquals(1, ledger.turnover(0, 1).getFirst().refunds());
+      assertEquals(2, ledger.turnover(0, 1).getFirst().refunds());
     }
   }
 

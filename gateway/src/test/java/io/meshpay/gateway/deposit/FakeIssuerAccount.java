@@ -107,6 +107,11 @@ public final class FakeIssuerAccount implements IssuerAccount {
   }
 
   @Override
+  public List<Refund> storedRefunds() {
+    return List.of(new Refund("stored", "mp1guest", "USD", 100));
+  }
+
+  @Override
   public long nextNumber() {
     maybeCrash();
     return payments.size() + (pending == null ? 0L : 1L);

@@ -29,8 +29,10 @@ record GatewayLedgerChecker(SimulatedWorld world, GatewayNode gateway) {
       ledger.requests.forEach(this::checkCredit);
     }
     try {
-      for (PeriodClosing closing : ledger.view.closings(0, Long.MAX_VALUE)) {
-        require("unexplained postings", closing.unexplained(), 0, true);
+      if (gateway == ledger.gateways().getFirst()) {
+        for (PeriodClosing closing : ledger.view.closings(0, Long.MAX_VALUE)) {
+          require("unexplained postings", closing.unexplained(), 0, true);
+        }
       }
       if (gateway.isMember()) {
         List<Turnover> totals = ledger.view.turnoverOf(gateway.address());

@@ -392,7 +392,7 @@ final class GatewayNode implements Node {
   private void onFailure(Exception failure) {
     world.trace().log(name(), "will retry: " + failure.getMessage());
     String code = failure instanceof NotPaidException refusal ? refusal.code() : "";
-    if (code.equals(LedgerRebuild.HISTORY_INCOMPLETE)) {
+    if (code.equals(LedgerRebuild.HISTORY_INCOMPLETE) || code.equals(NotPaidException.NO_ANSWER)) {
       ledger.isGapAccepted |= !world.isInFaultPhase();
     } else if (code.equals(LedgerGuard.LEDGER_BEHIND)) {
       if (committee.retiredGateways().isEmpty()) {
