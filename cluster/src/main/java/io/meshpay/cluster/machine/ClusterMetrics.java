@@ -147,6 +147,12 @@ final class ClusterMetrics {
         credits(replica, CreditStatistics::creditsSent),
         SHARD,
         label);
+    counter(
+        "meshpay.cluster.credits.overloaded",
+        "Requests answered with OVERLOADED during the current leadership, because credits were late.",
+        credits(replica, each -> each.responsesDropped() + each.requestsRefused()),
+        SHARD,
+        label);
   }
 
   private LongSupplier credits(Replica replica, ToLongFunction<CreditStatistics> figure) {
