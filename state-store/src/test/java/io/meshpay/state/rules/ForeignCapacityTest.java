@@ -188,9 +188,16 @@ final class ForeignCapacityTest {
   }
 
   @Test
-  void executionWithoutAVoteEndsNoVote() {
+  void accountWithoutAVoteTakesUpNoWindow() {
+    assertEquals(0, shards.get(1).ledger().credits().capacity().unreported(0));
     assertNull(shards.get(1).execute(pay(KNOWN, KNOWN, 1, 0)));
     assertEquals(0, shards.get(1).ledger().credits().capacity().unreported(0));
+  }
+
+  @Test
+  void foreignPaymentDoesNotCreditTheRecipientOfAnEarlierVote() {
+    assertUnreported(0, source.vote(pay(PAYER, PAYER, 1, 0)));
+    assertUnreported(1, source.execute(pay(PAYER, NEW, 1, 0)));
   }
 
   @Test
