@@ -169,6 +169,9 @@ final class AuthorityNode {
 
   /** Recovers from disk and starts. It votes later, in {@link #decide}. */
   void start(Lifecycle.Start kind) throws IOException {
+    if (storage.markers().isNew() && !host.machine().hasNewerData()) {
+      unmarkBackup(); // Such a backup has nothing to serve, and would never start.
+    }
     if (world.has(Fault.DISK_FAILURE) && world.isInFaultPhase() && SeededRandom.oneIn(8, random)) {
       storage.failDisk();
     }
@@ -223,7 +226,11 @@ final class AuthorityNode {
   private void replaceBackup() {
     host.restart();
     host.machine().putNewestBack();
-    host.run(() -> host.machine().files().disk(storage.folder()).delete(DataMarkerFiles.BACKUP));
+    host.run(this::unmarkBackup);
+  }
+
+  private void unmarkBackup() throws IOException {
+    host.machine().files().disk(storage.folder()).delete(DataMarkerFiles.BACKUP);
   }
 
   void revoke(String evidence) {
