@@ -64,9 +64,9 @@ public final class ClockSkewMonitor {
   /** This authority's start time according to the local clock's current setting. */
   private long startMicros;
 
-  private Finding finding = Finding.NONE;
+  private ClockState finding = ClockState.NONE;
 
-  private enum Finding {
+  private enum ClockState {
     NONE,
     NEVER_SET,
     PAYERS_DIFFER,
@@ -156,13 +156,13 @@ public final class ClockSkewMonitor {
 
   private @Nullable String evaluate(long now) {
     String warning = null;
-    Finding found = Finding.NONE;
+    ClockState found = ClockState.NONE;
     Long difference = payersAhead();
     if (!isPlausible(now)) {
-      found = Finding.NEVER_SET;
+      found = ClockState.NEVER_SET;
       warning = "the system time is " + time(now) + ", which suggests that the clock was never set";
     } else if (difference != null) {
-      found = Finding.PAYERS_DIFFER;
+      found = ClockState.PAYERS_DIFFER;
       warning =
           "the system time is %s, but %s %s %s it"
               .formatted(
@@ -173,7 +173,7 @@ public final class ClockSkewMonitor {
                   formatDuration(difference),
                   difference > 0 ? "ahead of" : "behind");
     } else if (payers.isEmpty() && writtenMicros > now + toleranceMicros) {
-      found = Finding.WENT_BACK;
+      found = ClockState.WENT_BACK;
       warning =
           "the system time is %s, but the journal was last written at %s"
               .formatted(time(now), time(writtenMicros));
