@@ -289,9 +289,12 @@ public final class DataLossGuard implements AutoCloseable {
 
   /**
    * Recognises corruption: different keys never share most digits, and a torn line is a correct
-   * prefix.
+   * prefix, or has zeros where a power loss kept the file's new length but not its data.
    */
   private boolean isCorruptLine(String each) {
+    if (each.indexOf('\0') >= 0) {
+      return false;
+    }
     if (each.startsWith(line)) {
       return each.length() >= line.length() + ID_LENGTH;
     }

@@ -17,6 +17,7 @@ import io.meshpay.core.lifecycle.LifecycleFixture.Run;
 import io.meshpay.testing.TestCommittee;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.UUID;
 import java.util.concurrent.CancellationException;
 import org.junit.jupiter.api.Test;
@@ -128,6 +129,26 @@ final class RollbackCheckTest {
     machine.runAndStop(0);
     assertTrue(
         machine.text(MARKER).startsWith(marker.substring(0, marker.length() - 10) + "\n" + KEY));
+    assertTrue(machine.runTo(Phase.RUNNING).lifecycle.mayVote());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"0-3", "70-80", "78-102"})
+  void toleratesZerosInTheLastLineAfterAPowerLoss(String lostBytes) throws IOException {
+    machine.runAndStop(0);
+    SimulatedDiskTree older = machine.backup();
+    machine.runAndStop(0);
+    char[] marker = machine.text(MARKER).toCharArray();
+    int lastLine = marker.length - (KEY + " " + new UUID(0, 0) + "\n").length();
+    String[] range = lostBytes.split("-");
+    Arrays.fill(
+        marker, lastLine + Integer.parseInt(range[0]), lastLine + Integer.parseInt(range[1]), '\0');
+    machine.disk.replace(MARKER, new String(marker));
+    SimulatedDiskTree newest = machine.backup();
+
+    machine.disk.restore(older, DATA);
+    machine.assertStartRefused("is an older copy");
+    machine.disk.restore(newest, DATA);
     assertTrue(machine.runTo(Phase.RUNNING).lifecycle.mayVote());
   }
 
