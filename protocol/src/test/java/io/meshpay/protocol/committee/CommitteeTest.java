@@ -58,6 +58,13 @@ final class CommitteeTest {
   }
 
   @Test
+  void sumsTheVotingPowerOfMatchingMembers() {
+    Committee committee = withSecond(member("other", 0x44, 5));
+    assertEquals(5, committee.power(index -> index == 1));
+    assertEquals(6, committee.power(_ -> true));
+  }
+
+  @Test
   void looksUpMembersAndTokens() {
     Committee committee = Example.COMMITTEE;
     assertEquals(2, committee.indexOf(ExampleKeys.AUTHORITIES.get(2).publicKey()));

@@ -128,8 +128,10 @@ final class ProvenTreeTest {
     }
     assertFalse(leadsToRoot(leaf, 5, new byte[0]));
     assertFalse(leadsToRoot(leaf, -1, new byte[0]));
+    // The root of two leaves is stored where a third leaf would be.
+    reset(2);
     UnsafeBuffer root = new UnsafeBuffer(tree.root().toBytes());
-    assertFalse(proven.leadsToRoot(root, 0, 10, root, 0, -Digest.BYTES));
+    assertFalse(proven.leadsToRoot(root, 0, 2, root, 0, -Digest.BYTES));
   }
 
   @Test
