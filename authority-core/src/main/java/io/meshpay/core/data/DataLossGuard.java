@@ -293,7 +293,8 @@ public final class DataLossGuard implements AutoCloseable {
    */
   private boolean isCorruptLine(String each) {
     if (each.indexOf('\0') >= 0) {
-      return false;
+      // The space is the only character that one flipped bit turns into a zero.
+      return isValidLine(each.replace('\0', ' '));
     }
     if (each.startsWith(line)) {
       return each.length() >= line.length() + ID_LENGTH;

@@ -152,6 +152,15 @@ final class RollbackCheckTest {
     assertTrue(machine.runTo(Phase.RUNNING).lifecycle.mayVote());
   }
 
+  @Test
+  void reportsASpaceThatAFlippedBitHasZeroedAsCorruptMarker() throws IOException {
+    machine.runAndStop(0);
+    StringBuilder marker = new StringBuilder(machine.text(MARKER));
+    marker.setCharAt(marker.lastIndexOf(" "), '\0');
+    machine.disk.replace(MARKER, marker.toString());
+    machine.assertStartRefused("is corrupt: it has the line");
+  }
+
   @ParameterizedTest
   @ValueSource(ints = {0, 63, 64, 65, 100})
   void reportsWrongDigitAsCorruptMarker(int at) throws IOException {
