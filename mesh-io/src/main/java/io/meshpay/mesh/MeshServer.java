@@ -141,8 +141,9 @@ public final class MeshServer {
   }
 
   /**
-   * Stops listening and shuts down every connection gracefully (see {@link TcpLink#end()}).
-   * Completes when all are closed and the receiver has been notified of each.
+   * Stops listening and shuts down every connection gracefully: it accepts no more frames, and its
+   * peer has {@link MeshLimits#lingerMillis()} to read the responses to those in flight. Completes
+   * when all are closed and the receiver has been notified of each.
    */
   public Future<Void> close() {
     List<Future<Void>> closing = new ArrayList<>();

@@ -1,7 +1,6 @@
 package io.meshpay.core.data;
 
 import io.meshpay.protocol.file.FailureText;
-import io.meshpay.protocol.text.SavedText;
 import io.meshpay.protocol.text.Spelling;
 import io.meshpay.protocol.value.PublicKey;
 import java.io.IOException;
@@ -54,6 +53,9 @@ public final class DataLossGuard implements AutoCloseable {
   private static final String SUFFIX = ".used";
   private static final Pattern ID = Pattern.compile(" [0-9a-f-]{36}");
   private static final int ID_LENGTH = 1 + 36;
+
+  /** What some editors put first in a UTF-8 file. The marker is read as ISO-8859-1. */
+  private static final String BYTE_ORDER_MARK = "\u00EF\u00BB\u00BF";
 
   private final DiskTree disk;
   private final Supplier<UUID> newIds;
@@ -304,7 +306,7 @@ public final class DataLossGuard implements AutoCloseable {
   }
 
   private List<String> allLines() throws DataRefusedException {
-    return SavedText.withoutMark(effectiveMarker().text()).lines().toList();
+    return effectiveMarker().text().replace(BYTE_ORDER_MARK, "").lines().toList();
   }
 
   /** Returns the more recent marker, which is the one that contains the other's last valid line. */

@@ -176,6 +176,21 @@ final class RollbackCheckTest {
   }
 
   @Test
+  void readsAMarkerThatAnEditorHasSaved() throws IOException {
+    machine.runAndStop(0);
+    SimulatedDiskTree older = machine.backup();
+    machine.runAndStop(0);
+    SimulatedDiskTree newest = machine.backup();
+    machine.disk.replace(
+        MARKER, "\uFEFF" + machine.text(MARKER).lines().toList().getLast() + "\r\n");
+
+    machine.disk.restore(older, DATA);
+    machine.assertStartRefused("is an older copy");
+    machine.disk.restore(newest, DATA);
+    assertTrue(machine.runTo(Phase.RUNNING).lifecycle.mayVote());
+  }
+
+  @Test
   void refusesLostMarkerButAcceptsDataWithoutIds() throws IOException {
     machine.runAndStop(0);
     machine.disk.replace(MARKER, "");
