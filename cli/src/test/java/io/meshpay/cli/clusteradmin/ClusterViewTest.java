@@ -123,11 +123,11 @@ final class ClusterViewTest {
     assertEquals(
         "Unavailable: no machine of authority-1 is both reachable and in service. Check the problems"
             + " above and the machines' logs.",
-        List.of(new ClusterStatusReport(view(DOWN, DOWN, DOWN)).lines()).getLast());
+        new ClusterStatusReport(view(DOWN, DOWN, DOWN)).lines().getLast());
     assertEquals(
         "Unavailable: these shards of authority-1 have no leader or no majority: 0. Start or"
             + " reconnect their machines; if data is lost, see docs/cluster.md#two-of-three-lost.",
-        List.of(new ClusterStatusReport(view(DOWN, DOWN, C)).lines()).getLast());
+        new ClusterStatusReport(view(DOWN, DOWN, C)).lines().getLast());
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.meshpay.simulator.invariant;
 
+import io.meshpay.protocol.buffer.Buffers;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.certificate.CertificateCheck;
 import io.meshpay.protocol.committee.Committee;
@@ -20,7 +21,6 @@ import io.meshpay.protocol.value.Digest;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.simulator.engine.SimulatorMessages;
 import io.meshpay.simulator.invariant.InvariantChecker.OrderNumber;
-import io.meshpay.simulator.replica.SimulatedAuthorityStorage;
 import io.meshpay.state.rules.AccountView;
 import io.meshpay.state.rules.Ledger;
 import java.util.ArrayList;
@@ -321,7 +321,7 @@ public final class EpochChecker {
     }
     accounts.forEach(
         (account, acknowledged) -> {
-          ledger.readAccount(SimulatedAuthorityStorage.bytes(account), 0, view);
+          ledger.readAccount(Buffers.of(account.toBytes()), 0, view);
           long next = view.nextSequenceNumber();
           if (next < acknowledged.executedBelow) {
             throw rule.violation(

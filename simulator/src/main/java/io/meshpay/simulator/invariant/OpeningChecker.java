@@ -1,5 +1,6 @@
 package io.meshpay.simulator.invariant;
 
+import io.meshpay.protocol.buffer.Buffers;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Genesis;
@@ -7,7 +8,6 @@ import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.simulator.engine.SimulatorMessages;
 import io.meshpay.simulator.invariant.InvariantChecker.OrderNumber;
-import io.meshpay.simulator.replica.SimulatedAuthorityStorage;
 import io.meshpay.state.rules.AccountView;
 import io.meshpay.state.rules.Ledger;
 import java.util.List;
@@ -37,7 +37,7 @@ public final class OpeningChecker {
     carried.forEach(observed::signed);
     Predicate<OrderNumber> isExecuted =
         number -> {
-          ledger.readAccount(SimulatedAuthorityStorage.bytes(number.payer()), 0, view);
+          ledger.readAccount(Buffers.of(number.payer().toBytes()), 0, view);
           return number.number() < view.nextSequenceNumber();
         };
     model =

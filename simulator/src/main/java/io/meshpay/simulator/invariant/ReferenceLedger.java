@@ -1,5 +1,6 @@
 package io.meshpay.simulator.invariant;
 
+import io.meshpay.protocol.buffer.Buffers;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Genesis;
@@ -14,7 +15,6 @@ import io.meshpay.protocol.sbe.Outcome;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.simulator.engine.SimulatorMessages;
 import io.meshpay.simulator.invariant.InvariantChecker.OrderNumber;
-import io.meshpay.simulator.replica.SimulatedAuthorityStorage;
 import io.meshpay.state.rules.AccountView;
 import io.meshpay.state.rules.Ledger;
 import io.meshpay.state.store.Int128;
@@ -177,7 +177,7 @@ public final class ReferenceLedger {
    */
   public void requireEqual(String who, Ledger ledger, AccountView view, Invariant rule) {
     for (PublicKey account : accounts) {
-      ledger.readAccount(SimulatedAuthorityStorage.bytes(account), 0, view);
+      ledger.readAccount(Buffers.of(account.toBytes()), 0, view);
       String difference = difference(account, view);
       if (difference != null) {
         throw rule.violation(

@@ -1,5 +1,6 @@
 package io.meshpay.simulator.replica;
 
+import io.meshpay.protocol.buffer.Buffers;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.OpeningBalance;
 import io.meshpay.protocol.order.Order;
@@ -59,10 +60,7 @@ public record EpochStart(
                   : Ledger.open(store, committee, List.of(), ANY_KEY, () -> 1, shard);
           for (OpeningBalance balance : genesis.genesis().balances()) {
             ledger.credit(
-                SimulatedAuthorityStorage.bytes(balance.account()),
-                0,
-                balance.token(),
-                balance.amount());
+                Buffers.of(balance.account().toBytes()), 0, balance.token(), balance.amount());
           }
         },
         shard);

@@ -34,7 +34,6 @@ import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /** The data directory of one ledger on a {@link SimulatedMachine}. */
 public final class SimulatedAuthorityStorage extends SimulatedLedgerHost {
@@ -198,10 +197,6 @@ public final class SimulatedAuthorityStorage extends SimulatedLedgerHost {
   /** Opens a journal reader, which tolerates concurrent appends. */
   public JournalReader openReader() throws IOException {
     return JournalReader.open(journal, identity);
-  }
-
-  public static UnsafeBuffer bytes(PublicKey account) {
-    return new UnsafeBuffer(account.toBytes());
   }
 
   /** Writes a snapshot of the state at a durable journal position. */

@@ -417,6 +417,9 @@ final class AuthorityNode {
    */
   private void checkDurability() {
     SimulatedAuthorityStorage left = storage.copy(true);
+    if (left.markers().isNew() && left.markers().isBackup()) {
+      return; // Data that was revoked before its first vote has signed nothing, and does not start.
+    }
     try {
       Ledger ledger =
           left.recover(left.newLifecycle(Lifecycle.Mode.SINGLE, Lifecycle.Start.NORMAL)).ledger();

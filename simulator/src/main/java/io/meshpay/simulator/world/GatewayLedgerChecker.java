@@ -34,7 +34,7 @@ record GatewayLedgerChecker(SimulatedWorld world, GatewayNode gateway) {
           require("unexplained postings", closing.unexplained(), 0, true);
         }
       }
-      if (gateway.isMember()) {
+      if (gateway.isInNewestCommittee()) {
         List<Turnover> totals = ledger.view.turnoverOf(gateway.address());
         world.genesis().committee().tokens().forEach(each -> check(each, totals, hasAllCredits));
       }
@@ -52,7 +52,9 @@ record GatewayLedgerChecker(SimulatedWorld world, GatewayNode gateway) {
             .filter(each -> each.credit().equals(request))
             .toList();
     long recorded = rows.stream().filter(each -> each.receipt() != null).count();
-    if (payments > 1 || payments < recorded || (gateway.isMember() && rows.size() != 1)) {
+    if (payments > 1
+        || payments < recorded
+        || (gateway.isInNewestCommittee() && rows.size() != 1)) {
       throw Invariant.ONE_MINT.violation(
           "the credit %s has %d certificates; its ledger has booked it %d times, %d of them as paid"
               .formatted(request.requestId(), payments, rows.size(), recorded));

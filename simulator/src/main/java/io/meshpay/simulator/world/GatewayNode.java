@@ -238,8 +238,13 @@ final class GatewayNode implements Node {
 
   /** Returns whether this gateway has no work left, or is not part of the newest committee. */
   boolean isIdle() {
+    return !isInNewestCommittee() || ledger.isIdle(this);
+  }
+
+  /** Unlike {@link #isMember}, this is false even before the gateway learns of its revocation. */
+  boolean isInNewestCommittee() {
     Committee newest = world.epoch().committee();
-    return index >= newest.gateways().size() || newest.isRetired(index) || ledger.isIdle(this);
+    return index < newest.gateways().size() && !newest.isRetired(index);
   }
 
   @Override

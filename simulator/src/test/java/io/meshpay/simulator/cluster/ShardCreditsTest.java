@@ -14,6 +14,7 @@ import io.meshpay.pipeline.AuthorityIdentity;
 import io.meshpay.pipeline.FailureListeners;
 import io.meshpay.pipeline.PipelineLimits;
 import io.meshpay.pipeline.commit.LocalCommit;
+import io.meshpay.protocol.buffer.Buffers;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.ShardMap;
 import io.meshpay.protocol.message.MessageLimits;
@@ -110,13 +111,7 @@ final class ShardCreditsTest {
 
   private CompletableFuture<byte[]> receive(long position, long previous, int token) {
     ShardPostings postings = new ShardPostings();
-    postings.add(
-        0,
-        previous,
-        SimulatedAuthorityStorage.bytes(genesis.gatewayKey(0).publicKey()),
-        0,
-        token,
-        5);
+    postings.add(0, previous, Buffers.of(genesis.gatewayKey(0).publicKey().toBytes()), 0, token, 5);
     byte[] credit = new byte[ShardCredit.BYTES_MAX];
     int length =
         ShardCredit.write(

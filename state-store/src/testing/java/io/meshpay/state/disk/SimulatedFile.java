@@ -118,7 +118,9 @@ final class SimulatedFile {
     int at = (int) (bit / Byte.SIZE);
     byte mask = (byte) (1 << (bit % Byte.SIZE));
     cached[at] ^= mask;
-    stored[at] ^= mask;
+    if (at < stored.length) { // A file that has grown since its last fsync is shorter on disk.
+      stored[at] ^= mask;
+    }
   }
 
   void crash(SplittableRandom random) {
