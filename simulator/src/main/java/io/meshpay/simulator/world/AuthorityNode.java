@@ -29,6 +29,7 @@ import io.meshpay.simulator.replica.SimulatedAuthorityStorage;
 import io.meshpay.simulator.replica.SimulatedHistoryService;
 import io.meshpay.simulator.replica.SteppedPipeline;
 import io.meshpay.simulator.world.SimulatedNetwork.Node;
+import io.meshpay.state.journal.read.JournalReader;
 import io.meshpay.state.recovery.StateRebuilder;
 import io.meshpay.state.rules.AccountView;
 import io.meshpay.state.rules.Ledger;
@@ -170,7 +171,12 @@ final class AuthorityNode {
   /** Recovers from disk and starts. It votes later, in {@link #decide}. */
   void start(Lifecycle.Start kind) throws IOException {
     if (storage.markers().isNew() && !host.machine().hasNewerData()) {
-      unmarkBackup(); // Such a backup has nothing to serve, and would never start.
+      if (storage.markers().isBackup() && hasJournaled()) {
+        // Revoked before its first vote, it has followed a change. The refusal gives this advice.
+        storage.markers().markVoting();
+      } else {
+        unmarkBackup(); // Such a backup has nothing to serve, and would never start.
+      }
     }
     if (world.has(Fault.DISK_FAILURE) && world.isInFaultPhase() && SeededRandom.oneIn(8, random)) {
       storage.failDisk();
@@ -193,6 +199,14 @@ final class AuthorityNode {
     }
     if (!launched.lifecycle.awaitsPeers()) {
       decideSoon();
+    }
+  }
+
+  private boolean hasJournaled() {
+    try (JournalReader reader = storage.openReader()) {
+      return reader.findEnd(0).position() > 0;
+    } catch (IOException noJournal) {
+      return false;
     }
   }
 
