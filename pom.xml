@@ -779,7 +779,7 @@
                   <goal>mutationCoverage</goal>
                 </goals>
                 <configuration>
-                  <!-- PIT's defaults, but each condition is forced to true and to false. Any successful payment detects a negated
+                  <!-- PIT's defaults, but each condition is replaced by true and by false. Any successful payment detects a negated
                        check, whereas only a test of that check detects its removal. -->
                   <mutators>CONDITIONALS_BOUNDARY,INCREMENTS,INVERT_NEGS,MATH,REMOVE_CONDITIONALS,VOID_METHOD_CALLS,RETURNS</mutators>
                   <!-- A committee's addresses decide no vote. -->
