@@ -30,6 +30,7 @@ final class HelpLayout extends Help {
   private static final List<Audience> AUDIENCES =
       List.of(
           new Audience("Pay", List.of("wallet", "shell", "carry")),
+          new Audience("Run an event", List.of("site")),
           new Audience(
               "Operate",
               List.of(

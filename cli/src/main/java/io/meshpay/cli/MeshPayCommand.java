@@ -6,6 +6,7 @@ import io.meshpay.cli.clusteradmin.ClusterCommand;
 import io.meshpay.cli.committee.CommitteeCommand;
 import io.meshpay.cli.mesh.MeshCommand;
 import io.meshpay.cli.shell.ShellCommand;
+import io.meshpay.cli.site.SiteCommand;
 import io.meshpay.cli.wallet.CarryCommand;
 import io.meshpay.cli.wallet.WalletCommand;
 import io.meshpay.command.CommandFactory;
@@ -35,6 +36,7 @@ import picocli.CommandLine.ScopeType;
       "",
       "First steps:",
       "  meshpay demo                                run a local committee and make" + " payments",
+      "  meshpay site init                           set up an event for visitors' phones",
       "  meshpay committee create --dir my-committee create the files for your own" + " committee",
       "",
       "Exit codes: 0 success, 1 refused or a check failed, 2 usage error, 3 no quorum"
@@ -44,6 +46,7 @@ public final class MeshPayCommand implements CommandFactory {
   private static final List<Class<?>> COMMANDS =
       List.of(
           DemoCommand.class,
+          SiteCommand.class,
           CommitteeCommand.class,
           AuthorityCommand.class,
           ClusterCommand.class,

@@ -2,6 +2,8 @@ package io.meshpay.gateway.http;
 
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
+import io.meshpay.gateway.site.SiteOperation;
+import io.meshpay.gateway.site.SiteOperations;
 import io.meshpay.gateway.status.GatewayMetrics;
 import io.meshpay.node.http.NodeHttpServer;
 import io.meshpay.node.http.NodeHttpServer.Limits;
@@ -52,6 +54,7 @@ public final class HttpApi implements AutoCloseable {
   /** The resources, by first path segment. */
   private final Map<String, LedgerResource> resources;
 
+  private final SiteOperations site;
   private final byte[] token;
   private final boolean hasToken;
 
@@ -69,10 +72,12 @@ public final class HttpApi implements AutoCloseable {
       Supplier<Committee> committee,
       PrimaryLedger ledger,
       DepositWorker worker,
+      SiteOperations site,
       StatusPages pages,
       GatewayMetrics metrics,
       String token) {
     this.vertx = vertx;
+    this.site = site;
     server = new NodeHttpServer(vertx, LIMITS, this::serve).route(StatusPages::has, pages::serve);
     resources =
         Map.of(
@@ -114,6 +119,12 @@ public final class HttpApi implements AutoCloseable {
     boolean isPost = request.method().equals(HttpMethod.POST);
     if (!isPost && !request.method().equals(HttpMethod.GET)) {
       answer(request, ApiResponse.error(405, "method not allowed: use GET or POST"));
+      return;
+    }
+    SiteOperation operation = isPost ? site.at(request.path()) : null;
+    if (operation != null) {
+      String caller = request.getHeader(SiteCall.CALLER);
+      readBody(request, body -> SiteCall.run(operation, caller, body));
       return;
     }
     String[] path = request.path().substring(1).split("/", 2);

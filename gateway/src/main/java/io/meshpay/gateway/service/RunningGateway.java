@@ -18,6 +18,7 @@ import io.meshpay.gateway.http.HttpApi;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.RollbackMarker;
+import io.meshpay.gateway.site.SiteOperations;
 import io.meshpay.gateway.status.GatewayHealthMonitor;
 import io.meshpay.gateway.status.GatewayMetrics;
 import io.meshpay.gateway.status.GatewayState;
@@ -186,6 +187,7 @@ public final class RunningGateway implements AutoCloseable {
     shutdown.add("listener", _ -> opened.close());
     opened.start(client);
 
+    SiteOperations site = new SiteOperations();
     Http http = listeners.http();
     if (http != null) {
       GatewayTelemetry telemetry =
@@ -206,6 +208,7 @@ public final class RunningGateway implements AutoCloseable {
               client::committee,
               ledger,
               worker,
+              site,
               telemetry.pages(),
               metrics,
               listeners.token());

@@ -11,6 +11,7 @@ import io.meshpay.gateway.deposit.LedgerGuard;
 import io.meshpay.gateway.ledger.LedgerDatabase;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.WithdrawalRecord;
+import io.meshpay.gateway.site.SiteOperations;
 import io.meshpay.gateway.status.GatewayHealthMonitor;
 import io.meshpay.gateway.status.GatewayMetrics;
 import io.meshpay.gateway.status.GatewayState;
@@ -115,7 +116,14 @@ final class HttpApiTest {
             watch::view,
             payouts::problem);
     return new HttpApi(
-        vertx, committee::committee, ledger, payouts, telemetry.pages(), metrics, token);
+        vertx,
+        committee::committee,
+        ledger,
+        payouts,
+        new SiteOperations(),
+        telemetry.pages(),
+        metrics,
+        token);
   }
 
   private void awaitReady() throws Exception {

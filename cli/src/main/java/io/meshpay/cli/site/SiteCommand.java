@@ -1,0 +1,11 @@
+package io.meshpay.cli.site;
+
+import picocli.CommandLine.Command;
+
+/** {@code meshpay site}: groups the commands that run a whole event from one file. */
+@Command(
+    name = "site",
+    description = "Set up, check, settle and close an event from one file.",
+    mixinStandardHelpOptions = true,
+    subcommands = {})
+public final class SiteCommand {}
