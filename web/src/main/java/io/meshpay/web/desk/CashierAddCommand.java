@@ -8,6 +8,7 @@ import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.protocol.file.FailureText;
+import io.meshpay.web.api.LoginCodes;
 import io.meshpay.web.config.WebConfig;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -38,10 +39,10 @@ final class CashierAddCommand extends DeskSubcommand {
   protected int run(WebConfig config, Committee committee, Output output)
       throws CommandFailure, IOException {
     Token token = tokenOption.of(committee);
-    String code = Secrets.newLoginCode();
+    String code = LoginCodes.newCode();
     Cashier cashier;
     try {
-      cashier = new Cashier(name, token, amount("--limit", token, limit), Secrets.loginHash(code));
+      cashier = new Cashier(name, token, amount("--limit", token, limit), LoginCodes.hash(code));
     } catch (IllegalArgumentException e) {
       throw CommandFailure.usage(FailureText.describe(e));
     }

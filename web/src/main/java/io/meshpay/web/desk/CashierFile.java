@@ -5,14 +5,15 @@ import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.file.DurableFiles;
 import io.meshpay.protocol.json.StrictJson;
+import io.meshpay.web.api.JsonFields;
+import io.meshpay.web.api.LoginCodes;
+import io.meshpay.web.api.LoginIndex;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,16 +27,14 @@ final class CashierFile {
   static final int CASHIERS_MAX = 1_000;
   private static final int VERSION = 1;
 
-  /** The logins by hash, as of one version of the file. */
-  private record Logins(List<?> fileVersion, Map<String, String> names) {}
-
   private final Path file;
   private final Supplier<Committee> committee;
-  private volatile Logins logins = new Logins(List.of(), Map.of());
+  private final LoginIndex logins;
 
   CashierFile(Path directory, Supplier<Committee> committee) {
     file = directory.resolve("cashiers.json");
     this.committee = committee;
+    logins = new LoginIndex(file, this::namesByHash);
   }
 
   Path path() {
@@ -45,30 +44,22 @@ final class CashierFile {
   /** Returns the cashier who has this login code, or null if it is unknown or revoked. */
   @Nullable Cashier authenticate(String code) throws IOException {
     // Comparing hashes in variable time reveals nothing about a code.
-    String hash = Secrets.loginHash(code);
+    String hash = LoginCodes.hash(code);
     return read().stream().filter(each -> each.codeHash().equals(hash)).findFirst().orElse(null);
   }
 
   /**
-   * Returns the name that has this login code, or null. It reads the file only after a change, so
-   * wrong logins cost almost nothing. It only admits a request; {@link #authenticate} decides.
+   * Returns the name that has this login code, or null. It only admits a request; {@link
+   * #authenticate} decides.
    */
   @Nullable String recognise(String code) throws IOException {
-    BasicFileAttributes now;
-    try {
-      now = Files.readAttributes(file, BasicFileAttributes.class);
-    } catch (NoSuchFileException _) {
-      return null;
-    }
-    List<?> version = Arrays.asList(now.fileKey(), now.lastModifiedTime(), now.size());
-    Logins known = logins;
-    if (!known.fileVersion().equals(version)) {
-      Map<String, String> names = new HashMap<>();
-      read().forEach(each -> names.put(each.codeHash(), each.name()));
-      known = new Logins(version, names);
-      logins = known;
-    }
-    return known.names().get(Secrets.loginHash(code));
+    return logins.nameOf(code);
+  }
+
+  private Map<String, String> namesByHash() throws IOException {
+    Map<String, String> names = new HashMap<>();
+    read().forEach(each -> names.put(each.codeHash(), each.name()));
+    return names;
   }
 
   /** Returns all cashiers, including revoked ones, as a list that the caller may modify. */

@@ -5,6 +5,7 @@ import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.address.InvalidAddressException;
 import io.meshpay.protocol.crypto.AccountKeys;
 import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.web.api.JsonFields;
 import io.meshpay.web.desk.Operation.Kind;
 import java.io.IOException;
 import java.math.BigInteger;

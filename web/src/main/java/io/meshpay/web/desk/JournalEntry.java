@@ -2,6 +2,7 @@ package io.meshpay.web.desk;
 
 import io.meshpay.command.Output;
 import io.meshpay.protocol.committee.Committee;
+import io.meshpay.web.api.JsonFields;
 import tools.jackson.databind.node.ObjectNode;
 
 /**

@@ -3,7 +3,7 @@ package io.meshpay.web.voucher;
 import io.meshpay.command.CommandFailure;
 import io.meshpay.command.Output;
 import io.meshpay.protocol.json.StrictJson;
-import io.meshpay.web.desk.JsonFields;
+import io.meshpay.web.api.JsonFields;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;

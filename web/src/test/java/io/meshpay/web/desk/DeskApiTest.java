@@ -10,6 +10,8 @@ import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.testing.Await;
 import io.meshpay.testing.Seed;
+import io.meshpay.web.api.ApiServer;
+import io.meshpay.web.api.LoginCodes;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.Vertx;
@@ -81,7 +83,7 @@ final class DeskApiTest {
   void aLoginWorksUntilItIsRevokedAndOnlyItsHashIsStored() throws Exception {
     String code = addCashier();
     assertFalse(Files.readString(directory.resolve("cashiers.json")).contains(code));
-    assertEquals(401, post("top-up", Secrets.loginHash(code), TOP_UP).statusCode());
+    assertEquals(401, post("top-up", LoginCodes.hash(code), TOP_UP).statusCode());
     assertEquals(200, post("top-up", code, TOP_UP).statusCode());
 
     assertEquals(ExitCode.DONE, node.run(new CashierCommand(), "revoke", "anna").exitCode());
@@ -181,7 +183,7 @@ final class DeskApiTest {
     node.gateway.losesResponse = gatewayResumes::join;
     List<CompletableFuture<HttpResponse<String>>> requests = new ArrayList<>();
     try {
-      for (int i = 0; i <= DeskApi.IN_FLIGHT_PER_CASHIER_MAX; i++) {
+      for (int i = 0; i <= ApiServer.IN_FLIGHT_PER_CALLER_MAX; i++) {
         requests.add(send("top-up", anna, TOP_UP.replace("a".repeat(32), "%032x".formatted(i))));
       }
       Await.until(
@@ -195,7 +197,7 @@ final class DeskApiTest {
       gatewayResumes.complete(false);
     }
     assertEquals(
-        Map.of(200, 1L, 401, DeskApi.IN_FLIGHT_PER_CASHIER_MAX - 1L, 429, 1L),
+        Map.of(200, 1L, 401, ApiServer.IN_FLIGHT_PER_CALLER_MAX - 1L, 429, 1L),
         requests.stream()
             .collect(
                 Collectors.groupingBy(each -> each.join().statusCode(), Collectors.counting())));

@@ -1,4 +1,4 @@
-package io.meshpay.web.desk;
+package io.meshpay.web.api;
 
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Token;
@@ -26,7 +26,7 @@ public final class JsonFields {
   }
 
   /** Parses a document that consists of the object. */
-  static JsonFields parse(String text, String... names) {
+  public static JsonFields parse(String text, String... names) {
     JsonFields fields = new JsonFields();
     StrictJson.read(new StringReader(text), json -> fields.readers(json, names));
     return fields;
@@ -54,7 +54,7 @@ public final class JsonFields {
   }
 
   /** Returns the token that the field {@code token} names. */
-  Token token(Committee committee) {
+  public Token token(Committee committee) {
     Token token = committee.tokenBySymbol(text("token"));
     if (token == null) {
       throw new IllegalArgumentException("the committee has no token " + text("token"));
