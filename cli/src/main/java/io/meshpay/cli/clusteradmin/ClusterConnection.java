@@ -9,10 +9,10 @@ import io.meshpay.cluster.net.Handshake;
 import io.meshpay.cluster.net.MachineCallException;
 import io.meshpay.cluster.net.MachineCalls;
 import io.meshpay.cluster.net.MachineNetwork;
-import io.meshpay.cluster.tls.ClusterTls;
 import io.meshpay.command.CommandFailure;
 import io.meshpay.command.ProgressReporter;
 import io.meshpay.core.change.InvalidChangeException;
+import io.meshpay.node.tls.PinnedTls;
 import io.meshpay.protocol.text.SavedText;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -37,7 +37,7 @@ final class ClusterConnection implements AutoCloseable {
 
   ClusterConnection(MachineConfig config) throws IOException {
     cluster = config.cluster();
-    ClusterTls tls = ClusterTls.read(config.tlsFile());
+    PinnedTls tls = PinnedTls.read(config.tlsFile());
     vertx = Vertx.vertx(CommandVertx.options());
     network =
         new MachineNetwork(

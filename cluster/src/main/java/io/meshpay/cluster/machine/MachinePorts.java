@@ -4,10 +4,10 @@ import io.meshpay.cluster.config.MachineConfig;
 import io.meshpay.cluster.net.Handshake;
 import io.meshpay.cluster.net.MachineNetwork;
 import io.meshpay.cluster.ratis.RaftNode;
-import io.meshpay.cluster.tls.ClusterTls;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.node.run.ShutdownSteps;
 import io.meshpay.node.run.VertxFutures;
+import io.meshpay.node.tls.PinnedTls;
 import io.meshpay.protocol.committee.Endpoint;
 import io.meshpay.protocol.file.FailureText;
 import io.vertx.core.Future;
@@ -19,10 +19,10 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Opens the two servers with which a machine talks to the others, and registers their shutdown. */
-record MachinePorts(MachineConfig machine, ClusterTls tls, ShutdownSteps steps) {
-  static ClusterTls readTls(MachineConfig machine) throws OperatorException {
+record MachinePorts(MachineConfig machine, PinnedTls tls, ShutdownSteps steps) {
+  static PinnedTls readTls(MachineConfig machine) throws OperatorException {
     try {
-      return ClusterTls.read(machine.section().tls());
+      return PinnedTls.read(machine.section().tls());
     } catch (IOException e) {
       throw OperatorException.configuration("cluster.tls: " + FailureText.describe(e));
     }

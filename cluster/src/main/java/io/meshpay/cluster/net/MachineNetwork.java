@@ -2,8 +2,8 @@ package io.meshpay.cluster.net;
 
 import io.meshpay.cluster.net.Hello.Lane;
 import io.meshpay.cluster.net.MachineCallException.Kind;
-import io.meshpay.cluster.tls.ClusterTls;
 import io.meshpay.node.http.TlsHandshakeLimit;
+import io.meshpay.node.tls.PinnedTls;
 import io.meshpay.protocol.committee.Endpoint;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -49,7 +49,7 @@ public final class MachineNetwork implements MachineCalls, MachineStreams, AutoC
 
   private static final Logger LOG = LoggerFactory.getLogger(MachineNetwork.class);
   private static final int CONNECT_TIMEOUT_MILLIS = 2_000;
-  private static final Set<String> TLS_VERSIONS = Set.of(ClusterTls.PROTOCOL);
+  private static final Set<String> TLS_VERSIONS = Set.of(PinnedTls.PROTOCOL);
 
   private record Route(int machine, Lane lane) {}
 
@@ -71,8 +71,7 @@ public final class MachineNetwork implements MachineCalls, MachineStreams, AutoC
   private long ticker = -1;
   private boolean isClosed;
 
-  public MachineNetwork(
-      Vertx vertx, List<MachineAddress> machines, Handshake self, ClusterTls tls) {
+  public MachineNetwork(Vertx vertx, List<MachineAddress> machines, Handshake self, PinnedTls tls) {
     this.vertx = vertx;
     this.machines = List.copyOf(machines);
     this.self = self;

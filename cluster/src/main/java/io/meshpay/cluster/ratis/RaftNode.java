@@ -1,7 +1,7 @@
 package io.meshpay.cluster.ratis;
 
 import io.meshpay.cluster.ratis.RaftStatus.PeerStatus;
-import io.meshpay.cluster.tls.ClusterTls;
+import io.meshpay.node.tls.PinnedTls;
 import io.meshpay.protocol.file.DurableFiles;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -68,7 +68,7 @@ public final class RaftNode implements AutoCloseable {
           2, Thread.ofPlatform().daemon().name("raft-maintenance-", 0).factory());
 
   private RaftNode(
-      Path directory, String peerId, RaftProperties properties, ClusterTls tls, String groupPrefix)
+      Path directory, String peerId, RaftProperties properties, PinnedTls tls, String groupPrefix)
       throws IOException {
     this.directory = directory;
     this.groupPrefix = groupPrefix;
@@ -80,7 +80,7 @@ public final class RaftNode implements AutoCloseable {
             .setKeyManager(tls.keyManager())
             .setTrustManager(tls.trustManager())
             .setMutualTls(true)
-            .setProtocols(ClusterTls.PROTOCOL)
+            .setProtocols(PinnedTls.PROTOCOL)
             .build());
     PeerRequestGuard guard = new PeerRequestGuard(self, startedGroups, new GroupStorage());
     GrpcConfigKeys.Server.setServicesCustomizer(
@@ -131,7 +131,7 @@ public final class RaftNode implements AutoCloseable {
       Path directory,
       String peerId,
       InetSocketAddress bind,
-      ClusterTls tls,
+      PinnedTls tls,
       UUID clusterId,
       long epoch,
       long electionTimeoutMillis)
@@ -152,7 +152,7 @@ public final class RaftNode implements AutoCloseable {
       Path directory,
       String peerId,
       RaftProperties properties,
-      ClusterTls tls,
+      PinnedTls tls,
       String groupPrefix,
       LogRetention retention,
       long maintenanceMillis)

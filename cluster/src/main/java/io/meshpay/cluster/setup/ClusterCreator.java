@@ -13,13 +13,13 @@ import io.meshpay.cluster.config.ClusterLayout;
 import io.meshpay.cluster.config.Machine;
 import io.meshpay.cluster.config.MachineIdentity;
 import io.meshpay.cluster.config.ShardCapacity;
-import io.meshpay.cluster.tls.ClusterTls;
 import io.meshpay.command.ProgressReporter;
 import io.meshpay.core.data.DataLossGuard;
 import io.meshpay.node.config.CommitteeFiles;
 import io.meshpay.node.config.TomlTable;
 import io.meshpay.node.config.TomlText;
 import io.meshpay.node.run.OperatorException;
+import io.meshpay.node.tls.PinnedTls;
 import io.meshpay.protocol.committee.AuthorityMember;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.CommitteeJson;
@@ -245,7 +245,7 @@ public final class ClusterCreator {
       ClusterPlan plan, ClusterFile cluster, AuthorityFiles files, MemberData data, Path draft)
       throws IOException {
     Committee committee = files.committee().withMachines(files.index(), clients(cluster));
-    ClusterTls tls = ClusterTls.create();
+    PinnedTls tls = PinnedTls.create();
     Path marker = markerOf(config.key());
     DurableFiles.createFolders(draft);
     progress.start();

@@ -3,8 +3,8 @@ package io.meshpay.cluster.setup;
 import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.authority.config.ClusterSection;
 import io.meshpay.cluster.config.ClusterFile;
-import io.meshpay.cluster.tls.ClusterTls;
 import io.meshpay.mesh.security.MeshKeyFile;
+import io.meshpay.node.tls.PinnedTls;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.CommitteeJson;
 import io.meshpay.protocol.file.DurableFiles;
@@ -43,7 +43,7 @@ public record MachineDirectory(Path folder) {
       AuthorityConfig source,
       Committee committee,
       ClusterFile cluster,
-      ClusterTls tls,
+      PinnedTls tls,
       ClusterPlan.Place place)
       throws IOException {
     AuthorityConfig config = configFor(source, place);

@@ -9,9 +9,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.cluster.net.MachineCallException.Kind;
 import io.meshpay.cluster.net.MachineCalls.Service;
-import io.meshpay.cluster.tls.ClusterTls;
 import io.meshpay.mesh.FreePorts;
 import io.meshpay.node.http.TlsHandshakeLimit;
+import io.meshpay.node.tls.PinnedTls;
 import io.meshpay.protocol.committee.Endpoint;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.testing.Await;
@@ -53,7 +53,7 @@ final class MachineNetworkTest {
   private static final byte[] REQUEST = {1, 2, 3};
   private static final PublicKey KEY = TestCommittee.key(1).publicKey();
   private static final Handshake.Epoch EPOCH = new Handshake.Epoch(1, 2, KEY);
-  private static final ClusterTls TLS = ClusterTls.create();
+  private static final PinnedTls TLS = PinnedTls.create();
   private static final Vertx VERTX = Vertx.vertx();
 
   private final List<MachineAddress> addresses = new ArrayList<>();
@@ -80,7 +80,7 @@ final class MachineNetworkTest {
     return new Handshake("one", "two machines", machine, epoch);
   }
 
-  private MachineNetwork create(Handshake self, ClusterTls tls) {
+  private MachineNetwork create(Handshake self, PinnedTls tls) {
     MachineNetwork network = new MachineNetwork(VERTX, addresses, self, tls);
     networks.add(network);
     return network;
@@ -198,7 +198,7 @@ final class MachineNetworkTest {
         Kind.MISMATCH, "belongs to cluster one", call(create(otherId, TLS), Service.STATUS));
     Handshake otherLayout = new Handshake("one", "three machines", Handshake.COMMAND, EPOCH);
     assertFails(Kind.MISMATCH, "its layout", call(create(otherLayout, TLS), Service.STATUS));
-    MachineNetwork stranger = create(handshake(Handshake.COMMAND, EPOCH), ClusterTls.create());
+    MachineNetwork stranger = create(handshake(Handshake.COMMAND, EPOCH), PinnedTls.create());
     assertFails(Kind.MISMATCH, "same TLS file", call(stranger, Service.STATUS));
     Collections.reverse(addresses);
     assertFails(
@@ -211,7 +211,7 @@ final class MachineNetworkTest {
   @Test
   void clientWithoutACertificateGetsNoHandshake() throws Exception {
     start(0);
-    SSLContext anonymous = SSLContext.getInstance(ClusterTls.PROTOCOL);
+    SSLContext anonymous = SSLContext.getInstance(PinnedTls.PROTOCOL);
     anonymous.init(null, new TrustManager[] {TLS.trustManager()}, null);
     try (Socket socket =
         anonymous

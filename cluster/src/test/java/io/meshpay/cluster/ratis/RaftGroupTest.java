@@ -10,7 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.cluster.ratis.RaftStatus.PeerStatus;
 import io.meshpay.cluster.ratis.RaftStatus.Role;
-import io.meshpay.cluster.tls.ClusterTls;
+import io.meshpay.node.tls.PinnedTls;
 import io.meshpay.testing.Await;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -68,7 +68,7 @@ final class RaftGroupTest {
     TestMachine.closeAll(machines);
   }
 
-  private TestMachine add(Peer peer, ClusterTls tls) throws IOException {
+  private TestMachine add(Peer peer, PinnedTls tls) throws IOException {
     machines.add(new TestMachine(root, peer, founders, tls));
     return machines.getLast();
   }
@@ -208,7 +208,7 @@ final class RaftGroupTest {
   @Test
   void aMachineWithAnotherCertificateGetsNothing() throws Exception {
     third.close();
-    TestMachine stranger = add(third.peer, ClusterTls.create());
+    TestMachine stranger = add(third.peer, PinnedTls.create());
     stranger.start();
     leader.commit(2, 2, 8);
     awaitIgnored(stranger, Role.CANDIDATE);

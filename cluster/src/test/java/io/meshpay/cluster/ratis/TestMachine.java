@@ -6,8 +6,8 @@ import io.meshpay.cluster.log.Checkpoint;
 import io.meshpay.cluster.log.LogExpectation;
 import io.meshpay.cluster.log.ReplicatedLog;
 import io.meshpay.cluster.testing.RecordingListener;
-import io.meshpay.cluster.tls.ClusterTls;
 import io.meshpay.mesh.FreePorts;
+import io.meshpay.node.tls.PinnedTls;
 import io.meshpay.testing.Await;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -27,7 +27,7 @@ import org.apache.ratis.util.SizeInBytes;
 
 /** A Raft server on the loopback interface with one shard, small segments and a short log. */
 final class TestMachine implements ReplicaOwner, AutoCloseable {
-  static final ClusterTls TLS = ClusterTls.create();
+  static final PinnedTls TLS = PinnedTls.create();
   static final int SEGMENT_BYTES = 64 << 10;
 
   private static final long ELECTION_TIMEOUT_MILLIS = 550;
@@ -54,7 +54,7 @@ final class TestMachine implements ReplicaOwner, AutoCloseable {
 
   private final Path directory;
 
-  TestMachine(Path root, Peer peer, List<Peer> founders, ClusterTls tls) throws IOException {
+  TestMachine(Path root, Peer peer, List<Peer> founders, PinnedTls tls) throws IOException {
     this.peer = peer;
     directory = root.resolve(peer.id());
     int port = Integer.parseInt(peer.address().split(":")[1]);

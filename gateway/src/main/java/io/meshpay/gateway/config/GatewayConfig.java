@@ -5,6 +5,7 @@ import io.meshpay.node.config.SettingsFile;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Endpoint;
 import java.nio.file.Path;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,9 +17,27 @@ import org.jspecify.annotations.Nullable;
  * @param committee the committee file
  * @param passphraseFile the file with the wallet's passphrase on its first line; null if the wallet
  *     is not encrypted or the user is to be prompted
+ * @param site null if this gateway holds no stall accounts
  */
 public record GatewayConfig(
-    Path wallet, Path committee, @Nullable Path passphraseFile, Books books, Http http, Mesh mesh) {
+    Path wallet,
+    Path committee,
+    @Nullable Path passphraseFile,
+    Books books,
+    Http http,
+    Mesh mesh,
+    @Nullable Site site) {
+
+  /** Creates the configuration of a gateway without a site. */
+  public GatewayConfig(
+      Path wallet,
+      Path committee,
+      @Nullable Path passphraseFile,
+      Books books,
+      Http http,
+      Mesh mesh) {
+    this(wallet, committee, passphraseFile, books, http, mesh, null);
+  }
 
   /**
    * The ledger database settings, from the {@code [books]} section.
@@ -35,11 +54,42 @@ public record GatewayConfig(
    * @param port 0 to 65535; 0 picks a free port
    * @param tokenFile the file with the API token, which allows issuing money, on its first line;
    *     null to accept no credits over HTTP
+   * @param scopedTokenFiles the files with API tokens that allow less
+   * @param tls null for no listener besides the plain one
    */
-  public record Http(String host, int port, @Nullable Path tokenFile) {
+  public record Http(
+      String host,
+      int port,
+      @Nullable Path tokenFile,
+      Map<ApiScope, Path> scopedTokenFiles,
+      @Nullable Tls tls) {
     public static final String HOST_DEFAULT = "127.0.0.1";
     public static final int PORT_DEFAULT = 7500;
+
+    /** Creates the settings of a plain listener with at most one API token. */
+    public Http(String host, int port, @Nullable Path tokenFile) {
+      this(host, port, tokenFile, Map.of(), null);
+    }
   }
+
+  /**
+   * The HTTPS listener for web nodes on other machines.
+   *
+   * @param port 0 to 65535; 0 picks a free port
+   * @param identity the file with the private key and the certificate that web nodes pin
+   */
+  public record Tls(String host, int port, Path identity) {
+    public static final String HOST_DEFAULT = "0.0.0.0";
+    public static final int PORT_DEFAULT = 7501;
+  }
+
+  /**
+   * The files of a site whose stall accounts this gateway holds.
+   *
+   * @param plan the stalls and terminals, as {@code meshpay site build} writes them
+   * @param secretFile the file with the secret from which the stalls' keys are derived
+   */
+  public record Site(Path plan, Path secretFile) {}
 
   /**
    * The mesh network settings.

@@ -3,6 +3,8 @@ package io.meshpay.gateway.config;
 import io.meshpay.gateway.config.GatewayConfig.Books;
 import io.meshpay.gateway.config.GatewayConfig.Http;
 import io.meshpay.gateway.config.GatewayConfig.Mesh;
+import io.meshpay.gateway.config.GatewayConfig.Site;
+import io.meshpay.gateway.config.GatewayConfig.Tls;
 import io.meshpay.gateway.ledger.LedgerDatabase;
 import io.meshpay.mesh.transport.TransportChoice;
 import io.meshpay.node.config.NetworkSettings;
@@ -11,6 +13,8 @@ import io.meshpay.node.config.TomlText;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Endpoint;
 import java.nio.file.Path;
+import java.util.EnumMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Parses and writes {@link GatewayConfig} in TOML format. */
@@ -27,8 +31,9 @@ final class GatewayToml {
             table.path("committee", directory),
             table.optionalPath("passphraseFile", directory),
             books(table.section("books"), directory),
-            http(table.section("http"), directory),
-            mesh(table.section("mesh")));
+            http(table, directory),
+            mesh(table.section("mesh")),
+            site(table.section("site"), directory));
     table.rejectUnknownKeys();
     return config;
   }
@@ -48,11 +53,41 @@ final class GatewayToml {
         table.optionalPath("passwordFile", directory));
   }
 
-  private static Http http(TomlTable table, Path directory) throws OperatorException {
+  private static Http http(TomlTable file, Path directory) throws OperatorException {
+    TomlTable table = file.section("http");
     return new Http(
         NetworkSettings.host(table, Http.HOST_DEFAULT),
         NetworkSettings.port(table, (long) Http.PORT_DEFAULT),
-        table.optionalPath("tokenFile", directory));
+        table.optionalPath("tokenFile", directory),
+        scopes(file.section("scopes"), directory),
+        tls(file.section("tls"), directory));
+  }
+
+  private static Map<ApiScope, Path> scopes(TomlTable table, Path directory)
+      throws OperatorException {
+    Map<ApiScope, Path> tokenFiles = new EnumMap<>(ApiScope.class);
+    for (ApiScope scope : ApiScope.values()) {
+      Path tokenFile = table.optionalPath(scope.text(), directory);
+      if (tokenFile != null) {
+        tokenFiles.put(scope, tokenFile);
+      }
+    }
+    return Map.copyOf(tokenFiles);
+  }
+
+  private static @Nullable Tls tls(TomlTable table, Path directory) throws OperatorException {
+    String host = NetworkSettings.host(table, Tls.HOST_DEFAULT);
+    int port = NetworkSettings.port(table, (long) Tls.PORT_DEFAULT);
+    Path identity = table.optionalPath("identity", directory);
+    return identity == null ? null : new Tls(host, port, identity);
+  }
+
+  private static @Nullable Site site(TomlTable table, Path directory) throws OperatorException {
+    Path plan = table.optionalPath("plan", directory);
+    Path secretFile = table.optionalPath("secretFile", directory);
+    return plan == null && secretFile == null
+        ? null
+        : new Site(table.path("plan", directory), table.path("secretFile", directory));
   }
 
   private static Mesh mesh(TomlTable table) throws OperatorException {
@@ -79,6 +114,9 @@ final class GatewayToml {
     Path passphraseFile = config.passphraseFile();
     Path tokenFile = config.http().tokenFile();
     Endpoint withdrawals = config.mesh().withdrawals();
+    Map<ApiScope, Path> scopes = config.http().scopedTokenFiles();
+    Tls tls = config.http().tls();
+    Site site = config.site();
     return """
     # Configuration of a MeshPay gateway. Relative paths are resolved against this file's directory.
 
@@ -98,10 +136,24 @@ final class GatewayToml {
     port = %d
     %s               # keep it secret: the API token allows issuing money
 
+    [scopes]                          # files with further API tokens; each scope includes those before it
+    %s    # serves tills, and can neither issue money nor read the ledger
+    %s    # also issues money and pays withdrawals
+    %s    # also serves the organiser's console
+
+    [tls]                             # the API for web nodes on other machines; off without an identity
+    %s    # keep it secret: the private key, and the certificate that web nodes pin
+    host = %s
+    port = %d
+
     [mesh]
     %s    # listen address for withdrawals (default: this gateway's address in the committee file)
     transport = %s                # auto, io_uring, epoll or nio
     %s             # bind to this interface
+
+    [site]                            # stall accounts that this gateway holds; "meshpay site build" writes both files
+    %s
+    %s    # keep it secret and back it up: the stalls' keys are derived from it
     """
         .formatted(
             TomlText.quoted(config.wallet(), directory),
@@ -113,9 +165,20 @@ final class GatewayToml {
             TomlText.quoted(config.http().host()),
             config.http().port(),
             line("tokenFile", path(tokenFile, directory), "token"),
+            line("till", path(scopes.get(ApiScope.TILL), directory), "till.token"),
+            line("desk", path(scopes.get(ApiScope.DESK), directory), "desk.token"),
+            line("console", path(scopes.get(ApiScope.CONSOLE), directory), "console.token"),
+            line("identity", path(tls == null ? null : tls.identity(), directory), "tls.pem"),
+            TomlText.quoted(tls == null ? Tls.HOST_DEFAULT : tls.host()),
+            tls == null ? Tls.PORT_DEFAULT : tls.port(),
             line("withdrawals", text(withdrawals), "0.0.0.0:7440"),
             TomlText.quoted(config.mesh().transport().text()),
-            line("interface", text(config.mesh().networkInterface()), "mesh0"));
+            line("interface", text(config.mesh().networkInterface()), "mesh0"),
+            line("plan", path(site == null ? null : site.plan(), directory), "site-plan.json"),
+            line(
+                "secretFile",
+                path(site == null ? null : site.secretFile(), directory),
+                "site.secret"));
   }
 
   /** Formats a setting; an unset one is written as a commented-out example. */

@@ -9,6 +9,7 @@ import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Endpoint;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,8 +47,14 @@ final class GatewayConfigTest {
             FOLDER.resolve("a \"secret\""),
             new GatewayConfig.Books(
                 "jdbc:postgresql://db.example/meshpay", "desk", FOLDER.resolve("password")),
-            new GatewayConfig.Http("::1", 0, FOLDER.resolve("token")),
-            new GatewayConfig.Mesh(new Endpoint("fd00::1", 7440), TransportChoice.EPOLL, "mesh0"));
+            new GatewayConfig.Http(
+                "::1",
+                0,
+                FOLDER.resolve("token"),
+                Map.of(ApiScope.TILL, FOLDER.resolve("a"), ApiScope.CONSOLE, FOLDER.resolve("b")),
+                new GatewayConfig.Tls("::", 1, FOLDER.resolve("identity"))),
+            new GatewayConfig.Mesh(new Endpoint("fd00::1", 7440), TransportChoice.EPOLL, "mesh0"),
+            new GatewayConfig.Site(FOLDER.resolve("plan"), FOLDER.resolve("secret")));
     assertEquals(every, GatewayToml.parse(every.toToml(FOLDER), FOLDER, "gateway.toml"));
     GatewayConfig usual =
         GatewayConfig.of(FOLDER.resolve("gateway.wallet"), FOLDER.resolve("committee.json"));
@@ -78,6 +85,8 @@ final class GatewayConfigTest {
         "[mesh]\\ntransport = 'tcp'        | mesh.transport = \"tcp\" is wrong: it must be one of auto, io_uring",
         "[books]\\nplace = 'jdbc:mysql://' | books.place = \"jdbc:mysql://\" is wrong:"
             + " it must be a file, or a jdbc:postgresql: URL",
+        "[scopes]\\ntills = 'token'        | unknown key scopes.tills; did you mean scopes.till?",
+        "[site]\\nplan = 'site-plan.json'  | site.secretFile is missing",
         "[book]                           | unknown key book; did you mean books?",
       })
   void errorNamesInvalidSetting(String line, String said) {

@@ -67,7 +67,7 @@ final class GatewayDocumentTest {
         settings.add(prefix + setting.group(1));
       }
     }
-    assertEquals(12, settings.size(), settings.toString());
+    assertEquals(20, settings.size(), settings.toString());
     assertEquals(settings, firstColumn("Configuration", "[A-Za-z.]+"));
   }
 

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param trustsForwardedFor whether a proxy appends each phone's address to X-Forwarded-For
  * @param reads who may read an account through the relay
  * @param desk null if this node serves no cash desk
+ * @param gateway null if this node serves no tills with logins
  */
 public record WebConfig(
     Path directory,
@@ -42,10 +43,43 @@ public record WebConfig(
     Mesh mesh,
     Limits limits,
     Reads reads,
-    @Nullable Desk desk) {
+    @Nullable Desk desk,
+    @Nullable Gateway gateway) {
   public static final String HOST_DEFAULT = "127.0.0.1";
   public static final int HTTP_PORT_DEFAULT = 7600;
   public static final int STATUS_PORT_DEFAULT = 7601;
+
+  /** Creates the configuration of a node that serves no tills with logins. */
+  public WebConfig(
+      Path directory,
+      String name,
+      Path committee,
+      @Nullable URI url,
+      boolean isDemo,
+      Listener http,
+      boolean trustsForwardedFor,
+      @Nullable Tls tls,
+      Listener status,
+      Mesh mesh,
+      Limits limits,
+      Reads reads,
+      @Nullable Desk desk) {
+    this(
+        directory,
+        name,
+        committee,
+        url,
+        isDemo,
+        http,
+        trustsForwardedFor,
+        tls,
+        status,
+        mesh,
+        limits,
+        reads,
+        desk,
+        null);
+  }
 
   /**
    * A listen address.
@@ -116,6 +150,28 @@ public record WebConfig(
   public record Desk(URI gateway, Path tokenFile) {}
 
   /**
+   * How to reach a gateway's HTTP API.
+   *
+   * @param url its origin, without a trailing slash
+   * @param tokenFile the file with an API token on the first line
+   * @param certificate the only certificate to accept; null for plain HTTP or the public roots
+   */
+  public record Gateway(URI url, Path tokenFile, @Nullable Path certificate) {}
+
+  /**
+   * Returns how the desk and the console reach the gateway, or null if this node has no desk. They
+   * pin the certificate of {@link #gateway} if they use the same listener.
+   */
+  public @Nullable Gateway deskGateway() {
+    if (desk == null) {
+      return null;
+    }
+    Path pinned =
+        gateway != null && gateway.url().equals(desk.gateway()) ? gateway.certificate() : null;
+    return new Gateway(desk.gateway(), desk.tokenFile(), pinned);
+  }
+
+  /**
    * Reads a configuration file.
    *
    * @throws OperatorException if the file is unreadable or invalid
@@ -133,6 +189,11 @@ public record WebConfig(
   /** Returns the file of stall names signed by the operator. It may not exist. */
   public Path stallsFile() {
     return directory.resolve("stalls.json");
+  }
+
+  /** Returns the node's copy of the names of the gateway's stalls. It may not exist. */
+  public Path siteStallsFile() {
+    return directory.resolve("site-stalls.json");
   }
 
   /** Reads the mesh keys; returns null if the mesh has none. */

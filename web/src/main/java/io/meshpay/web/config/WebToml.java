@@ -6,6 +6,7 @@ import io.meshpay.node.config.TomlTable;
 import io.meshpay.node.config.TomlText;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.web.config.WebConfig.Desk;
+import io.meshpay.web.config.WebConfig.Gateway;
 import io.meshpay.web.config.WebConfig.Limits;
 import io.meshpay.web.config.WebConfig.Listener;
 import io.meshpay.web.config.WebConfig.Mesh;
@@ -51,7 +52,8 @@ final class WebToml {
             mesh(table.section("mesh"), directory),
             limits(table.section("limits")),
             reads(table.section("privacy")),
-            desk(table.section("desk"), directory));
+            desk(table.section("desk"), directory),
+            gateway(table.section("gateway"), directory));
     table.rejectUnknownKeys();
     String problem = transportProblem(config);
     if (problem != null) {
@@ -160,10 +162,35 @@ final class WebToml {
     return null;
   }
 
+  private static @Nullable Gateway gateway(TomlTable table, Path directory)
+      throws OperatorException {
+    URI url = origin(table, "url");
+    Path tokenFile = table.optionalPath("tokenFile", directory);
+    Path certificate = table.optionalPath("certificate", directory);
+    if (url == null) {
+      if (tokenFile != null || certificate != null) {
+        var _ = table.text("url", ORIGIN_FORM, ORIGIN); // Reports the missing key.
+      }
+      return null;
+    }
+    boolean isTls = url.getScheme().equals("https");
+    if (!isTls && !Loopback.includes(url.getHost())) {
+      throw table.wrong(
+          "url",
+          TomlText.quoted(url.toString()),
+          "an https URL, because logins and PINs would otherwise cross the network unencrypted");
+    }
+    return new Gateway(
+        url,
+        table.path("tokenFile", directory),
+        isTls ? table.path("certificate", directory) : null);
+  }
+
   static String write(WebConfig config) {
     Path directory = config.directory();
     Tls tls = config.tls();
     Desk desk = config.desk();
+    Gateway gateway = config.gateway();
     Limits limits = config.limits();
     return """
     # Configuration of a MeshPay web node. Relative paths are resolved against this file's directory.
@@ -200,6 +227,11 @@ final class WebToml {
     [privacy]
     reads = %s    # owner: a phone reads only its own account. public: every phone reads every account
 
+    [gateway]    # without these settings, this node serves no tills with logins
+    %s
+    %s    # keep it secret: an API token of the scope "till"
+    %s    # the gateway's own certificate, required with https
+
     [desk]    # without these two settings, this node serves no cash desk
     %s
     %s    # keep it secret: the API token allows issuing money
@@ -224,6 +256,14 @@ final class WebToml {
             limits.requestsInFlightMax(),
             limits.requestsPerSecond(),
             TomlText.quoted(config.reads().text()),
+            line("url", gateway == null ? null : gateway.url(), "https://10.0.0.1:7501", directory),
+            line(
+                "tokenFile", gateway == null ? null : gateway.tokenFile(), "till.token", directory),
+            line(
+                "certificate",
+                gateway == null ? null : gateway.certificate(),
+                "gateway.pem",
+                directory),
             line(
                 "gateway",
                 desk == null ? null : desk.gateway(),

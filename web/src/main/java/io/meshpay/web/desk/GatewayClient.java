@@ -3,24 +3,18 @@ package io.meshpay.web.desk;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.file.FailureText;
-import io.meshpay.protocol.text.SavedText;
+import io.meshpay.web.config.WebConfig;
+import io.meshpay.web.gateway.GatewayConnection;
+import io.meshpay.web.gateway.GatewayConnection.Reply;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.DateTimeException;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -33,9 +27,6 @@ import tools.jackson.databind.node.ObjectNode;
 public final class GatewayClient implements AutoCloseable {
   /** The longest page that the gateway returns. */
   static final int PAGE_ENTRIES_MAX = 1_000;
-
-  /** Shorter than the desk page's timeout, so that the page learns what failed. */
-  private static final Duration TIMEOUT = Duration.ofSeconds(8);
 
   private static final JsonMapper JSON = JsonMapper.shared();
 
@@ -91,37 +82,30 @@ public final class GatewayClient implements AutoCloseable {
 
   private record Response(int status, JsonNode body) {}
 
-  private final URI origin;
-  private final String authorization;
-  private final HttpClient http =
-      HttpClient.newBuilder()
-          .version(HttpClient.Version.HTTP_1_1)
-          .proxy(HttpClient.Builder.NO_PROXY)
-          .connectTimeout(TIMEOUT)
-          .build();
-
-  private GatewayClient(URI origin, String apiToken) {
-    this.origin = origin;
-    authorization = "Bearer " + apiToken;
+  @FunctionalInterface
+  private interface Request {
+    Reply send() throws IOException;
   }
 
-  /** Reads the API token from the first line of a file. Does not contact the gateway. */
+  private final GatewayConnection connection;
+
+  private GatewayClient(GatewayConnection connection) {
+    this.connection = connection;
+  }
+
+  /** Reads the API token and the certificate. Does not contact the gateway. */
+  public static GatewayClient open(WebConfig.Gateway settings) throws OperatorException {
+    return new GatewayClient(GatewayConnection.open(settings));
+  }
+
+  /** Opens a client that pins no certificate. */
   public static GatewayClient open(URI origin, Path tokenFile) throws OperatorException {
-    String apiToken;
-    try {
-      apiToken = SavedText.withoutMark(Files.readString(tokenFile)).lines().findFirst().orElse("");
-    } catch (IOException e) {
-      throw OperatorException.configuration(
-          FailureText.unreadable(tokenFile, "the gateway's API token", e));
-    }
-    // The JDK quotes an invalid header value in its exception, which would put it in the log.
-    if (!apiToken.matches("[ -~]+")) {
-      throw OperatorException.configuration(
-          "the first line of "
-              + tokenFile
-              + " is not an API token; copy the file that http.tokenFile names in gateway.toml");
-    }
-    return new GatewayClient(origin, apiToken);
+    return open(new WebConfig.Gateway(origin, tokenFile, null));
+  }
+
+  /** Returns the connection, for site operations. It closes with this client. */
+  public GatewayConnection connection() {
+    return connection;
   }
 
   /** Checks that the gateway accepts the API token and can read its ledger. */
@@ -151,12 +135,9 @@ public final class GatewayClient implements AutoCloseable {
 
   /** Returns the credit with this id, or null if the ledger has none. */
   @Nullable Credit findCredit(String id) throws GatewayException {
-    Response response = send(request("/credits/" + URLEncoder.encode(id, StandardCharsets.UTF_8)));
-    return switch (response.status()) {
-      case 200 -> parse("credits", () -> credit(response.body()));
-      case 404 -> null;
-      default -> throw unexpected(response);
-    };
+    String path = "/credits/" + URLEncoder.encode(id, StandardCharsets.UTF_8);
+    Response response = send(() -> connection.get(path), 200, 404);
+    return response.status() == 404 ? null : parse("credits", () -> credit(response.body()));
   }
 
   /** Returns whether the gateway has paid the credit with this id to its account. */
@@ -217,7 +198,7 @@ public final class GatewayClient implements AutoCloseable {
     } catch (JacksonException | IllegalArgumentException | DateTimeException e) {
       throw new GatewayException(
           "cannot read the %s of the gateway at %s: %s; upgrade it to this version of MeshPay"
-              .formatted(name, origin, FailureText.describe(e)),
+              .formatted(name, connection.origin(), FailureText.describe(e)),
           e);
     }
   }
@@ -227,68 +208,30 @@ public final class GatewayClient implements AutoCloseable {
   }
 
   private JsonNode get(String path) throws GatewayException {
-    Response response = send(request(path));
-    if (response.status() != 200) {
-      throw unexpected(response);
-    }
-    return response.body();
+    return send(() -> connection.get(path), 200).body();
   }
 
   private Decision decide(String path, ObjectNode body) throws GatewayException {
-    Response response =
-        send(
-            request(path)
-                .header("Content-Type", "application/json")
-                .POST(HttpRequest.BodyPublishers.ofString(body.toString())));
-    return switch (response.status()) {
-      case 200, 201 -> new Recorded(response.status() == 201);
-      case 400, 409 -> new Rejected(response.body().path("error").asString(""));
-      default -> throw unexpected(response);
-    };
+    Response response = send(() -> connection.post(path, body.toString()), 200, 201, 400, 409);
+    return response.status() < 400
+        ? new Recorded(response.status() == 201)
+        : new Rejected(response.body().path("error").asString(""));
   }
 
-  private HttpRequest.Builder request(String path) {
-    return HttpRequest.newBuilder(URI.create(origin + path)).header("Authorization", authorization);
-  }
-
-  private Response send(HttpRequest.Builder request) throws GatewayException {
-    // One deadline for the whole exchange, including the response body.
-    var exchange = http.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString());
+  private Response send(Request request, Integer... expectedStatuses) throws GatewayException {
     try {
-      HttpResponse<String> response = exchange.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-      return new Response(response.statusCode(), JSON.readTree(response.body()));
-    } catch (ExecutionException | TimeoutException e) {
-      throw new GatewayException(
-          "no response from the gateway at "
-              + origin
-              + "; check that it is running and that desk.gateway is its HTTP address",
-          e);
-    } catch (JacksonException e) {
-      throw new GatewayException(
-          "the response from "
-              + origin
-              + " is not JSON; check that desk.gateway is the gateway's HTTP address",
-          e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new GatewayException("interrupted while waiting for the gateway at " + origin, e);
-    } finally {
-      exchange.cancel(true);
+      Reply reply = request.send();
+      if (!List.of(expectedStatuses).contains(reply.status())) {
+        throw connection.unexpected(reply);
+      }
+      return new Response(reply.status(), reply.json());
+    } catch (IOException e) {
+      throw new GatewayException(String.valueOf(e.getMessage()), e);
     }
-  }
-
-  private GatewayException unexpected(Response response) {
-    String reason =
-        response.status() == 401
-            ? "it rejects the API token; check desk.tokenFile"
-            : response.body().path("error").asString("");
-    return new GatewayException(
-        "the gateway at %s responded with HTTP %d: %s".formatted(origin, response.status(), reason),
-        null);
   }
 
   @Override
   public void close() {
-    http.shutdownNow();
+    connection.close();
   }
 }

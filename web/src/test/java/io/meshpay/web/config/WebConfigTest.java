@@ -26,6 +26,7 @@ final class WebConfigTest {
       mesh = {transport = 'nio', interface = 'mesh0', key = 'other.key'}
       limits = {connectionsMax = 4, connectionsPerAddressMax = 3, requestsInFlightMax = 2, requestsPerSecond = 1}
       privacy = {reads = 'owner'}
+      gateway = {url = 'https://10.0.0.1:7501', tokenFile = 'till', certificate = 'g.pem'}
       desk = {gateway = 'http://[::1]:7500', tokenFile = 'token'}
       """;
 
@@ -70,6 +71,9 @@ final class WebConfigTest {
           url = 'https://pay.example.org:70000' | a port from 1 to 65535
           desk.tokenFile = 'token'              | desk.gateway is missing
           desk.gateway = 'http://127.0.0.1:1'   | desk.tokenFile is missing
+          gateway.url = 'http://10.0.0.1:7500'  | must be an https URL
+          gateway.certificate = 'g.pem'         | gateway.url is missing
+          gateway = {url = 'https://10.0.0.1', tokenFile = 't'} | gateway.certificate is missing
           privacy.reads = 'private'             | "owner" or "public"
           limits.connectionsMax = 0             | from 1 to
           limits.conectionsMax = 1              | did you mean limits.connectionsMax?

@@ -1,4 +1,4 @@
-package io.meshpay.cluster.tls;
+package io.meshpay.node.tls;
 
 import java.net.Socket;
 import java.security.cert.CertificateException;
@@ -23,8 +23,8 @@ final class PinnedTrustManager extends X509ExtendedTrustManager {
   private void check(X509Certificate[] chain) throws CertificateException {
     if (chain.length == 0 || !pinned.equals(chain[0])) {
       throw new CertificateException(
-          "the peer's TLS certificate is not this cluster's; check the peer's address, and give"
-              + " every machine the same TLS file");
+          "the peer's TLS certificate is not the pinned one; check the peer's address, and give"
+              + " both machines their TLS files from the same source");
     }
   }
 

@@ -1,4 +1,4 @@
-package io.meshpay.cluster.tls;
+package io.meshpay.node.tls;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -20,12 +20,12 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-final class ClusterTlsTest {
-  private static final ClusterTls TLS = ClusterTls.create();
+final class PinnedTlsTest {
+  private static final PinnedTls TLS = PinnedTls.create();
 
   @TempDir Path folder;
 
-  private static X509Certificate[] chainOf(ClusterTls tls) {
+  private static X509Certificate[] chainOf(PinnedTls tls) {
     return tls.keyManager().getCertificateChain(tls.keyManager().getClientAliases("EC", null)[0]);
   }
 
@@ -34,18 +34,18 @@ final class ClusterTlsTest {
     Path file = folder.resolve("tls.pem");
     TLS.write(file);
     assertFalse(FilePermissions.isOpenToOthers(file));
-    assertThrows(FileAlreadyExistsException.class, () -> ClusterTls.create().write(file));
-    assertEquals(TLS.pem(), ClusterTls.read(file).pem());
+    assertThrows(FileAlreadyExistsException.class, () -> PinnedTls.create().write(file));
+    assertEquals(TLS.pem(), PinnedTls.read(file).pem());
 
     Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
     assertRefused(file, "chmod 600");
   }
 
   @Test
-  void onlyTheClustersOwnCertificateIsTrustedAndItNeverExpires() throws Exception {
+  void onlyThePinnedCertificateIsTrustedAndItNeverExpires() throws Exception {
     TLS.trustManager().checkClientTrusted(chainOf(TLS), "EC");
     X509Certificate own = chainOf(TLS)[0];
-    X509Certificate other = chainOf(ClusterTls.create())[0];
+    X509Certificate other = chainOf(PinnedTls.create())[0];
     for (X509Certificate[] chain : new X509Certificate[][] {{}, {other}, {other, own}}) {
       assertThrows(
           CertificateException.class, () -> TLS.trustManager().checkClientTrusted(chain, "EC"));
@@ -57,10 +57,10 @@ final class ClusterTlsTest {
   }
 
   @Test
-  void aKeyOfAnotherClusterIsRefused() throws Exception {
+  void aKeyOfAnotherCertificateIsRefused() throws Exception {
     Path file = folder.resolve("tls.pem");
     TLS.write(file);
-    String other = ClusterTls.create().pem();
+    String other = PinnedTls.create().pem();
     Files.writeString(file, other.substring(0, other.indexOf("-----BEGIN CERT")) + TLS.pem());
     assertRefused(file, "does not belong to the certificate");
   }
@@ -80,7 +80,7 @@ final class ClusterTlsTest {
       try {
         assertEquals(
             chainOf(TLS)[0].getPublicKey(),
-            chainOf(ClusterTls.parse(text.toString()))[0].getPublicKey());
+            chainOf(PinnedTls.parse(text.toString()))[0].getPublicKey());
       } catch (GeneralSecurityException expected) {
         refused++;
       }
@@ -90,7 +90,7 @@ final class ClusterTlsTest {
 
   private static void assertRefused(Path file, String reason) {
     String message =
-        String.valueOf(assertThrows(IOException.class, () -> ClusterTls.read(file)).getMessage());
+        String.valueOf(assertThrows(IOException.class, () -> PinnedTls.read(file)).getMessage());
     assertTrue(message.contains(reason) && message.contains(file.toString()), message);
   }
 }

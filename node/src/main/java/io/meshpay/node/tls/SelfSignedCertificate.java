@@ -1,4 +1,4 @@
-package io.meshpay.cluster.tls;
+package io.meshpay.node.tls;
 
 import java.io.IOException;
 import java.math.BigInteger;
@@ -36,7 +36,7 @@ final class SelfSignedCertificate {
 
   /** Returns the DER encoding of a certificate for an elliptic-curve key pair. */
   static byte[] encode(KeyPair keys) throws GeneralSecurityException, IOException {
-    X500Name name = new X500Name("CN=MeshPay cluster");
+    X500Name name = new X500Name("CN=MeshPay");
     AlgorithmIdentifier algorithm = new AlgorithmIdentifier(X9ObjectIdentifiers.ecdsa_with_SHA256);
     V3TBSCertificateGenerator fields = new V3TBSCertificateGenerator();
     fields.setSerialNumber(

@@ -1,4 +1,4 @@
-package io.meshpay.cluster.tls;
+package io.meshpay.node.tls;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.file.StandardOpenOption.CREATE_NEW;
@@ -29,18 +29,21 @@ import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Base64;
 import java.util.Set;
 import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 import javax.net.ssl.X509KeyManager;
 
 /**
- * A cluster's credentials for mutual TLS: one private key and its self-signed certificate, in one
- * PEM file that all machines share.
+ * A private key and its self-signed certificate, in one PEM file, for TLS between an operator's own
+ * machines. The machines of a cluster share one for mutual TLS; a key per machine would add no
+ * protection, because each also has the authority's signing key. A gateway has its own, and web
+ * nodes get only the certificate.
  *
  * <p>A peer is trusted if and only if it presents this certificate. Dates and host names are not
- * checked, so nothing expires, clocks may be wrong and addresses may change. A key per machine
- * would add no protection, because every machine also has the authority's signing key.
+ * checked, so nothing expires, clocks may be wrong and addresses may change.
  */
-public final class ClusterTls {
+public final class PinnedTls {
   /** The only protocol version that machines use. */
   public static final String PROTOCOL = "TLSv1.3";
 
@@ -54,25 +57,50 @@ public final class ClusterTls {
   private final PrivateKey key;
   private final X509Certificate certificate;
 
-  private ClusterTls(byte[] encodedKey, byte[] encodedCertificate) throws GeneralSecurityException {
+  private PinnedTls(byte[] encodedKey, byte[] encodedCertificate) throws GeneralSecurityException {
     this.encodedKey = encodedKey;
     this.encodedCertificate = encodedCertificate;
     key = KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(encodedKey));
-    certificate =
-        (X509Certificate)
-            CertificateFactory.getInstance("X.509")
-                .generateCertificate(new ByteArrayInputStream(encodedCertificate));
-    certificate.verify(certificate.getPublicKey());
+    certificate = parseCertificate(encodedCertificate);
     requireMatchingKey();
   }
 
-  /** Creates the credentials of a new cluster. */
-  public static ClusterTls create() {
+  private static X509Certificate parseCertificate(byte[] encoded) throws GeneralSecurityException {
+    Certificate certificate =
+        CertificateFactory.getInstance("X.509")
+            .generateCertificate(new ByteArrayInputStream(encoded));
+    certificate.verify(certificate.getPublicKey());
+    return (X509Certificate) certificate;
+  }
+
+  /**
+   * Returns the context of a client that accepts only one server.
+   *
+   * @param certificateFile holds the server's {@link #certificatePem}
+   * @throws IOException if the file is missing or damaged
+   */
+  public static SSLContext clientContext(Path certificateFile) throws IOException {
+    String text = new String(InputFile.read(certificateFile, FILE_BYTES_MAX), US_ASCII);
+    try {
+      X509Certificate pinned = parseCertificate(decode(text, CERTIFICATE_LABEL));
+      SSLContext context = SSLContext.getInstance(PROTOCOL);
+      context.init(null, new TrustManager[] {new PinnedTrustManager(pinned)}, null);
+      return context;
+    } catch (GeneralSecurityException e) {
+      throw new IOException(
+          "%s is not a self-signed certificate (%s); copy it again from where it was created"
+              .formatted(certificateFile, e.getMessage()),
+          e);
+    }
+  }
+
+  /** Creates a new key and certificate. */
+  public static PinnedTls create() {
     try {
       KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
       generator.initialize(new ECGenParameterSpec("secp256r1"));
       KeyPair keys = generator.generateKeyPair();
-      return new ClusterTls(keys.getPrivate().getEncoded(), SelfSignedCertificate.encode(keys));
+      return new PinnedTls(keys.getPrivate().getEncoded(), SelfSignedCertificate.encode(keys));
     } catch (GeneralSecurityException | IOException e) {
       throw new IllegalStateException("this Java runtime cannot create a P-256 certificate", e);
     }
@@ -83,24 +111,23 @@ public final class ClusterTls {
    *
    * @throws IOException if the file is missing or damaged, or other users have access to it
    */
-  public static ClusterTls read(Path file) throws IOException {
+  public static PinnedTls read(Path file) throws IOException {
     String text = new String(InputFile.read(file, FILE_BYTES_MAX), US_ASCII);
     if (FilePermissions.isOpenToOthers(file)) {
-      throw new IOException(
-          "other users have access to the cluster's TLS key; run: chmod 600 " + file);
+      throw new IOException("other users have access to the TLS key; run: chmod 600 " + file);
     }
     try {
       return parse(text);
     } catch (GeneralSecurityException e) {
       throw new IOException(
-          "%s is not a valid cluster TLS file (%s); copy it again from another machine of the cluster"
+          "%s is not a valid TLS key file (%s); copy it again from where it was created"
               .formatted(file, e.getMessage()),
           e);
     }
   }
 
-  static ClusterTls parse(String text) throws GeneralSecurityException {
-    return new ClusterTls(decode(text, KEY_LABEL), decode(text, CERTIFICATE_LABEL));
+  static PinnedTls parse(String text) throws GeneralSecurityException {
+    return new PinnedTls(decode(text, KEY_LABEL), decode(text, CERTIFICATE_LABEL));
   }
 
   /** Durably writes a new file that only its owner can read. It fails if the file exists. */
@@ -119,7 +146,12 @@ public final class ClusterTls {
 
   /** Returns the contents of the file, which include the private key. */
   public String pem() {
-    return encode(KEY_LABEL, encodedKey) + encode(CERTIFICATE_LABEL, encodedCertificate);
+    return encode(KEY_LABEL, encodedKey) + certificatePem();
+  }
+
+  /** Returns only the certificate, which is not secret. */
+  public String certificatePem() {
+    return encode(CERTIFICATE_LABEL, encodedCertificate);
   }
 
   /** Returns a key manager that presents the certificate, as a server or as a client. */
@@ -134,16 +166,16 @@ public final class ClusterTls {
       KeyStore store = KeyStore.getInstance("JKS");
       char[] password = new char[0];
       store.load(null, password);
-      store.setKeyEntry("cluster", key, password, new Certificate[] {certificate});
+      store.setKeyEntry("pinned", key, password, new Certificate[] {certificate});
       KeyManagerFactory factory = KeyManagerFactory.getInstance("SunX509");
       factory.init(store, password);
       return factory;
     } catch (GeneralSecurityException | IOException e) {
-      throw new IllegalStateException("this Java runtime cannot load the cluster's TLS key", e);
+      throw new IllegalStateException("this Java runtime cannot load the TLS key", e);
     }
   }
 
-  /** Returns a trust manager that accepts only this cluster's certificate. */
+  /** Returns a trust manager that accepts only this certificate. */
   public X509ExtendedTrustManager trustManager() {
     return new PinnedTrustManager(certificate);
   }

@@ -1,0 +1,5 @@
+/** Pinned certificates, with which an operator's own machines authenticate each other. */
+@NullMarked
+package io.meshpay.node.tls;
+
+import org.jspecify.annotations.NullMarked;

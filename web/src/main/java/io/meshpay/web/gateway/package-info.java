@@ -1,0 +1,5 @@
+/** The web node's link to the gateway of its site: the connection, the till API and stall names. */
+@NullMarked
+package io.meshpay.web.gateway;
+
+import org.jspecify.annotations.NullMarked;
