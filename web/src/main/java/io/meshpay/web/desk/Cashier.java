@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  * @param codeHash SHA-256 of the login code, in hexadecimal; empty once the login is revoked
  */
 record Cashier(String name, Token token, long limit, String codeHash) {
-  private static final Pattern NAME = Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{N}._-]{0,31}");
+  static final Pattern NAME = Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{N}._-]{0,31}");
 
   Cashier {
     if (!NAME.matcher(name).matches()) {
@@ -25,7 +25,7 @@ record Cashier(String name, Token token, long limit, String codeHash) {
     return codeHash.isEmpty();
   }
 
-  Cashier revoked() {
-    return new Cashier(name, token, limit, "");
+  Cashier withLogin(String hash) {
+    return new Cashier(name, token, limit, hash);
   }
 }

@@ -46,7 +46,11 @@ final class CashierAddCommand extends DeskSubcommand {
     } catch (IllegalArgumentException e) {
       throw CommandFailure.usage(FailureText.describe(e));
     }
-    add(new CashierFile(config.directory(), () -> committee), cashier);
+    try {
+      new CashierFile(config.directory(), () -> committee).add(cashier);
+    } catch (DeskRefusal e) {
+      throw e.toFailure();
+    }
 
     String link = config.origin() + "/desk#login=" + code;
     String limitText = token.format(cashier.limit());
@@ -64,35 +68,5 @@ final class CashierAddCommand extends DeskSubcommand {
             .put("link", link),
         lines);
     return ExitCode.DONE;
-  }
-
-  private static void add(CashierFile file, Cashier added) throws CommandFailure, IOException {
-    try (var _ = EditLock.acquire(file.path())) {
-      List<Cashier> cashiers = file.read();
-      for (Cashier each : cashiers) {
-        if (each.name().equals(added.name()) && !each.isRevoked()) {
-          throw CommandFailure.refused(
-              "EXISTS",
-              "cashier "
-                  + each.name()
-                  + " already has a login; to change the link or the limit, revoke it and add it again");
-        }
-        if (each.name().equals(added.name()) && !each.token().equals(added.token())) {
-          throw CommandFailure.refused(
-              "EXISTS",
-              "the shifts of cashier %s are in %s; use another name for another token"
-                  .formatted(each.name(), each.token().symbol()));
-        }
-      }
-      cashiers.removeIf(each -> each.name().equals(added.name()));
-      if (cashiers.size() >= CashierFile.CASHIERS_MAX) {
-        throw CommandFailure.refused(
-            "TOO_MANY",
-            "%s already has %d cashiers; delete revoked ones from it"
-                .formatted(file.path(), cashiers.size()));
-      }
-      cashiers.add(added);
-      file.write(cashiers);
-    }
   }
 }

@@ -8,13 +8,16 @@ import io.meshpay.protocol.json.StrictJson;
 import io.meshpay.web.api.JsonFields;
 import io.meshpay.web.api.LoginCodes;
 import io.meshpay.web.api.LoginIndex;
+import io.meshpay.web.desk.DeskRefusal.Code;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -22,23 +25,32 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Reads and writes {@code cashiers.json}. Thread-safe. */
+/**
+ * The cashiers of a node: those of {@link SiteCashiers}, overridden name by name by {@code
+ * cashiers.json}. Every change goes into the latter, so no installation can undo it. Thread-safe.
+ */
 final class CashierFile {
   static final int CASHIERS_MAX = 1_000;
   private static final int VERSION = 1;
 
+  /**
+   * Stands for a hash in an entry that overrides only the limit. The login remains the site's, so
+   * it ends when the site's file drops the name.
+   */
+  private static final String SITE_LOGIN = "site";
+
   private final Path file;
+  private final Path siteFile;
   private final Supplier<Committee> committee;
   private final LoginIndex logins;
+  private final LoginIndex siteLogins;
 
   CashierFile(Path directory, Supplier<Committee> committee) {
     file = directory.resolve("cashiers.json");
+    siteFile = directory.resolve(SiteCashiers.FILE);
     this.committee = committee;
-    logins = new LoginIndex(file, this::namesByHash);
-  }
-
-  Path path() {
-    return file;
+    logins = new LoginIndex(file, () -> namesByHash(file));
+    siteLogins = new LoginIndex(siteFile, () -> namesByHash(siteFile));
   }
 
   /** Returns the cashier who has this login code, or null if it is unknown or revoked. */
@@ -53,19 +65,101 @@ final class CashierFile {
    * #authenticate} decides.
    */
   @Nullable String recognise(String code) throws IOException {
-    return logins.nameOf(code);
+    String name = logins.nameOf(code);
+    return name != null ? name : siteLogins.nameOf(code);
   }
 
-  private Map<String, String> namesByHash() throws IOException {
+  private Map<String, String> namesByHash(Path source) throws IOException {
     Map<String, String> names = new HashMap<>();
-    read().forEach(each -> names.put(each.codeHash(), each.name()));
+    read(source).values().forEach(each -> names.put(each.codeHash(), each.name()));
     return names;
   }
 
-  /** Returns all cashiers, including revoked ones, as a list that the caller may modify. */
+  /** Returns all cashiers, including revoked ones. */
   List<Cashier> read() throws IOException {
+    Map<String, Cashier> merged = read(siteFile);
+    for (Cashier own : read(file).values()) {
+      Cashier planned = merged.get(own.name());
+      merged.put(
+          own.name(),
+          own.codeHash().equals(SITE_LOGIN)
+              ? own.withLogin(planned == null ? "" : planned.codeHash())
+              : own);
+    }
+    return List.copyOf(merged.values());
+  }
+
+  /** Returns the cashier with this name, who may be revoked. */
+  Cashier named(String name) throws DeskRefusal, IOException {
+    return read().stream()
+        .filter(each -> each.name().equals(name))
+        .findFirst()
+        .orElseThrow(() -> DeskRefusal.unknownCashier(name));
+  }
+
+  /** Adds a login under a new or revoked name. Adding the same login again changes nothing. */
+  void add(Cashier added) throws DeskRefusal, IOException {
+    edit(
+        own -> {
+          for (Cashier each : read()) {
+            if (!each.name().equals(added.name()) || each.equals(added)) {
+              continue;
+            }
+            if (!each.isRevoked()) {
+              throw new DeskRefusal(
+                  Code.EXISTS,
+                  "cashier %s already has a login; for a new link, revoke it and add it again"
+                      .formatted(each.name()));
+            }
+            if (!each.token().equals(added.token())) {
+              throw new DeskRefusal(
+                  Code.EXISTS,
+                  "the shifts of cashier %s are in %s; use another name for another token"
+                      .formatted(each.name(), each.token().symbol()));
+            }
+          }
+          if (!own.containsKey(added.name()) && own.size() >= CASHIERS_MAX) {
+            throw new DeskRefusal(
+                Code.TOO_MANY,
+                "the desk already has %d cashiers; give a revoked name a new login"
+                    .formatted(own.size()));
+          }
+          return added;
+        });
+  }
+
+  void revoke(String name) throws DeskRefusal, IOException {
+    edit(_ -> named(name).withLogin(""));
+  }
+
+  void limit(String name, long limit) throws DeskRefusal, IOException {
+    edit(
+        own -> {
+          Cashier before = own.get(name);
+          return new Cashier(
+              name, named(name).token(), limit, before == null ? SITE_LOGIN : before.codeHash());
+        });
+  }
+
+  /** Computes a cashier's new entry from the entries of {@code cashiers.json}. */
+  @FunctionalInterface
+  private interface Edit {
+    Cashier apply(Map<String, Cashier> own) throws DeskRefusal, IOException;
+  }
+
+  /** Synchronized, because a file lock excludes only other processes. */
+  private synchronized void edit(Edit edit) throws DeskRefusal, IOException {
+    try (var _ = EditLock.acquire(file)) {
+      Map<String, Cashier> own = read(file);
+      Cashier changed = edit.apply(own);
+      own.put(changed.name(), changed);
+      DurableFiles.replace(file, json(own.values()));
+    }
+  }
+
+  private Map<String, Cashier> read(Path source) throws IOException {
     List<Cashier> cashiers = new ArrayList<>();
-    try (Reader reader = Files.newBufferedReader(file)) {
+    try (Reader reader = Files.newBufferedReader(source)) {
       StrictJson.read(
           reader,
           json ->
@@ -76,11 +170,13 @@ final class CashierFile {
       // No cashier has been added yet.
     } catch (IllegalArgumentException e) {
       throw new IOException(
-          "%s is invalid: %s; correct it, or delete it and add the cashiers again"
-              .formatted(file, e.getMessage()),
+          "%s is invalid: %s; correct it, or restore it from a backup"
+              .formatted(source, e.getMessage()),
           e);
     }
-    return cashiers;
+    Map<String, Cashier> byName = new LinkedHashMap<>();
+    cashiers.forEach(each -> byName.put(each.name(), each));
+    return byName;
   }
 
   private Cashier cashier(StrictJson json) {
@@ -93,8 +189,7 @@ final class CashierFile {
         fields.text("codeSha256"));
   }
 
-  /** Replaces the file. The caller holds its {@link EditLock}. */
-  void write(List<Cashier> cashiers) throws IOException {
+  static String json(Collection<Cashier> cashiers) {
     ObjectNode json = Output.object().put("version", VERSION);
     ArrayNode list = json.putArray("cashiers");
     for (Cashier each : cashiers) {
@@ -104,6 +199,6 @@ final class CashierFile {
           .put("limit", each.token().format(each.limit()))
           .put("codeSha256", each.codeHash());
     }
-    DurableFiles.replace(file, json.toPrettyString() + "\n");
+    return json.toPrettyString() + "\n";
   }
 }

@@ -6,7 +6,6 @@ import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.web.config.WebConfig;
 import java.io.IOException;
-import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -22,16 +21,10 @@ final class CashierRevokeCommand extends DeskSubcommand {
   @Override
   protected int run(WebConfig config, Committee committee, Output output)
       throws CommandFailure, IOException {
-    CashierFile file = new CashierFile(config.directory(), () -> committee);
-    try (var _ = EditLock.acquire(file.path())) {
-      List<Cashier> cashiers = file.read();
-      if (cashiers.stream().noneMatch(each -> each.name().equals(name))) {
-        throw CommandFailure.refused(
-            "UNKNOWN_CASHIER",
-            "there is no cashier " + name + "; see \"meshpay web cashier list\"");
-      }
-      cashiers.replaceAll(each -> each.name().equals(name) ? each.revoked() : each);
-      file.write(cashiers);
+    try {
+      new CashierFile(config.directory(), () -> committee).revoke(name);
+    } catch (DeskRefusal e) {
+      throw e.toFailure();
     }
     output.result(
         Output.object().put("name", name).put("revoked", true),

@@ -1,5 +1,7 @@
 package io.meshpay.web.desk;
 
+import io.meshpay.command.CommandFailure;
+
 /** The desk refused an operation, and this request moved no money. */
 final class DeskRefusal extends Exception {
   private static final long serialVersionUID = 1;
@@ -11,7 +13,15 @@ final class DeskRefusal extends Exception {
     NOT_PAYABLE,
     KEY_REUSED,
     SHIFT_UNRESOLVED,
-    JOURNAL_FULL
+    JOURNAL_FULL,
+    CAP_EXCEEDED,
+    SALES_ENDED,
+    NOT_CORRECTABLE,
+    UNKNOWN_CASHIER,
+    EXISTS,
+    TOO_MANY,
+    EXCEEDS_DRAWER,
+    UNKNOWN_SHIFT
   }
 
   private final Code code;
@@ -19,6 +29,16 @@ final class DeskRefusal extends Exception {
   DeskRefusal(Code code, String message) {
     super(message);
     this.code = code;
+  }
+
+  static DeskRefusal unknownCashier(String name) {
+    return new DeskRefusal(
+        Code.UNKNOWN_CASHIER,
+        "there is no cashier " + name + "; see the console or \"meshpay web cashier list\"");
+  }
+
+  CommandFailure toFailure() {
+    return CommandFailure.refused(code.name(), String.valueOf(getMessage()));
   }
 
   Code code() {
