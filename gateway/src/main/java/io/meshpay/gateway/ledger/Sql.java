@@ -9,16 +9,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Runs one SQL statement with positional parameters. */
-final class Sql {
+public final class Sql {
   /** Converts the current row. */
   @FunctionalInterface
-  interface RowMapper<T> {
+  public interface RowMapper<T> {
     T map(ResultSet row) throws SQLException;
   }
 
   private Sql() {}
 
-  static <T> List<T> query(
+  public static <T> List<T> query(
       Connection connection, String sql, RowMapper<T> mapper, @Nullable Object... parameters)
       throws SQLException {
     try (PreparedStatement statement = connection.prepareStatement(sql)) {
@@ -34,7 +34,7 @@ final class Sql {
   }
 
   /** Returns the number of changed rows. */
-  static int update(Connection connection, String sql, @Nullable Object... parameters)
+  public static int update(Connection connection, String sql, @Nullable Object... parameters)
       throws SQLException {
     try (PreparedStatement statement = connection.prepareStatement(sql)) {
       bind(statement, parameters);
@@ -42,7 +42,7 @@ final class Sql {
     }
   }
 
-  static @Nullable Long nullableLong(ResultSet row, String column) throws SQLException {
+  public static @Nullable Long nullableLong(ResultSet row, String column) throws SQLException {
     long value = row.getLong(column);
     return row.wasNull() ? null : value;
   }

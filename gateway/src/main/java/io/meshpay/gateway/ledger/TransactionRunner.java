@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 public final class TransactionRunner {
   /** The work of one transaction. */
   @FunctionalInterface
-  interface Work<T> {
+  public interface Work<T> {
     T run(Connection connection) throws SQLException;
   }
 
@@ -31,17 +31,17 @@ public final class TransactionRunner {
     this.onFailure = onFailure;
   }
 
-  <T> T commit(Work<T> work) throws LedgerException {
+  public <T> T commit(Work<T> work) throws LedgerException {
     return transact(work, true, false);
   }
 
   /** Commits one statement, and returns the number of changed rows. */
-  int update(String sql, @Nullable Object... parameters) throws LedgerException {
+  public int update(String sql, @Nullable Object... parameters) throws LedgerException {
     return commit(connection -> Sql.update(connection, sql, parameters));
   }
 
   /** {@linkplain #read Reads} with one statement. */
-  <T> List<T> query(String sql, Sql.RowMapper<T> mapper, @Nullable Object... parameters)
+  public <T> List<T> query(String sql, Sql.RowMapper<T> mapper, @Nullable Object... parameters)
       throws LedgerException {
     return read(connection -> Sql.query(connection, sql, mapper, parameters));
   }
@@ -52,7 +52,7 @@ public final class TransactionRunner {
   }
 
   /** Reads outside of a transaction, so that no lock is held between statements. */
-  <T> T read(Work<T> work) throws LedgerException {
+  public <T> T read(Work<T> work) throws LedgerException {
     try (Connection connection = database.connect(false)) {
       return work.run(connection);
     } catch (SQLException e) {
@@ -105,7 +105,7 @@ public final class TransactionRunner {
   }
 
   /** Locks a table until the transaction ends, so that its rows become visible in id order. */
-  void lockForOrderedInsert(Connection connection, String table) throws SQLException {
+  public void lockForOrderedInsert(Connection connection, String table) throws SQLException {
     if (lock != null) {
       try (Statement statement = connection.createStatement()) {
         statement.execute(lock.formatted(table));

@@ -1,0 +1,233 @@
+package io.meshpay.gateway.held;
+
+import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.ledger.Sql;
+import io.meshpay.gateway.ledger.TransactionRunner;
+import io.meshpay.protocol.file.FailureText;
+import io.meshpay.protocol.text.SavedText;
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The record of who did what at a site, from which the {@link SiteState} follows. An action is
+ * durable in the ledger and in the {@link ActionLogCopy} before its caller gets a response.
+ *
+ * <p>Thread-safe. Whoever decides on an action from the state holds this object's monitor from
+ * {@link #refresh} until the action is recorded.
+ */
+public final class ActionLog {
+  private static final int CALLER_CHARACTERS_MAX = 200;
+
+  private final TransactionRunner ledger;
+  private final ActionLogCopy copy;
+  private final LongSupplier clockMillis;
+  private volatile SiteState state = SiteState.EMPTY;
+
+  // Guarded by this.
+  private long lastId;
+  private final List<SiteAction> uncopied = new ArrayList<>();
+
+  private ActionLog(TransactionRunner ledger, ActionLogCopy copy, LongSupplier clockMillis) {
+    this.ledger = ledger;
+    this.copy = copy;
+    this.clockMillis = clockMillis;
+  }
+
+  /**
+   * Opens the log, and gives the ledger and the copy each what only the other has.
+   *
+   * @param site identifies the site; a new log records it
+   * @throws IllegalArgumentException if either belongs to another site; nothing is changed
+   */
+  static ActionLog open(
+      TransactionRunner ledger, ActionLogCopy copy, String site, LongSupplier clockMillis)
+      throws LedgerException, IOException {
+    ActionLog log = new ActionLog(ledger, copy, clockMillis);
+    List<SiteAction> copied = copy.read();
+    List<SiteAction> booked = log.after(0);
+    requireSite(site, booked, "the ledger");
+    requireSite(site, copied, copy.file().toString());
+    var _ = ledger.commit(connection -> restore(connection, booked, copied));
+    copy.append(lacking(copied, booked));
+    log.apply(log.after(0));
+    log.record(SiteAction.OPEN_SITE, SiteAction.GATEWAY, SiteAction.OPEN_SITE, "", 0, site);
+    return log;
+  }
+
+  private static void requireSite(String site, List<SiteAction> actions, String source) {
+    for (SiteAction each : actions) {
+      if (each.action().equals(SiteAction.OPEN_SITE) && !each.details().equals(site)) {
+        throw new IllegalArgumentException(
+            source + " belongs to a site with another secret or currency");
+      }
+    }
+  }
+
+  private static int restore(
+      Connection connection, List<SiteAction> booked, List<SiteAction> copied) throws SQLException {
+    Set<Long> ids = new HashSet<>(booked.stream().map(SiteAction::id).toList());
+    long highest = booked.isEmpty() ? 0 : booked.getLast().id();
+    int restored = 0;
+    for (SiteAction lost : lacking(booked, copied)) {
+      // An id is taken if the backup predates an earlier restore. The copy is then the newer one.
+      long id = ids.contains(lost.id()) ? highest + 1 : lost.id();
+      ids.add(id);
+      highest = Math.max(highest, id);
+      restored += insert(connection, id, lost);
+    }
+    return restored;
+  }
+
+  /** Returns those of {@code others} that are not in {@code known}, each once. */
+  private static List<SiteAction> lacking(List<SiteAction> known, List<SiteAction> others) {
+    Set<String> keys = new HashSet<>(known.stream().map(SiteAction::key).toList());
+    return others.stream().filter(each -> keys.add(each.key())).toList();
+  }
+
+  /** Returns the state after the last action that this process has seen. It never blocks. */
+  SiteState state() {
+    return state;
+  }
+
+  /** Returns the state, including any action whose commit seemed to fail but succeeded. */
+  synchronized SiteState refresh() throws LedgerException {
+    List<SiteAction> added = after(lastId);
+    apply(added);
+    uncopied.addAll(added);
+    try {
+      copy.append(uncopied);
+    } catch (IOException e) {
+      throw new LedgerException("cannot write " + copy.file() + ": " + FailureText.describe(e), e);
+    }
+    uncopied.clear();
+    return state;
+  }
+
+  private synchronized void apply(List<SiteAction> actions) {
+    state = state.after(actions);
+    lastId = actions.isEmpty() ? lastId : actions.getLast().id();
+  }
+
+  /**
+   * Records an action, unless one with this key is recorded.
+   *
+   * @param stallId empty if the action concerns no stall
+   * @param units the amount that it moved, or 0
+   * @param details a short text without sentences, which the console shows in any language
+   */
+  public void record(
+      String key, String caller, String action, String stallId, long units, String details)
+      throws LedgerException {
+    append(key, caller, action, stallId, units, details, "");
+  }
+
+  /** Records an action that needs no idempotency key and moves no money. */
+  void record(String caller, String action, String stallId, String details) throws LedgerException {
+    record(UUID.randomUUID().toString(), caller, action, stallId, 0, details);
+  }
+
+  /** Records an action that creates or changes a stall. */
+  void change(String key, String caller, String action, HeldStall stall, String details)
+      throws LedgerException {
+    append(key, caller, action, stall.id(), 0, details, HeldJson.MAPPER.writeValueAsString(stall));
+  }
+
+  void change(String caller, String action, HeldStall stall, String details)
+      throws LedgerException {
+    change(UUID.randomUUID().toString(), caller, action, stall, details);
+  }
+
+  private synchronized void append(
+      String key,
+      String caller,
+      String action,
+      String stallId,
+      long units,
+      String details,
+      String stallJson)
+      throws LedgerException {
+    var _ = refresh();
+    String who =
+        SavedText.visible(caller.substring(0, Math.min(caller.length(), CALLER_CHARACTERS_MAX)));
+    SiteAction next =
+        new SiteAction(
+            lastId + 1, key, nowMillis(), who, action, stallId, units, details, stallJson);
+    var _ = ledger.commit(connection -> insert(connection, next.id(), next));
+    var _ = refresh();
+  }
+
+  long nowMillis() {
+    return clockMillis.getAsLong();
+  }
+
+  /** Returns the action with this key, or null. */
+  public @Nullable SiteAction find(String key) throws LedgerException {
+    List<SiteAction> found = select("request_key = ?", key);
+    return found.isEmpty() ? null : found.getFirst();
+  }
+
+  /** Returns the newest actions before a time, newest first. */
+  List<SiteAction> before(long endMillis, int actionsMax) throws LedgerException {
+    return select("at_millis < ? ORDER BY at_millis DESC, id DESC LIMIT ?", endMillis, actionsMax);
+  }
+
+  /** Returns a stall's actions of one kind, from one time up to but excluding another. */
+  List<SiteAction> of(String stallId, String action, long fromMillis, long toMillis)
+      throws LedgerException {
+    return select(
+        "stall_id = ? AND action = ? AND at_millis >= ? AND at_millis < ?",
+        stallId,
+        action,
+        fromMillis,
+        toMillis);
+  }
+
+  private List<SiteAction> after(long id) throws LedgerException {
+    return select("id > ? ORDER BY id", id);
+  }
+
+  private List<SiteAction> select(String condition, Object... parameters) throws LedgerException {
+    return ledger.query(
+        "SELECT * FROM site_action WHERE " + condition, ActionLog::read, parameters);
+  }
+
+  private static int insert(Connection connection, long id, SiteAction action) throws SQLException {
+    return Sql.update(
+        connection,
+        """
+        INSERT INTO site_action
+          (id, request_key, at_millis, caller, action, stall_id, units, details, stall_json)
+        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT (request_key) DO NOTHING""",
+        id,
+        action.key(),
+        action.atMillis(),
+        action.caller(),
+        action.action(),
+        action.stallId(),
+        action.units(),
+        action.details(),
+        action.stallJson());
+  }
+
+  private static SiteAction read(ResultSet row) throws SQLException {
+    return new SiteAction(
+        row.getLong("id"),
+        row.getString("request_key"),
+        row.getLong("at_millis"),
+        row.getString("caller"),
+        row.getString("action"),
+        row.getString("stall_id"),
+        row.getLong("units"),
+        row.getString("details"),
+        row.getString("stall_json"));
+  }
+}
