@@ -15,6 +15,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -22,9 +23,10 @@ import tools.jackson.databind.node.ObjectNode;
  * The contents of {@code services.json}: which service runs on which machine of a site.
  *
  * @param testSeed the key of the account that makes test payments, in hexadecimal. It holds one
- *     smallest unit from the genesis, so it is in none of the gateway's totals.
+ *     smallest unit from the genesis, so it is in none of the gateway's totals. Null except on the
+ *     desk's machine.
  */
-public record SiteServices(List<Service> services, String testSeed) {
+public record SiteServices(List<Service> services, @Nullable String testSeed) {
   public static final String FILE = "services.json";
   private static final int VERSION = 1;
   private static final int SERVICES_MAX = 1_000;
@@ -62,18 +64,22 @@ public record SiteServices(List<Service> services, String testSeed) {
     if (services.size() > SERVICES_MAX) {
       throw new IllegalArgumentException("a site has at most " + SERVICES_MAX + " services");
     }
-    if (!testSeed.matches("[0-9a-f]{64}")) {
+    if (testSeed != null && !testSeed.matches("[0-9a-f]{64}")) {
       throw new IllegalArgumentException("invalid test seed: expected 64 hexadecimal digits");
     }
   }
 
   /** Returns the account that needs a genesis balance of one smallest unit. */
   public static PublicKey testAccount(String testSeed) {
-    return new SiteServices(List.of(), testSeed).testKey().publicKey();
+    return key(testSeed).publicKey();
   }
 
-  public SigningKey testKey() {
-    return SigningKey.fromSeed(HexFormat.of().parseHex(testSeed));
+  public @Nullable SigningKey testKey() {
+    return testSeed == null ? null : key(testSeed);
+  }
+
+  private static SigningKey key(String seed) {
+    return SigningKey.fromSeed(HexFormat.of().parseHex(seed));
   }
 
   public static SiteServices read(Path file) throws IOException {
@@ -85,9 +91,9 @@ public record SiteServices(List<Service> services, String testSeed) {
           json ->
               Map.of(
                   "version", () -> JsonFields.requireVersion(json, VERSION),
-                  "testSeed", () -> testSeed.append(json.text()),
-                  "services", () -> json.array(() -> services.add(service(json)))));
-      return new SiteServices(services, testSeed.toString());
+                  "services", () -> json.array(() -> services.add(service(json)))),
+          json -> Map.of("testSeed", () -> testSeed.append(json.text())));
+      return new SiteServices(services, testSeed.isEmpty() ? null : testSeed.toString());
     } catch (IllegalArgumentException e) {
       throw new IOException(
           "%s is invalid: %s; install this machine's bundle again".formatted(file, e.getMessage()),
@@ -106,7 +112,10 @@ public record SiteServices(List<Service> services, String testSeed) {
 
   /** Returns the file's text. */
   public String toJson() {
-    ObjectNode json = Output.object().put("version", VERSION).put("testSeed", testSeed);
+    ObjectNode json = Output.object().put("version", VERSION);
+    if (testSeed != null) {
+      json.put("testSeed", testSeed);
+    }
     ArrayNode list = json.putArray("services");
     for (Service each : services) {
       list.addObject()
