@@ -8,6 +8,7 @@ info:
     withdrawals, which you pay to their recipients.
 servers:
   - url: http://127.0.0.1:7500
+  - {url: "https://10.0.0.1:7501", description: "The listener of [tls] in gateway.toml. Pin its self-signed certificate"}
 security:
   - token: []
 paths:
@@ -148,13 +149,42 @@ paths:
       security: []
       responses:
         "200": {description: The process is alive}
+  /till/{operation}:
+    post: &siteOperation
+      summary: Call an operation of a site whose stall accounts this gateway holds
+      description: >
+        These operations serve the pages of the same MeshPay version, through a web node. Amounts are decimal strings in the token's smallest
+        unit. The operations of tills are login, refund and stall-names.
+      parameters:
+        - {name: operation, in: path, required: true, schema: {type: string}}
+        - {name: X-Caller, in: header, description: "URL-encoded: the till's login code, or the organiser's name for the action log", schema: {type: string}}
+      requestBody: {required: true, content: {application/json: {schema: {type: object}}}}
+      responses:
+        "200": {description: The result, content: {application/json: {schema: {type: object}}}}
+        "400": {$ref: "#/components/responses/SiteError"}
+        "401": {$ref: "#/components/responses/SiteError"}
+        "404": {description: "The operation is unknown, or the gateway has no [site]"}
+        "409": {$ref: "#/components/responses/SiteError"}
+        "413": {description: The body is longer than 16 KiB}
+        "503": {description: "The outcome is unknown, or too many requests are waiting. Repeat the same request"}
+  /console/{operation}:
+    post: *siteOperation
 components:
   securitySchemes:
-    token: {type: http, scheme: bearer, description: The API token from the first line of the gateway's --token-file}
+    token:
+      type: http
+      scheme: bearer
+      description: >
+        The API token from the first line of the gateway's --token-file, which has all rights, or from a file under [scopes]. The scope "till"
+        allows /till/*. "desk" also allows /credits, /withdrawals and /console/balance, and "console" allows everything. An unknown token gets
+        401 and a request outside the scope gets 403, both with an "error" field.
   responses:
     Error:
       description: The request is invalid and the error field says why; nothing has changed
       content: {application/json: {schema: {type: object, properties: {error: {type: string}}}}}
+    SiteError:
+      description: The request is invalid (400), the till's login is unknown or revoked (401), or the operation is refused (409). It moved no money
+      content: {application/json: {schema: {type: object, properties: {code: {type: string}, message: {type: string}}}}}
   schemas:
     NewCredit:
       type: object

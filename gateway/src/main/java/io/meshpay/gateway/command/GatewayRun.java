@@ -11,8 +11,10 @@ import io.meshpay.command.Output;
 import io.meshpay.command.client.NetworkOptions;
 import io.meshpay.command.client.WalletPassphraseOption;
 import io.meshpay.gateway.command.GatewayMeshOptions.OpenGateway;
+import io.meshpay.gateway.config.ApiScope;
 import io.meshpay.gateway.config.GatewayConfig;
 import io.meshpay.gateway.config.GatewayConfig.Http;
+import io.meshpay.gateway.http.ApiTokens;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.RollbackMarker;
@@ -27,7 +29,6 @@ import io.meshpay.protocol.committee.Endpoint;
 import io.meshpay.protocol.committee.InvalidCommitteeException;
 import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.protocol.file.FailureText;
-import io.meshpay.protocol.file.FilePermissions;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
@@ -66,7 +67,6 @@ import tools.jackson.databind.node.ObjectNode;
       "docs/gateway-api.yaml is the OpenAPI description of the HTTP API."
     })
 final class GatewayRun extends GatewaySubcommand {
-  private static final int TOKEN_CHARACTERS_MIN = 16;
   private static final long STOP_TIMEOUT_SECONDS = 15;
 
   @Mixin LedgerDatabaseOptions databaseOptions;
@@ -155,11 +155,14 @@ final class GatewayRun extends GatewaySubcommand {
         new Http(
             host == null ? file.http().host() : host,
             port == null ? file.http().port() : port,
-            tokenFile == null ? file.http().tokenFile() : tokenFile),
+            tokenFile == null ? file.http().tokenFile() : tokenFile,
+            file.http().scopedTokenFiles(),
+            file.http().tls()),
         new GatewayConfig.Mesh(
             withdrawalEndpoint == null ? ofMesh.withdrawals() : withdrawalEndpoint,
             parsed.matchedOptionValue("--transport", ofMesh.transport()),
-            parsed.matchedOptionValue("--interface", ofMesh.networkInterface())));
+            parsed.matchedOptionValue("--interface", ofMesh.networkInterface())),
+        file.site());
   }
 
   @Override
@@ -179,7 +182,7 @@ final class GatewayRun extends GatewaySubcommand {
       throws CommandFailure, IOException, WalletException, LedgerException, OperatorException {
     CommitteeStore store = new CommitteeStore(config.committee(), config.wallet());
     Committee stored = merge(store, CommitteeFiles.readCommittee(config.committee()));
-    String token = token(config.http().tokenFile(), output);
+    ApiTokens tokens = ApiTokens.read(config.http(), output::note);
     PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     ClientOptions options =
         network
@@ -219,12 +222,12 @@ final class GatewayRun extends GatewaySubcommand {
                       options,
                       registry),
                   new Listeners(
-                      http, token, current -> place(config, current, opened).endpoint()))) {
+                      http, tokens, current -> place(config, current, opened).endpoint()))) {
         printStartup(
             output,
             gateway,
             http,
-            !token.isEmpty(),
+            tokens.allow(ApiScope.DESK),
             place(config, committee, opened).disabledReason());
         CompletableFuture<String> revoked = gateway.revoked().toCompletableFuture();
         var _ = revoked.thenRun(stopRequested::countDown);
@@ -312,28 +315,6 @@ final class GatewayRun extends GatewaySubcommand {
     try (DiskWalletStorage storage = new DiskWalletStorage(config.wallet())) {
       return Wallet.view(storage).isEncrypted() ? WalletPassphraseOption.read(file) : null;
     }
-  }
-
-  /** Reads the API token; returns an empty string if no file is configured. */
-  private static String token(@Nullable Path file, Output output)
-      throws IOException, CommandFailure {
-    if (file == null) {
-      return "";
-    }
-    String token = new String(WalletPassphraseOption.read(file));
-    if (token.length() < TOKEN_CHARACTERS_MIN) {
-      throw CommandFailure.usage(
-          ("the API token in %s has fewer than %d characters; generate one with: openssl"
-                  + " rand -hex 32")
-              .formatted(file, TOKEN_CHARACTERS_MIN));
-    }
-    if (FilePermissions.isOpenToOthers(file)) {
-      output.note(
-          ("meshpay: other users can read the API token in %s and use it to issue money;"
-                  + " run: chmod 600 %s")
-              .formatted(file, file));
-    }
-    return token;
   }
 
   /**

@@ -1,5 +1,7 @@
 package io.meshpay.gateway.http;
 
+import io.meshpay.gateway.config.ApiScope;
+import io.meshpay.gateway.config.GatewayConfig.Tls;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.site.SiteOperation;
@@ -11,61 +13,93 @@ import io.meshpay.node.http.RequestBody;
 import io.meshpay.node.http.SourceQuota;
 import io.meshpay.node.http.StatusPages;
 import io.meshpay.node.run.OperatorException;
+import io.meshpay.node.tls.PinnedTls;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.file.FailureText;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.WorkerExecutor;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.net.KeyCertOptions;
+import java.io.IOException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The gateway's HTTP server: the credit and withdrawal API described in {@code
- * docs/gateway-api.yaml}, and the status pages. The API token allows issuing money, so bind the
- * server to an address that only the operator's own systems can reach.
+ * The gateway's HTTP servers, which serve the API described in {@code docs/gateway-api.yaml}. The
+ * plain one also serves the status pages, and API tokens cross it unencrypted, so bind it to an
+ * address that only the operator's own systems can reach.
  */
 public final class HttpApi implements AutoCloseable {
-  private static final String BEARER = "Bearer ";
+  private static final String TILL_PATHS = "/till/";
   private static final int BODY_BYTES_MAX = 16 << 10;
   private static final int ENTRIES_MAX = 1_000;
   private static final int IN_FLIGHT_PER_SOURCE_MAX = 200;
   private static final int IN_FLIGHT_MAX = 400;
+  private static final int SITE_CALLS_PER_SOURCE_MAX = 32;
+  private static final int SITE_CALLS_MAX = 64;
+  private static final int SITE_CALL_WARNING_MINUTES = 10;
   private static final Limits LIMITS =
       new Limits(
           /* idleSeconds= */ 120,
           /* connectionsPerSourceMax= */ 1_024,
           /* connectionsMax= */ 8_192);
+
+  /** Other machines can connect without an API token, so they get few file descriptors. */
+  private static final Limits TLS_LIMITS =
+      new Limits(
+          /* idleSeconds= */ 120, /* connectionsPerSourceMax= */ 256, /* connectionsMax= */ 1_024);
+
   private static final int WAIT_SECONDS_MAX = 60;
   private static final long POLL_MILLIS = 250;
   private static final JsonMapper JSON = JsonMapper.shared();
 
   private final Vertx vertx;
   private final NodeHttpServer server;
+  private final NodeHttpServer tlsServer;
 
   /** The resources, by first path segment. */
   private final Map<String, LedgerResource> resources;
 
   private final SiteOperations site;
-  private final byte[] token;
-  private final boolean hasToken;
+  private final ApiTokens tokens;
 
-  // Limits on requests waiting for the ledger. They are separate so that polling readers cannot
-  // crowd out new credits.
-  private final SourceQuota reads = new SourceQuota(IN_FLIGHT_PER_SOURCE_MAX, IN_FLIGHT_MAX);
-  private final SourceQuota writes = new SourceQuota(IN_FLIGHT_PER_SOURCE_MAX, IN_FLIGHT_MAX);
+  /**
+   * The limit on one kind of request, so that it cannot crowd out the others.
+   *
+   * @param threads null for the shared worker threads
+   */
+  private record Bulkhead(SourceQuota quota, @Nullable WorkerExecutor threads) {
+    static Bulkhead ofLedger() {
+      return new Bulkhead(new SourceQuota(IN_FLIGHT_PER_SOURCE_MAX, IN_FLIGHT_MAX), null);
+    }
+
+    /** Site operations may wait for a quorum, so each admitted one gets a thread. */
+    static Bulkhead ofSite(Vertx vertx, String name) {
+      return new Bulkhead(
+          new SourceQuota(SITE_CALLS_PER_SOURCE_MAX, SITE_CALLS_MAX),
+          vertx.createSharedWorkerExecutor(
+              name, SITE_CALLS_MAX, SITE_CALL_WARNING_MINUTES, TimeUnit.MINUTES));
+    }
+  }
+
+  private final Bulkhead reads = Bulkhead.ofLedger();
+  private final Bulkhead writes = Bulkhead.ofLedger();
+  private final Bulkhead tills;
+  private final Bulkhead console;
 
   /**
    * @param pages the status pages, served without authentication
-   * @param token the API token that callers must present; empty to disable the API
    */
   public HttpApi(
       Vertx vertx,
@@ -75,16 +109,18 @@ public final class HttpApi implements AutoCloseable {
       SiteOperations site,
       StatusPages pages,
       GatewayMetrics metrics,
-      String token) {
+      ApiTokens tokens) {
     this.vertx = vertx;
     this.site = site;
     server = new NodeHttpServer(vertx, LIMITS, this::serve).route(StatusPages::has, pages::serve);
+    tlsServer = new NodeHttpServer(vertx, TLS_LIMITS, this::serve);
     resources =
         Map.of(
             "credits", new CreditResource(ledger, new CreditJson(committee), worker, metrics),
             "withdrawals", new WithdrawalResource(ledger.withdrawals(), committee, worker));
-    hasToken = !token.isEmpty();
-    this.token = (BEARER + token).getBytes(StandardCharsets.UTF_8);
+    this.tokens = tokens;
+    tills = Bulkhead.ofSite(vertx, "tills");
+    console = Bulkhead.ofSite(vertx, "console");
   }
 
   /**
@@ -97,8 +133,33 @@ public final class HttpApi implements AutoCloseable {
     return server.listen(host, port);
   }
 
+  /** Starts the listener for other machines, and returns its port. */
+  public int openTls(Tls tls) throws OperatorException, InterruptedException {
+    PinnedTls identity;
+    try {
+      identity = PinnedTls.read(tls.identity());
+    } catch (IOException e) {
+      throw OperatorException.configuration("tls.identity: " + FailureText.describe(e));
+    }
+    return tlsServer
+        .useTls(KeyCertOptions.wrap(identity.keyManagerFactory()))
+        .configure(
+            options -> options.setEnabledSecureTransportProtocols(Set.of(PinnedTls.PROTOCOL)))
+        .listen(tls.host(), tls.port());
+  }
+
+  /** Takes the path as it was sent, like the dispatch, so that no spelling gets around a scope. */
+  private static ApiScope scopeNeededFor(String path) {
+    if (path.startsWith(TILL_PATHS)) {
+      return ApiScope.TILL;
+    }
+    return path.startsWith("/console/") && !path.equals("/console/balance")
+        ? ApiScope.CONSOLE
+        : ApiScope.DESK;
+  }
+
   private void serve(HttpServerRequest request) {
-    if (!hasToken) {
+    if (tokens.isEmpty()) {
       answer(
           request,
           ApiResponse.error(
@@ -107,13 +168,23 @@ public final class HttpApi implements AutoCloseable {
                   + " http.tokenFile"));
       return;
     }
-    String authorization = String.valueOf(request.getHeader("Authorization"));
-    if (!MessageDigest.isEqual(authorization.getBytes(StandardCharsets.UTF_8), token)) {
+    ApiScope scope = tokens.scopeOf(request.getHeader("Authorization"));
+    if (scope == null) {
       request.response().putHeader("WWW-Authenticate", "Bearer").putHeader("Connection", "close");
       answer(
           request,
           ApiResponse.error(
               401, "missing or invalid API token; send the header Authorization: Bearer TOKEN"));
+      return;
+    }
+    ApiScope needed = scopeNeededFor(request.path());
+    if (!scope.includes(needed)) {
+      answer(
+          request,
+          ApiResponse.error(
+              403,
+              "this API token has the scope %s, but the request needs %s; use the token in scopes.%s"
+                  .formatted(scope.text(), needed.text(), needed.text())));
       return;
     }
     boolean isPost = request.method().equals(HttpMethod.POST);
@@ -136,7 +207,7 @@ public final class HttpApi implements AutoCloseable {
           ApiResponse.error(
               ApiResponse.NOT_FOUND,
               "unknown path: expected /credits, /withdrawals, /status, /metrics, /ready"
-                  + " or /health"));
+                  + " or /health, or with [site] in gateway.toml, POST /till/NAME or /console/NAME"));
     } else if (isPost) {
       readBody(request, body -> resource.post(rest, body));
     } else if (rest.isEmpty()) {
@@ -234,14 +305,29 @@ public final class HttpApi implements AutoCloseable {
    * already waiting.
    */
   private <T> Future<T> executeBlocking(HttpServerRequest request, Callable<T> work) {
-    SourceQuota quota = request.method().equals(HttpMethod.POST) ? writes : reads;
+    Bulkhead bulkhead = bulkheadOf(request);
     String source = NodeHttpServer.source(request);
-    if (!quota.tryAcquire(source)) {
+    if (!bulkhead.quota().tryAcquire(source)) {
       return Future.failedFuture(
           new LedgerException(
               "too many requests are waiting for the ledger database; retry later", null));
     }
-    return vertx.executeBlocking(work, false).onComplete(_ -> quota.release(source));
+    WorkerExecutor threads = bulkhead.threads();
+    return (threads == null
+            ? vertx.executeBlocking(work, false)
+            : threads.executeBlocking(work, false))
+        .onComplete(_ -> bulkhead.quota().release(source));
+  }
+
+  private Bulkhead bulkheadOf(HttpServerRequest request) {
+    if (request.path().startsWith(TILL_PATHS)) {
+      return tills;
+    }
+    // The desk reads a balance before each top-up, so that must not wait for a report.
+    if (scopeNeededFor(request.path()) == ApiScope.CONSOLE) {
+      return console;
+    }
+    return request.method().equals(HttpMethod.POST) ? writes : reads;
   }
 
   private void work(HttpServerRequest request, Callable<ApiResponse> work) {
@@ -270,6 +356,7 @@ public final class HttpApi implements AutoCloseable {
   /** Stops the server after responding to the requests in flight. */
   @Override
   public void close() {
+    tlsServer.close();
     server.close();
   }
 }

@@ -13,6 +13,7 @@ import io.meshpay.gateway.deposit.DepositProcessor;
 import io.meshpay.gateway.deposit.IssuerAccount;
 import io.meshpay.gateway.deposit.LedgerGuard;
 import io.meshpay.gateway.deposit.MeshAccountReader;
+import io.meshpay.gateway.http.ApiTokens;
 import io.meshpay.gateway.http.DepositWorker;
 import io.meshpay.gateway.http.HttpApi;
 import io.meshpay.gateway.ledger.LedgerException;
@@ -89,11 +90,10 @@ public final class RunningGateway implements AutoCloseable {
    * The addresses that a gateway listens on.
    *
    * @param http null to disable HTTP
-   * @param token the API token that callers must present; empty to disable the API
    * @param withdrawals gives the address for withdrawals in an epoch, or null to accept none
    */
   public record Listeners(
-      @Nullable Http http, String token, Function<Committee, @Nullable Endpoint> withdrawals) {}
+      @Nullable Http http, ApiTokens tokens, Function<Committee, @Nullable Endpoint> withdrawals) {}
 
   private final Dependencies dependencies;
   private final ShutdownSteps shutdown = new ShutdownSteps();
@@ -211,9 +211,12 @@ public final class RunningGateway implements AutoCloseable {
               site,
               telemetry.pages(),
               metrics,
-              listeners.token());
+              listeners.tokens());
       shutdown.add("HTTP", _ -> api.close());
       httpPort = api.open(http.host(), http.port());
+      if (http.tls() != null) {
+        LOG.info("web nodes are served over TLS on port {}", api.openTls(http.tls()));
+      }
     }
     LOG.info("{} has started: MeshPay {}", dependencies.self().name(), BuildVersion.number());
   }

@@ -2,9 +2,14 @@ package io.meshpay.gateway.http;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.client.NotPaidException;
+import io.meshpay.command.CommandFailure;
+import io.meshpay.gateway.config.ApiScope;
+import io.meshpay.gateway.config.GatewayConfig.Http;
+import io.meshpay.gateway.config.GatewayConfig.Tls;
 import io.meshpay.gateway.deposit.DepositProcessor;
 import io.meshpay.gateway.deposit.FakeIssuerAccount;
 import io.meshpay.gateway.deposit.LedgerGuard;
@@ -12,10 +17,12 @@ import io.meshpay.gateway.ledger.LedgerDatabase;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.WithdrawalRecord;
 import io.meshpay.gateway.site.SiteOperations;
+import io.meshpay.gateway.site.SiteRequest;
 import io.meshpay.gateway.status.GatewayHealthMonitor;
 import io.meshpay.gateway.status.GatewayMetrics;
 import io.meshpay.gateway.status.GatewayState;
 import io.meshpay.gateway.status.GatewayTelemetry;
+import io.meshpay.node.tls.PinnedTls;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.testing.Await;
 import io.meshpay.testing.TestCommittee;
@@ -31,8 +38,12 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLHandshakeException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -43,6 +54,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Tests the gateway's HTTP API from the point of view of a bank's system. */
 @Timeout(60)
@@ -59,6 +71,8 @@ final class HttpApiTest {
   private final PrometheusMeterRegistry registry =
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
   private final GatewayMetrics metrics = new GatewayMetrics(registry, committee.committee());
+
+  private final Semaphore settlements = new Semaphore(0);
 
   @TempDir private Path folder;
   private PrimaryLedger ledger;
@@ -80,7 +94,7 @@ final class HttpApiTest {
             metrics);
     watch = GatewayHealthMonitor.start(ledger, () -> "", _ -> payouts.booked());
     metrics.add("gateway-1", watch::view);
-    api = api(TOKEN);
+    api = api(Map.of(TOKEN, ApiScope.CONSOLE, "till", ApiScope.TILL, "desk", ApiScope.DESK));
     port = api.open("127.0.0.1", 0);
     Await.until(payouts::isLedgerVerified);
   }
@@ -105,7 +119,7 @@ final class HttpApiTest {
     assertEquals(List.of(), ledger.after(0, 1));
   }
 
-  private HttpApi api(String token) {
+  private HttpApi api(Map<String, ApiScope> tokens) {
     GatewayTelemetry telemetry =
         new GatewayTelemetry(
             vertx,
@@ -120,10 +134,13 @@ final class HttpApiTest {
         committee::committee,
         ledger,
         payouts,
-        new SiteOperations(),
+        new SiteOperations()
+            .till("login", SiteRequest::body)
+            .console("balance", SiteRequest::body)
+            .console("settle", this::settle),
         telemetry.pages(),
         metrics,
-        token);
+        new ApiTokens(tokens));
   }
 
   private void awaitReady() throws Exception {
@@ -295,6 +312,99 @@ final class HttpApiTest {
     }
   }
 
+  private ObjectNode settle(SiteRequest request) {
+    settlements.acquireUninterruptibly();
+    return request.body();
+  }
+
+  private HttpRequest postAs(String token, String path, String body) {
+    return to(path)
+        .setHeader("Authorization", "Bearer " + token)
+        .POST(HttpRequest.BodyPublishers.ofString(body))
+        .build();
+  }
+
+  @Test
+  void aScopedTokenReachesOnlyItsOwnPaths() throws Exception {
+    String credit =
+        "{\"id\": \"x\", \"address\": \"%s\", \"amount\": \"1\", \"token\": \"USD\"}"
+            .formatted(ANNA);
+    for (String path :
+        List.of(
+            "/credits",
+            "/withdrawals/1/paid",
+            "/console/balance",
+            "/console/settle",
+            "//credits")) {
+      assertEquals(403, send(postAs("till", path, credit)).statusCode(), path);
+    }
+    for (String path : List.of("/credits", "/credits/x", "/withdrawals")) {
+      assertEquals(
+          403, send(to(path).setHeader("Authorization", "Bearer till").build()).statusCode());
+    }
+    assertEquals(404, send(postAs("till", "/till/../credits", credit)).statusCode());
+    assertEquals(403, send(postAs("desk", "/console/settle", "{}")).statusCode());
+    assertEquals(List.of(), ledger.after(0, 1));
+
+    assertEquals(200, send(postAs("till", "/till/login", "{}")).statusCode());
+    assertEquals(200, send(postAs("desk", "/console/balance", "{}")).statusCode());
+    assertEquals(201, send(postAs("desk", "/credits", credit)).statusCode());
+  }
+
+  @Test
+  void aBusyConsoleDelaysNeitherTillsNorCredits() throws Exception {
+    int admitted = 32;
+    List<CompletableFuture<HttpResponse<String>>> waiting =
+        Stream.generate(
+                () ->
+                    http.sendAsync(
+                        postAs(TOKEN, "/console/settle", "{}"),
+                        HttpResponse.BodyHandlers.ofString()))
+            .limit(admitted)
+            .toList();
+    try {
+      Await.until(() -> settlements.getQueueLength() == admitted);
+      assertEquals(503, send(postAs(TOKEN, "/console/settle", "{}")).statusCode());
+      assertEquals(200, send(postAs("till", "/till/login", "{}")).statusCode());
+      assertEquals(201, credit("first", "1.00").statusCode());
+    } finally {
+      settlements.release(admitted);
+    }
+    waiting.forEach(each -> assertEquals(200, each.join().statusCode()));
+  }
+
+  @Test
+  void theTlsListenerServesTheApiWithItsPinnedCertificateAndNoStatusPages() throws Exception {
+    PinnedTls identity = PinnedTls.create();
+    identity.write(folder.resolve("tls.pem"));
+    String origin =
+        "https://127.0.0.1:" + api.openTls(new Tls("127.0.0.1", 0, folder.resolve("tls.pem")));
+    HttpRequest credits = to("").uri(URI.create(origin + "/credits")).build();
+    HttpRequest metrics = HttpRequest.newBuilder(URI.create(origin + "/metrics")).build();
+    try (HttpClient pinned = pinning(identity);
+        HttpClient other = pinning(PinnedTls.create())) {
+      assertEquals(200, pinned.send(credits, HttpResponse.BodyHandlers.discarding()).statusCode());
+      assertEquals(401, pinned.send(metrics, HttpResponse.BodyHandlers.discarding()).statusCode());
+      assertThrows(
+          SSLHandshakeException.class,
+          () -> other.send(credits, HttpResponse.BodyHandlers.discarding()));
+    }
+  }
+
+  private HttpClient pinning(PinnedTls identity) throws Exception {
+    Path file = Files.writeString(folder.resolve("pinned.pem"), identity.certificatePem());
+    return HttpClient.newBuilder().sslContext(PinnedTls.clientContext(file)).build();
+  }
+
+  @Test
+  void oneTokenCannotHaveTwoScopes() throws Exception {
+    Path file = Files.writeString(folder.resolve("token"), TOKEN);
+    Http settings = new Http("127.0.0.1", 0, file, Map.of(ApiScope.TILL, file), null);
+    CommandFailure refused =
+        assertThrows(CommandFailure.class, () -> ApiTokens.read(settings, _ -> {}));
+    assertTrue(String.valueOf(refused.getMessage()).contains("two scopes"), refused::getMessage);
+  }
+
   @Test
   void statusPagesNeedNoApiToken() throws Exception {
     credit("first", "12.50");
@@ -321,7 +431,7 @@ final class HttpApiTest {
 
   @Test
   void apiIsDisabledWithoutApiToken() throws Exception {
-    try (HttpApi closed = api("")) {
+    try (HttpApi closed = api(Map.of())) {
       int other = closed.open("127.0.0.1", 0);
       HttpRequest request =
           HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + other + "/credits"))
@@ -365,12 +475,16 @@ final class HttpApiTest {
             .filter(line -> line.matches("  /.*:"))
             .map(line -> line.strip().replace(":", "").replace("{id}", "first"))
             .map(path -> path.replace("{number}", "1"))
+            .map(
+                path ->
+                    path.replace("till/{operation}", "till/login")
+                        .replace("{operation}", "balance"))
             .toList();
-    assertEquals(10, paths.size());
+    assertEquals(12, paths.size());
     awaitReady();
     for (String path : paths) {
       HttpRequest.Builder request = to(path);
-      boolean isPosted = path.endsWith("/paid") || path.endsWith("/claim");
+      boolean isPosted = path.matches(".*/(paid|claim|login|balance)");
       var body = BodyPublishers.ofString("{\"reference\": \"one payout\"}");
       assertEquals(200, send((isPosted ? request.POST(body) : request).build()).statusCode(), path);
     }
