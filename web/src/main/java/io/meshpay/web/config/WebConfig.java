@@ -146,8 +146,29 @@ public record WebConfig(
    *
    * @param gateway the origin of its HTTP API, without a trailing slash
    * @param tokenFile the file with its API token on the first line
+   * @param balanceCap the most that a wallet may hold after a top-up, as a decimal number; null for
+   *     no cap
+   * @param largeTopUp the smallest top-up about which the page asks again; null for the default
+   * @param console null if the console's health page covers only this node and its committee
    */
-  public record Desk(URI gateway, Path tokenFile) {}
+  public record Desk(
+      URI gateway,
+      Path tokenFile,
+      @Nullable String balanceCap,
+      @Nullable String largeTopUp,
+      @Nullable Console console) {
+    public Desk(URI gateway, Path tokenFile) {
+      this(gateway, tokenFile, null, null, null);
+    }
+  }
+
+  /**
+   * The files behind the console's health page.
+   *
+   * @param services lists the site's machines
+   * @param backupStatus what the last backup wrote; null if the site has no backups
+   */
+  public record Console(Path services, @Nullable Path backupStatus) {}
 
   /**
    * How to reach a gateway's HTTP API.

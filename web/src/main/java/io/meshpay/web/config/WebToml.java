@@ -5,6 +5,7 @@ import io.meshpay.node.config.NetworkSettings;
 import io.meshpay.node.config.TomlTable;
 import io.meshpay.node.config.TomlText;
 import io.meshpay.node.run.OperatorException;
+import io.meshpay.web.config.WebConfig.Console;
 import io.meshpay.web.config.WebConfig.Desk;
 import io.meshpay.web.config.WebConfig.Gateway;
 import io.meshpay.web.config.WebConfig.Limits;
@@ -23,6 +24,8 @@ final class WebToml {
   private static final String NAME = "(?=.*\\S)\\P{Cc}{1,64}";
   private static final String ORIGIN = "(?i)https?://[^/?#@\\s]+/?";
   private static final String ORIGIN_FORM = "a URL without a path, such as https://pay.example.org";
+  private static final String AMOUNT = "(?=.*[1-9])[0-9]{1,18}(\\.[0-9]{1,18})?";
+  private static final String AMOUNT_FORM = "a positive amount in quotes, such as \"150.00\"";
   private static final int PORT_MAX = 65_535;
   private static final int CONNECTIONS_MAX = 1_000_000;
   private static final int REQUESTS_MAX = 10_000;
@@ -52,7 +55,7 @@ final class WebToml {
             mesh(table.section("mesh"), directory),
             limits(table.section("limits")),
             reads(table.section("privacy")),
-            desk(table.section("desk"), directory),
+            desk(table.section("desk"), console(table.section("console"), directory), directory),
             gateway(table.section("gateway"), directory));
     table.rejectUnknownKeys();
     String problem = transportProblem(config);
@@ -150,16 +153,28 @@ final class WebToml {
     return Reads.OWNER.text().equals(text) ? Reads.OWNER : Reads.PUBLIC;
   }
 
-  private static @Nullable Desk desk(TomlTable table, Path directory) throws OperatorException {
+  private static @Nullable Desk desk(TomlTable table, @Nullable Console console, Path directory)
+      throws OperatorException {
     URI gateway = origin(table, "gateway");
     Path tokenFile = table.optionalPath("tokenFile", directory);
+    String balanceCap = table.optionalText("balanceCap", AMOUNT_FORM, AMOUNT);
+    String largeTopUp = table.optionalText("largeTopUp", AMOUNT_FORM, AMOUNT);
     if (gateway != null) {
-      return new Desk(gateway, table.path("tokenFile", directory));
+      return new Desk(gateway, table.path("tokenFile", directory), balanceCap, largeTopUp, console);
     }
-    if (tokenFile != null) {
+    if (tokenFile != null || balanceCap != null || largeTopUp != null || console != null) {
       var _ = table.text("gateway", ORIGIN_FORM, ORIGIN); // Reports the missing key.
     }
     return null;
+  }
+
+  private static @Nullable Console console(TomlTable table, Path directory)
+      throws OperatorException {
+    Path services = table.optionalPath("services", directory);
+    Path backupStatus = table.optionalPath("backupStatus", directory);
+    return services == null && backupStatus == null
+        ? null
+        : new Console(table.path("services", directory), backupStatus);
   }
 
   private static @Nullable Gateway gateway(TomlTable table, Path directory)
@@ -190,6 +205,7 @@ final class WebToml {
     Path directory = config.directory();
     Tls tls = config.tls();
     Desk desk = config.desk();
+    Console console = desk == null ? null : desk.console();
     Gateway gateway = config.gateway();
     Limits limits = config.limits();
     return """
@@ -235,6 +251,12 @@ final class WebToml {
     [desk]    # without these two settings, this node serves no cash desk
     %s
     %s    # keep it secret: the API token allows issuing money
+    %s    # the most that a wallet may hold after a top-up; needs a gateway with [site]
+    %s    # the page asks again from this amount on; default: half the cap, or 100
+
+    [console]    # what the console's health page reads
+    %s
+    %s
     """
         .formatted(
             TomlText.quoted(config.name()),
@@ -269,7 +291,19 @@ final class WebToml {
                 desk == null ? null : desk.gateway(),
                 "http://127.0.0.1:7500",
                 directory),
-            line("tokenFile", desk == null ? null : desk.tokenFile(), "token", directory));
+            line("tokenFile", desk == null ? null : desk.tokenFile(), "token", directory),
+            line("balanceCap", desk == null ? null : desk.balanceCap(), "150.00", directory),
+            line("largeTopUp", desk == null ? null : desk.largeTopUp(), "75.00", directory),
+            line(
+                "services",
+                console == null ? null : console.services(),
+                "services.json",
+                directory),
+            line(
+                "backupStatus",
+                console == null ? null : console.backupStatus(),
+                "../backup-status.json",
+                directory));
   }
 
   /** Formats a setting; an unset one is written as a commented-out example. */

@@ -133,6 +133,13 @@ public final class GatewayClient implements AutoCloseable {
         JSON.createObjectNode().put("reference", reference));
   }
 
+  /** Records a payout that has been made, even if the withdrawal is on hold or in a bank order. */
+  Decision markPaid(Withdrawal withdrawal, String reference) throws GatewayException {
+    return decide(
+        "/withdrawals/" + withdrawal.number() + "/paid",
+        JSON.createObjectNode().put("reference", reference));
+  }
+
   /** Returns the credit with this id, or null if the ledger has none. */
   @Nullable Credit findCredit(String id) throws GatewayException {
     String path = "/credits/" + URLEncoder.encode(id, StandardCharsets.UTF_8);

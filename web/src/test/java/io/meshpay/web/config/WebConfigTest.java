@@ -27,7 +27,8 @@ final class WebConfigTest {
       limits = {connectionsMax = 4, connectionsPerAddressMax = 3, requestsInFlightMax = 2, requestsPerSecond = 1}
       privacy = {reads = 'owner'}
       gateway = {url = 'https://10.0.0.1:7501', tokenFile = 'till', certificate = 'g.pem'}
-      desk = {gateway = 'http://[::1]:7500', tokenFile = 'token'}
+      desk = {gateway = 'http://[::1]:7500', tokenFile = 'token', balanceCap = '150.00', largeTopUp = '50'}
+      console = {services = 'services.json', backupStatus = '../backup-status.json'}
       """;
 
   private static WebConfig parse(String toml) throws OperatorException {
@@ -69,6 +70,8 @@ final class WebConfigTest {
           tls.certificate = 'a'                 | tls.key is missing
           url = 'https://pay.example.org/pay'   | without a path
           url = 'https://pay.example.org:70000' | a port from 1 to 65535
+          desk.balanceCap = '150'               | desk.gateway is missing
+          desk.balanceCap = '0.00'              | a positive amount
           desk.tokenFile = 'token'              | desk.gateway is missing
           desk.gateway = 'http://127.0.0.1:1'   | desk.tokenFile is missing
           gateway.url = 'http://10.0.0.1:7500'  | must be an https URL
