@@ -134,6 +134,11 @@ public final class ApiServer implements AutoCloseable {
 
   /** Serves a request. Call it on the event loop, before the body is read. */
   public void serve(HttpServerRequest request) {
+    serve(request, admission);
+  }
+
+  /** Like {@link #serve(HttpServerRequest)}, with an admission that depends on the request. */
+  public void serve(HttpServerRequest request, Admission admission) {
     String prefix = "/api/" + name + "/";
     String path = String.valueOf(request.path());
     String operation = path.startsWith(prefix) ? path.substring(prefix.length()) : "";
@@ -147,7 +152,7 @@ public final class ApiServer implements AutoCloseable {
     RequestBody.read(
         request,
         bodyBytesMax,
-        body -> admit(request, operation, body.toString(StandardCharsets.UTF_8)),
+        body -> admit(request, admission, operation, body.toString(StandardCharsets.UTF_8)),
         () ->
             respond(
                 request,
@@ -156,10 +161,16 @@ public final class ApiServer implements AutoCloseable {
                     413, "INVALID_REQUEST", "the body exceeds " + bodyBytesMax + " bytes")));
   }
 
-  /** Only a known login gets a slot, and the slots are shared by caller, not by address. */
-  private void admit(HttpServerRequest request, String operation, String body) {
+  /** Returns the bearer token, or an empty string. */
+  public static String loginCodeOf(HttpServerRequest request) {
     String authorization = String.valueOf(request.getHeader("Authorization"));
-    String code = authorization.startsWith(BEARER) ? authorization.substring(BEARER.length()) : "";
+    return authorization.startsWith(BEARER) ? authorization.substring(BEARER.length()) : "";
+  }
+
+  /** Only a known login gets a slot, and the slots are shared by caller, not by address. */
+  private void admit(
+      HttpServerRequest request, Admission admission, String operation, String body) {
+    String code = loginCodeOf(request);
     String caller;
     try {
       caller = admission.callerOf(code);

@@ -67,6 +67,7 @@ final class WebCheck extends WebSubcommand {
     findings.add(privacy(config));
     findings.add(network.authorities());
     findings.addAll(network.withdrawals());
+    findings.add(network.tills());
     findings.add(network.desk());
     boolean hasErrors = findings.stream().anyMatch(each -> each.result() == Finding.Result.ERROR);
     Finding.print(

@@ -20,10 +20,15 @@ import io.meshpay.protocol.file.FailureText;
 import io.meshpay.web.config.Loopback;
 import io.meshpay.web.config.WebConfig;
 import io.meshpay.web.desk.DeskApi;
+import io.meshpay.web.gateway.GatewayConnection;
+import io.meshpay.web.gateway.HeldStalls;
+import io.meshpay.web.gateway.StallFollower;
+import io.meshpay.web.gateway.TillApi;
 import io.meshpay.web.relay.ReadPolicy;
 import io.meshpay.web.relay.Relay;
 import io.meshpay.web.relay.RelayLimits;
 import io.meshpay.web.status.WebMetrics;
+import io.meshpay.web.status.WebMetrics.Outcome;
 import io.meshpay.web.status.WebTelemetry;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -101,15 +106,23 @@ public final class RunningWebNode implements AutoCloseable {
         Relay.open(
             mesh, committee, config.readMeshKeys(), relayLimits(), ReadPolicy.of(config), registry);
     DeskApi desk = openDesk(() -> relay.status().committee());
+    GatewayConnection gateway = openGateway();
+    StallFollower stalls = gateway == null ? null : followStalls(gateway);
     WebTelemetry telemetry =
         new WebTelemetry(
-            config, relay::status, certificate == null ? null : certificate::status, desk);
+            config, relay::status, certificate == null ? null : certificate::status, desk, stalls);
     WebMetrics metrics = new WebMetrics(registry);
-    SiteRoutes routes = new SiteRoutes(mesh.vertx(), config, committee, pages, metrics);
-    NodeHttpServer site =
-        routes
-            .server(httpLimits(), relay::accept, desk == null ? null : desk::serve)
-            .configure(relay::configure);
+    Supplier<HeldStalls> held = stalls == null ? () -> HeldStalls.NONE : stalls::current;
+    SiteRoutes routes = new SiteRoutes(mesh.vertx(), config, committee, pages, held, metrics);
+    NodeHttpServer site = routes.server(httpLimits(), relay::accept).configure(relay::configure);
+    if (desk != null) {
+      routes.addApi(site, "/api/desk/", Outcome.DESK, desk::serve);
+    }
+    if (gateway != null) {
+      TillApi tills = new TillApi(gateway, registry);
+      shutdown.add("tills", _ -> tills.close());
+      routes.addApi(site, "/api/till/", Outcome.TILL, tills::serve);
+    }
     metrics.watchNode(config.isDemo(), telemetry::state, site);
     relay.watchCommittee(
         current -> {
@@ -179,6 +192,22 @@ public final class RunningWebNode implements AutoCloseable {
             config.directory(), settings.gateway(), settings.tokenFile(), committee, registry);
     shutdown.add("desk", _ -> desk.close());
     return desk;
+  }
+
+  private @Nullable GatewayConnection openGateway() throws OperatorException {
+    WebConfig.Gateway settings = config.gateway();
+    if (settings == null) {
+      return null;
+    }
+    GatewayConnection gateway = GatewayConnection.open(settings);
+    shutdown.add("gateway", _ -> gateway.close());
+    return gateway;
+  }
+
+  private StallFollower followStalls(GatewayConnection gateway) {
+    StallFollower stalls = StallFollower.start(gateway, config.siteStallsFile());
+    shutdown.add("stall names", _ -> stalls.close());
+    return stalls;
   }
 
   private void reloadPeriodically(

@@ -4,6 +4,7 @@ import io.meshpay.node.http.NodeHttpServer;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.CommitteeJson;
 import io.meshpay.web.config.WebConfig;
+import io.meshpay.web.gateway.HeldStalls;
 import io.meshpay.web.status.WebMetrics;
 import io.meshpay.web.status.WebMetrics.Outcome;
 import io.vertx.core.Handler;
@@ -11,12 +12,12 @@ import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Supplier;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Routes the requests of phones to the pages, the relay and the desk API. */
+/** Routes the requests of phones to the pages, the relay and the APIs. */
 final class SiteRoutes {
   private final Vertx vertx;
   private final Pages pages;
@@ -26,14 +27,20 @@ final class SiteRoutes {
   private final StallsFile stalls;
   private volatile StaticFile site;
 
-  SiteRoutes(Vertx vertx, WebConfig config, Committee committee, Pages pages, WebMetrics metrics) {
+  SiteRoutes(
+      Vertx vertx,
+      WebConfig config,
+      Committee committee,
+      Pages pages,
+      Supplier<HeldStalls> held,
+      WebMetrics metrics) {
     this.vertx = vertx;
     this.config = config;
     this.pages = pages;
     this.metrics = metrics;
     policy = new BrowserPolicy(config);
     site = new StaticFile("site.json", siteJson(config, committee));
-    stalls = new StallsFile(config.stallsFile());
+    stalls = new StallsFile(config.stallsFile(), held);
   }
 
   /** Serves this committee in site.json from now on. */
@@ -41,26 +48,20 @@ final class SiteRoutes {
     site = new StaticFile("site.json", siteJson(config, committee));
   }
 
-  /**
-   * Returns a server with all routes, which is not yet listening.
-   *
-   * @param desk null if this node serves no cash desk
-   */
-  NodeHttpServer server(
-      NodeHttpServer.Limits limits,
-      Handler<HttpServerRequest> relay,
-      @Nullable Handler<HttpServerRequest> desk) {
+  /** Returns a server with the pages and the relay, which is not yet listening. */
+  NodeHttpServer server(NodeHttpServer.Limits limits, Handler<HttpServerRequest> relay) {
     NodeHttpServer server =
         new NodeHttpServer(vertx, limits, this::serveFile)
             .route("/relay"::equals, request -> serveApi(request, Outcome.RELAY, relay));
-    if (config.trustsForwardedFor()) {
-      server.trustProxy();
-    }
-    return desk == null
-        ? server
-        : server.route(
-            path -> path != null && path.startsWith("/api/desk/"),
-            request -> serveApi(request, Outcome.DESK, desk));
+    return config.trustsForwardedFor() ? server.trustProxy() : server;
+  }
+
+  /** Serves the paths with this prefix, behind the security headers and the origin check. */
+  void addApi(
+      NodeHttpServer server, String prefix, Outcome outcome, Handler<HttpServerRequest> api) {
+    server.route(
+        path -> path != null && path.startsWith(prefix),
+        request -> serveApi(request, outcome, api));
   }
 
   private void serveApi(

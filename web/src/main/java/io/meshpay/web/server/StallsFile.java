@@ -2,55 +2,79 @@ package io.meshpay.web.server;
 
 import io.meshpay.protocol.file.FailureText;
 import io.meshpay.protocol.file.InputFile;
+import io.meshpay.web.gateway.HeldStalls;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The body of {@code /stalls.json}, read again whenever the file changes. The pages verify the
- * signatures. If the file is damaged, the previous list stays in use. Thread-safe.
+ * The body of {@code /stalls.json}: the gateway's held stalls, and the node's own file, which is
+ * read again whenever it changes. The pages verify the signatures. If the file is damaged, the
+ * previous list stays in use. Thread-safe.
  */
 final class StallsFile {
   private static final Logger LOG = LoggerFactory.getLogger(StallsFile.class);
   private static final int BYTES_MAX = 4 << 20;
   private static final String NAME = "stalls.json";
-  private static final StaticFile EMPTY =
-      new StaticFile(NAME, "{\"stalls\":[]}".getBytes(StandardCharsets.UTF_8));
+  private static final JsonMapper JSON = JsonMapper.shared();
+  private static final JsonNode EMPTY = JSON.readTree("{\"stalls\":[]}");
 
   private record Version(@Nullable Object inode, FileTime modified, long bytes) {}
 
+  private record Sources(HeldStalls held, JsonNode own) {
+    StaticFile toFile() {
+      JsonNode json = held.equals(HeldStalls.NONE) ? own : held.mergedWith(own.path("stalls"));
+      return new StaticFile(NAME, JSON.writeValueAsBytes(json));
+    }
+  }
+
   private final Path file;
+  private final Supplier<HeldStalls> held;
   private @Nullable Version version;
-  private StaticFile body = EMPTY;
+  private JsonNode own = EMPTY;
+  private Sources served = new Sources(HeldStalls.NONE, EMPTY);
+  private StaticFile body = served.toFile();
   private String loggedProblem = "";
 
-  StallsFile(Path file) {
+  StallsFile(Path file, Supplier<HeldStalls> held) {
     this.file = file;
+    this.held = held;
   }
 
   /** Returns the current list. It blocks, so do not call it on an event loop. */
   synchronized StaticFile current() {
+    readOwn();
+    Sources now = new Sources(held.get(), own);
+    if (!now.equals(served)) {
+      body = now.toFile();
+    }
+    served = now; // Comparing identical objects is quick.
+    return body;
+  }
+
+  private void readOwn() {
     try {
       BasicFileAttributes now = Files.readAttributes(file, BasicFileAttributes.class);
       Version found = new Version(now.fileKey(), now.lastModifiedTime(), now.size());
       if (!found.equals(version)) {
         byte[] contents = InputFile.read(file, BYTES_MAX + 1);
         version = found;
-        body = parse(contents);
+        own = parse(contents);
         loggedProblem = "";
       }
     } catch (NoSuchFileException e) {
       version = null;
-      body = EMPTY;
+      own = EMPTY;
     } catch (IOException | JacksonException e) {
       String problem = FailureText.describe(e);
       if (!problem.equals(loggedProblem)) {
@@ -58,16 +82,16 @@ final class StallsFile {
       }
       loggedProblem = problem;
     }
-    return body;
   }
 
-  private static StaticFile parse(byte[] contents) throws IOException {
+  private static JsonNode parse(byte[] contents) throws IOException {
     if (contents.length > BYTES_MAX) {
       throw new IOException("it is larger than " + BYTES_MAX + " bytes");
     }
-    if (!JsonMapper.shared().readTree(contents).path("stalls").isArray()) {
+    JsonNode json = JSON.readTree(contents);
+    if (!json.path("stalls").isArray()) {
       throw new IOException("it has no \"stalls\" array");
     }
-    return new StaticFile(NAME, contents);
+    return json;
   }
 }

@@ -22,6 +22,7 @@ public final class WebMetrics {
     FILE,
     RELAY,
     DESK,
+    TILL,
     FOREIGN_ORIGIN,
     NOT_FOUND,
     WRONG_METHOD

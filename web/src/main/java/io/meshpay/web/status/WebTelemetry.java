@@ -7,6 +7,7 @@ import io.meshpay.node.http.StatusPages;
 import io.meshpay.node.run.BuildVersion;
 import io.meshpay.web.config.WebConfig;
 import io.meshpay.web.desk.DeskApi;
+import io.meshpay.web.gateway.StallFollower;
 import io.meshpay.web.relay.RelayStatus;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.Future;
@@ -25,22 +26,26 @@ public final class WebTelemetry {
   private final Supplier<RelayStatus> relay;
   private final @Nullable Supplier<CertificateStatus> certificate;
   private final @Nullable DeskApi desk;
+  private final @Nullable StallFollower stalls;
   private final long startedNanos = System.nanoTime();
   private volatile boolean isStopping;
 
   /**
    * @param certificate null for plain HTTP
    * @param desk null if this node serves no cash desk
+   * @param stalls null if it serves no tills with logins
    */
   public WebTelemetry(
       WebConfig config,
       Supplier<RelayStatus> relay,
       @Nullable Supplier<CertificateStatus> certificate,
-      @Nullable DeskApi desk) {
+      @Nullable DeskApi desk,
+      @Nullable StallFollower stalls) {
     this.config = config;
     this.relay = relay;
     this.certificate = certificate;
     this.desk = desk;
+    this.stalls = stalls;
   }
 
   /** Returns the HTTP handlers of these pages. */
@@ -105,6 +110,10 @@ public final class WebTelemetry {
     String deskProblem = desk == null ? null : desk.problem();
     if (deskProblem != null) {
       json.put("deskProblem", deskProblem);
+    }
+    String gatewayProblem = stalls == null ? null : stalls.problem();
+    if (gatewayProblem != null) {
+      json.put("gatewayProblem", gatewayProblem);
     }
     long uptimeSeconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startedNanos);
     return json.put("uptimeSeconds", Long.toString(uptimeSeconds));

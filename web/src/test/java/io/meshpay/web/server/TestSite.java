@@ -41,6 +41,11 @@ record TestSite(RunningWebNode node, HttpClient client) implements AutoCloseable
         .formatted(FreePorts.onLoopback(1).getFirst());
   }
 
+  /** Returns the settings for tills, with a gateway that is not running. */
+  static String tills(Path folder) throws IOException {
+    return desk(folder).replace("[desk]\ngateway", "[gateway]\nurl");
+  }
+
   /** Starts a node with free ports and the given additional lines of {@code web.toml}. */
   static TestSite start(Path folder, String settings)
       throws IOException, OperatorException, InterruptedException {

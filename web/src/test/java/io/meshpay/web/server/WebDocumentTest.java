@@ -76,12 +76,14 @@ final class WebDocumentTest {
   void everyMetricAndStatusFieldIsDocumented() throws Exception {
     TestCertificate live =
         TestCertificate.selfSigned(folder, "live", TestCertificate.EC, TestCertificate.LOCAL, 9);
-    try (TestSite site = TestSite.start(folder, TestSite.TLS + TestSite.desk(folder))) {
+    try (TestSite site =
+        TestSite.start(folder, TestSite.TLS + TestSite.desk(folder) + TestSite.tills(folder))) {
       assertEquals(
           names("# TYPE (meshpay_[a-z_]+)(?<!_max) ", site.statusPage("/metrics").body()),
           firstColumn("Metrics", "meshpay_[a-z_]+"));
       Files.delete(live.key());
       Await.until(() -> site.metric("meshpay_web_certificate_reload_failing") == 1);
+      Await.until(() -> site.statusPage("/status").body().contains("gatewayProblem"));
       Set<String> fields =
           new TreeSet<>(
               JsonMapper.shared().readTree(site.statusPage("/status").body()).propertyNames());
