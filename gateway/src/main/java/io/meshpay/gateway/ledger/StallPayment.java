@@ -1,0 +1,58 @@
+package io.meshpay.gateway.ledger;
+
+import io.meshpay.protocol.order.TransferOrder;
+import java.time.LocalDate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A payment to or from a held stall, as the sales index records it.
+ *
+ * @param stall the stall's id
+ * @param id the order's digest in hex; {@code voided:NUMBER} for a voided payout
+ * @param units the amount that it moved. This is below the order's amount only if a thaw has paid
+ *     it together with a duplicate.
+ * @param number the payer's sequence number
+ * @param transfer the signed order; null for a payout
+ */
+public record StallPayment(
+    String stall,
+    String id,
+    Kind kind,
+    long units,
+    long number,
+    @Nullable TransferOrder transfer,
+    Dated dated) {
+  /** What a payment means for the stall. The ledger stores these names. */
+  public enum Kind {
+    /** Any payment to the stall. */
+    SALE(1),
+    /** A transfer to any account but the fee account. */
+    REFUND(-1),
+    FEE(-1),
+    /** A withdrawal. */
+    PAYOUT(-1),
+    /** The return of a withdrawal that the gateway has voided. */
+    VOIDED_PAYOUT(1),
+    /** An order that a thaw has paid as part of another. Its row keeps it from being counted. */
+    DUPLICATE(0);
+
+    private final int sign;
+
+    Kind(int sign) {
+      this.sign = sign;
+    }
+
+    /** Returns the direction in which it changes the stall's balance. */
+    public int sign() {
+      return sign;
+    }
+  }
+
+  /**
+   * The permanent date of a payment.
+   *
+   * @param day the business day
+   * @param hourMillis the start of the local hour
+   */
+  public record Dated(long atMillis, LocalDate day, long hourMillis) {}
+}
