@@ -38,9 +38,10 @@ collect_files() {
   cp -r cli/target/lib "$home/lib"
   cp .mvn/meshpay.jvmargs "$home/lib"
   cp -r meshpay docs README.md LICENSE cli/target/licences/THIRD-PARTY.txt "$home"
-  mkdir -p "$home"/{authority,gateway,grafana,web}
+  mkdir -p "$home"/{authority,gateway,grafana,tools,web}
   cp -r authority/systemd "$home/authority"
   cp -r gateway/systemd "$home/gateway"
+  cp -r tools/systemd "$home/tools"
   cp -r web/systemd web/site "$home/web"
   find grafana -mindepth 1 -maxdepth 1 ! -name test -exec cp -r {} "$home/grafana" \;
 }
@@ -68,7 +69,7 @@ make_deb() {
   cp -al "$home" "$root/opt/meshpay"
   ln -s /opt/meshpay/meshpay "$root/usr/bin/meshpay"
   ln -s /opt/meshpay/completion.bash "$root/usr/share/bash-completion/completions/meshpay"
-  cp {authority,gateway,web}/systemd/*.service "$root/usr/lib/systemd/system"
+  cp {authority,gateway,tools,web}/systemd/meshpay-* "$root/usr/lib/systemd/system"
   cp cli/packages/debian/copyright "$root/usr/share/doc/meshpay"
   cp cli/packages/debian/{postinst,prerm,postrm} "$root/DEBIAN"
   sed -e "s/@VERSION@/$debian_version/" -e "s/@ARCHITECTURE@/$architecture/" \
