@@ -1,5 +1,6 @@
 package io.meshpay.client.session;
 
+import io.meshpay.client.flow.ConflictOutcome;
 import io.meshpay.client.flow.Evidence;
 import io.meshpay.client.flow.FlowSettings;
 import io.meshpay.client.flow.HistoryOutcome;
@@ -108,6 +109,14 @@ public final class ClientCalls {
    */
   public HistoryOutcome history(HistoryQuestion request) throws IOException {
     return begin().history(request);
+  }
+
+  /**
+   * Asks which orders authorities have voted for under an account's next sequence number. Unlike
+   * {@link #query}, this waits briefly for the authorities beyond a quorum.
+   */
+  public ConflictOutcome conflicts(PublicKey account, long sequenceNumber) throws IOException {
+    return begin().conflicts(account, sequenceNumber);
   }
 
   /** Delivers a valid certificate to the committee. */

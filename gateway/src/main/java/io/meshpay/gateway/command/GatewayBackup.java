@@ -3,6 +3,7 @@ package io.meshpay.gateway.command;
 import io.meshpay.command.CommandFailure;
 import io.meshpay.command.Output;
 import io.meshpay.command.client.CommitteeOption;
+import io.meshpay.gateway.held.SiteFiles;
 import io.meshpay.gateway.ledger.LedgerBackup;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
@@ -12,10 +13,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The {@code meshpay gateway backup} command, which writes a consistent copy of the ledger database
@@ -25,7 +29,8 @@ import picocli.CommandLine.Option;
     name = "backup",
     description = {
       "Write a consistent copy of the ledger to a new file, also while the gateway runs.",
-      "A PostgreSQL ledger is dumped with pg_dump. Restore a backup with \"gateway restore\"."
+      "A PostgreSQL ledger is dumped with pg_dump. Restore a backup with \"gateway restore\".",
+      "At a site, the site secret is copied to FILE.site-secret."
     })
 final class GatewayBackup extends GatewaySubcommand {
   @Mixin LedgerOptions ledgerOptions;
@@ -42,8 +47,11 @@ final class GatewayBackup extends GatewaySubcommand {
 
   @Override
   protected int run(Output output) throws CommandFailure, IOException, LedgerException {
-    if (Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
-      throw CommandFailure.usage(target + " already exists; choose a new name for the backup");
+    requireNew(target);
+    SiteFiles site = ledgerOptions.site();
+    Path secretCopy = Path.of(target + ".site-secret");
+    if (site != null) {
+      requireNew(secretCopy);
     }
     try (PrimaryLedger ledger = ledgerOptions.openExisting()) {
       Path file = ledgerOptions.file();
@@ -58,9 +66,22 @@ final class GatewayBackup extends GatewaySubcommand {
       }
       RollbackMarker.beside(ledgerOptions.wallet).advance(ledger);
     }
-    output.result(
-        Output.object().put("status", "backed_up").put("file", target.toString()),
-        "The ledger was backed up to " + target + ".");
+    ObjectNode json = Output.object().put("status", "backed_up").put("file", target.toString());
+    List<String> lines = new ArrayList<>(List.of("The ledger was backed up to " + target + "."));
+    if (site != null) {
+      LedgerBackup.ofSecret(site.secretFile(), secretCopy);
+      json.put("siteSecretFile", secretCopy.toString());
+      lines.add(
+          "The site secret was copied to %s. Anyone who has it can spend the stalls' money."
+              .formatted(secretCopy));
+    }
+    output.result(json, lines);
     return ExitCode.DONE;
+  }
+
+  private static void requireNew(Path file) throws CommandFailure {
+    if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+      throw CommandFailure.usage(file + " already exists; choose a new name for the backup");
+    }
   }
 }

@@ -34,7 +34,7 @@ final class GatewayDefaults {
       named = defaultFile(variable);
       fill(command, "--config", named);
     }
-    GatewayConfig config = named != null ? read(named) : wallet != null ? beside(wallet) : null;
+    GatewayConfig config = find(named, wallet);
     if (config != null) {
       fill(command, "--wallet", config.wallet());
       fill(command, "--committee", config.committee());
@@ -53,6 +53,12 @@ final class GatewayDefaults {
               + VARIABLE
               + " or run the command in the gateway's directory");
     }
+  }
+
+  /** Returns the named configuration, or else the one that belongs to the wallet, or null. */
+  static @Nullable GatewayConfig find(@Nullable Path named, @Nullable Path wallet)
+      throws CommandFailure, IOException {
+    return named != null ? read(named) : wallet != null ? beside(wallet) : null;
   }
 
   private static @Nullable Path defaultFile(@Nullable String variable) {

@@ -2,18 +2,23 @@ package io.meshpay.gateway.command;
 
 import io.meshpay.client.MeshPay;
 import io.meshpay.client.NotPaidException;
+import io.meshpay.client.session.ClientCalls;
 import io.meshpay.client.wallet.WalletException;
 import io.meshpay.command.CommandFailure;
 import io.meshpay.command.Output;
 import io.meshpay.command.client.Connection;
 import io.meshpay.gateway.deposit.LedgerRestore;
 import io.meshpay.gateway.deposit.MeshAccountReader;
+import io.meshpay.gateway.held.HeldSite;
+import io.meshpay.gateway.held.HeldStall;
+import io.meshpay.gateway.held.SiteFiles;
 import io.meshpay.gateway.ledger.LedgerBackup;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.RecoveryRepository;
 import io.meshpay.gateway.ledger.RollbackMarker;
 import io.meshpay.gateway.withdrawal.PayoutDetailsLog;
+import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.address.InvalidAddressException;
 import io.meshpay.protocol.committee.Committee;
@@ -25,6 +30,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -124,6 +130,7 @@ final class GatewayRestore extends GatewaySubcommand {
     gateways.addAll(named(committee, takenOver, true));
     PublicKey self = GatewayMeshOptions.gatewayAccount(committee, ledgerOptions.wallet);
     List<PublicKey> payerAccounts = payerAccounts();
+    SiteFiles site = ledgerOptions.site();
     RollbackMarker marker = RollbackMarker.beside(ledgerOptions.wallet);
     RestoreReport report = new RestoreReport(committee);
     try (MeshPay wallet = mesh.open(ledgerOptions.wallet, committee);
@@ -132,6 +139,10 @@ final class GatewayRestore extends GatewaySubcommand {
       var _ = accounts.query(self); // Without a quorum, change nothing.
       replaceLedger(marker, report);
       try (PrimaryLedger ledger = ledgerOptions.openToRestore()) {
+        if (site != null) {
+          marker.invalidate();
+          payerAccounts.addAll(restoreSite(site, ledger, connection.calls(), self, report));
+        }
         LedgerRestore.Result result =
             new LedgerRestore(
                     wallet, accounts, marker, PayoutDetailsLog.beside(ledgerOptions.wallet))
@@ -147,6 +158,27 @@ final class GatewayRestore extends GatewaySubcommand {
     }
     report.show(output);
     return ExitCode.DONE;
+  }
+
+  /** Returns the held accounts, whose withdrawals the ledger may have lost. */
+  private static List<PublicKey> restoreSite(
+      SiteFiles files,
+      PrimaryLedger ledger,
+      ClientCalls calls,
+      PublicKey self,
+      RestoreReport report)
+      throws CommandFailure, IOException, LedgerException {
+    try (HeldSite site =
+        HeldSite.open(
+            files, ledger.transactions(), calls, self, () -> {}, System::currentTimeMillis)) {
+      site.restore();
+      report.stalls(site.stalls());
+      return Stream.concat(
+              site.stalls().stream().map(HeldStall::account), Stream.of(site.feeAccount()))
+          .toList();
+    } catch (OperatorException e) {
+      throw CommandFailure.usage(String.valueOf(e.getMessage()));
+    }
   }
 
   private static List<String> named(Committee committee, List<String> names, boolean mustBeRevoked)

@@ -14,6 +14,7 @@ import io.meshpay.gateway.command.GatewayMeshOptions.OpenGateway;
 import io.meshpay.gateway.config.ApiScope;
 import io.meshpay.gateway.config.GatewayConfig;
 import io.meshpay.gateway.config.GatewayConfig.Http;
+import io.meshpay.gateway.held.SiteFiles;
 import io.meshpay.gateway.http.ApiTokens;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
@@ -183,6 +184,7 @@ final class GatewayRun extends GatewaySubcommand {
     CommitteeStore store = new CommitteeStore(config.committee(), config.wallet());
     Committee stored = merge(store, CommitteeFiles.readCommittee(config.committee()));
     ApiTokens tokens = ApiTokens.read(config.http(), output::note);
+    SiteFiles site = SiteFiles.read(config.site(), config.wallet());
     PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     ClientOptions options =
         network
@@ -220,7 +222,8 @@ final class GatewayRun extends GatewaySubcommand {
                       RollbackMarker.beside(config.wallet()),
                       PayoutDetailsLog.beside(config.wallet()),
                       options,
-                      registry),
+                      registry,
+                      site),
                   new Listeners(
                       http, tokens, current -> place(config, current, opened).endpoint()))) {
         printStartup(

@@ -3,9 +3,11 @@ package io.meshpay.gateway.command;
 import io.meshpay.command.CommandFailure;
 import io.meshpay.gateway.config.GatewayConfig;
 import io.meshpay.gateway.deposit.LedgerGuard;
+import io.meshpay.gateway.held.SiteFiles;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.RollbackMarker;
+import io.meshpay.node.run.OperatorException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -89,6 +91,16 @@ final class LedgerOptions extends LedgerDatabaseOptions {
   /** Opens or creates the ledger without any check. */
   PrimaryLedger openToRestore() throws IOException, CommandFailure, LedgerException {
     return connect(wallet, settings(), null);
+  }
+
+  /** Reads the files of the gateway's site; null if it has none. */
+  @Nullable SiteFiles site() throws CommandFailure, IOException {
+    GatewayConfig config = GatewayDefaults.find(configFile, wallet);
+    try {
+      return config == null ? null : SiteFiles.read(config.site(), wallet);
+    } catch (OperatorException e) {
+      throw CommandFailure.usage(String.valueOf(e.getMessage()));
+    }
   }
 
   private void note(String text) {

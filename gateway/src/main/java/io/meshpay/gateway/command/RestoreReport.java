@@ -3,6 +3,7 @@ package io.meshpay.gateway.command;
 import io.meshpay.command.Output;
 import io.meshpay.gateway.deposit.LedgerRebuild;
 import io.meshpay.gateway.deposit.WithdrawalRebuild;
+import io.meshpay.gateway.held.HeldStall;
 import io.meshpay.gateway.ledger.Credit;
 import io.meshpay.gateway.ledger.RecoveryRepository.Unmatched;
 import io.meshpay.protocol.committee.Committee;
@@ -72,6 +73,21 @@ final class RestoreReport {
                   + " ADDRESS.")
               .formatted(amount, symbol));
     }
+  }
+
+  void stalls(List<HeldStall> stalls) {
+    List<HeldStall> recovered =
+        stalls.stream().filter(each -> each.status() == HeldStall.Status.RECOVERED).toList();
+    ArrayNode ids = json.putArray("recoveredStalls");
+    recovered.forEach(each -> ids.add(each.id()));
+    if (!recovered.isEmpty()) {
+      lines.add(
+          "Found %s that the backup lacks. Enter the name, fee and payee of each in the console, and add its tills again."
+              .formatted(count(recovered.size(), "stall")));
+    }
+    lines.add(
+        "Refunds and stall payouts are suspended. In the console, check the tills, refund limits"
+            + " and payees, repeat any revocation that is missing, and confirm the restore.");
   }
 
   void tookOver(List<String> gateways) {

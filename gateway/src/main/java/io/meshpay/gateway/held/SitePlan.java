@@ -1,11 +1,10 @@
 package io.meshpay.gateway.held;
 
 import io.meshpay.client.request.StallName;
+import io.meshpay.gateway.sales.BusinessDays;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.util.List;
@@ -134,15 +133,8 @@ public record SitePlan(
     return HeldJson.object().put("version", VERSION).setAll(fields).toPrettyString() + "\n";
   }
 
-  /** Returns the business day that an instant belongs to. */
-  public LocalDate businessDay(long atMillis) {
-    LocalDate date = Instant.ofEpochMilli(atMillis).atZone(timeZone).toLocalDate();
-    return atMillis < startMillis(date) ? date.minusDays(1) : date;
-  }
-
-  /** Returns the first instant of a business day. */
-  public long startMillis(LocalDate businessDay) {
-    return businessDay.atTime(businessDayStart).atZone(timeZone).toInstant().toEpochMilli();
+  public BusinessDays businessDays() {
+    return new BusinessDays(timeZone, businessDayStart);
   }
 
   /** Returns the price list of a stall; empty if the plan does not have the stall. */

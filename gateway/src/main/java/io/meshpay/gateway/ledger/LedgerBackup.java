@@ -54,6 +54,11 @@ public final class LedgerBackup {
     create(backup, temporary -> dump(url, user, password, temporary));
   }
 
+  /** Copies a secret that belongs with a backup to a new file that only its owner can read. */
+  public static void ofSecret(Path secret, Path backup) throws IOException, LedgerException {
+    create(backup, temporary -> Files.write(temporary, Files.readAllBytes(secret)));
+  }
+
   /**
    * Replaces a ledger file with a backup. The ledger must not be open.
    *

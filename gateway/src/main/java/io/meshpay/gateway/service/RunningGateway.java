@@ -13,12 +13,15 @@ import io.meshpay.gateway.deposit.DepositProcessor;
 import io.meshpay.gateway.deposit.IssuerAccount;
 import io.meshpay.gateway.deposit.LedgerGuard;
 import io.meshpay.gateway.deposit.MeshAccountReader;
+import io.meshpay.gateway.held.HeldSite;
+import io.meshpay.gateway.held.SiteFiles;
 import io.meshpay.gateway.http.ApiTokens;
 import io.meshpay.gateway.http.DepositWorker;
 import io.meshpay.gateway.http.HttpApi;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.RollbackMarker;
+import io.meshpay.gateway.sales.SalesSubsystem;
 import io.meshpay.gateway.site.SiteOperations;
 import io.meshpay.gateway.status.GatewayHealthMonitor;
 import io.meshpay.gateway.status.GatewayMetrics;
@@ -65,6 +68,7 @@ public final class RunningGateway implements AutoCloseable {
    * @param store receives later committees
    * @param key the wallet's key
    * @param options the client options for reaching the committee
+   * @param site null if this gateway holds no accounts
    */
   public record Dependencies(
       Committee committee,
@@ -75,7 +79,8 @@ public final class RunningGateway implements AutoCloseable {
       RollbackMarker marker,
       PayoutDetailsLog detailsLog,
       ClientOptions options,
-      PrometheusMeterRegistry registry) {
+      PrometheusMeterRegistry registry,
+      @Nullable SiteFiles site) {
     GatewayMember self() {
       return committee.gateways().get(index());
     }
@@ -187,7 +192,9 @@ public final class RunningGateway implements AutoCloseable {
     shutdown.add("listener", _ -> opened.close());
     opened.start(client);
 
-    SiteOperations site = new SiteOperations();
+    SiteFiles siteFiles = dependencies.site();
+    SiteOperations site =
+        siteFiles == null ? new SiteOperations() : openSite(siteFiles, client, worker);
     Http http = listeners.http();
     if (http != null) {
       GatewayTelemetry telemetry =
@@ -219,6 +226,37 @@ public final class RunningGateway implements AutoCloseable {
       }
     }
     LOG.info("{} has started: MeshPay {}", dependencies.self().name(), BuildVersion.number());
+  }
+
+  /** Starts the subsystems of a site, and returns their operations. */
+  private SiteOperations openSite(SiteFiles files, CommitteeClient client, DepositWorker worker)
+      throws OperatorException, IOException, LedgerException {
+    PrimaryLedger ledger = dependencies.ledger();
+    SiteOperations operations = new SiteOperations();
+    HeldSite held =
+        HeldSite.open(
+            files,
+            ledger.transactions(),
+            calls(client),
+            dependencies.key().publicKey(),
+            () -> requireVerifiedLedger(worker),
+            System::currentTimeMillis);
+    shutdown.add("held accounts", _ -> held.close());
+    held.serve(operations, dependencies.key());
+    SalesSubsystem sales =
+        SalesSubsystem.start(held.forSales(), ledger, client, System::currentTimeMillis);
+    shutdown.add("sales", _ -> sales.close());
+    sales.register(operations);
+    return operations;
+  }
+
+  /** A ledger that was rolled back may also have lost revocations and payouts. */
+  private static void requireVerifiedLedger(DepositWorker worker) throws IOException {
+    if (!worker.isLedgerVerified()) {
+      String problem = worker.problem();
+      throw new IOException(
+          problem.isEmpty() ? "the gateway is still checking its ledger; try again" : problem);
+    }
   }
 
   private static GatewayHealthMonitor.Health view(
