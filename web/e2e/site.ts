@@ -1,7 +1,14 @@
 import { execFileSync } from 'node:child_process';
-import { X509Certificate, createHash, randomInt, randomUUID } from 'node:crypto';
+import {
+  X509Certificate,
+  createHash,
+  createHmac,
+  randomBytes,
+  randomInt,
+  randomUUID,
+} from 'node:crypto';
 import { once } from 'node:events';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -31,9 +38,26 @@ export interface SiteOptions {
 const HOST = 'pay.meshpay.test';
 
 /** Offsets from the base port; the first two follow `committee create --help`. */
-const PORTS = { authorityStep: 10, gatewayHttp: 100, web: 110, webStatus: 111, span: 112 };
+const PORTS = {
+  authorityStep: 10,
+  gatewayHttp: 100,
+  gatewayTls: 105,
+  web: 110,
+  webStatus: 111,
+  span: 112,
+};
 
-/** Four real authorities, a gateway and a web node on loopback. */
+/** A new stall's first till. Its link is `/till#login=CODE`. */
+export interface NewTerminal {
+  stallId: string;
+  terminalId: string;
+  login: string;
+  pin: string;
+}
+
+const randomHex = (bytes: number): string => randomBytes(bytes).toString('hex');
+
+/** Four real authorities, a gateway that holds stall accounts, and a web node on loopback. */
 export class Site {
   readonly directory = mkdtempSync(join(tmpdir(), 'meshpay-site-'));
   readonly committeeFile = join(this.directory, 'committee.json');
@@ -47,6 +71,9 @@ export class Site {
 
   /** The relay's URL for clients in Node, which connect with {@link WebSocket}. */
   readonly relayUrl: string;
+
+  /** The code of the organiser's link, `/console#login=CODE`. */
+  readonly organiserLogin = randomHex(16);
 
   readonly authorities: ServerProcess[];
   readonly gateway: ServerProcess;
@@ -82,7 +109,7 @@ export class Site {
     try {
       if (unpack) unpack(site.directory, site.basePort);
       else await site.create(tokens);
-      site.configureWebNode();
+      site.configureWebNode(unpack ? '' : site.holdStalls(tokens));
       await site.startAll();
       return site;
     } catch (error) {
@@ -98,7 +125,46 @@ export class Site {
     for (const { config } of this.authorities) this.tuneAuthority(config);
   }
 
-  private configureWebNode(): void {
+  /** Writes what `site build` would, without stalls, and returns the settings for web.toml. */
+  private holdStalls([token = '']: string[]): string {
+    const write = (name: string, text: string): void =>
+      writeFileSync(join(this.directory, name), text, { mode: 0o600 });
+    const secret = randomBytes(32);
+    const fingerprint = createHmac('sha256', secret).update('MeshPay site fingerprint\0');
+    const plan = {
+      version: 1,
+      event: 'Test Festival',
+      token: token.split(':')[0],
+      timeZone: 'UTC',
+      businessDayStart: '06:00',
+      organiserName: 'Test Festival',
+      organiserIban: 'DE89370400440532013000',
+      secretFingerprint: fingerprint.digest('hex').slice(0, 32),
+      stalls: [],
+    };
+    write('gateway-1/site-plan.json', JSON.stringify(plan));
+    write('gateway-1/site.secret', `meshpay-site-secret:1:${secret.toString('hex')}\n`);
+    write('gateway-1/till.token', randomHex(32));
+    const codeSha256 = createHash('sha256').update(this.organiserLogin).digest('hex');
+    const organisers = [{ name: 'organiser', codeSha256 }];
+    write('web-1/organisers.json', JSON.stringify({ version: 1, organisers }));
+
+    const request = `req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=gateway -keyout - -out web-1/gateway.pem`;
+    const key = execFileSync('openssl', request.split(' '), { cwd: this.directory, stdio: 'pipe' });
+    const certificate = readFileSync(join(this.directory, 'web-1/gateway.pem'), 'utf8');
+    write('gateway-1/tls.pem', key.toString() + certificate);
+    const port = this.basePort + PORTS.gatewayTls;
+    const settings = readFileSync(this.gatewayConfig, 'utf8')
+      .replace(/^# (till|identity|plan|secretFile) = /gm, '$1 = ')
+      .replace('host = "0.0.0.0"\nport = 7501', `host = "127.0.0.1"\nport = ${port}`);
+    writeFileSync(this.gatewayConfig, settings);
+    return `[gateway]
+url = "https://127.0.0.1:${port}"
+tokenFile = "../gateway-1/till.token"
+certificate = "gateway.pem"`;
+  }
+
+  private configureWebNode(gatewaySettings: string): void {
     const request = `req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 60 -subj /CN=${HOST} -addext subjectAltName=DNS:${HOST},IP:127.0.0.1 -keyout key.pem -out certificate.pem`;
     execFileSync('openssl', request.split(' '), {
       cwd: join(this.directory, 'web-1'),
@@ -119,6 +185,7 @@ host = "127.0.0.1"
 port = ${this.basePort + PORTS.webStatus}
 [privacy]
 reads = "owner"
+${gatewaySettings}
 [desk]
 gateway = "${this.gateway.statusUrl}"
 tokenFile = "../gateway-1/token"
@@ -180,11 +247,27 @@ ${isDemo ? '' : '[tls]\ncertificate = "certificate.pem"\nkey = "key.pem"'}
   async gatewayApi<T>(path: string, body?: object): Promise<T> {
     const token = readFileSync(join(this.directory, 'gateway-1/token'), 'utf8').trim();
     const response = await fetch(this.gateway.statusUrl + path, {
-      headers: { Authorization: `Bearer ${token}` },
+      headers: { Authorization: `Bearer ${token}`, 'X-Caller': 'organiser' },
       ...(body && { method: 'POST', body: JSON.stringify(body) }),
     });
     if (!response.ok) throw new Error(`${path}: ${response.status} ${await response.text()}`);
     return (await response.json()) as T;
+  }
+
+  /** Adds a held stall with these settings of `add-stall`, and waits until the node has its name. */
+  async addStall(name: string, settings: object = {}): Promise<NewTerminal> {
+    const request = { key: randomHex(16), name, refundLimitUnits: '5000', ...settings };
+    const terminal = await this.gatewayApi<NewTerminal>('/console/add-stall', request);
+    await this.untilStallListHas(JSON.stringify(name));
+    return terminal;
+  }
+
+  /** Waits until the web node's copy of the gateway's stall list contains a text. */
+  async untilStallListHas(text: string): Promise<void> {
+    const copy = join(this.directory, 'web-1/site-stalls.json');
+    await until(`the stall list to contain ${text}`, () =>
+      Promise.resolve(existsSync(copy) && readFileSync(copy, 'utf8').includes(text)),
+    );
   }
 
   /** Credits an amount such as `"12.50"`, and waits until it has been paid on the mesh. */
@@ -206,7 +289,7 @@ ${isDemo ? '' : '[tls]\ncertificate = "certificate.pem"\nkey = "key.pem"'}
 async function freeBasePort(): Promise<number> {
   for (;;) {
     const basePort = 8_200 + PORTS.span * randomInt(70);
-    const free = await Promise.all([1, 11, 21, 31, 100, 110].map((i) => isFree(basePort + i)));
+    const free = await Promise.all([1, 11, 21, 31, 100, 105, 110].map((i) => isFree(basePort + i)));
     if (free.every(Boolean)) return basePort;
   }
 }

@@ -12,6 +12,9 @@ export interface Site {
   readonly privateReads: boolean;
   readonly committee: Committee;
   readonly stalls: Stalls;
+  readonly salesEnded: boolean;
+  /** The addresses of stalls that the organiser has closed. */
+  readonly closedStalls: readonly string[];
 }
 
 export type SiteResult =
@@ -105,7 +108,7 @@ function parseSite(siteText?: string, stallsText?: string): Site | undefined {
     const committee = Committee.parse(file);
     const stalls = parseStalls(committee, stallsText);
     const flags = { demo: demo === true, desk: desk === true, privateReads: reads === 'owner' };
-    const site = { name, ...flags, committee, stalls };
+    const site = { name, ...flags, committee, stalls, ...parseClosures(stallsText) };
     sources.set(site, { text: `${siteText}\n${stallsText}`, stallsText });
     return site;
   } catch {
@@ -120,6 +123,16 @@ function parseStalls(committee: Committee, text?: string): Stalls {
     return verifyStalls(committee, text);
   } catch {
     return verifyStalls(committee, { stalls: [] });
+  }
+}
+
+function parseClosures(text = ''): Pick<Site, 'salesEnded' | 'closedStalls'> {
+  try {
+    const { salesEnded, withdrawn } = JSON.parse(text) as Record<string, unknown>;
+    const closedStalls = Array.isArray(withdrawn) ? withdrawn.map(String) : [];
+    return { salesEnded: salesEnded === true, closedStalls };
+  } catch {
+    return { salesEnded: false, closedStalls: [] };
   }
 }
 

@@ -9,26 +9,57 @@ import {
 } from '@meshpay/client';
 import type { VNode } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
-import { WalletGate, keyValues, useAccount, useSite, walletStore } from '../common/index.js';
+import {
+  WalletGate,
+  keyValues,
+  useAccount,
+  useLink,
+  useSite,
+  walletStore,
+} from '../common/index.js';
+import { database } from '../common/storage/index.js';
+import { KeyStore } from '../common/storage/key-store.js';
+import { LoginSetup } from './LoginSetup.js';
+import { LoginTill } from './LoginTill.js';
 import { LoadingScreen, Till } from './Till.js';
 import { type WatchCode, WatchOffer, WatchRenewal, WatchSetup } from './WatchSetup.js';
+import { type Login, storedLogin } from './session.js';
 
 const WATCHED_ADDRESS_KEY = 'till/watch';
 const READ_KEY_KEY = 'till/readKey';
+const LOGIN_LINK = 'login=';
 
 type Mode =
   | { readonly kind: 'loading' | 'failed' | 'key' | 'watchSetup' }
+  | { readonly kind: 'login'; readonly login: Login }
   | { readonly kind: 'watch'; readonly address: string; readonly readKey: unknown };
 
-/** Decides whether this terminal holds the stall's key or only watches its address. */
+/** A login hides a watched address, which hides a key. Leaving one brings back the next. */
+async function storedMode(): Promise<Mode> {
+  const login = await storedLogin.load();
+  if (login) return { kind: 'login', login };
+  const address = await keyValues.get(WATCHED_ADDRESS_KEY);
+  const readKey = await keyValues.get(READ_KEY_KEY);
+  return typeof address === 'string' ? { kind: 'watch', address, readKey } : { kind: 'key' };
+}
+
+/** Returns the address for which this device takes payments, if it is set up as a till. */
+async function storedStall(): Promise<string | undefined> {
+  const mode = await storedMode();
+  if (mode.kind === 'login') return mode.login.stall.address;
+  if (mode.kind === 'watch') return mode.address;
+  const key = await new KeyStore(database, 'till').load();
+  return key && formatAddress(key.publicKey);
+}
+
+/** Decides whether this terminal has a login, holds the stall's key, or only watches its address. */
 export function App(): VNode {
   const [mode, setMode] = useState<Mode>({ kind: 'loading' });
+  const [link, clearLink] = useLink();
 
   async function load(): Promise<void> {
     try {
-      const address = await keyValues.get(WATCHED_ADDRESS_KEY);
-      const readKey = await keyValues.get(READ_KEY_KEY);
-      setMode(typeof address === 'string' ? { kind: 'watch', address, readKey } : { kind: 'key' });
+      setMode(await storedMode());
     } catch {
       setMode({ kind: 'failed' });
     }
@@ -47,7 +78,32 @@ export function App(): VNode {
     await load();
   }
 
+  async function logIn(login: Login): Promise<void> {
+    await storedLogin.save(login);
+    await load();
+    clearLink();
+  }
+
+  async function logOut(): Promise<void> {
+    await storedLogin.remove();
+    clearLink();
+    await load();
+  }
+
+  if (link?.startsWith(LOGIN_LINK) && mode.kind !== 'loading' && mode.kind !== 'failed') {
+    return (
+      <LoginSetup
+        key={link}
+        code={link.slice(LOGIN_LINK.length)}
+        readCurrentStall={storedStall}
+        onLogin={logIn}
+        onCancel={clearLink}
+      />
+    );
+  }
   switch (mode.kind) {
+    case 'login':
+      return <LoginTill login={mode.login} onLogOut={logOut} />;
     case 'loading':
     case 'failed':
       return <LoadingScreen hasFailed={mode.kind === 'failed'} onRetry={load} />;

@@ -3,13 +3,19 @@ import type { VNode } from 'preact';
 import { Button, Notice, Screen, useSite } from '../common/index.js';
 import { LazyUnfreezeScreen } from '../wallet/frozen.js';
 import { useWalletView } from '../wallet/wallet-view.js';
+import { useLoginText } from './login-text.js';
 import { useText } from './text.js';
 
 /** Explains a frozen account, and who can unfreeze it. */
-export function FrozenScreen(props: { onUnfreeze?: () => void; onBack: () => void }): VNode {
-  const t = useText();
+export function FrozenScreen(props: {
+  isHeld: boolean;
+  onUnfreeze?: () => void;
+  onBack: () => void;
+}): VNode {
+  const t = { ...useText(), ...useLoginText() };
   const { requiresEpochs } = useSite().committee;
   const onUnfreeze = requiresEpochs ? props.onUnfreeze : undefined;
+  const advice = requiresEpochs ? t.frozenWatchOnly : t.frozenAskOperator;
   return (
     <Screen
       title={t.frozenTitle}
@@ -17,7 +23,7 @@ export function FrozenScreen(props: { onUnfreeze?: () => void; onBack: () => voi
       actions={onUnfreeze && <Button onClick={onUnfreeze}>{t.unfreeze}</Button>}
     >
       <Notice kind="error">{t.frozenHelp}</Notice>
-      {!onUnfreeze && <p>{requiresEpochs ? t.frozenWatchOnly : t.frozenAskOperator}</p>}
+      {!onUnfreeze && <p>{props.isHeld ? t.frozenHeld : advice}</p>}
     </Screen>
   );
 }

@@ -14,9 +14,12 @@ import {
   TokenPicker,
   useAwaitedStallName,
   useFormat,
+  useOnline,
   useSite,
 } from '../common/index.js';
 import type { SaleState } from './ledger.js';
+import { useLoginText } from './login-text.js';
+import type { TillSession } from './session.js';
 import { useText } from './text.js';
 import { type Completeness, OPEN_SALES_MAX, type TillModel } from './till-model.js';
 
@@ -26,17 +29,24 @@ const DESCRIPTION_CHARACTERS_MAX = 60;
 /** The till's home screen, where a sale starts. */
 export function KeypadScreen(props: {
   model: TillModel;
+  session: TillSession | undefined;
   open: readonly SaleState[];
   /** The sale from whose code the user has come back. */
   draft: PaymentRequest | undefined;
   onSale: (orderId: string) => void;
   onShow: (name: 'sales' | 'takings' | 'stall') => void;
 }): VNode {
-  const { model, open, draft, onSale, onShow } = props;
-  const t = useText();
+  const { model, session, open, draft, onSale, onShow } = props;
+  const t = { ...useText(), ...useLoginText() };
   const f = useFormat();
-  const { tokens } = useSite().committee;
-  const stallName = useAwaitedStallName(model.account.publicKey);
+  const site = useSite();
+  const login = session?.login;
+  // The gateway pays a stall out in the site's currency only.
+  const tokens = site.committee.tokens.filter(({ symbol }) => symbol === (login?.token ?? symbol));
+  const signedName = useAwaitedStallName(model.account.publicKey, login === undefined);
+  const stallName = login?.stall.name ?? signedName;
+  const hasEnded = login?.salesEnded ?? (site.salesEnded && signedName !== undefined);
+  const isGatewayDown = useOnline() && session?.isGatewayDown;
   const lastToken = model.ledger.sales.at(-1)?.sale.request.token;
   const [token, setToken] = useState((draft?.token ?? lastToken ?? tokens[0]) as Token);
   const [amount, setAmount] = useState<bigint>();
@@ -54,9 +64,11 @@ export function KeypadScreen(props: {
     <Screen
       title={stallName ?? t.newSale}
       actions={
-        <Button disabled={amount === undefined || isFull} onClick={charge}>
-          {amount === undefined ? t.enterAmount : t.charge(f.money(amount, token))}
-        </Button>
+        !hasEnded && (
+          <Button disabled={amount === undefined || isFull} onClick={charge}>
+            {amount === undefined ? t.enterAmount : t.charge(f.money(amount, token))}
+          </Button>
+        )
       }
     >
       <nav class="till-menu" aria-label={t.till}>
@@ -81,15 +93,24 @@ export function KeypadScreen(props: {
       {model.pendingOrder && !model.isFrozen && (
         <Notice kind="warning">{t.refundPendingHelp}</Notice>
       )}
-      <TokenPicker tokens={tokens} value={token} onChange={setToken} />
-      <Keypad token={token} initial={draft?.amount} onChange={setAmount} />
-      <TextField
-        label={t.descriptionOptional}
-        value={description}
-        onInput={setDescription}
-        compact
-        maxLength={DESCRIPTION_CHARACTERS_MAX}
-      />
+      {isGatewayDown && <Notice kind="warning">{t.gatewayDown}</Notice>}
+      {hasEnded ? (
+        <Notice kind="info">
+          <strong>{t.salesEnded}.</strong> {t.salesEndedHelp}
+        </Notice>
+      ) : (
+        <>
+          <TokenPicker tokens={tokens} value={token} onChange={setToken} />
+          <Keypad token={token} initial={draft?.amount} onChange={setAmount} />
+          <TextField
+            label={t.descriptionOptional}
+            value={description}
+            onInput={setDescription}
+            compact
+            maxLength={DESCRIPTION_CHARACTERS_MAX}
+          />
+        </>
+      )}
     </Screen>
   );
 }

@@ -12,7 +12,10 @@ import {
   Screen,
   useFormat,
 } from '../common/index.js';
+import { GatewayRefundScreen } from './GatewayRefundScreen.js';
 import type { Payment } from './ledger.js';
+import { useLoginText } from './login-text.js';
+import type { TillSession } from './session.js';
 import { useText } from './text.js';
 import type { TillModel } from './till-model.js';
 
@@ -23,12 +26,18 @@ interface PaymentProps {
 }
 
 /** The details of one payment, from which it can be refunded. */
-export function PaymentScreen({ model, payment, onBack }: PaymentProps): VNode {
-  const t = useText();
+export function PaymentScreen(props: PaymentProps & { session: TillSession | undefined }): VNode {
+  const { model, session, payment, onBack } = props;
+  const t = { ...useText(), ...useLoginText() };
   const f = useFormat();
-  const [isRefunding, setRefunding] = useState(false);
+  const [isRefunding, setRefunding] = useState(session?.unconfirmedRefundOf(payment) !== undefined);
   if (isRefunding) {
-    return <RefundScreen model={model} payment={payment} onBack={() => setRefunding(false)} />;
+    const common = { model, payment, onBack: () => setRefunding(false) };
+    return session ? (
+      <GatewayRefundScreen {...common} session={session} />
+    ) : (
+      <RefundScreen {...common} />
+    );
   }
 
   const { entry, sale, refunds, refundable } = payment;
@@ -42,7 +51,8 @@ export function PaymentScreen({ model, payment, onBack }: PaymentProps): VNode {
     const label = `${t.refundNoun} ${index + 1} (${f.time(refund.millis)})`;
     rows.push([label, <Money amount={-refund.entry.amount} token={refund.entry.token} />]);
   }
-  const refundButton = model.canRefund && refundable > 0n && (
+  const canRefund = model.canRefund || session !== undefined;
+  const refundButton = canRefund && refundable > 0n && (
     <Button
       kind="secondary"
       icon="refund"
@@ -57,7 +67,11 @@ export function PaymentScreen({ model, payment, onBack }: PaymentProps): VNode {
       <Money amount={entry.amount} token={entry.token} size="large" />
       <Facts rows={rows} />
       {refundable === 0n && <Notice kind="info">{t.fullyRefunded}</Notice>}
-      {refundable > 0n && !model.canRefund && <Notice kind="info">{t.watchCannotRefund}</Notice>}
+      {refundable > 0n && !canRefund && <Notice kind="info">{t.watchCannotRefund}</Notice>}
+      {session?.unconfirmedRefundOf(payment) && (
+        <Notice kind="warning">{t.unconfirmedBanner}</Notice>
+      )}
+      {refundable > 0n && session?.isGatewayDown && <Notice kind="warning">{t.gatewayDown}</Notice>}
       {model.pendingOrder && !model.isFrozen && (
         <Notice kind="warning">{t.refundPendingHelp}</Notice>
       )}

@@ -13,20 +13,24 @@ import {
   useStallName,
 } from '../common/index.js';
 import { LinkActions } from './SaleScreen.js';
+import { useLoginText } from './login-text.js';
+import type { Login } from './session.js';
 import { useText } from './text.js';
 
 /** The stall's address, its sticker, and the code that adds a watch-only terminal. */
 export function StallScreen(props: {
   stall: Uint8Array;
   readKey: ReadKey | undefined;
+  login: Login | undefined;
   initialPage: 'sticker' | undefined;
   onBackup: (() => void) | undefined;
   onRemoveKey: (() => void) | undefined;
   onStopWatching: (() => Promise<void>) | undefined;
   onBack: () => void;
 }): VNode {
-  const { stall, readKey, onBackup, onStopWatching } = props;
-  const t = useText();
+  const { stall, readKey, login, onBackup, onStopWatching } = props;
+  const t = { ...useText(), ...useLoginText() };
+  const leave = login ? t.logOut : t.stopWatching;
   const name = useStallName()(stall);
   const [page, setPage] = useState<'sticker' | 'terminal' | 'stop' | undefined>(props.initialPage);
   const back = (): void => setPage(undefined);
@@ -67,15 +71,15 @@ export function StallScreen(props: {
     case 'stop':
       return (
         <Screen
-          title={t.stopWatching}
+          title={leave}
           onBack={back}
           actions={
             <Button kind="danger" onClick={onStopWatching}>
-              {t.stopWatching}
+              {leave}
             </Button>
           }
         >
-          <p>{t.stopWatchingHelp}</p>
+          <p>{login ? t.logOutHelp : t.stopWatchingHelp}</p>
         </Screen>
       );
     case undefined:
@@ -83,12 +87,15 @@ export function StallScreen(props: {
         <Screen title={t.stall} onBack={props.onBack}>
           <Card>
             <Party address={stall} />
-            {name === undefined && <p class="muted small center">{t.unverifiedHelp}</p>}
+            {name === undefined && !login && <p class="muted small center">{t.unverifiedHelp}</p>}
             <CopyButton text={formatAddress(stall)} label={t.copyAddress} />
           </Card>
           <List>
             <Row icon="print" title={t.sticker} onClick={() => setPage('sticker')} />
-            <Row icon="plus" title={t.addTerminal} onClick={() => setPage('terminal')} />
+            {/* The organiser could not revoke such a terminal. */}
+            {!login && (
+              <Row icon="plus" title={t.addTerminal} onClick={() => setPage('terminal')} />
+            )}
             {onBackup && <Row icon="key" title={t.backup} onClick={onBackup} />}
             {props.onRemoveKey && (
               <Row icon="close" title={t.removeKey} onClick={props.onRemoveKey} />
@@ -96,8 +103,8 @@ export function StallScreen(props: {
             {onStopWatching && (
               <Row
                 icon="close"
-                title={t.stopWatching}
-                detail={t.watchOnly}
+                title={leave}
+                detail={login?.terminal.name ?? t.watchOnly}
                 onClick={() => setPage('stop')}
               />
             )}

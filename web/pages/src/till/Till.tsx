@@ -34,6 +34,8 @@ import { stallOf } from './WatchSetup.js';
 import { Arrivals } from './arrivals.js';
 import { enableChime, playChime } from './chime.js';
 import type { SaleState } from './ledger.js';
+import { useLoginText } from './login-text.js';
+import type { TillSession } from './session.js';
 import { useText } from './text.js';
 import { TillModel } from './till-model.js';
 import { useWakeLock } from './wake-lock.js';
@@ -52,7 +54,9 @@ interface TillProps {
   account: Account;
   /** Present if the terminal holds the key. */
   signingKey?: SigningKey;
-  /** Present if the terminal is watch-only. */
+  /** Present if the terminal has a login. */
+  session?: TillSession;
+  /** Present if the terminal holds no key. */
   onStopWatching?: () => Promise<void>;
 }
 
@@ -116,8 +120,9 @@ export function LoadingScreen(props: { hasFailed: boolean; onRetry: () => Promis
   );
 }
 
-function Screens({ model, signingKey, onStopWatching }: TillProps & { model: TillModel }): VNode {
-  const t = useText();
+function Screens(props: TillProps & { model: TillModel }): VNode {
+  const { model, signingKey, session, onStopWatching } = props;
+  const t = { ...useText(), ...useLoginText() };
   const { sales, payments } = model.ledger;
   const open = sales.filter(({ isOpen }) => isOpen);
   const [view, show] = useState<View>(open.length > 0 ? { name: 'sales' } : { name: 'keypad' });
@@ -126,6 +131,7 @@ function Screens({ model, signingKey, onStopWatching }: TillProps & { model: Til
   const home = (): void => show({ name: 'keypad' });
   const showStall = (): void => show({ name: 'stall' });
   const showPayment = (key: string): void => show({ name: 'payment', key, from: view });
+  const unconfirmed = session && payments.find((each) => session.unconfirmedRefundOf(each));
 
   function screen(): VNode | undefined {
     switch (view.name) {
@@ -179,7 +185,12 @@ function Screens({ model, signingKey, onStopWatching }: TillProps & { model: Til
         const payment = payments.find(({ entry }) => entry.key === view.key);
         return (
           payment && (
-            <PaymentScreen model={model} payment={payment} onBack={() => show(view.from)} />
+            <PaymentScreen
+              model={model}
+              session={session}
+              payment={payment}
+              onBack={() => show(view.from)}
+            />
           )
         );
       }
@@ -190,6 +201,7 @@ function Screens({ model, signingKey, onStopWatching }: TillProps & { model: Til
             initialPage={view.name === 'sticker' ? 'sticker' : undefined}
             stall={model.account.publicKey}
             readKey={model.account.readKey}
+            login={session?.login}
             onBackup={signingKey && (() => show({ name: 'backup' }))}
             onRemoveKey={signingKey && (() => show({ name: 'remove' }))}
             onStopWatching={onStopWatching}
@@ -209,6 +221,7 @@ function Screens({ model, signingKey, onStopWatching }: TillProps & { model: Til
       case 'frozen':
         return (
           <FrozenScreen
+            isHeld={session !== undefined}
             onUnfreeze={signingKey && (() => show({ name: 'unfreeze' }))}
             onBack={home}
           />
@@ -238,8 +251,14 @@ function Screens({ model, signingKey, onStopWatching }: TillProps & { model: Til
           {t.frozenBanner}
         </Banner>
       )}
+      {unconfirmed && view.name !== 'payment' && view.name !== 'sale' && (
+        <Banner action={t.unconfirmedAction} onClick={() => showPayment(unconfirmed.entry.key)}>
+          {t.unconfirmedBanner}
+        </Banner>
+      )}
       {screen() ?? (
         <KeypadScreen
+          session={session}
           model={model}
           open={open}
           draft={view.name === 'keypad' ? view.draft : undefined}

@@ -13,6 +13,7 @@ import {
   useLink,
   useSite,
 } from '../common/index.js';
+import { useLoginText } from './login-text.js';
 import { useText } from './text.js';
 
 /** What an "Add a terminal" code holds. A sticker, or a code of an older page, has no read key. */
@@ -63,6 +64,7 @@ export function WatchSetup(props: {
 }): VNode {
   const t = useText();
   const { noReadKey } = useReadKeyText();
+  const { scanLogin } = useLoginText();
   const { committee, privateReads } = useSite();
   const [link, clearLink] = useLink();
   const code = link === undefined ? undefined : codeOf(link, committee);
@@ -75,6 +77,7 @@ export function WatchSetup(props: {
     return (
       <Screen title={t.watchOffer} onBack={back}>
         <p>{t.watchScan}</p>
+        <p>{scanLogin}</p>
         {link !== undefined && <Notice kind="error">{code ? noReadKey : t.watchInvalid}</Notice>}
         <Scanner onScan={openLink} />
       </Screen>

@@ -16,6 +16,7 @@ import { FrozenNotice } from './frozen.js';
 import { OrderList } from './history.js';
 import type { ScreenProps } from './navigation.js';
 import { PrivacyNote } from './privacy.js';
+import { SalesEndedNotice } from './sales-ended.js';
 
 const RECENT_ENTRIES = 3;
 
@@ -95,6 +96,7 @@ export function HomeScreen({ view, navigate }: ScreenProps): VNode {
     >
       <Balance view={view} />
       {view.storage === 'failed' && <Notice kind="error">{t.storage}</Notice>}
+      <SalesEndedNotice />
       <FrozenNotice view={view} navigate={navigate} />
       {view.undelivered && <Notice kind="warning">{t.undelivered}</Notice>}
       {unfinished.length > 0 && (

@@ -25,6 +25,7 @@ import { type Failure, FailureNotice } from './failure.js';
 import { orderMillis } from './history.js';
 import { HOME, type Payment, type ScreenProps, useNavigateWhileShown } from './navigation.js';
 import { OrderScreen } from './order.js';
+import { ClosedStallScreen, useIsClosedStall } from './sales-ended.js';
 import { useTokenChoice } from './token-choice.js';
 import { currentBalance } from './account-view.js';
 
@@ -74,6 +75,7 @@ export function AmountScreen(props: ScreenProps & { payee: Uint8Array }): VNode 
   const t = useText();
   const { tokens, token, setToken, amount, setAmount } = useTokenChoice(view);
   const [note, setNote] = useState('');
+  if (useIsClosedStall(payee)) return <ClosedStallScreen navigate={navigate} />;
   const review = (): void => {
     if (amount === undefined) return;
     const payment = { payee, token, amount, orderId: randomOrderId(), reference: note.trim() };
@@ -112,6 +114,7 @@ export function ConfirmScreen(props: ScreenProps & { payment: Payment }): VNode 
   const t = useText();
   const format = useFormat();
   const isVerified = useStallName()(payee) !== undefined;
+  const isClosed = useIsClosedStall(payee);
   const [step, setStep] = useState<'unconfirmed' | 'paying' | Failure>('unconfirmed');
   const balance = currentBalance(view, token);
   const isTooLow = step !== 'paying' && balance !== undefined && balance < amount;
@@ -154,6 +157,7 @@ export function ConfirmScreen(props: ScreenProps & { payment: Payment }): VNode 
     const origin = step === 'unconfirmed' ? 'repeated' : 'placed';
     return <OrderScreen view={view} navigate={navigate} orderKey={placed.key} origin={origin} />;
   }
+  if (isClosed && step !== 'paying') return <ClosedStallScreen navigate={navigate} />;
 
   const recent = sameTerms.find((entry) => entry.id !== orderId && isRecent(entry));
   const action =

@@ -1,0 +1,135 @@
+import { type HistoryEntry, formatAddress, refundNumber } from '@meshpay/client';
+import { keyValues } from '../common/index.js';
+import {
+  type LoginResponse,
+  type RefundResponse,
+  type Reply,
+  requestLogin,
+  requestRefund,
+} from './api.js';
+import type { Payment } from './ledger.js';
+
+const LOGIN_KEY = 'till/login';
+const LOGIN_VERSION = 1;
+
+/** Refusals that show that no earlier request with the same number and amount has paid either. */
+const FINAL_REFUSALS = [
+  'REFUND_LIMIT',
+  'MORE_THAN_PAID',
+  'OTHER_REFUND',
+  'INSUFFICIENT_BALANCE',
+  'WRONG_PIN',
+  'PIN_LOCKED',
+];
+
+/** A till's login, with the gateway's last response, so that the till starts without it. */
+export interface Login extends LoginResponse {
+  readonly version: number;
+  readonly code: string;
+  readonly isRevoked: boolean;
+}
+
+export function loginOf(code: string, response: LoginResponse): Login {
+  const { terminal, stall, readKey, token, refundRemainingUnits, salesEnded } = response;
+  const known = { terminal, stall, readKey, token, refundRemainingUnits, salesEnded };
+  return { version: LOGIN_VERSION, code, isRevoked: false, ...known };
+}
+
+/** The login has a record of its own, so it replaces neither a stall's key nor a watched address. */
+export const storedLogin = {
+  async load(): Promise<Login | undefined> {
+    const login = (await keyValues.get(LOGIN_KEY)) as Login | undefined;
+    if (login && login.version !== LOGIN_VERSION) throw new Error('a newer page stored the login');
+    return login;
+  },
+  save: (login: Login): Promise<void> => keyValues.put(LOGIN_KEY, login),
+  remove: (): Promise<void> => keyValues.delete(LOGIN_KEY),
+};
+
+/** What is stored before a refund is sent. The PIN is not. */
+export interface RefundIntent {
+  readonly number: number;
+  readonly amount: bigint;
+}
+
+export type RefundResult = Reply<RefundResponse> | { readonly kind: 'notSent' };
+
+/** A till's dealings with the gateway that holds its stall's key. Sales need none of them. */
+export class TillSession {
+  isGatewayDown = false;
+
+  /** The refunds whose outcome this till has not learned, by the key of their payment. */
+  private intents = new Map<string, RefundIntent>();
+  private readonly prefix: string;
+
+  constructor(
+    public login: Login,
+    private readonly onChange: () => void,
+  ) {
+    this.prefix = `till/refunds/${login.stall.address}/`;
+  }
+
+  /** Reads the storage, which another tab may have changed. */
+  async load(): Promise<void> {
+    const records = await keyValues.entries(this.prefix);
+    this.intents = new Map(
+      records.map(([key, intent]) => [key.slice(this.prefix.length), intent as RefundIntent]),
+    );
+    this.onChange();
+  }
+
+  /** Asks the gateway about the login. A revoked one can return, when a restore is repaired. */
+  async check(): Promise<void> {
+    const reply = await requestLogin(this.login.code);
+    this.isGatewayDown = reply.kind !== 'ok' && reply.kind !== 'unauthorized';
+    if (reply.kind === 'ok') await this.update(loginOf(this.login.code, reply.value));
+    if (reply.kind === 'unauthorized') await this.update({ ...this.login, isRevoked: true });
+    this.onChange();
+  }
+
+  /** Returns a refund that was sent, but that neither the gateway nor the history has confirmed. */
+  unconfirmedRefundOf({ entry, refunds }: Payment): RefundIntent | undefined {
+    const intent = this.intents.get(entry.key);
+    const isMade = refunds.some(
+      (refund) => refundNumber(refund.entry.order, entry.order) === intent?.number,
+    );
+    return isMade ? undefined : intent;
+  }
+
+  /** Repeating the call with the same intent never pays twice. */
+  async refund(payment: HistoryEntry, intent: RefundIntent, pin: string): Promise<RefundResult> {
+    // Asking first keeps a refund from becoming uncertain merely because the gateway is down.
+    await this.check();
+    if (this.login.isRevoked) return { kind: 'unauthorized' };
+    if (this.isGatewayDown) return { kind: 'notSent' };
+
+    const record = this.prefix + payment.key;
+    const earlier = (await keyValues.get(record)) as RefundIntent | undefined;
+    await keyValues.put(record, intent);
+    const reply = await requestRefund(this.login.code, {
+      payer: formatAddress(payment.order.sender),
+      sequenceNumber: String(payment.order.sequenceNumber),
+      orderId: payment.id,
+      number: intent.number,
+      units: String(intent.amount),
+      pin,
+    });
+    const isSettled =
+      reply.kind === 'ok' ||
+      (reply.kind === 'refused' && FINAL_REFUSALS.includes(reply.code)) ||
+      (reply.kind !== 'unknown' && earlier?.number !== intent.number);
+    if (isSettled) await keyValues.delete(record);
+    if (reply.kind === 'ok') {
+      await this.update({ ...this.login, refundRemainingUnits: reply.value.refundRemainingUnits });
+    }
+    await this.load();
+    return reply;
+  }
+
+  private async update(login: Login): Promise<void> {
+    if (JSON.stringify(login) === JSON.stringify(this.login)) return;
+    this.login = login;
+    // Another tab may have logged out, or in to another stall.
+    if ((await storedLogin.load())?.code === login.code) await storedLogin.save(login);
+  }
+}

@@ -1,0 +1,68 @@
+import { formatAddress } from '@meshpay/client';
+import type { VNode } from 'preact';
+import { useEffect } from 'preact/hooks';
+import { Button, Notice, Screen, defineText, useSite } from '../common/index.js';
+import { stallRequests } from '../common/stall-name.js';
+import { HOME, type Navigate } from './navigation.js';
+
+const useText = defineText(
+  {
+    ended: 'Sales have ended',
+    endedHelp: 'The stalls no longer take payments. Withdraw the money that you have left.',
+    closed: 'This stall is closed',
+    closedHelp: 'The organiser has closed this stall, so you cannot pay it.',
+    withdraw: 'Withdraw',
+    done: 'Done',
+  },
+  {
+    ended: 'Der Verkauf ist beendet',
+    endedHelp:
+      'Die Stände nehmen keine Zahlungen mehr an. Lassen Sie sich Ihr restliches Guthaben auszahlen.',
+    closed: 'Dieser Stand ist geschlossen',
+    closedHelp:
+      'Der Veranstalter hat diesen Stand geschlossen, daher können Sie hier nicht zahlen.',
+    withdraw: 'Auszahlen',
+    done: 'Fertig',
+  },
+);
+
+/** Whether the payee is a stall that no longer sells. The list is read again, since it may be old. */
+export function useIsClosedStall(payee: Uint8Array): boolean {
+  const { stalls, salesEnded, closedStalls } = useSite();
+  useEffect(() => stallRequests.set(stallRequests.value + 1), []);
+  return (
+    closedStalls.includes(formatAddress(payee)) ||
+    (salesEnded && stalls.nameOf(payee) !== undefined)
+  );
+}
+
+export function ClosedStallScreen({ navigate }: { navigate: Navigate }): VNode {
+  const t = useText();
+  const home = (): void => navigate(HOME);
+  return useSite().salesEnded ? (
+    <Screen
+      title={t.ended}
+      onBack={home}
+      actions={
+        <Button icon="bank" onClick={() => navigate({ screen: 'withdraw' })}>
+          {t.withdraw}
+        </Button>
+      }
+    >
+      <Notice kind="warning">{t.endedHelp}</Notice>
+    </Screen>
+  ) : (
+    <Screen title={t.closed} onBack={home} actions={<Button onClick={home}>{t.done}</Button>}>
+      <Notice kind="warning">{t.closedHelp}</Notice>
+    </Screen>
+  );
+}
+
+export function SalesEndedNotice(): VNode | null {
+  const t = useText();
+  return useSite().salesEnded ? (
+    <Notice kind="warning">
+      <strong>{t.ended}.</strong> {t.endedHelp}
+    </Notice>
+  ) : null;
+}
