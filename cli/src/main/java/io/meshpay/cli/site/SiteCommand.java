@@ -7,5 +7,5 @@ import picocli.CommandLine.Command;
     name = "site",
     description = "Set up, check, settle and close an event from one file.",
     mixinStandardHelpOptions = true,
-    subcommands = {})
+    subcommands = {SiteInitCommand.class, SiteBuildCommand.class, SiteEraseKeysCommand.class})
 public final class SiteCommand {}

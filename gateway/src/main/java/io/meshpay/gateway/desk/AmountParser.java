@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * Parses monetary amounts in the number formats that people and spreadsheets use in different
  * locales.
  */
-final class AmountParser {
+public final class AmountParser {
   /** A number with the text before and after it. */
   private static final Pattern NUMBER =
       Pattern.compile(
@@ -46,7 +46,7 @@ final class AmountParser {
    * @return the amount in the token's smallest unit
    * @throws IllegalArgumentException if the amount is invalid or ambiguous
    */
-  static long parse(String text, Token token) {
+  public static long parse(String text, Token token) {
     Matcher number = NUMBER.matcher(plain(text));
     if (!number.matches()) {
       throw new IllegalArgumentException("\"" + text + "\" is not a valid amount");
@@ -94,7 +94,7 @@ final class AmountParser {
         && !symbol.equals(token.symbol())
         && !SIGNS.getOrDefault(token.symbol(), Set.of()).contains(symbol)) {
       throw new IllegalArgumentException(
-          "%s has the unit \"%s\", but the credit is in %s; write the amount in %<s"
+          "%s has the unit \"%s\", but the currency is %s; write the amount in %<s"
               .formatted(subject, unit.strip(), token.symbol()));
     }
   }

@@ -1,6 +1,7 @@
 package io.meshpay.gateway.desk;
 
 import java.text.Normalizer;
+import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -20,7 +21,18 @@ enum ListColumn {
           + "indirizzo del portafoglio"),
   NAME("name,visitor,guest,besucher,gast,nom,visiteur,nombre,visitante,nome,visitatore"),
   ID("id,reference,number,referenz,nummer,referencia,riferimento"),
-  CURRENCY("currency,token,unit,wahrung,waehrung,einheit,devise,monnaie,moneda,divisa,valuta");
+  CURRENCY("currency,token,unit,wahrung,waehrung,einheit,devise,monnaie,moneda,divisa,valuta"),
+
+  // The columns of a StallList, in English and German.
+  STALL("stall,stall name,stand,standname,stand name,name des stands,vendor,booth"),
+  STALL_ID("id,stall id,stand id,kennung"),
+  FEE("fee,feepercent,fee percent,commission,gebuhr,gebuehr,provision,umsatzbeteiligung"),
+  PAYEE("payee,account holder,holder,kontoinhaber,kontoinhaberin,empfanger,empfaenger"),
+  IBAN("iban,bank account,bankverbindung"),
+  TILLS("tills,terminals,number of tills,kassen,anzahl kassen"),
+  REFUND_LIMIT("refund limit,refundlimit,erstattungslimit,stornolimit"),
+  PRODUCT("product,product name,item,article,produkt,produktname,artikel,bezeichnung"),
+  PRICE("price,unit price,preis,einzelpreis,verkaufspreis");
 
   /** A title with a unit: "Amount (EUR)", "Betrag in €", "Importo EUR". */
   private static final Pattern WITH_UNIT =
@@ -33,11 +45,14 @@ enum ListColumn {
     this.titles = Set.of(titles.split(","));
   }
 
-  /** The column with this title; null if the title is unknown. */
+  boolean hasTitle(String title) {
+    return titles.contains(fold(title));
+  }
+
+  /** The column of a credit or payee list with this title; null if the title is unknown. */
   static @Nullable ListColumn titled(String title) {
-    String folded = fold(title);
-    for (ListColumn column : values()) {
-      if (column.titles.contains(folded)) {
+    for (ListColumn column : EnumSet.range(AMOUNT, CURRENCY)) {
+      if (column.hasTitle(title)) {
         return column;
       }
     }

@@ -11,10 +11,12 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVRecord;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a table with a header row from a CSV file or XLSX workbook. Columns may be in any order,
@@ -134,17 +136,29 @@ final class SpreadsheetTableReader {
     }
   }
 
+  private final Function<String, @Nullable ListColumn> titled;
   private final Predicate<Set<ListColumn>> hasRequiredColumns;
   private final Set<ListColumn> unique;
   private final String example;
 
+  /** Creates a reader of credits or payees. */
+  SpreadsheetTableReader(
+      Predicate<Set<ListColumn>> hasRequiredColumns, Set<ListColumn> unique, String example) {
+    this(ListColumn::titled, hasRequiredColumns, unique, example);
+  }
+
   /**
+   * @param titled recognizes a column by its title
    * @param hasRequiredColumns tests whether a header has all required columns
    * @param unique columns that make the table ambiguous if they occur twice
    * @param example a sample header row, for error messages
    */
   SpreadsheetTableReader(
-      Predicate<Set<ListColumn>> hasRequiredColumns, Set<ListColumn> unique, String example) {
+      Function<String, @Nullable ListColumn> titled,
+      Predicate<Set<ListColumn>> hasRequiredColumns,
+      Set<ListColumn> unique,
+      String example) {
+    this.titled = titled;
     this.unique = unique;
     this.hasRequiredColumns = hasRequiredColumns;
     this.example = example;
@@ -196,7 +210,7 @@ final class SpreadsheetTableReader {
   private Map<ListColumn, Integer> columns(List<String> titles) {
     Map<ListColumn, Integer> found = new EnumMap<>(ListColumn.class);
     for (int i = 0; i < titles.size(); i++) {
-      ListColumn column = ListColumn.titled(titles.get(i));
+      ListColumn column = titled.apply(titles.get(i));
       if (column != null) {
         found.putIfAbsent(column, i);
       }
@@ -206,7 +220,7 @@ final class SpreadsheetTableReader {
 
   private void requireUnambiguous(Header header) {
     for (int i = 0; i < header.titles().size(); i++) {
-      ListColumn column = ListColumn.titled(header.titles().get(i));
+      ListColumn column = titled.apply(header.titles().get(i));
       if (column != null && unique.contains(column)) {
         int first = header.columns().getOrDefault(column, i);
         if (first != i) {

@@ -209,9 +209,13 @@ public final class XlsxWorkbook {
       return number.toString();
     }
     String format = cell.getDataFormatString();
-    return format != null && PARTS_OF_TIME.matcher(LITERALS.matcher(format).replaceAll("")).find()
-        ? date(number, isFrom1904)
-        : plain(withoutNoise(number)) + unit(format);
+    String placeholders = format == null ? "" : LITERALS.matcher(format).replaceAll("");
+    if (PARTS_OF_TIME.matcher(placeholders).find()) {
+      return date(number, isFrom1904);
+    }
+    // A percent format displays the stored number times 100 (ECMA-376, 18.8.31).
+    return plain(withoutNoise(number.movePointRight(placeholders.contains("%") ? 2 : 0)))
+        + unit(format);
   }
 
   /** The currency or percent sign that a number format displays, as a CSV export would have it. */

@@ -193,7 +193,7 @@ final class XlsxWorkbookTest {
   @Test
   void theUnitOfANumberFormatIsPartOfTheCell() throws Exception {
     assertEquals(
-        List.of("3: 20 $|20 CHF|0.2 %|20"),
+        List.of("3: 20 $|20 CHF|20 %|20"),
         rows(
             excel(
                 """

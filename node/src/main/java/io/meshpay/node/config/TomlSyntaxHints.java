@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * Suggests a correction for a line with a TOML syntax error. The parser reports only where it
  * stopped, and most errors are habits from other configuration formats.
  */
-final class TomlSyntaxHints {
+public final class TomlSyntaxHints {
   private static final Set<String> TRUE = Set.of("true", "yes", "on");
   private static final Set<String> FALSE = Set.of("false", "no", "off");
   private static final Pattern SETTING =
@@ -27,7 +27,7 @@ final class TomlSyntaxHints {
   private TomlSyntaxHints() {}
 
   /** Returns a hint, or null if the line matches no common mistake. */
-  static @Nullable String hintFor(String line) {
+  public static @Nullable String hintFor(String line) {
     String text = line.strip();
     if (text.startsWith(";") || text.startsWith("//")) {
       return "a comment begins with #";

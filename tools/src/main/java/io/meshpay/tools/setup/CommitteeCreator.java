@@ -52,6 +52,7 @@ public final class CommitteeCreator {
   private final ProgressReporter progress;
   private boolean allowsUnfreezing;
   private int idleAccounts;
+  private final List<OpeningBalance> extraBalances = new ArrayList<>();
 
   public CommitteeCreator(CommitteePlan plan, ProgressReporter progress) {
     this.plan = plan;
@@ -68,6 +69,12 @@ public final class CommitteeCreator {
   /** Adds funded accounts that have no wallet, so that a benchmark can start with a large state. */
   public CommitteeCreator withIdleAccounts(int count) {
     idleAccounts = count;
+    return this;
+  }
+
+  /** Funds an account whose key the caller has. */
+  public CommitteeCreator withOpeningBalance(OpeningBalance balance) {
+    extraBalances.add(balance);
     return this;
   }
 
@@ -171,6 +178,7 @@ public final class CommitteeCreator {
             .forEach(account -> balances.add(new OpeningBalance(account, id, amount)));
       }
     }
+    balances.addAll(extraBalances);
     return new Genesis(balances);
   }
 

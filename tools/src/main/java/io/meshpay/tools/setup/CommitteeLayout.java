@@ -13,8 +13,8 @@ public record CommitteeLayout(Path root) {
   public static final String AUTHORITY_KEY = "authority.key";
   public static final String AUTHORITY_DATA = "data";
   public static final String GATEWAY_WALLET = "gateway.wallet";
-  static final String GATEWAY_LEDGER = "gateway.books";
-  static final String GATEWAY_CONFIG = "gateway.toml";
+  public static final String GATEWAY_LEDGER = "gateway.books";
+  public static final String GATEWAY_CONFIG = "gateway.toml";
   static final String GATEWAY_API_TOKEN = "token";
 
   private static final int WALLET_DIGITS_MIN = 4;

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param site the site's name
  * @param password null for an open network
  */
-record Poster(String site, String url, String ssid, @Nullable String password, boolean isDemo) {
+public record Poster(
+    String site, String url, String ssid, @Nullable String password, boolean isDemo) {
   private static final String STYLE =
       """
       @page { margin: 12mm }
@@ -47,7 +48,7 @@ record Poster(String site, String url, String ssid, @Nullable String password, b
       </ul>
       """;
 
-  String html() {
+  public String html() {
     return """
     <!doctype html>
     <html lang="en">

@@ -86,7 +86,8 @@ public final class StallCommand extends WebSubcommand {
       throw CommandFailure.input("EXISTS", sticker + " already exists; choose another file name");
     }
     put(config.stallsFile(), stall);
-    String link = config.origin() + "/#meshpay:" + stall.address();
+    Sticker label = new Sticker(stall.name(), stall.address());
+    String link = label.link(config.origin());
     ObjectNode json = stall.toJson().put("link", link);
     List<String> lines =
         new ArrayList<>(
@@ -94,7 +95,7 @@ public final class StallCommand extends WebSubcommand {
                 "Signed \"%s\" into %s.".formatted(stall.name(), config.stallsFile()),
                 "Link: " + link));
     if (sticker != null) {
-      DurableFiles.replace(sticker, Sticker.html(config.name(), stall, link));
+      DurableFiles.replace(sticker, Sticker.sheet(config.name(), config.origin(), List.of(label)));
       json.put("sticker", sticker.toString());
       lines.add("Sticker: " + sticker);
     }

@@ -1,0 +1,142 @@
+package io.meshpay.tools.site.print;
+
+/**
+ * The instructions for volunteers: one page in English and one in German. Quoted words are the
+ * labels in the pages' text.ts. The arguments are the event, the Wi-Fi's name and the balance cap.
+ */
+final class Guides {
+  static final String STYLE =
+      """
+      article + article { break-before: page }
+      h1 { font-size: 24pt; margin: 0 }
+      h2 { font-size: 14pt; margin: 5mm 0 1mm; border-bottom: 1px solid }
+      p, ol, ul { margin: 0 }
+      ol, ul { padding-left: 7mm }
+      li { margin: 1mm 0 }
+      .rule { border: 1mm solid; padding: 3mm; margin-top: 4mm; font-size: 14pt; font-weight: bold }
+      """;
+
+  static final String STALL =
+      """
+      <article>
+      <p>%1$s</p><h1>Selling at your stall</h1>
+      <p class="rule">Hand over the goods only when your own till shows “Paid” or “Received”. Never trust the customer’s screen.</p>
+      <h2>Before you open</h2>
+      <ol>
+      <li>Join the Wi-Fi <b>%2$s</b> with a charged phone or tablet. It has no internet; choose to stay connected.</li>
+      <li>Scan your login card with the camera app, and open it in your usual browser. Check that the till shows your stall’s name.</li>
+      <li>Lock the card away, and keep its PIN apart from the phone.</li>
+      <li>Put up your sticker where you can see it. Check now and then that nobody has covered it with another.</li>
+      </ol>
+      <h2>A sale</h2>
+      <ol>
+      <li>Enter the amount and tap “Charge”.</li>
+      <li>The customer scans the code on your till and confirms.</li>
+      <li>Wait for “Paid”. If the customer scans your sticker instead, check the amount after “Received”.</li>
+      </ol>
+      <h2>A refund</h2>
+      <p>Open “Takings”, tap the payment and “Refund”, and enter your PIN. The money returns to the wallet that paid. Above your daily limit, ask the organiser.</p>
+      <h2>If something goes wrong</h2>
+      <ul>
+      <li><b>“Status unknown”:</b> do not ask the customer to pay again. Check the Wi-Fi and wait; the till keeps trying.</li>
+      <li><b>The phone is lost or stolen:</b> tell the organiser at once, who blocks it and gives you a new code. Your money is not on the phone.</li>
+      <li><b>You need another till:</b> the organiser shows you a code to scan.</li>
+      </ul>
+      <h2>Your money</h2>
+      <p>The organiser pays out your sales, minus refunds and the agreed fee, and gives you a statement.</p>
+      </article>
+      <article lang="de">
+      <p>%1$s</p><h1>Verkaufen an Ihrem Stand</h1>
+      <p class="rule">Geben Sie Ware erst heraus, wenn Ihre eigene Kasse „Bezahlt“ oder „erhalten“ zeigt. Verlassen Sie sich nie auf das Handy des Gasts.</p>
+      <h2>Bevor Sie öffnen</h2>
+      <ol>
+      <li>Verbinden Sie ein geladenes Handy oder Tablet mit dem WLAN <b>%2$s</b>. Es hat kein Internet; behalten Sie die Verbindung bei.</li>
+      <li>Scannen Sie Ihre Anmeldekarte mit der Kamera-App und öffnen Sie sie im normalen Browser. Prüfen Sie, ob die Kasse den Namen Ihres Stands zeigt.</li>
+      <li>Schließen Sie die Karte weg und bewahren Sie die PIN nicht beim Handy auf.</li>
+      <li>Bringen Sie Ihren Aufkleber in Sichtweite an. Prüfen Sie ab und zu, ob ihn jemand überklebt hat.</li>
+      </ol>
+      <h2>Ein Verkauf</h2>
+      <ol>
+      <li>Geben Sie den Betrag ein und tippen Sie auf „kassieren“.</li>
+      <li>Der Gast scannt den Code auf Ihrer Kasse und bestätigt.</li>
+      <li>Warten Sie auf „Bezahlt“. Scannt der Gast den Aufkleber, prüfen Sie den Betrag bei „erhalten“.</li>
+      </ol>
+      <h2>Eine Erstattung</h2>
+      <p>Öffnen Sie „Einnahmen“, tippen Sie auf die Zahlung und auf „Erstatten“ und geben Sie Ihre PIN ein. Das Geld geht an das Wallet zurück, das bezahlt hat. Über Ihrem Tageslimit hilft der Veranstalter.</p>
+      <h2>Wenn etwas schiefgeht</h2>
+      <ul>
+      <li><b>„Status unbekannt“:</b> Lassen Sie den Gast nicht noch einmal zahlen. Prüfen Sie das WLAN und warten Sie; die Kasse versucht es weiter.</li>
+      <li><b>Das Handy ist weg:</b> Melden Sie es sofort dem Veranstalter. Er sperrt es und gibt Ihnen einen neuen Code. Ihr Geld ist nicht auf dem Handy.</li>
+      <li><b>Sie brauchen eine weitere Kasse:</b> Der Veranstalter zeigt Ihnen einen Code zum Scannen.</li>
+      </ul>
+      <h2>Ihr Geld</h2>
+      <p>Der Veranstalter zahlt Ihren Umsatz abzüglich Erstattungen und vereinbarter Gebühr aus und gibt Ihnen eine Abrechnung.</p>
+      </article>
+      """;
+
+  static final String CASHIER =
+      """
+      <article>
+      <p>%1$s</p><h1>Working at the cash desk</h1>
+      <p class="rule">Take the cash before you confirm a top-up. Hand out cash only when your own screen says “Hand out the cash”.</p>
+      <h2>Before your shift</h2>
+      <ol>
+      <li>Join the Wi-Fi <b>%2$s</b>, and stay close to the desk’s machine. Choose to stay connected without internet.</li>
+      <li>Scan your login card with the camera app. Then lock it away: anyone who has it can create money.</li>
+      <li>Count the change in your drawer with the organiser, who records it.</li>
+      </ol>
+      <h2>Topping up</h2>
+      <ol>
+      <li>Tap “Scan a visitor’s code”, and scan the code in their wallet.</li>
+      <li>Enter the amount. A wallet may hold at most <b>%3$s</b>.</li>
+      <li>Count the cash, confirm, and wait for “Topped up”. If the page asks again, check the amount once more.</li>
+      </ol>
+      <h2>Paying out</h2>
+      <ol>
+      <li>The visitor withdraws “Cash at the desk” in their wallet, and shows you a code.</li>
+      <li>Scan it, tap the withdrawal, and confirm.</li>
+      <li>Hand out the cash when the page says so, and tap “Cash handed out”.</li>
+      </ol>
+      <h2>If something goes wrong</h2>
+      <ul>
+      <li><b>“Outcome unknown” or “Not in the wallet yet”:</b> do not enter it again. Keep the cash of a top-up, hand out none, and wait.</li>
+      <li><b>You topped up the wrong amount:</b> ask the visitor to stay, and correct the entry under “Your shift”. They confirm it on their phone.</li>
+      <li><b>Your phone or card is lost:</b> tell the organiser at once.</li>
+      </ul>
+      <h2>After your shift</h2>
+      <p>Open “Your shift” and tap “Close shift”. Count the drawer with the organiser, who also records all cash that goes to the safe.</p>
+      </article>
+      <article lang="de">
+      <p>%1$s</p><h1>Arbeiten am Schalter</h1>
+      <p class="rule">Nehmen Sie das Geld an, bevor Sie eine Aufladung bestätigen. Zahlen Sie erst aus, wenn Ihr eigenes Handy „Bargeld auszahlen“ zeigt.</p>
+      <h2>Vor der Schicht</h2>
+      <ol>
+      <li>Verbinden Sie sich mit dem WLAN <b>%2$s</b> und bleiben Sie nahe am Rechner des Schalters. Behalten Sie die Verbindung ohne Internet bei.</li>
+      <li>Scannen Sie Ihre Anmeldekarte mit der Kamera-App. Schließen Sie sie dann weg: Wer sie hat, kann Guthaben erzeugen.</li>
+      <li>Zählen Sie das Wechselgeld mit dem Veranstalter, der es einträgt.</li>
+      </ol>
+      <h2>Aufladen</h2>
+      <ol>
+      <li>Tippen Sie auf „Code scannen“ und scannen Sie den Code im Wallet des Gasts.</li>
+      <li>Geben Sie den Betrag ein. Ein Wallet darf höchstens <b>%3$s</b> enthalten.</li>
+      <li>Zählen Sie das Geld, bestätigen Sie und warten Sie auf „Aufgeladen“. Fragt die Seite nach, prüfen Sie den Betrag noch einmal.</li>
+      </ol>
+      <h2>Auszahlen</h2>
+      <ol>
+      <li>Der Gast wählt im Wallet „Bargeld am Schalter“ und zeigt Ihnen einen Code.</li>
+      <li>Scannen Sie ihn, tippen Sie auf die Auszahlung und bestätigen Sie.</li>
+      <li>Zahlen Sie aus, sobald die Seite es sagt, und tippen Sie auf „Bargeld übergeben“.</li>
+      </ol>
+      <h2>Wenn etwas schiefgeht</h2>
+      <ul>
+      <li><b>„Ergebnis unbekannt“ oder „Noch nicht im Wallet“:</b> Nicht erneut eingeben. Behalten Sie das Geld einer Aufladung, zahlen Sie nichts aus und warten Sie.</li>
+      <li><b>Falscher Betrag aufgeladen:</b> Bitten Sie den Gast zu bleiben und korrigieren Sie den Eintrag unter „Ihre Schicht“. Der Gast bestätigt am eigenen Handy.</li>
+      <li><b>Handy oder Karte sind weg:</b> Melden Sie es sofort dem Veranstalter.</li>
+      </ul>
+      <h2>Nach der Schicht</h2>
+      <p>Öffnen Sie „Ihre Schicht“ und tippen Sie auf „Schicht abschließen“. Zählen Sie das Geld mit dem Veranstalter, der auch einträgt, was in den Tresor geht.</p>
+      </article>
+      """;
+
+  private Guides() {}
+}
