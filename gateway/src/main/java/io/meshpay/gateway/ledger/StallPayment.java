@@ -33,6 +33,8 @@ public record StallPayment(
     PAYOUT(-1),
     /** The return of a withdrawal that the gateway has voided. */
     VOIDED_PAYOUT(1),
+    /** A transfer to the stall itself, which only uses up a sequence number. */
+    PLACEHOLDER(0),
     /** An order that a thaw has paid as part of another. Its row keeps it from being counted. */
     DUPLICATE(0);
 

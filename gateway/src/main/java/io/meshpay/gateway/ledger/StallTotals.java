@@ -4,7 +4,7 @@ package io.meshpay.gateway.ledger;
  * The sums of some {@link StallPayment}s.
  *
  * @param payoutUnits the withdrawals, less those that were voided
- * @param ordersSent the number of refunds, fees and withdrawals
+ * @param ordersSent the number of refunds, fees, withdrawals and placeholders
  */
 public record StallTotals(
     long sales,
@@ -23,6 +23,7 @@ public record StallTotals(
       case FEE -> new StallTotals(0, 0, 0, 0, units, 0, payments);
       case PAYOUT -> new StallTotals(0, 0, 0, 0, 0, units, payments);
       case VOIDED_PAYOUT -> new StallTotals(0, 0, 0, 0, 0, -units, 0);
+      case PLACEHOLDER -> new StallTotals(0, 0, 0, 0, 0, 0, payments);
       case DUPLICATE -> NONE;
     };
   }

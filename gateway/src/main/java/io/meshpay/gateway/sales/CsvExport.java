@@ -92,7 +92,7 @@ record CsvExport(SalesSite site, PrimaryLedger ledger) {
       List<SalesIndex.Entry> entries = new SalesIndex(ledger).after(after, day, PART_ROWS_MAX);
       for (SalesIndex.Entry entry : entries) {
         StallPayment payment = entry.payment();
-        if (payment.kind() != StallPayment.Kind.DUPLICATE) {
+        if (payment.kind().sign() != 0) {
           row(
               payment.dated().day(),
               time(payment.dated().atMillis()),

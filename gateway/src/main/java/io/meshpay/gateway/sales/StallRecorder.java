@@ -98,7 +98,7 @@ final class StallRecorder {
     return ExecutionTimes.estimate(claims, earliestMillis, clockMillis.getAsLong())[0];
   }
 
-  /** Returns null for an order that does not change the stall's balance in the site's token. */
+  /** Returns null for an order of another token or account, and for a thaw. */
   private @Nullable Kind kind(Order order) {
     if (order.token() != site.token().id()) {
       return null;
@@ -106,7 +106,7 @@ final class StallRecorder {
     boolean isSent = order.payer().equals(stall.key());
     return switch (order) {
       case TransferOrder transfer when transfer.recipient().equals(stall.key()) ->
-          isSent ? null : Kind.SALE;
+          isSent ? Kind.PLACEHOLDER : Kind.SALE;
       case TransferOrder transfer when isSent ->
           transfer.recipient().equals(site.feeAccount()) ? Kind.FEE : Kind.REFUND;
       case DepositOrder _ -> Kind.SALE;
