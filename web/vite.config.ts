@@ -10,6 +10,7 @@ const TARGET = ['safari15.4', 'chrome100', 'firefox100'];
 
 const path = (relative: string): string => fileURLToPath(new URL(relative, import.meta.url));
 
+/** The pages that share their code and work offline. */
 const PAGES = [
   { file: 'index.html', url: '/' },
   { file: 'till.html', url: '/till' },
@@ -28,6 +29,7 @@ function serviceWorker(): Plugin {
   return {
     name: 'meshpay-service-worker',
     enforce: 'post',
+    applyToEnvironment: ({ name }) => name === 'client',
     async generateBundle(_, bundle) {
       const source = path('pages/src/service-worker/sw.ts');
       const { code } = await transformWithOxc(readFileSync(source, 'utf8'), source);
@@ -61,7 +63,7 @@ function precompress(): Plugin {
         writeFileSync(join(dir, `${output.fileName}.gz`), compressed);
         sizes.set(output.fileName, compressed.length);
       }
-      for (const { file } of PAGES) {
+      for (const file of Object.keys(bundle).filter((name) => name.endsWith('.html'))) {
         // Vite lists every static import of a page in its HTML, as a script or a modulepreload.
         const assets = readFileSync(join(dir, file), 'utf8').match(/assets\/[^"]+/g) ?? [];
         const bytes = [file, ...assets].reduce((sum, name) => sum + (sizes.get(name) ?? 0), 0);
@@ -87,8 +89,22 @@ export default defineConfig({
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false },
     reportCompressedSize: false,
-    rolldownOptions: {
-      input: PAGES.map(({ file }) => path(`pages/${file}`)),
+  },
+  // The console is a build of its own, so that it changes neither the wallet's chunks nor what the
+  // service worker downloads. With `builder`, "vite build" builds every environment in turn
+  // (docs/guide/api-environment-frameworks.md in Vite's repository).
+  builder: {},
+  environments: {
+    client: {
+      build: { rolldownOptions: { input: PAGES.map(({ file }) => path(`pages/${file}`)) } },
+    },
+    console: {
+      consumer: 'client',
+      build: {
+        emptyOutDir: false,
+        assetsDir: 'assets/console',
+        rolldownOptions: { input: path('pages/console.html') },
+      },
     },
   },
 });

@@ -1,0 +1,145 @@
+import type { VNode } from 'preact';
+import { useState } from 'preact/hooks';
+import { formatTypedAmount } from '../common/amounts.js';
+import { Facts, Notice, TextField, useLocale } from '../common/index.js';
+import { CommandForm } from './command.js';
+import type { Command } from './outbox.js';
+import type { Cashier, CommandName, DrawerShift } from './responses.js';
+import { useFigures, useSession } from './session.js';
+import { useText } from './text/cashiers.js';
+import { NumberField, parseNumber } from './ui.js';
+
+const NAME = /^[\p{L}\p{N}][\p{L}\p{N}._-]{0,31}$/u;
+const DIRECTIONS = ['toSafe', 'float', 'fromSafe'] as const;
+
+/** Returns the amount that is typed, if it is valid, and its field. */
+function useAmount(label: string, initial?: bigint, hint?: string): [bigint | undefined, VNode] {
+  const { decimals } = useSession().token;
+  const locale = useLocale();
+  const [typed, setTyped] = useState(
+    initial === undefined ? '' : formatTypedAmount(initial, decimals, locale),
+  );
+  return [
+    parseNumber(typed, decimals),
+    <NumberField label={label} hint={hint} value={typed} onInput={setTyped} />,
+  ];
+}
+
+function limitCommand(operation: CommandName, name: string, units?: bigint): Command | undefined {
+  if (!units || !NAME.test(name)) return undefined;
+  return { operation, body: { name, limitUnits: units }, subject: name, units };
+}
+
+/** Adds a cashier, or gives a revoked one a new login. */
+export function AddCashier({ former }: { former?: Cashier }): VNode {
+  const t = useText();
+  const [typed, setTyped] = useState(former?.name ?? '');
+  const [limit, limitField] = useAmount(t.limit, former?.limitUnits, t.limitHint);
+  const name = typed.trim();
+  const title = former ? t.newLogin : t.addCashier;
+  const error = name && !NAME.test(name) ? t.nameRule : undefined;
+  return (
+    <CommandForm title={title} label={title} command={limitCommand('add-cashier', name, limit)}>
+      <TextField label={t.name} value={typed} onInput={setTyped} error={error} verbatim />
+      {limitField}
+    </CommandForm>
+  );
+}
+
+export function LimitCashier({ cashier: { name, limitUnits } }: { cashier: Cashier }): VNode {
+  const t = useText();
+  const [limit, limitField] = useAmount(t.limit, limitUnits, t.limitHint);
+  return (
+    <CommandForm
+      title={`${t.changeLimit}: ${name}`}
+      command={limitCommand('limit-cashier', name, limit)}
+    >
+      {limitField}
+    </CommandForm>
+  );
+}
+
+export function RevokeCashier({ name }: { name: string }): VNode {
+  const t = useText();
+  return (
+    <CommandForm
+      title={t.revoke}
+      label={t.revoke}
+      isDangerous
+      command={{ operation: 'revoke-cashier', body: { name }, subject: name }}
+    >
+      <p>{t.revokeHelp(name)}</p>
+    </CommandForm>
+  );
+}
+
+export function MoveCash({ cashier }: { cashier: string }): VNode {
+  const t = useText();
+  const { money } = useFigures();
+  const [direction, setDirection] = useState<(typeof DIRECTIONS)[number]>();
+  const [units, amountField] = useAmount(t.amount);
+  const body = { cashier, direction, units };
+  return (
+    <CommandForm
+      title={`${t.moveCash}: ${cashier}`}
+      command={
+        direction && units ? { operation: 'move-cash', body, subject: cashier, units } : undefined
+      }
+      review={
+        <Facts
+          rows={[
+            [t.cashier, cashier],
+            [direction ? t[direction] : '', money(units ?? 0n)],
+          ]}
+        />
+      }
+    >
+      <div class="segments" role="radiogroup" aria-label={t.direction}>
+        {DIRECTIONS.map((each) => (
+          <label key={each}>
+            <input
+              type="radio"
+              name="direction"
+              checked={each === direction}
+              onChange={() => setDirection(each)}
+            />
+            <span>{t[each]}</span>
+          </label>
+        ))}
+      </div>
+      {amountField}
+    </CommandForm>
+  );
+}
+
+export function CountDrawer({ cashier, shift }: { cashier: string; shift: DrawerShift }): VNode {
+  const t = useText();
+  const { money } = useFigures();
+  const [units, amountField] = useAmount(t.counted, undefined, t.countHint);
+  const body = { cashier, shift: shift.shift, countedUnits: units };
+  const warning = shift.closedMillis === undefined && <Notice>{t.countCloses}</Notice>;
+  return (
+    <CommandForm
+      title={`${t.count}: ${cashier}`}
+      command={
+        units === undefined
+          ? undefined
+          : { operation: 'count-drawer', body, subject: cashier, units }
+      }
+      review={
+        <>
+          <Facts
+            rows={[
+              [t.cashier, cashier],
+              [t.counted, money(units ?? 0n)],
+            ]}
+          />
+          {warning}
+        </>
+      }
+    >
+      {amountField}
+      {warning}
+    </CommandForm>
+  );
+}

@@ -1,0 +1,163 @@
+// The printable statement of a stall, and the final report.
+import type { ComponentChildren, VNode } from 'preact';
+import { Button, Facts, Notice, Screen, useFormat } from '../common/index.js';
+import { Loaded, useLive } from './live.js';
+import type { Period, Takings } from './responses.js';
+import { save } from './results.js';
+import { lookUp, sum, useFigures, useSession } from './session.js';
+import { useReportLabel, useText } from './text/payouts.js';
+import { Badge, PrintButton, Problems, Table } from './ui.js';
+
+const POLL_MILLIS = 60_000;
+const TAKINGS = ['sales', 'refunds', 'fee', 'payout'] as const;
+const TONES = {
+  open: 'info',
+  pending: 'warning',
+  payable: 'info',
+  ordered: 'info',
+  paid: 'success',
+  held: 'warning',
+  contradicted: 'error',
+} as const;
+
+/** The four columns of every table of takings. `cells` adds up its arguments. */
+export function useTakingsColumns(): { names: string[]; cells: (...all: Takings[]) => string[] } {
+  const t = useText();
+  const { amount } = useFigures();
+  return {
+    names: TAKINGS.map((name) => t[name]),
+    cells: (...all) => TAKINGS.map((name) => amount(sum(all.map((each) => each[`${name}Units`])))),
+  };
+}
+
+export function PeriodStatus({ period: { status, method } }: { period: Period }): VNode {
+  const t = useText();
+  return (
+    <Badge tone={TONES[status]}>
+      {t[status === 'payable' || status === 'paid' ? (`${status}-${method}` as const) : status]}
+    </Badge>
+  );
+}
+
+function Document(props: {
+  title: string;
+  issuer: string;
+  atMillis: number;
+  children: ComponentChildren;
+}): VNode {
+  const t = useText();
+  const { dateTime } = useFormat();
+  return (
+    <article class="card document">
+      <div>
+        <p class="muted">{props.issuer}</p>
+        <h2>{props.title}</h2>
+        <p class="muted small">{t.asOf(dateTime(props.atMillis), useSession().token.symbol)}</p>
+      </div>
+      {props.children}
+      <p class="muted small">{t.disclaimer}</p>
+    </article>
+  );
+}
+
+export function StatementScreen({ stall }: { stall: string }): VNode {
+  const t = useText();
+  const { money, percent } = useFigures();
+  const { dateTime } = useFormat();
+  const takings = useTakingsColumns();
+  const { api, back } = useSession();
+  return (
+    <Screen title={t.statement} onBack={back}>
+      <Loaded live={useLive(api, 'statement', POLL_MILLIS, { stall })}>
+        {(statement) => (
+          <>
+            <div class="toolbar">
+              <PrintButton />
+            </div>
+            <Document
+              title={t.statementOf(statement.name)}
+              issuer={[statement.event, statement.organiser].filter(Boolean).join(' · ')}
+              atMillis={statement.atMillis}
+            >
+              <Facts
+                rows={[
+                  [t.sales, money(statement.salesUnits)],
+                  [t.refunds, money(-statement.refundsUnits)],
+                  [t.feesCharged(percent(statement.feeBasisPoints)), money(-statement.feeUnits)],
+                  [t.settledPayouts, money(-statement.payoutUnits)],
+                  [t.balance, <strong class="emphasis">{money(statement.balanceUnits)}</strong>],
+                ]}
+              />
+              <Table
+                columns={[t.settledOn, ...takings.names, t.status]}
+                rows={[...statement.periods, statement.next].map((period) => [
+                  <>
+                    {period.settledMillis ? dateTime(period.settledMillis) : t.notYet}
+                    <small>{period.payee || t.cash}</small>
+                  </>,
+                  ...takings.cells(period),
+                  <PeriodStatus period={period} />,
+                ])}
+              />
+            </Document>
+          </>
+        )}
+      </Loaded>
+    </Screen>
+  );
+}
+
+export function FinalReportScreen(): VNode {
+  const t = useText();
+  const labels = useReportLabel();
+  const { amount } = useFigures();
+  const takings = useTakingsColumns();
+  const { api, back, stalls, token } = useSession();
+  return (
+    <Screen title={t.finalReport} onBack={back}>
+      <Loaded live={useLive(api, 'final-report', POLL_MILLIS)}>
+        {(report) => (
+          <>
+            <div class="toolbar">
+              <Button kind="secondary" icon="download" onClick={() => save(report.file)}>
+                {t.saveCsv}
+              </Button>
+              <PrintButton />
+            </div>
+            <Document title={t.finalReport} issuer={report.event} atMillis={report.atMillis}>
+              {!stalls.value?.salesEnded && <Notice>{t.provisional}</Notice>}
+              <Notice kind={report.problems.length === 0 ? 'success' : 'error'}>
+                {report.problems.length === 0 ? t.addsUp : t.doesNotAddUp}
+              </Notice>
+              <Problems messages={report.problems} />
+              {report.sections.map(({ id, label, units, rows }) => (
+                <Table
+                  key={id}
+                  columns={[lookUp(labels, id) ?? label, token.symbol]}
+                  rows={rows.map((row) => [
+                    lookUp(labels, `${id}.${row.id}`) ?? row.label,
+                    amount(row.units),
+                  ])}
+                  total={[t.total, amount(units)]}
+                />
+              ))}
+              <Table
+                columns={[t.stall, ...takings.names, t.balance]}
+                rows={report.stalls.map((each) => [
+                  each.name,
+                  ...takings.cells(each),
+                  amount(each.balanceUnits),
+                ])}
+                total={[
+                  t.total,
+                  ...takings.cells(...report.stalls),
+                  amount(sum(report.stalls.map((each) => each.balanceUnits))),
+                ]}
+              />
+            </Document>
+          </>
+        )}
+      </Loaded>
+    </Screen>
+  );
+}

@@ -1,0 +1,120 @@
+import type { ComponentChildren, VNode } from 'preact';
+import { Notice, Screen } from '../common/index.js';
+import { Bar } from './charts.js';
+import { Loaded, useLive, type Live } from './live.js';
+import { CREDITORS, SOURCES, type Money } from './responses.js';
+import { lookUp, useFigures, useSession } from './session.js';
+import { useCreditor, useReason, useSource, useText } from './text/money.js';
+import { Panel, Table, Tiles } from './ui.js';
+
+const POLL_MILLIS = 3000;
+const AGE_MAX_MILLIS = 20_000;
+const TONES = {
+  balanced: 'success',
+  checking: 'info',
+  unbalanced: 'error',
+  unknown: 'warning',
+} as const;
+
+/** The gateway answers from its last reading, which can itself be stale. */
+export function useMoney(): Live<Money> {
+  const { value, loadedMillis, isStale } = useLive(useSession().api, 'money', POLL_MILLIS);
+  const ageMillis = value?.ageMillis ?? 0;
+  return {
+    value,
+    loadedMillis: loadedMillis - ageMillis,
+    isStale: isStale || ageMillis > AGE_MAX_MILLIS,
+  };
+}
+
+export function MoneyTab(): VNode {
+  const t = useText();
+  const { money: withSymbol } = useFigures();
+  return (
+    <Screen title={t.money}>
+      <Loaded live={useMoney()}>
+        {(money) => (
+          <>
+            <MoneyVerdict money={money} />
+            <Tiles
+              tiles={[
+                [t.owed, withSymbol(money.owed.totalUnits)],
+                [t.held, withSymbol(money.held.totalUnits)],
+                [t.signed, money.signedUnits === null ? '–' : withSymbol(money.signedUnits)],
+              ]}
+            />
+            <div class="columns">
+              <OwedPanel money={money} />
+              <HeldPanel money={money} />
+            </div>
+          </>
+        )}
+      </Loaded>
+    </Screen>
+  );
+}
+
+/** Says whether the figures add up to what a quorum has signed, or why not. */
+export function MoneyVerdict({ money }: { money: Money }): VNode {
+  const t = useText();
+  const reasons = useReason();
+  const { money: withSymbol, signed } = useFigures();
+  const { status, differenceUnits } = money;
+  const isWarning = status === 'balanced' && money.reasons.length > 0;
+  return (
+    <Notice kind={isWarning ? 'warning' : TONES[status]}>
+      <p>
+        {t[status]}{' '}
+        {status === 'unbalanced' && differenceUnits !== 0n && t.difference(signed(differenceUnits))}
+      </p>
+      {money.reasons.map(({ code, units, stallName }, index) => (
+        <p key={index}>{lookUp(reasons, code)?.(withSymbol(units), stallName ?? '') ?? code}</p>
+      ))}
+    </Notice>
+  );
+}
+
+export function OwedPanel({
+  money: { owed },
+  children,
+}: {
+  money: Money;
+  children?: ComponentChildren;
+}): VNode {
+  const t = useText();
+  const names = useCreditor();
+  const { amount } = useFigures();
+  return (
+    <Panel title={t.whoIsOwed}>
+      <Bar parts={CREDITORS.map((name) => owed[`${name}Units`])} />
+      <Table
+        columns={[t.owedTo, useSession().token.symbol]}
+        rows={CREDITORS.map((name, index) => [
+          <span class={`legend series-${index}`}>{names[name]}</span>,
+          amount(owed[`${name}Units`]),
+        ])}
+        total={[t.total, amount(owed.totalUnits)]}
+      />
+      {children}
+    </Panel>
+  );
+}
+
+function HeldPanel({ money: { held } }: { money: Money }): VNode {
+  const t = useText();
+  const names = useSource();
+  const { amount } = useFigures();
+  return (
+    <Panel title={t.whereItIs}>
+      <Table
+        columns={[t.place, t.in, t.out, t.balance]}
+        rows={SOURCES.map((name) => {
+          const { inUnits, outUnits, netUnits } = held[name];
+          return [names[name], ...[inUnits, outUnits, netUnits].map(amount)];
+        })}
+        total={[t.total, undefined, undefined, amount(held.totalUnits)]}
+      />
+      <p class="muted small">{t.heldHelp}</p>
+    </Panel>
+  );
+}

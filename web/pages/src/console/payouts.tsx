@@ -1,0 +1,169 @@
+import type { VNode } from 'preact';
+import { Button, Facts, Notice, Screen } from '../common/index.js';
+import { BankPanel } from './bank.js';
+import { CommandForm } from './command.js';
+import {
+  FinalReportScreen,
+  PeriodStatus,
+  StatementScreen,
+  useTakingsColumns,
+} from './documents.js';
+import { Loaded, useLive } from './live.js';
+import type { Period, Statement } from './responses.js';
+import { sum, useFigures, useSession } from './session.js';
+import { useText } from './text/payouts.js';
+import { Opens, Panel, StallProblems, Table } from './ui.js';
+
+const POLL_MILLIS = 10_000;
+
+const isDue = ({ next, periods }: Statement): boolean =>
+  next.payoutUnits > 0n || next.feeUnits > 0n || periods.some(({ status }) => status === 'pending');
+
+export function PayoutsTab(): VNode {
+  const t = useText();
+  const { api, stalls } = useSession();
+  const ended = !stalls.value?.salesEnded;
+  const label = ended ? t.endSales : t.resumeSales;
+  const endSales = (
+    <CommandForm
+      title={label}
+      label={label}
+      isDangerous={ended}
+      command={{ operation: 'end-sales', body: { ended } }}
+    >
+      <p>{ended ? t.endSalesHelp : t.resumeSalesHelp}</p>
+    </CommandForm>
+  );
+  return (
+    <Screen title={t.payouts}>
+      <div class="toolbar">
+        <Opens label={label} screen={endSales} />
+        <Opens label={t.finalReport} screen={<FinalReportScreen />} />
+      </div>
+      <Loaded live={useLive(api, 'payouts', POLL_MILLIS)}>
+        {(payouts) => (
+          <>
+            <StallProblems stalls={payouts.unreadable} />
+            <Preview stalls={payouts.stalls} />
+            <Unpaid stalls={payouts.stalls} />
+            <BankPanel payouts={payouts} />
+          </>
+        )}
+      </Loaded>
+    </Screen>
+  );
+}
+
+function Preview({ stalls }: { stalls: readonly Statement[] }): VNode {
+  const t = useText();
+  const { open } = useSession();
+  const takings = useTakingsColumns();
+  const due = stalls.filter(isDue);
+  return (
+    <Panel title={t.preview}>
+      <Table
+        columns={[t.stall, ...takings.names, '']}
+        rowKeys={stalls.map(({ stall }) => stall)}
+        rows={stalls.map((each) => [
+          each.name,
+          ...takings.cells(each.next),
+          <span class="inline">
+            {isDue(each) && (
+              <Opens
+                label={t.settle}
+                subject={each.name}
+                screen={<Settle stalls={[each]} only={each} />}
+              />
+            )}
+            <Opens
+              label={t.statement}
+              subject={each.name}
+              screen={<StatementScreen stall={each.stall} />}
+            />
+          </span>,
+        ])}
+        total={[t.total, ...takings.cells(...stalls.map(({ next }) => next)), undefined]}
+      />
+      <div class="inline">
+        <Button disabled={due.length === 0} onClick={() => open(<Settle stalls={due} />)}>
+          {t.settleAll}
+        </Button>
+      </div>
+    </Panel>
+  );
+}
+
+function Settle({ stalls, only }: { stalls: readonly Statement[]; only?: Statement }): VNode {
+  const t = useText();
+  const { money } = useFigures();
+  const total = (name: 'feeUnits' | 'payoutUnits'): string =>
+    money(sum(stalls.map(({ next }) => next[name])));
+  return (
+    <CommandForm
+      title={only ? t.settle : t.settleAll}
+      label={t.settleNow}
+      command={{ operation: 'settle', body: { stall: only?.stall }, subject: only?.name }}
+    >
+      <Facts
+        rows={stalls.map(({ name, next }) => [
+          `${name} (${next.payee || t.cash})`,
+          money(next.payoutUnits),
+        ])}
+      />
+      <Facts
+        rows={[
+          [t.payout, total('payoutUnits')],
+          [t.fee, total('feeUnits')],
+        ]}
+      />
+      <Notice kind="warning">{t.settleHelp}</Notice>
+    </CommandForm>
+  );
+}
+
+/** The periods that are settled, but not yet known to be paid. Statements list the paid ones. */
+function Unpaid({ stalls }: { stalls: readonly Statement[] }): VNode {
+  const t = useText();
+  const { money } = useFigures();
+  const unpaid = stalls.flatMap((stall) =>
+    stall.periods.filter(({ status }) => status !== 'paid').map((period) => ({ stall, period })),
+  );
+  return (
+    <Panel title={t.unpaid}>
+      <Table
+        columns={[t.stall, t.payout, t.status, '']}
+        rowKeys={unpaid.map(({ stall, period }) => `${stall.stall}/${period.period}`)}
+        rows={unpaid.map(({ stall, period }) => [
+          stall.name,
+          money(period.payoutUnits),
+          <PeriodStatus period={period} />,
+          (period.status === 'payable' ||
+            (period.status === 'held' && period.method === 'cash')) && (
+            <Opens
+              label={period.status === 'held' ? t.recordPaid : t.payCash}
+              subject={stall.name}
+              screen={<PayCash stall={stall} period={period} />}
+            />
+          ),
+        ])}
+      />
+    </Panel>
+  );
+}
+
+function PayCash({ stall: { stall, name }, period }: { stall: Statement; period: Period }): VNode {
+  const t = useText();
+  const { money } = useFigures();
+  const units = period.payoutUnits;
+  const isHeld = period.status === 'held';
+  const body = { stall, period: period.period, ...(isHeld && { alreadyPaid: true }) };
+  return (
+    <CommandForm
+      title={isHeld ? t.recordPaid : t.payCash}
+      command={{ operation: 'pay-cash', body, subject: name, units }}
+    >
+      <Facts rows={[[name, money(units)]]} />
+      <Notice kind="warning">{isHeld ? t.recordPaidHelp : t.payCashHelp}</Notice>
+    </CommandForm>
+  );
+}

@@ -1,0 +1,167 @@
+// What the organiser must see, print or save after a command.
+import { formatLink } from '@meshpay/client';
+import type { ComponentChildren, FunctionComponent, VNode } from 'preact';
+import {
+  Button,
+  CopyButton,
+  download,
+  Facts,
+  Notice,
+  Outcome,
+  QrCode,
+  useFormat,
+} from '../common/index.js';
+import type { Command } from './outbox.js';
+import type { CommandName, Results, TextFile } from './responses.js';
+import { useFigures } from './session.js';
+import { useText } from './text/results.js';
+import { Problems, PrintButton, StallProblems } from './ui.js';
+
+type Props<T> = { value: T; command: Command };
+
+const VIEWS: { [K in keyof Results]: (props: Props<Results[K]>) => VNode } = {
+  'add-stall': TillLogin,
+  'add-terminal': TillLogin,
+  'add-cashier': CashierLogin,
+  'count-drawer': Counted,
+  'replay-desk': Replayed,
+  settle: Settled,
+  'bank-file': BankFile,
+  'pay-cash': CashPaid,
+};
+
+type View = FunctionComponent<{ value: unknown; command: Command }>;
+
+/** Returns nothing for an operation whose response says only that it has succeeded. */
+export function resultView(operation: CommandName): View | undefined {
+  return (VIEWS as Partial<Record<CommandName, View>>)[operation];
+}
+
+export const save = (file: TextFile): void => download(file.fileName, file.text, file.mediaType);
+
+function LoginCard(props: {
+  name: string;
+  path: string;
+  code: string;
+  children: ComponentChildren;
+}): VNode {
+  const t = useText();
+  const link = formatLink(location.origin, { kind: 'login', code: props.code }, props.path);
+  return (
+    <>
+      <div class="card cut-out">
+        <h2>{props.name}</h2>
+        <QrCode text={link} label={t.loginCode} />
+        {props.children}
+      </div>
+      <Notice kind="warning">{t.shownOnce}</Notice>
+      <div class="cluster no-print">
+        <PrintButton />
+        <CopyButton text={link} label={t.copyLink} />
+      </div>
+    </>
+  );
+}
+
+function TillLogin({ value, command }: Props<Results['add-terminal']>): VNode {
+  const t = useText();
+  return (
+    <LoginCard name={`${command.subject} · ${value.terminalName}`} path="/till" code={value.login}>
+      <p>{t.scanWithTill}</p>
+      <p>
+        {t.pin} <strong class="mono">{value.pin}</strong>
+      </p>
+    </LoginCard>
+  );
+}
+
+function CashierLogin({ value }: Props<Results['add-cashier']>): VNode {
+  return (
+    <LoginCard name={value.name} path="/desk" code={value.code}>
+      <p>{useText().scanWithDesk}</p>
+    </LoginCard>
+  );
+}
+
+function Counted({ value }: Props<Results['count-drawer']>): VNode {
+  const t = useText();
+  const { money, signed } = useFigures();
+  const difference = value.differenceUnits ?? 0n;
+  return (
+    <>
+      <Notice kind={difference === 0n ? 'success' : 'warning'}>
+        {difference === 0n ? t.drawerRight : difference < 0n ? t.drawerShort : t.drawerOver}
+      </Notice>
+      <Facts
+        rows={[
+          [t.expected, money(value.expectedUnits)],
+          [t.counted, money(value.countedUnits ?? 0n)],
+          [t.difference, signed(difference)],
+        ]}
+      />
+    </>
+  );
+}
+
+function Replayed({ value }: Props<Results['replay-desk']>): VNode {
+  return (
+    <>
+      <Notice>{useText().replayed(value.topUps, value.cashOuts)}</Notice>
+      <Problems messages={value.problems} />
+    </>
+  );
+}
+
+function Settled({ value: { complete, stalls } }: Props<Results['settle']>): VNode {
+  const t = useText();
+  const { money } = useFigures();
+  return (
+    <>
+      <Notice kind={complete ? 'success' : 'warning'}>
+        {complete ? t.settled : t.partlySettled}
+      </Notice>
+      <StallProblems stalls={stalls} />
+      <Facts
+        rows={stalls.map(({ name, settled, problem }) => [
+          name,
+          problem ? t.notSettled : settled ? money(settled.payoutUnits) : t.nothingToPay,
+        ])}
+      />
+    </>
+  );
+}
+
+function BankFile({ value: { order, file } }: Props<Results['bank-file']>): VNode {
+  const t = useText();
+  const { money } = useFigures();
+  if (!order || !file) return <Notice>{t.nothingToPay}</Notice>;
+  return (
+    <>
+      <Facts
+        rows={[
+          [t.transfers, order.payments],
+          [t.total, money(order.units)],
+        ]}
+      />
+      <p>{t.uploadOnce}</p>
+      <Button kind="secondary" icon="download" onClick={() => save(file)}>
+        {t.saveFile}
+      </Button>
+    </>
+  );
+}
+
+function CashPaid({ value, command }: Props<Results['pay-cash']>): VNode {
+  const t = useText();
+  const { money } = useFigures();
+  const { dateTime } = useFormat();
+  const isOnlyRecorded = 'alreadyPaid' in command.body;
+  return (
+    <Outcome kind="success" title={money(value.payoutUnits)}>
+      <p>{isOnlyRecorded ? t.recordedAsPaid : t.handOut(command.subject ?? '')}</p>
+      {value.repeat && !isOnlyRecorded && (
+        <Notice kind="warning">{t.handOutOnce(dateTime(value.paidMillis ?? NaN))}</Notice>
+      )}
+    </Outcome>
+  );
+}

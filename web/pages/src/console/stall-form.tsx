@@ -1,0 +1,112 @@
+import { formatIban, InputError, parseIban } from '@meshpay/client';
+import type { VNode } from 'preact';
+import { useState } from 'preact/hooks';
+import { formatTypedAmount } from '../common/amounts.js';
+import { Facts, TextField, useLocale } from '../common/index.js';
+import { CommandForm } from './command.js';
+import type { Command } from './outbox.js';
+import type { Stall, StallSettings } from './responses.js';
+import { useFigures, useSession } from './session.js';
+import { useText } from './text/stalls.js';
+import { NumberField, parseNumber } from './ui.js';
+
+/** A percentage with two decimals is a number of basis points. */
+const FEE_DECIMALS = 2;
+const FEE_MAX = 10_000n;
+const NEW_STALL: StallSettings = {
+  name: '',
+  feeBasisPoints: 0,
+  payeeName: '',
+  iban: '',
+  refundLimitUnits: 0n,
+};
+
+/** Returns the empty string for an empty field, and undefined for an invalid IBAN. */
+function readIban(typed: string): string | undefined {
+  try {
+    return typed.trim() && parseIban(typed);
+  } catch (error) {
+    if (error instanceof InputError) return undefined;
+    throw error;
+  }
+}
+
+/** An edit sends only what was changed, so that it does not undo another organiser's. */
+function toCommand(settings: StallSettings, stall?: Stall): Command {
+  if (!stall) return { operation: 'add-stall', body: settings, subject: settings.name };
+  const changes = Object.entries(settings).filter(
+    ([name, value]) => value !== stall[name as keyof Stall],
+  );
+  return {
+    operation: 'edit-stall',
+    body: { stallId: stall.id, ...Object.fromEntries(changes) },
+    subject: settings.name,
+  };
+}
+
+/** Adds a stall, or edits the given one. */
+export function StallForm({
+  stall,
+  next,
+}: {
+  stall?: Stall;
+  next?: (added: unknown) => VNode;
+}): VNode {
+  const t = useText();
+  const locale = useLocale();
+  const { money, percent } = useFigures();
+  const { decimals } = useSession().token;
+  const initial = stall ?? NEW_STALL;
+  const [typed, setTyped] = useState({
+    name: initial.name,
+    fee: formatTypedAmount(BigInt(initial.feeBasisPoints), FEE_DECIMALS, locale),
+    payeeName: initial.payeeName,
+    iban: formatIban(initial.iban),
+    refundLimit: formatTypedAmount(initial.refundLimitUnits, decimals, locale),
+  });
+  const field = (name: keyof typeof typed) => ({
+    label: t[name],
+    value: typed[name],
+    onInput: (value: string) => setTyped((old) => ({ ...old, [name]: value })),
+  });
+
+  const [name, payeeName] = [typed.name.trim(), typed.payeeName.trim()];
+  const fee = parseNumber(typed.fee, FEE_DECIMALS);
+  const iban = readIban(typed.iban);
+  const refundLimitUnits = parseNumber(typed.refundLimit, decimals);
+  const errors = {
+    fee: fee !== undefined && fee > FEE_MAX ? t.feeTooHigh : undefined,
+    iban: iban === undefined ? t.invalidIban : undefined,
+    payeeName: iban && !payeeName ? t.payeeMissing : undefined,
+  };
+  const isValid = name !== '' && !errors.fee && !errors.payeeName;
+  const settings =
+    isValid && fee !== undefined && iban !== undefined && refundLimitUnits !== undefined
+      ? { name, feeBasisPoints: Number(fee), payeeName, iban, refundLimitUnits }
+      : undefined;
+
+  const review = (
+    <Facts
+      rows={[
+        [t.name, name],
+        [t.fee, percent(Number(fee ?? 0))],
+        [t.payout, iban ? `${payeeName}, ${formatIban(iban)}` : t.inCash],
+        [t.refundLimit, money(refundLimitUnits ?? 0n)],
+      ]}
+    />
+  );
+  return (
+    <CommandForm
+      title={stall ? t.editStall : t.addStall}
+      command={settings && toCommand(settings, stall)}
+      review={review}
+      next={next}
+    >
+      <TextField {...field('name')} hint={t.nameHint} maxLength={64} />
+      <NumberField {...field('fee')} hint={t.feeHint} error={errors.fee} decimals={FEE_DECIMALS} />
+      <TextField {...field('iban')} hint={t.ibanHint} error={errors.iban} maxLength={50} verbatim />
+      <TextField {...field('payeeName')} error={errors.payeeName} maxLength={70} />
+      <NumberField {...field('refundLimit')} hint={t.refundLimitHint} />
+    </CommandForm>
+  );
+}

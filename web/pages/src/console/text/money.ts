@@ -1,0 +1,114 @@
+import { defineText } from '../../common/index.js';
+
+export const useText = defineText(
+  {
+    money: 'Money',
+    owed: 'You owe',
+    held: 'You should hold',
+    signed: 'Signed by the network',
+    balanced: 'It adds up to what the network has signed.',
+    checking: 'Payments are under way. The check follows in a moment.',
+    unbalanced: 'It does not add up.',
+    unknown: 'These figures are not confirmed.',
+    difference: (amount: string) => `The difference is ${amount}.`,
+    whoIsOwed: 'What you owe',
+    owedTo: 'For',
+    whereItIs: 'Where the money is',
+    place: 'Place',
+    in: 'In',
+    out: 'Out',
+    balance: 'Balance',
+    total: 'Total',
+    heldHelp:
+      'Cash is the drawers and the safe, without your own float. Vouchers count at face value, whether sold or not.',
+  },
+  {
+    money: 'Geld',
+    owed: 'Sie schulden',
+    held: 'Sie sollten haben',
+    signed: 'Vom Netz signiert',
+    balanced: 'Die Summe stimmt mit dem überein, was das Netz signiert hat.',
+    checking: 'Zahlungen sind unterwegs. Die Prüfung folgt gleich.',
+    unbalanced: 'Die Summe stimmt nicht.',
+    unknown: 'Diese Zahlen sind nicht bestätigt.',
+    difference: (amount) => `Die Differenz beträgt ${amount}.`,
+    whoIsOwed: 'Was Sie schulden',
+    owedTo: 'Wofür',
+    whereItIs: 'Wo das Geld ist',
+    place: 'Ort',
+    in: 'Eingang',
+    out: 'Ausgang',
+    balance: 'Bestand',
+    total: 'Summe',
+    heldHelp:
+      'Bargeld sind Laden und Tresor, ohne Ihr eigenes Wechselgeld. Gutscheine zählen zum Nennwert, ob verkauft oder nicht.',
+  },
+);
+
+export const useCreditor = defineText(
+  {
+    visitors: 'Visitors’ balances',
+    stalls: 'Stalls',
+    vouchers: 'Unused vouchers',
+    fees: 'Your fees',
+    withdrawals: 'Unpaid withdrawals',
+  },
+  {
+    visitors: 'Guthaben der Gäste',
+    stalls: 'Stände',
+    vouchers: 'Nicht eingelöste Gutscheine',
+    fees: 'Ihre Gebühren',
+    withdrawals: 'Offene Auszahlungen',
+  },
+);
+
+export const useSource = defineText(
+  {
+    cash: 'Cash',
+    bank: 'Bank',
+    vouchers: 'Vouchers',
+    other: 'Other top-ups',
+    returned: 'Paid back to you',
+  },
+  {
+    cash: 'Bargeld',
+    bank: 'Bank',
+    vouchers: 'Gutscheine',
+    other: 'Andere Aufladungen',
+    returned: 'An Sie zurückgezahlt',
+  },
+);
+
+/** Why the money does not add up, by code. */
+export const useReason = defineText(
+  {
+    NO_QUORUM: () => 'Too few machines answer. See Health.',
+    LEDGER_LACKS_TOP_UPS: (amount: string) =>
+      `The gateway’s ledger lacks top-ups of ${amount}. If it comes from a backup, run “meshpay gateway restore”.`,
+    LEDGER_LACKS_WITHDRAWALS: (amount: string) =>
+      `The gateway’s ledger lacks withdrawals of ${amount}. If it comes from a backup, run “meshpay gateway restore”.`,
+    STALL_DIFFERS: (amount: string, stall: string) =>
+      `The recorded sales of ${stall} differ from its signed balance by ${amount}.`,
+    MORE_HELD_THAN_ISSUED: (amount: string) =>
+      `Stalls, fees and vouchers hold ${amount} more than was topped up.`,
+    RECOVERED_TOP_UPS: (amount: string) =>
+      `Top-ups of ${amount} were recovered after a restore, and count as other top-ups for now.`,
+    WITHDRAWALS_ON_HOLD: (amount: string) =>
+      `Withdrawals of ${amount} are on hold, because they may have been paid already.`,
+  },
+  {
+    NO_QUORUM: () => 'Zu wenige Rechner antworten. Siehe Zustand.',
+    LEDGER_LACKS_TOP_UPS: (amount) =>
+      `Im Buch des Gateways fehlen Aufladungen über ${amount}. Stammt es aus einer Sicherung, führen Sie „meshpay gateway restore“ aus.`,
+    LEDGER_LACKS_WITHDRAWALS: (amount) =>
+      `Im Buch des Gateways fehlen Auszahlungen über ${amount}. Stammt es aus einer Sicherung, führen Sie „meshpay gateway restore“ aus.`,
+    STALL_DIFFERS: (amount, stall) =>
+      `Die erfassten Verkäufe von ${stall} weichen um ${amount} vom signierten Guthaben ab.`,
+    MORE_HELD_THAN_ISSUED: (amount) =>
+      `Stände, Gebühren und Gutscheine halten ${amount} mehr, als aufgeladen wurde.`,
+    RECOVERED_TOP_UPS: (amount) =>
+      `Aufladungen über ${amount} wurden wiederhergestellt und zählen vorerst als andere Aufladungen.`,
+    WITHDRAWALS_ON_HOLD: (amount) =>
+      `Auszahlungen über ${amount} sind gesperrt, weil sie schon gezahlt sein könnten.`,
+  },
+);
