@@ -1,0 +1,177 @@
+#!/usr/bin/env bash
+# Installs the Debian package in cli/target/packages and a site's bundles on machines that real systemd runs.
+#   test-site.sh cable    five machines: power cut, repeated and newer installation, wiped machines, backup, restore and undo
+#   test-site.sh radios   two machines on the lab's simulated radios; see site-radios.sh
+# Requires root, debootstrap, jq and openssl. Everything runs in private namespaces and in one cgroup, and ends with this script.
+set -euo pipefail
+here=$(cd "$(dirname "$0")" && pwd -P)
+packages=$here/../target/packages debian=$here/../target/site-debian
+
+if [ ! -e "$debian" ]; then
+  rm -rf --one-file-system "$debian.draft"
+  unshare --mount debootstrap --variant=minbase \
+    --include=systemd-sysv,systemd-container,dbus,iproute2,iw,hostapd,dnsmasq-base,wpasupplicant,curl,busybox \
+    stable "$debian.draft" >"$debian.log" || { cat "$debian.log"; exit 1; }
+  mv "$debian.draft" "$debian"
+fi
+
+case ${1:-} in
+  radios) exec "$here/../../meshpay" lab "$here/site-radios.sh" ;;
+  cable)
+    disks=$(mktemp -d)
+    group=$(mktemp -d "$(findmnt --noheadings --first-only --types cgroup2 --output TARGET)/meshpay-site.XXXXXX")
+    trap 'echo 1 >"$group/cgroup.kill"; until find "$group" -depth -type d -delete 2>/dev/null; do sleep 1; done
+      rm -rf --one-file-system "$disks"' EXIT
+    (
+      echo $BASHPID >"$group/cgroup.procs"
+      exec unshare --mount-proc --pid --net --cgroup --fork --kill-child "$0" inside "$disks"
+    )
+    exit
+    ;;
+  inside) disks=$2 ;;
+  *) echo 'usage: test-site.sh cable|radios' >&2; exit 2 ;;
+esac
+
+# shellcheck source=cli/packages/site-machines.sh
+. "$here/site-machines.sh"
+authorities=(north east south west)
+machines=(desk "${authorities[@]}")
+
+# connect MACHINE INTERFACE SWITCH
+connect() {
+  ip link delete "$1-$2" 2>/dev/null || true
+  ip link add "$1-$2" up master "$3" type veth peer name "$2" netns "$1"
+}
+
+plug_in() {
+  [ -e "/run/netns/$1" ] || ip netns add "$1"
+  [ "$1" = phone ] || connect "$1" eth0 machines
+  [[ $1 != desk && $1 != phone ]] || connect "$1" eth1 visitors
+}
+
+replace_machine() {
+  cut_power "$1"
+  wipe "$1"
+  switch_on "$1"
+  install_package "$1"
+}
+
+install_bundle() { at "$1" meshpay site install "bundles/$1.zip" "${@:2}"; }
+
+is_ready() {
+  local url
+  for url in $(at "$1" cat /var/lib/meshpay/machine.json | jq -r ".machines[] | select(.name == \"$1\").services[].statusUrl"); do
+    at "$1" curl --silent --fail --max-time 5 "$url/ready" || return
+  done
+}
+
+await_site() {
+  for machine in "${machines[@]}"; do
+    wait_for "$machine is ready" is_ready "$machine"
+  done
+  connect_phone eth1
+}
+
+# A visitor's wallet, on a machine that can reach the authorities.
+wallet() { at north meshpay wallet "$@" --wallet visitor.wallet --committee /var/lib/meshpay/authority-1/committee.json; }
+
+# pay BALANCE: pays 1.00, and checks the balance that a quorum then reports.
+pay() {
+  prints . wallet pay --to "$payee" --amount 1
+  prints "(^| )$1 EUR" wallet balance
+}
+
+# An invocation id changes whenever its unit starts.
+invocations() { at "$1" systemctl show --property=Id,InvocationID --value 'meshpay-*' | xargs -n 2 | grep -v backup.service | sort; }
+files() { at "$1" sh -c "find $2 -type f -exec sha256sum {} + | sort"; }
+has_backup() { at desk cat /var/lib/meshpay/backup-status.json | jq --exit-status '.lastSuccessMillis and .problem == null'; }
+
+mount -t tmpfs tmpfs /run
+ip link add machines up type bridge
+ip link add visitors up type bridge
+prepare_host
+step 'booting five machines and a phone, and installing the package'
+for machine in phone "${machines[@]}"; do wipe "$machine"; done
+switch_on phone "${machines[@]}"
+for machine in "${machines[@]}"; do install_package "$machine"; done
+
+step 'building the site and installing its bundles'
+write_site_file "[network]
+link = \"cable\"
+interface = \"eth0\"
+[backup]
+everyMinutes = 1
+directory = \"$site/backups\"
+[[machine]]
+name = \"desk\"
+roles = [\"gateway\", \"desk\", \"access-point\"]
+visitorCable = \"eth1\"
+$(printf '[[machine]]\nname = "%s"\nroles = ["authority"]\n' "${authorities[@]}")"
+prints . at desk meshpay site build
+cp "$host$site/bundles/west.zip" "$host$site/copy.zip"
+pristine=$(files desk '/etc /var/lib/meshpay')
+prints 'enable .*meshpay-gateway@gateway-1' install_bundle desk --dry-run
+[ "$(files desk '/etc /var/lib/meshpay')" = "$pristine" ] || fail 'the dry run changed files'
+for machine in "${machines[@]}"; do prints 'is set up' install_bundle "$machine"; done
+refuses 'this machine is north, not east' at north meshpay site install bundles/east.zip
+await_site
+
+step 'a top-up and a payment'
+visitor=$(at north meshpay wallet create --wallet visitor.wallet --json | jq -r .address)
+payee=$(at north meshpay wallet create --wallet payee.wallet --json | jq -r .address)
+wait_for 'the top-up has arrived' top_up 1 "$visitor" 2000
+pay 19.00
+
+step 'a repeated installation restarts nothing, and a newer bundle only the gateway'
+for machine in desk north; do
+  before=$(invocations $machine)
+  prints '^Nothing needs to change' install_bundle $machine
+  [ "$(invocations $machine)" = "$before" ] || fail "a unit of $machine was restarted"
+done
+sed -i 's/^feePercent = 5/feePercent = 6/' "$host$site/site.toml"
+prints . at desk meshpay site build
+prints '^  restart meshpay-gateway@gateway-1.service$' install_bundle desk
+wait_for 'the timer has taken a backup' has_backup
+
+step 'cutting the power of all machines; the desk returns first'
+cut_power
+switch_on phone desk
+wait_for 'the desk runs without authorities' at desk systemctl is-active meshpay-web@web-1
+switch_on west south east north
+await_site
+pay 18.00
+wait_for 'the top-up has arrived' top_up 2 "$visitor" 500
+prints . at north meshpay site check --roots fullchain.pem
+
+step 'a wiped authority stays off'
+replace_machine west
+refuses 'was installed on another machine' install_bundle west
+prints 'is set up' at west meshpay site install copy.zip
+wait_for 'the witnesses have refused it' at west test -e /var/lib/meshpay/authority-4/refused
+refuses 'authority-4 stays off' at west meshpay site install copy.zip
+at west test ! -e /var/lib/meshpay/authority-4/authority.key.used || fail 'the wiped authority has started'
+machines=(desk north east south)
+
+step 'restoring a backup that lacks a top-up, on the desk and then on a replacement'
+at desk systemctl stop meshpay-backup.timer
+number=$(at desk meshpay site backup --json | jq .number)
+wait_for 'the top-up has arrived' top_up 3 "$visitor" 300
+prints 'are restored' at desk meshpay site restore
+replace_machine desk
+refuses 'add --replacement' at desk meshpay site restore backups
+prints 'are restored' at desk meshpay site restore backups --number "$number" --replacement
+await_site
+wait_for 'the repeated top-up is recognized' top_up 3 "$visitor" 300
+wait_for 'the top-up has arrived' top_up 4 "$visitor" 100
+pay 26.00
+
+step 'undoing the set-up keeps the data, and installing again resumes'
+prints 'is removed' at desk meshpay site install --undo
+[ -z "$(at desk systemctl list-units --no-legend 'meshpay-*')" ] || fail 'units are left'
+[ -z "$(at desk ip -4 address show scope global)" ] || fail 'addresses are left'
+at desk sh -c '! grep -rl "site install" /etc' || fail 'settings are left'
+prints 'is set up' install_bundle desk
+await_site
+wait_for 'the top-up has arrived' top_up 5 "$visitor" 100
+pay 26.00
+step 'all tests passed'
