@@ -13,7 +13,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.zip.CRC32;
 import java.util.zip.CheckedInputStream;
@@ -44,7 +46,7 @@ final class BackupArchive {
       try (FileChannel channel = FileChannel.open(draft, StandardOpenOption.WRITE);
           OutputStream out = new BufferedOutputStream(Channels.newOutputStream(channel));
           ZipOutputStream zip = new ZipOutputStream(out)) {
-        zip.setComment(FORMAT);
+        zip.setComment(comment(files.keySet()));
         zip.setLevel(Deflater.BEST_SPEED);
         for (Map.Entry<String, Path> file : files.entrySet()) {
           zip.putNextEntry(new ZipEntry(file.getKey()));
@@ -61,6 +63,13 @@ final class BackupArchive {
     }
   }
 
+  /** ZIP has no checksum for the names of its files, so the comment holds one. */
+  private static String comment(Collection<String> paths) {
+    CRC32 checksum = new CRC32();
+    checksum.update(String.join("\n", paths).getBytes(StandardCharsets.UTF_8));
+    return FORMAT + " " + Long.toHexString(checksum.getValue());
+  }
+
   /** Returns whether an archive can hold a file with this relative path. */
   static boolean accepts(String path) {
     return path.matches(PATH);
@@ -70,8 +79,8 @@ final class BackupArchive {
   static List<String> extract(Path archive, Path directory) throws IOException {
     List<String> paths = new ArrayList<>();
     try (ZipFile zip = new ZipFile(archive.toFile())) {
-      if (!FORMAT.equals(zip.getComment())) {
-        throw new ZipException("it is not a site backup, or a newer MeshPay has written it");
+      if (!comment(zip.stream().map(ZipEntry::getName).toList()).equals(zip.getComment())) {
+ throw new ZipException("it is damaged, is not a site backup, or is from a newer MeshPay");
       }
       for (ZipEntry entry : zip.stream().toList()) {
         if (!accepts(entry.getName()) || paths.contains(entry.getName())) {

@@ -1,8 +1,6 @@
 package io.meshpay.tools.site.install;
 
 import io.meshpay.command.CommandFailure;
-import io.meshpay.protocol.committee.CommitteeJson;
-import io.meshpay.protocol.file.CommitteeReader;
 import io.meshpay.protocol.file.DurableFiles;
 import io.meshpay.protocol.file.FailureText;
 import io.meshpay.protocol.file.FilePermissions;
@@ -174,8 +172,7 @@ public final class Installer {
     Path file = host.data().resolve(entry.path());
     if (Files.exists(file)
         && (entry.policy() == Policy.ONCE
-            || Arrays.equals(Files.readAllBytes(file), content)
-            || isLaterCommittee(file, content))) {
+            || Arrays.equals(Files.readAllBytes(file), content))) {
       return;
     }
     for (Service service : manifest.machine().services()) {
@@ -191,16 +188,6 @@ public final class Installer {
     changes.make("write " + file, () -> write(file, content));
   }
 
-  /** The services rewrite their committee file at each committee change. */
-  private static boolean isLaterCommittee(Path installed, byte[] bundled) {
-    try {
-      return installed.endsWith("committee.json")
-          && CommitteeReader.readCommittee(installed).epoch()
-              > CommitteeJson.parse(new String(bundled, StandardCharsets.UTF_8)).epoch();
-    } catch (IOException damaged) {
-      return false;
-    }
-  }
 
   private void write(Path file, byte[] content) throws IOException {
     PrivateFiles.update(file, content);
