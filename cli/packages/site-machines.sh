@@ -72,7 +72,7 @@ switch_on() {
       echo $BASHPID >"$cgroups/machines/$machine/cgroup.procs"
       exec nsenter --net="/run/netns/$machine" unshare --mount chroot "$host" systemd-nspawn --boot --machine="$machine" \
         --register=no --keep-unit --link-journal=no --resolv-conf=off --console=read-only --network-namespace-path=/proc/self/ns/net \
-        --bind="$site" --bind-ro=/srv/packages ${nspawn_options:+"$nspawn_options"}
+        --bind="$site" --bind-ro=/srv/packages "${nspawn_options[@]}"
     ) >"$disks/$machine.log" 2>&1 </dev/null &
     disown
   done
@@ -151,7 +151,9 @@ END
 top_up() {
   local login
   login=$(jq -r '.logins[] | select(.name == "cashier/cashier-1").code' "$host$site/keys/logins.json")
-  at phone curl --silent --show-error --fail-with-body --max-time 60 --cacert fullchain.pem --oauth2-bearer "$login" \
+  at phone curl --silent --show-error --fail-with-body --max-time 60 --cacert fullchain.pem --oauth2-bearer "$login" "${curl_options[@]}" \
     --json "$(printf '{"key": "%032d", "address": "%s", "units": "%s"}' "$@")" https://$domain/api/desk/top-up |
     jq --exit-status .arrived
 }
+
+has_backup() { at desk cat /var/lib/meshpay/backup-status.json | jq --exit-status '.lastSuccessMillis and .problem == null'; }

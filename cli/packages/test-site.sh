@@ -84,7 +84,6 @@ pay() {
 # An invocation id changes whenever its unit starts.
 invocations() { at "$1" systemctl show --property=Id,InvocationID --value 'meshpay-*' | xargs -n 2 | grep -v backup.service | sort; }
 files() { at "$1" sh -c "find $2 -type f -exec sha256sum {} + | sort"; }
-has_backup() { at desk cat /var/lib/meshpay/backup-status.json | jq --exit-status '.lastSuccessMillis and .problem == null'; }
 
 mount -t tmpfs tmpfs /run
 ip link add machines up type bridge

@@ -9,13 +9,13 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.zip.CRC32;
 import java.util.zip.CheckedInputStream;
@@ -80,7 +80,7 @@ final class BackupArchive {
     List<String> paths = new ArrayList<>();
     try (ZipFile zip = new ZipFile(archive.toFile())) {
       if (!comment(zip.stream().map(ZipEntry::getName).toList()).equals(zip.getComment())) {
- throw new ZipException("it is damaged, is not a site backup, or is from a newer MeshPay");
+        throw new ZipException("it is damaged, is not a site backup, or is from a newer MeshPay");
       }
       for (ZipEntry entry : zip.stream().toList()) {
         if (!accepts(entry.getName()) || paths.contains(entry.getName())) {

@@ -171,8 +171,7 @@ public final class Installer {
       throws IOException {
     Path file = host.data().resolve(entry.path());
     if (Files.exists(file)
-        && (entry.policy() == Policy.ONCE
-            || Arrays.equals(Files.readAllBytes(file), content))) {
+        && (entry.policy() == Policy.ONCE || Arrays.equals(Files.readAllBytes(file), content))) {
       return;
     }
     for (Service service : manifest.machine().services()) {
@@ -187,7 +186,6 @@ public final class Installer {
     }
     changes.make("write " + file, () -> write(file, content));
   }
-
 
   private void write(Path file, byte[] content) throws IOException {
     PrivateFiles.update(file, content);

@@ -3,37 +3,18 @@ package io.meshpay.tools.site.install;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.meshpay.command.CommandFailure;
-import io.meshpay.command.file.StagedDirectory;
-import io.meshpay.gateway.ledger.LedgerDatabase;
-import io.meshpay.protocol.file.FilePermissions;
 import io.meshpay.testing.Seed;
-import io.meshpay.tools.setup.CommitteeCreator;
 import io.meshpay.tools.site.bundle.MachineManifest;
 import io.meshpay.tools.site.install.Admission.State;
-import io.meshpay.tools.site.install.LinuxHost.Exit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.time.InstantSource;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
-import java.util.Set;
-import java.util.TreeSet;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 final class InstallationWitnessTest {
   @TempDir private Path folder;
@@ -61,7 +42,9 @@ final class InstallationWitnessTest {
 
   private static Installation boot(int machine, Path data) throws IOException {
     MachineManifest manifest = ModelHost.manifest(ModelHost.SITE_ID, machine, Path.of("/srv"));
-    return new Installation(new InstallationWitness(data, manifest, _ -> {}), new Admission(data.resolve("authority-" + machine)));
+    return new Installation(
+        new InstallationWitness(data, manifest, _ -> {}),
+        new Admission(data.resolve("authority-" + machine)));
   }
 
   private List<Installation> witnesses() throws IOException {
@@ -107,7 +90,9 @@ final class InstallationWitnessTest {
   void aDamagedRecordGrantsNothing() throws Exception {
     Installation claimant = install(5, "key");
     for (Installation witness : witnesses()) {
-      Files.write(Files.createDirectory(witness.data().resolve("claims")).resolve("authority-5"), new byte[37]);
+      Files.write(
+          Files.createDirectory(witness.data().resolve("claims")).resolve("authority-5"),
+          new byte[37]);
       claimant.ask(witness);
     }
     assertEquals(State.REFUSED, claimant.admission.state());

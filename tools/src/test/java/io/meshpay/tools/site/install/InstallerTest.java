@@ -2,38 +2,23 @@ package io.meshpay.tools.site.install;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.command.CommandFailure;
 import io.meshpay.command.file.StagedDirectory;
-import io.meshpay.gateway.ledger.LedgerDatabase;
 import io.meshpay.protocol.file.FilePermissions;
-import io.meshpay.testing.Seed;
-import io.meshpay.tools.setup.CommitteeCreator;
 import io.meshpay.tools.site.bundle.MachineManifest;
 import io.meshpay.tools.site.install.Admission.State;
-import io.meshpay.tools.site.install.LinuxHost.Exit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.time.InstantSource;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Random;
 import java.util.Set;
-import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 final class InstallerTest {
   private static final String WEB = "meshpay-web@web-1.service";
@@ -76,14 +61,31 @@ final class InstallerTest {
   void setsUpEveryRoleAndThenChangesNothing() throws Exception {
     assertTrue(install("first").notes().getFirst().contains("once 3 of these machines"));
     assertEquals(
-        Set.of("meshpay-mesh.service", "meshpay-access-point.service", "meshpay-dns.service", "meshpay-witness.service",
-            "meshpay-authority@authority-1.service", "meshpay-gateway@gateway-1.service", WEB, "meshpay-backup.timer"),
+        Set.of(
+            "meshpay-mesh.service",
+            "meshpay-access-point.service",
+            "meshpay-dns.service",
+            "meshpay-witness.service",
+            "meshpay-authority@authority-1.service",
+            "meshpay-gateway@gateway-1.service",
+            WEB,
+            "meshpay-backup.timer"),
         machine.enabled);
     assertEquals(machine.enabled, machine.active);
-    assertHasLines("/etc/meshpay/site/hostapd.conf", "ssid2=436166c3a9202431", "channel=11", "country_code=DE");
-    assertHasLines("/etc/meshpay/site/dnsmasq.conf", "host-record=pay.example.net,10.77.0.1", "dhcp-range=10.77.0.10,10.77.15.254,255.255.240.0,1h");
-    assertHasLines("/etc/NetworkManager/conf.d/meshpay.conf", "unmanaged-devices+=interface-name:wlan0,interface-name:wlan1");
-    assertHasLines("/etc/hosts", "127.0.0.1 localhost", "10.77.0.1 pay.example.net # meshpay site install");
+    assertHasLines(
+        "/etc/meshpay/site/hostapd.conf",
+        "ssid2=436166c3a9202431",
+        "channel=11",
+        "country_code=DE");
+    assertHasLines(
+        "/etc/meshpay/site/dnsmasq.conf",
+        "host-record=pay.example.net,10.77.0.1",
+        "dhcp-range=10.77.0.10,10.77.15.254,255.255.240.0,1h");
+    assertHasLines(
+        "/etc/NetworkManager/conf.d/meshpay.conf",
+        "unmanaged-devices+=interface-name:wlan0,interface-name:wlan1");
+    assertHasLines(
+        "/etc/hosts", "127.0.0.1 localhost", "10.77.0.1 pay.example.net # meshpay site install");
     assertFalse(FilePermissions.isOpenToOthers(machine.host.data()));
 
     Map<String, String> installed = machine.snapshot();
@@ -95,7 +97,8 @@ final class InstallerTest {
   @Test
   void aDryRunListsTheSameChangesAndMakesNone() throws Exception {
     Map<String, String> before = machine.snapshot();
-    List<String> planned = new Installer(machine.host, true).install(bundle("first"), false).changes();
+    List<String> planned =
+        new Installer(machine.host, true).install(bundle("first"), false).changes();
     assertEquals(before, machine.snapshot());
     assertEquals(Set.of(), machine.enabled);
     assertFalse(Files.exists(folder.resolve("m1.zip.installed")));
@@ -118,7 +121,8 @@ final class InstallerTest {
       assertEquals(List.of(WEB), machine.restarted);
       assertEquals("edition " + programs, Files.readString(machine.data("web-1/web.toml")));
     }
-    for (String kept : List.of("authority-1/authority.key", "gateway-1/site.secret", "web-1/committee.json")) {
+    for (String kept :
+        List.of("authority-1/authority.key", "gateway-1/site.secret", "web-1/committee.json")) {
       assertEquals("first", Files.readString(machine.data(kept)));
     }
   }
@@ -169,6 +173,7 @@ final class InstallerTest {
     var _ = new Installer(machine.host, false).install(bundle("first"), true);
     var _ = install("newer");
     assertEquals(State.REPLACEMENT, new Admission(machine.data("authority-1")).state());
-    assertEquals(List.of(), new InstallationWitness(machine.host.data(), manifest, _ -> {}).claims());
+    assertEquals(
+        List.of(), new InstallationWitness(machine.host.data(), manifest, _ -> {}).claims());
   }
 }

@@ -50,11 +50,20 @@ final class ModelHost {
   ModelHost(Path root) throws IOException {
     Path data = root.resolve("var/lib/meshpay");
     host = new LinuxHost(root, data, HOME, System.getProperty("user.name"), this::run);
-    for (String directory : List.of("var/lib/meshpay", "etc", "run/systemd/system", "usr/sbin", "sys/class/net/wlan0/phy80211", "sys/class/net/wlan1/phy80211")) {
+    for (String directory :
+        List.of(
+            "var/lib/meshpay",
+            "etc",
+            "run/systemd/system",
+            "usr/sbin",
+            "sys/class/net/wlan0/phy80211",
+            "sys/class/net/wlan1/phy80211")) {
       Files.createDirectories(root.resolve(directory));
     }
     for (String program : List.of("ip", "hostapd", "dnsmasq", "wpa_supplicant")) {
-      Files.createFile(root.resolve("usr/sbin/" + program), PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+      Files.createFile(
+          root.resolve("usr/sbin/" + program),
+          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
     }
     Files.writeString(root.resolve("etc/hosts"), "127.0.0.1 localhost\n");
   }
@@ -63,9 +72,13 @@ final class ModelHost {
   static MachineManifest manifest(String siteId, int number, Path backups) {
     List<Machine> machines = new ArrayList<>();
     for (int i = 1; i <= 5; i++) {
-      Stream<String> services = i == 1 ? Stream.of("authority-1", "gateway-1", "web-1") : Stream.of("authority-" + i);
+      Stream<String> services =
+          i == 1 ? Stream.of("authority-1", "gateway-1", "web-1") : Stream.of("authority-" + i);
       machines.add(
-          new Machine("m" + i, "10.78.0." + i, i == 1 ? List.of(Role.values()) : List.of(Role.AUTHORITY),
+          new Machine(
+              "m" + i,
+              "10.78.0." + i,
+              i == 1 ? List.of(Role.values()) : List.of(Role.AUTHORITY),
               services.map(name -> new Service(name, "http://127.0.0.1:1")).toList()));
     }
     return new MachineManifest(
@@ -84,7 +97,10 @@ final class ModelHost {
         .add(MachineManifest.WITNESS_KEY_FILE, Policy.ONCE, "witness key")
         .add("authority-1/authority.key", Policy.ONCE, edition)
         .add("gateway-1/site.secret", Policy.ONCE, edition)
-        .add("gateway-1/gateway.toml", Policy.REPLACE, "wallet = \"gateway.wallet\"\ncommittee = \"committee.json\"\n")
+        .add(
+            "gateway-1/gateway.toml",
+            Policy.REPLACE,
+            "wallet = \"gateway.wallet\"\ncommittee = \"committee.json\"\n")
         .add("web-1/committee.json", Policy.ONCE, edition)
         .add("web-1/web.toml", Policy.REPLACE, edition);
   }
@@ -98,7 +114,9 @@ final class ModelHost {
     Map<String, String> files = new TreeMap<>();
     try (Stream<Path> all = Files.walk(host.root())) {
       for (Path file : all.filter(Files::isRegularFile).toList()) {
-        files.put("/" + host.root().relativize(file), Files.readString(file, StandardCharsets.ISO_8859_1));
+        files.put(
+            "/" + host.root().relativize(file),
+            Files.readString(file, StandardCharsets.ISO_8859_1));
       }
     }
     files.keySet().removeIf(path -> path.startsWith("/run/"));
@@ -111,17 +129,27 @@ final class ModelHost {
     }
     List<String> arguments = command.subList(1, command.size());
     return switch (command.getFirst()) {
-      case "systemctl" -> systemctl(command.get(1), arguments.stream().filter(each -> each.startsWith("meshpay-")).toList());
+      case "systemctl" ->
+          systemctl(
+              command.get(1),
+              arguments.stream().filter(each -> each.startsWith("meshpay-")).toList());
       case "chown", "chmod" -> LinuxHost.unpacked(host.data()).programs().run(command);
       case "sync" -> new Exit(0, "");
-      default -> arguments.get(1).equals("backup") ? gateway(arguments.subList(1, arguments.size())) : meshCommands.apply(arguments);
+      default ->
+          arguments.get(1).equals("backup")
+              ? gateway(arguments.subList(1, arguments.size()))
+              : meshCommands.apply(arguments);
     };
   }
 
   private static Exit gateway(List<String> arguments) {
     StringWriter output = new StringWriter();
     PrintWriter writer = new PrintWriter(output, true);
-    int code = new CommandLine(new GatewayCommand()).setOut(writer).setErr(writer).execute(arguments.toArray(String[]::new));
+    int code =
+        new CommandLine(new GatewayCommand())
+            .setOut(writer)
+            .setErr(writer)
+            .execute(arguments.toArray(String[]::new));
     return new Exit(code, output.toString());
   }
 

@@ -2,17 +2,14 @@ package io.meshpay.tools.site.install;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.command.CommandFailure;
-import io.meshpay.command.file.StagedDirectory;
 import io.meshpay.gateway.ledger.LedgerDatabase;
 import io.meshpay.protocol.file.FilePermissions;
 import io.meshpay.testing.Seed;
 import io.meshpay.tools.setup.CommitteeCreator;
-import io.meshpay.tools.site.bundle.MachineManifest;
 import io.meshpay.tools.site.install.Admission.State;
 import io.meshpay.tools.site.install.LinuxHost.Exit;
 import java.io.IOException;
@@ -22,10 +19,8 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
@@ -54,7 +49,9 @@ final class SiteBackupTest {
     var _ = CommitteeCreator.writeWallet(desk.data("gateway-1/gateway.wallet"), null);
     LedgerDatabase.openFile(desk.data("gateway-1/gateway.books"), () -> 0).close();
     Files.writeString(desk.data("web-1/desk.journal"), "saved");
-    Files.writeString(Files.createDirectory(desk.data("gateway-1/gateway.held")).resolve("coffee.wallet"), "saved");
+    Files.writeString(
+        Files.createDirectory(desk.data("gateway-1/gateway.held")).resolve("coffee.wallet"),
+        "saved");
   }
 
   private long backUp(long millis) throws IOException, CommandFailure {
@@ -65,7 +62,8 @@ final class SiteBackupTest {
     return JsonMapper.shared().readTree(Files.readString(desk.data(SiteBackup.STATUS_FILE)));
   }
 
-  private boolean restore(ModelHost machine, boolean isReplacement) throws IOException, CommandFailure {
+  private boolean restore(ModelHost machine, boolean isReplacement)
+      throws IOException, CommandFailure {
     return new SiteRestore(machine.host, _ -> {}).run(folder.resolve("stick"), null, isReplacement);
   }
 
@@ -78,8 +76,17 @@ final class SiteBackupTest {
     Set<String> paths = new TreeSet<>(BackupArchive.extract(kept.getLast(), folder.resolve("out")));
     paths.remove("gateway-1/gateway.wallet.history");
     assertEquals(
-        Set.of("ledger", "machine.json", "witness.key", "gateway-1/gateway.toml", "gateway-1/gateway.wallet", "gateway-1/site.secret",
-            "gateway-1/gateway.held/coffee.wallet", "web-1/committee.json", "web-1/desk.journal", "web-1/web.toml"),
+        Set.of(
+            "ledger",
+            "machine.json",
+            "witness.key",
+            "gateway-1/gateway.toml",
+            "gateway-1/gateway.wallet",
+            "gateway-1/site.secret",
+            "gateway-1/gateway.held/coffee.wallet",
+            "web-1/committee.json",
+            "web-1/desk.journal",
+            "web-1/web.toml"),
         paths);
     assertEquals(1_000, status().path("lastSuccessMillis").asLong());
     assertTrue(status().path("problem").isNull());
@@ -104,7 +111,10 @@ final class SiteBackupTest {
     List<String> steps = new ArrayList<>();
     desk.meshCommands =
         command -> {
-          steps.add(command.get(1) + (desk.active.contains(GATEWAY) ? " with" : " without") + " the gateway");
+          steps.add(
+              command.get(1)
+                  + (desk.active.contains(GATEWAY) ? " with" : " without")
+                  + " the gateway");
           assertFalse(desk.active.contains("meshpay-web@web-1.service"));
           return new Exit(0, "");
         };
@@ -120,7 +130,8 @@ final class SiteBackupTest {
     var _ = backUp(0);
     ModelHost spare = new ModelHost(folder.resolve("spare"));
     Map<String, String> before = spare.snapshot();
-    assertEquals("NOT_THE_GATEWAY", assertThrows(CommandFailure.class, () -> restore(spare, false)).code());
+    assertEquals(
+        "NOT_THE_GATEWAY", assertThrows(CommandFailure.class, () -> restore(spare, false)).code());
     assertEquals(before, spare.snapshot());
 
     spare.meshCommands = _ -> new Exit(1, "the history is incomplete");
