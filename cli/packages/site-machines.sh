@@ -81,14 +81,14 @@ switch_on() {
   done
 }
 
-# Kills all processes of a machine, or without an argument those of all machines, at once (cgroup.kill in Linux's cgroup-v2.rst).
+# Kills all processes of a machine, or with an empty name those of all machines, at once (cgroup.kill in Linux's cgroup-v2.rst).
 cut_power() {
-  local group=$cgroups/machines/${1:-}
+  local group=$cgroups/machines/$1
   echo 1 >"$group/cgroup.kill"
   wait_for 'the processes are dead' grep -q 'populated 0' "$group/cgroup.events"
   find "$group" -depth -type d -delete
   mkdir -p "$cgroups/machines"
-  rm -rf "$host/run/systemd/nspawn/unix-export/${1:-}"
+  rm -rf "$host/run/systemd/nspawn/unix-export/$1"
 }
 
 # at MACHINE COMMAND...: runs a command as root in the directory of the organiser's USB stick, which all machines share.

@@ -79,7 +79,7 @@ pays 1
 step 'a top-up has crossed the access point and the mesh'
 
 step 'cutting the power, and booting with a clock that is years behind'
-cut_power
+cut_power ""
 date --set='2021-01-01' >/dev/null
 switch_on phone north desk
 # The phone would reject a certificate from the future, but real phones know the date.

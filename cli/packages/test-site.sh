@@ -133,7 +133,7 @@ prints '^  restart meshpay-gateway@gateway-1.service$' install_bundle desk
 wait_for 'the timer has taken a backup' has_backup
 
 step 'cutting the power of all machines; the desk returns first'
-cut_power
+cut_power ""
 switch_on phone desk
 wait_for 'the desk runs without authorities' at desk systemctl is-active meshpay-web@web-1
 switch_on west south east north
