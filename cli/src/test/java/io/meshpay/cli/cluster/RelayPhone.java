@@ -19,6 +19,7 @@ import io.meshpay.protocol.message.ConfirmationResponse;
 import io.meshpay.protocol.message.ErrorMessage;
 import io.meshpay.protocol.message.Message;
 import io.meshpay.protocol.message.MessageCodec;
+import io.meshpay.protocol.message.PayoutRequest;
 import io.meshpay.protocol.message.Settlement;
 import io.meshpay.protocol.message.SettlementResponse;
 import io.meshpay.protocol.message.TransferRequest;
@@ -27,6 +28,7 @@ import io.meshpay.protocol.message.VoidRequest;
 import io.meshpay.protocol.message.WithdrawalRequest;
 import io.meshpay.protocol.message.WithdrawalResponse;
 import io.meshpay.protocol.order.Order;
+import io.meshpay.protocol.order.PayoutDetails;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.protocol.value.PublicKey;
@@ -60,7 +62,7 @@ import org.jspecify.annotations.Nullable;
  * A phone at a web node, with the payment flow of docs/protocol.md. It repeats each request until
  * it succeeds, on a new WebSocket if necessary. Not thread-safe.
  */
-final class RelayPhone implements AutoCloseable {
+public final class RelayPhone implements AutoCloseable {
   private static final int TOKEN = 1;
   private static final int NODE_BYTES = 2;
   private static final int REQUEST_ID = NODE_BYTES + 8;
@@ -78,7 +80,7 @@ final class RelayPhone implements AutoCloseable {
   private @Nullable WebSocket socket;
   private int connections;
 
-  RelayPhone(HttpClient http, String origin, Committee committee) {
+  public RelayPhone(HttpClient http, String origin, Committee committee) {
     this.http = http;
     this.committee = committee;
     this.origin = origin;
@@ -207,7 +209,7 @@ final class RelayPhone implements AutoCloseable {
   }
 
   /** Waits until a quorum reports exactly this balance, and nothing locked. */
-  void awaitBalance(Signer owner, long units) throws InterruptedException {
+  public void awaitBalance(Signer owner, long units) throws InterruptedException {
     prove(owner);
     atQuorum(
         new AccountInfoRequest(0, owner.publicKey()),
@@ -223,9 +225,22 @@ final class RelayPhone implements AutoCloseable {
 
   Certificate pay(Signer payer, long number, PublicKey payee, long units)
       throws InterruptedException {
+    return pay(payer, number, payee, units, 0);
+  }
+
+  /** Pays with the time that the phone's clock shows. */
+  public Certificate pay(Signer payer, long number, PublicKey payee, long units, long nowMicros)
+      throws InterruptedException {
     TransferOrder order =
         TransferOrder.sign(
-            payer, committee.signingContext(), UUID.randomUUID(), payee, TOKEN, units, number, 0);
+            payer,
+            committee.signingContext(),
+            UUID.randomUUID(),
+            payee,
+            TOKEN,
+            units,
+            number,
+            nowMicros);
     return execute(order, new TransferRequest(0, committee.epoch(), order));
   }
 
@@ -233,6 +248,29 @@ final class RelayPhone implements AutoCloseable {
   Settlement withdraw(Signer payer, long number, long units, String recipient, boolean cancels)
       throws InterruptedException {
     long nowMicros = TimeUnit.MILLISECONDS.toMicros(System.currentTimeMillis());
+    Certificate certificate = lock(payer, number, units, recipient, nowMicros);
+    return end(
+        cancels
+            ? VoidRequest.sign(0, certificate, payer, committee.signingContext())
+            : new ConfirmationRequest(0, certificate));
+  }
+
+  /** Withdraws as the wallet page does, which shows bank details only to the gateway. */
+  public Settlement withdrawPrivately(
+      Signer payer, long number, long units, String recipient, long nowMicros)
+      throws InterruptedException {
+    PayoutDetails details = PayoutDetails.conceal(recipient);
+    if (details == null) {
+      return end(new ConfirmationRequest(0, lock(payer, number, units, recipient, nowMicros)));
+    }
+    Certificate certificate = lock(payer, number, units, details.commitment(), nowMicros);
+    byte[] sealed =
+        details.seal((WithdrawalOrder) certificate.order(), committee.issuers().getFirst());
+    return end(new PayoutRequest(0, sealed, certificate));
+  }
+
+  private Certificate lock(Signer payer, long number, long units, String recipient, long nowMicros)
+      throws InterruptedException {
     WithdrawalOrder order =
         WithdrawalOrder.sign(
             payer,
@@ -244,11 +282,10 @@ final class RelayPhone implements AutoCloseable {
             nowMicros,
             nowMicros + TimeUnit.HOURS.toMicros(1),
             recipient);
-    Certificate certificate = execute(order, new WithdrawalRequest(0, committee.epoch(), order));
-    Message request =
-        cancels
-            ? VoidRequest.sign(0, certificate, payer, committee.signingContext())
-            : new ConfirmationRequest(0, certificate);
+    return execute(order, new WithdrawalRequest(0, committee.epoch(), order));
+  }
+
+  private Settlement end(Message request) throws InterruptedException {
     Settlement receipt =
         atNode(
                 authorities.size(),

@@ -32,6 +32,7 @@ public record CreditTransfer(String id, Debtor debtor, LocalDateTime time, List<
   private static final String NAMESPACE = "urn:iso:std:iso:20022:tech:xsd:pain.001.001.09";
 
   private static final String EURO = "EUR";
+  private static final DateTimeFormatter SECOND = DateTimeFormatter.ofPattern("yyMMddHHmmss");
 
   /** The ISO 20022 placeholder for a mandatory value that is unknown. */
   private static final String UNKNOWN = "NOTPROVIDED";
@@ -119,6 +120,11 @@ public record CreditTransfer(String id, Debtor debtor, LocalDateTime time, List<
           .findFirst()
           .orElse(null);
     }
+  }
+
+  /** Returns the message id for an order of at least one payment. */
+  public static String newId(LocalDateTime time, List<Payment> payments) {
+    return "MP-" + SECOND.format(time) + "-" + payments.getFirst().withdrawal().id();
   }
 
   /** Serializes the order as a pain.001 XML file. */

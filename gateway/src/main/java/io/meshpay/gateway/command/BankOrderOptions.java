@@ -14,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +24,6 @@ import picocli.CommandLine.Option;
  * withdrawal is included in only one order.
  */
 final class BankOrderOptions {
-  private static final DateTimeFormatter SECOND = DateTimeFormatter.ofPattern("yyMMddHHmmss");
   private static final String BIC = "[A-Z0-9]{4}[A-Z]{2}[A-Z0-9]{2}([A-Z0-9]{3})?";
 
   @Option(
@@ -130,7 +128,7 @@ final class BankOrderOptions {
       return null;
     }
     LocalDateTime now = LocalDateTime.now(ZoneId.systemDefault());
-    String id = "MP-" + SECOND.format(now) + "-" + orderable.getFirst().withdrawal().id();
+    String id = CreditTransfer.newId(now, orderable);
     DurableFiles.keepRoom(file);
     List<Payment> ordered = new ArrayList<>();
     for (Payment each : orderable) {

@@ -55,6 +55,12 @@ public record BookedWithdrawal(
     this(id, withdrawal, endedMillis, paidMillis, reference, true, Hold.NONE);
   }
 
+  /** Returns a copy with another recipient. */
+  public BookedWithdrawal withRecipient(String to) {
+    return new BookedWithdrawal(
+        id, withdrawal.withRecipient(to), endedMillis, paidMillis, reference, isAcknowledged, hold);
+  }
+
   public State state() {
     if (hold == Hold.CONTRADICTED) {
       return State.CONTRADICTED;

@@ -1,0 +1,228 @@
+package io.meshpay.cli.event;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.meshpay.cli.CommandRun;
+import io.meshpay.cli.cluster.LauncherEnvironment;
+import io.meshpay.cli.cluster.RelayPhone;
+import io.meshpay.client.committee.CommitteeFile;
+import io.meshpay.mesh.FreePorts;
+import io.meshpay.testing.Await;
+import io.meshpay.tools.harness.JavaCommand;
+import io.meshpay.tools.site.bundle.Bundle;
+import io.meshpay.tools.site.bundle.MachineManifest;
+import io.meshpay.tools.site.bundle.MachineManifest.Service;
+import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * A site that {@code site build} has made, with each service in its own process. The processes
+ * share a wall clock that the test sets, through libfaketime.
+ */
+final class EventSite implements AutoCloseable {
+  static final String GATEWAY = "gateway-1";
+  static final String WEB = "web-1";
+
+  private static final List<String> MACHINES = List.of("north", "east", "south", "west", "desk");
+  private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+
+  /** An HTTP response; status 0 if there was none. */
+  record Response(int status, JsonNode json) {
+    String code() {
+      return json.path("code").asString("");
+    }
+  }
+
+  private final Path directory;
+  private final MachineManifest manifest;
+  private final Map<String, JsonNode> logins = new HashMap<>();
+  private final Map<String, Process> processes = new HashMap<>();
+  private final HttpClient http =
+      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+  private volatile long clockOffsetSeconds;
+
+  /**
+   * Builds the site and unpacks its bundles.
+   *
+   * @param event the part of {@code site.toml} that is not about machines
+   */
+  EventSite(Path organiser, String event) throws IOException {
+    LauncherEnvironment.emulate();
+    StringBuilder toml = new StringBuilder(event);
+    toml.append("[web]\ndomain = \"localhost\"\n[network]\nlink = \"loopback\"\n");
+    toml.append("firstPort = %d\n".formatted(FreePorts.onLoopback(1).getFirst()));
+    for (String machine : MACHINES) {
+      String roles = machine.equals("desk") ? "'gateway', 'desk', 'access-point'" : "'authority'";
+      toml.append("[[machine]]\nname = '%s'\nroles = [%s]\n".formatted(machine, roles));
+    }
+    Files.writeString(organiser.resolve("site.toml"), toml);
+    CommandRun.runJson(0, "site", "build", "--dir", organiser.toString());
+    directory = organiser.resolve("installed");
+    for (String machine : MACHINES) {
+      Bundle.read(organiser.resolve("bundles/" + machine + ".zip")).unpack(directory);
+    }
+    manifest = MachineManifest.read(directory);
+    JsonMapper.shared()
+        .readTree(organiser.resolve("keys/logins.json"))
+        .path("logins")
+        .forEach(each -> logins.put(each.path("name").asString(), each));
+  }
+
+  /** Returns a field of a printed login, such as the {@code pin} of {@code till/coffee/1}. */
+  String login(String name, String field) {
+    return Objects.requireNonNull(logins.get(name), name).path(field).asString();
+  }
+
+  Path file(String name) {
+    return directory.resolve(name);
+  }
+
+  RelayPhone newPhone() throws IOException {
+    return new RelayPhone(
+        http, manifest.site().url(), CommitteeFile.read(file(WEB + "/committee.json")));
+  }
+
+  Instant now() {
+    return Instant.now().plusSeconds(clockOffsetSeconds);
+  }
+
+  /** Sets the clock, which keeps running. Processes notice it within two seconds. */
+  void setClock(Instant time) throws IOException {
+    clockOffsetSeconds = Duration.between(Instant.now(), time).toSeconds();
+    Files.writeString(file("clock.draft"), "%+d".formatted(clockOffsetSeconds));
+    Files.move(file("clock.draft"), file("clock"), StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  private Stream<Service> services() {
+    return manifest.machines().stream().flatMap(each -> each.services().stream());
+  }
+
+  /** Starts the services that are not running, and waits until all are ready. */
+  void startAll() throws Exception {
+    for (Service each : services().toList()) {
+      if (!processes.containsKey(each.directory())) {
+        processes.put(each.directory(), start(each));
+      }
+    }
+    for (Service each : services().toList()) {
+      Process process = Objects.requireNonNull(processes.get(each.directory()));
+      HttpRequest.Builder ready = HttpRequest.newBuilder(URI.create(each.statusUrl() + "/ready"));
+      poll(() -> !process.isAlive() || send(ready).status() == 200);
+      assertTrue(process.isAlive(), Files.readString(file(each.directory() + ".log")));
+    }
+  }
+
+  /** The variables are those of libfaketime's README, sections 2 and 4. */
+  private Process start(Service service) throws IOException {
+    String settings = file(service.settingsFile()).toString();
+    ProcessBuilder process =
+        new ProcessBuilder(JavaCommand.of(List.of(service.command(), "run", "--config", settings)))
+            .redirectErrorStream(true)
+            .redirectOutput(Redirect.appendTo(file(service.directory() + ".log").toFile()));
+    process
+        .environment()
+        .putAll(
+            Map.of(
+                "LD_PRELOAD", libfaketime().toString(),
+                "FAKETIME_TIMESTAMP_FILE", file("clock").toString(),
+                "FAKETIME_CACHE_DURATION", "1",
+                "FAKETIME_DONT_FAKE_MONOTONIC", "1",
+                "FAKETIME_FORCE_MONOTONIC_FIX", "0",
+                "NO_FAKE_STAT", "1"));
+    return process.start();
+  }
+
+  private static Path libfaketime() throws IOException {
+    try (Stream<Path> directories = Files.list(Path.of("/usr/lib"))) {
+      return directories
+          .map(each -> each.resolve("faketime/libfaketimeMT.so.1"))
+          .filter(Files::exists)
+          .findFirst()
+          .orElseThrow(() -> new IOException("install the Debian package libfaketime"));
+    }
+  }
+
+  /** Sends SIGKILL to a service, and waits for its end. */
+  void kill(String service) throws InterruptedException {
+    Objects.requireNonNull(processes.remove(service)).destroyForcibly().waitFor();
+  }
+
+  /** Sends one request to an API of the web node, such as {@code till/refund}. */
+  Response post(String operation, String login, Map<String, ?> body) throws InterruptedException {
+    return send(
+        HttpRequest.newBuilder(URI.create(manifest.site().url() + "/api/" + operation))
+            .header("Authorization", "Bearer " + login)
+            .header("Content-Type", "application/json")
+            .POST(BodyPublishers.ofString(JsonMapper.shared().writeValueAsString(body))));
+  }
+
+  /** Repeats a request while its outcome is unknown, as the pages do. */
+  Response attempt(String operation, String login, Map<String, ?> body) throws Exception {
+    AtomicReference<Response> last = new AtomicReference<>();
+    Await.until(
+        () -> {
+          if (last.getAndSet(post(operation, login, body)) != null) {
+            LockSupport.parkNanos(POLL_NANOS);
+          }
+          return !List.of(0, 429, 503).contains(Objects.requireNonNull(last.get()).status());
+        },
+        () -> operation + ": " + last.get());
+    return Objects.requireNonNull(last.get());
+  }
+
+  /** Makes a request that must succeed. */
+  JsonNode call(String operation, String login, Map<String, ?> body) throws Exception {
+    Response response = attempt(operation, login, body);
+    assertEquals(200, response.status(), operation + ": " + response.json());
+    return response.json();
+  }
+
+  /** Like {@link Await#until}, for a condition that costs the servers a request. */
+  static void poll(Await.Condition<Exception> condition) throws Exception {
+    Await.until(
+        () -> {
+          boolean holds = condition.holds();
+          LockSupport.parkNanos(holds ? 0 : POLL_NANOS);
+          return holds;
+        });
+  }
+
+  private Response send(HttpRequest.Builder request) throws InterruptedException {
+    try {
+      HttpResponse<String> response = http.send(request.build(), BodyHandlers.ofString());
+      String body = response.body().startsWith("{") ? response.body() : "{}";
+      return new Response(response.statusCode(), JsonMapper.shared().readTree(body));
+    } catch (IOException e) {
+      return new Response(0, JsonMapper.shared().createObjectNode().put("message", e.toString()));
+    }
+  }
+
+  @Override
+  public void close() {
+    processes.values().forEach(Process::destroyForcibly);
+    processes.values().forEach(each -> each.onExit().join());
+    http.shutdownNow();
+  }
+}
