@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 
 /**
  * Finds distinct loopback ports that are currently free for both TCP and UDP. They lie outside
@@ -48,6 +49,18 @@ public final class FreePorts {
       }
     }
     return List.copyOf(ports);
+  }
+
+  /** Finds {@code count} consecutive free ports, and returns the first. */
+  public static int consecutiveOnLoopback(int count) throws IOException {
+    for (int attempt = 0; attempt < ATTEMPTS_PER_PORT; attempt++) {
+      int first = onLoopback(1).getFirst();
+      if (first + count <= END
+          && IntStream.range(first, first + count).allMatch(FreePorts::isFree)) {
+        return first;
+      }
+    }
+    throw new IOException("found no " + count + " consecutive free ports");
   }
 
   private static boolean isFree(int port) {
