@@ -19,6 +19,8 @@ import io.meshpay.protocol.file.CommitteeUpdater;
 import io.meshpay.protocol.file.FailureText;
 import io.meshpay.web.config.Loopback;
 import io.meshpay.web.config.WebConfig;
+import io.meshpay.web.console.ConsoleApi;
+import io.meshpay.web.console.ConsoleOperation;
 import io.meshpay.web.desk.DeskApi;
 import io.meshpay.web.gateway.GatewayConnection;
 import io.meshpay.web.gateway.HeldStalls;
@@ -35,6 +37,8 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -117,6 +121,7 @@ public final class RunningWebNode implements AutoCloseable {
     NodeHttpServer site = routes.server(httpLimits(), relay::accept).configure(relay::configure);
     if (desk != null) {
       routes.addApi(site, "/api/desk/", Outcome.DESK, desk::serve);
+      routes.addApi(site, "/api/console/", Outcome.CONSOLE, openConsole(Map.of())::serve);
     }
     if (gateway != null) {
       TillApi tills = new TillApi(gateway, registry);
@@ -192,6 +197,14 @@ public final class RunningWebNode implements AutoCloseable {
             config.directory(), settings.gateway(), settings.tokenFile(), committee, registry);
     shutdown.add("desk", _ -> desk.close());
     return desk;
+  }
+
+  private ConsoleApi openConsole(Map<String, ConsoleOperation> local) throws OperatorException {
+    GatewayConnection gateway =
+        GatewayConnection.open(Objects.requireNonNull(config.deskGateway()));
+    ConsoleApi console = new ConsoleApi(config.directory(), gateway, local, registry);
+    shutdown.add("console", _ -> console.close());
+    return console;
   }
 
   private @Nullable GatewayConnection openGateway() throws OperatorException {
