@@ -7,5 +7,13 @@ import picocli.CommandLine.Command;
     name = "site",
     description = "Set up, check, settle and close an event from one file.",
     mixinStandardHelpOptions = true,
-    subcommands = {SiteInitCommand.class, SiteBuildCommand.class, SiteEraseKeysCommand.class})
+    subcommands = {
+      SiteInitCommand.class,
+      SiteBuildCommand.class,
+      SiteEraseKeysCommand.class,
+      SiteInstallCommand.class,
+      SiteBackupCommand.class,
+      SiteRestoreCommand.class,
+      SiteWitnessCommand.class
+    })
 public final class SiteCommand {}
