@@ -10,10 +10,12 @@ import picocli.CommandLine.Command;
     subcommands = {
       SiteInitCommand.class,
       SiteBuildCommand.class,
-      SiteEraseKeysCommand.class,
       SiteInstallCommand.class,
+      SiteSettleCommand.class,
+      SiteReportCommand.class,
       SiteBackupCommand.class,
       SiteRestoreCommand.class,
+      SiteEraseKeysCommand.class,
       SiteWitnessCommand.class
     })
 public final class SiteCommand {}

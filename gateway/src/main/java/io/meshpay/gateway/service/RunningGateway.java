@@ -21,6 +21,7 @@ import io.meshpay.gateway.http.HttpApi;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.RollbackMarker;
+import io.meshpay.gateway.payout.PayoutOperations;
 import io.meshpay.gateway.sales.SalesSubsystem;
 import io.meshpay.gateway.site.SiteOperations;
 import io.meshpay.gateway.status.GatewayHealthMonitor;
@@ -247,6 +248,14 @@ public final class RunningGateway implements AutoCloseable {
         SalesSubsystem.start(held.forSales(), ledger, client, System::currentTimeMillis);
     shutdown.add("sales", _ -> sales.close());
     sales.register(operations);
+    new PayoutOperations(
+            held,
+            sales,
+            ledger,
+            dependencies.marker(),
+            () -> requireVerifiedLedger(worker),
+            System::currentTimeMillis)
+        .register(operations);
     return operations;
   }
 
