@@ -6,6 +6,7 @@ import io.meshpay.authority.change.coordinator.ChangeListener;
 import io.meshpay.authority.change.coordinator.ChangeOutcome;
 import io.meshpay.authority.change.coordinator.Preflight;
 import io.meshpay.command.CommandFailure;
+import io.meshpay.command.Confirmation;
 import io.meshpay.command.Launcher;
 import io.meshpay.command.Output;
 import io.meshpay.core.change.InvalidChangeException;
@@ -180,7 +181,7 @@ final class ChangeApplyCommand extends ChangeSubcommand {
     if (!preflight.isReady()) {
       throw CommandFailure.refused("NOT_READY", "the committee is not ready; nothing was stopped");
     }
-    confirm(
+    Confirmation.ask(
         "Stop epoch %d permanently? Payments wait until the change is complete."
             .formatted(plan.epoch()));
   }

@@ -6,6 +6,7 @@ import io.meshpay.authority.command.PassphraseOption;
 import io.meshpay.authority.config.AuthorityConfig;
 import io.meshpay.cluster.change.ClusterApproval;
 import io.meshpay.command.CommandFailure;
+import io.meshpay.command.Confirmation;
 import io.meshpay.command.Output;
 import io.meshpay.core.change.InvalidChangeException;
 import io.meshpay.core.change.plan.ChangePlan;
@@ -70,7 +71,7 @@ final class ChangeApproveCommand extends ChangeSubcommand {
     describe(plan, base).forEach(output::note);
     if (!isConfirmed) {
       output.note("Compare the plan's digest with its author before you approve.");
-      confirm("Approve this plan as " + config.name() + "?");
+      Confirmation.ask("Approve this plan as " + config.name() + "?");
     }
     char[] passphrase = passphraseOption.read();
     try {

@@ -11,7 +11,6 @@ import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.file.FailureText;
 import io.meshpay.protocol.file.InputFile;
 import io.meshpay.protocol.text.SavedText;
-import java.io.Console;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,7 +18,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The error codes, plan file and confirmation prompt that the steps of a change share. */
+/** The error codes and the plan file that the steps of a change share. */
 abstract class ChangeSubcommand extends JsonCommand {
   private static final int PLAN_BYTES_MAX = 256 * 1024;
 
@@ -33,20 +32,6 @@ abstract class ChangeSubcommand extends JsonCommand {
       case OperatorException e -> CommandFailure.failed(e.getMessage());
       default -> super.failureOf(thrown);
     };
-  }
-
-  /** Asks the operator on the terminal, and returns only if the answer is yes. */
-  @SuppressWarnings("SystemConsoleNull") // Since JDK 25 it is null again without a terminal.
-  static void confirm(String question) throws CommandFailure {
-    Console console = System.console();
-    if (console == null || !console.isTerminal()) {
-      throw CommandFailure.usage(
-          "cannot ask for confirmation without a terminal; nothing was changed. Repeat the command with --yes");
-    }
-    String answer = console.readLine("%s [y/N] ", question);
-    if (answer == null || !answer.strip().matches("(?i)y(es)?")) {
-      throw CommandFailure.refused("DECLINED", "not confirmed; nothing was changed");
-    }
   }
 
   /** Describes a plan, with the digest by which operators compare their copies. */

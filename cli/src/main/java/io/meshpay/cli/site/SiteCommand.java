@@ -12,6 +12,7 @@ import picocli.CommandLine.Command;
       SiteBuildCommand.class,
       SiteInstallCommand.class,
       SiteSettleCommand.class,
+      SiteCloseCommand.class,
       SiteReportCommand.class,
       SiteBackupCommand.class,
       SiteRestoreCommand.class,

@@ -42,7 +42,8 @@ public final class LocalChange {
     StagedDirectory.deleteTree(before.config().resolveSibling("data"));
     Files.delete(before.config().resolveSibling("authority.key"));
 
-    change.run(
+    run(
+        commands,
         "plan",
         "--committee",
         committee.files().committee(),
@@ -59,8 +60,14 @@ public final class LocalChange {
                     name, directory.authorityConfig(name), before.httpHost(), before.httpPort()));
     for (AuthorityProcess other : committee.cluster().authorities()) {
       if (!other.equals(standby)) {
-        change.run(
-            "approve", "--plan", directory.plan(), "--config", other.authority().config(), "--yes");
+        run(
+            commands,
+            "approve",
+            "--plan",
+            directory.plan(),
+            "--config",
+            other.authority().config(),
+            "--yes");
       }
     }
     standby.await(() -> isInStandby(standby));
@@ -82,12 +89,13 @@ public final class LocalChange {
    * @return the same processes with the new committee
    */
   public LocalCommittee apply(Consumer<String> log) throws IOException, ClusterException {
-    log.accept(run("apply", "--dir", directory.root(), "--yes"));
+    log.accept(run(commands, "apply", "--dir", directory.root(), "--yes"));
     return new LocalCommittee(
         CommitteeReader.readCommittee(directory.committee()), old.files(), old.cluster());
   }
 
-  private String run(Object... words) throws ClusterException {
+  /** Runs a subcommand of {@code committee change} in this process, and returns what it printed. */
+  public static String run(CommandFactory commands, Object... words) throws ClusterException {
     StringWriter output = new StringWriter();
     PrintWriter writer = new PrintWriter(output, true);
     String[] arguments =

@@ -130,7 +130,7 @@ public record LinuxHost(Path root, Path data, Path home, String user, Programs p
   }
 
   /** Returns a directory's entries in order, or none if it does not exist. */
-  static List<Path> list(Path directory) throws IOException {
+  public static List<Path> list(Path directory) throws IOException {
     if (!Files.isDirectory(directory)) {
       return List.of();
     }

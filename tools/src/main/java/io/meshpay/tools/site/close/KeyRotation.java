@@ -1,0 +1,134 @@
+package io.meshpay.tools.site.close;
+
+import io.meshpay.command.CommandFactory;
+import io.meshpay.command.CommandFailure;
+import io.meshpay.core.change.InvalidChangeException;
+import io.meshpay.core.change.plan.ChangePlanJson;
+import io.meshpay.node.config.CommitteeFiles;
+import io.meshpay.node.run.OperatorException;
+import io.meshpay.protocol.committee.AuthorityMember;
+import io.meshpay.protocol.committee.Committee;
+import io.meshpay.tools.harness.AuthorityHttpClient;
+import io.meshpay.tools.harness.ClusterException;
+import io.meshpay.tools.harness.LocalChange;
+import io.meshpay.tools.setup.ChangeDirectory;
+import io.meshpay.tools.site.bundle.MachineManifest;
+import io.meshpay.tools.site.bundle.MachineManifest.Service;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Gives the authorities on the refund host new keys by a committee change. The keys on the old
+ * machines, in the bundles and on the disk are then worthless. It can be repeated at any point.
+ *
+ * @param data the directory of the services' directories
+ */
+public record KeyRotation(
+    Path data, MachineManifest manifest, CommandFactory commands, Consumer<String> progress) {
+  private static final Duration START_TIMEOUT = Duration.ofMinutes(5);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
+
+  /** Completes the change, and returns the new committee. */
+  public Committee run()
+      throws IOException, CommandFailure, OperatorException, InterruptedException {
+    ChangeDirectory change = new ChangeDirectory(data.resolve("closing-change"));
+    Map<Service, Long> epochs = awaitAuthorities();
+    if (!Files.exists(change.plan())) {
+      plan(change, List.copyOf(epochs.keySet()));
+    }
+    progress.accept("Replacing the authorities' keys.");
+    long plannedEpoch = plannedEpoch(change);
+    for (Map.Entry<Service, Long> authority : epochs.entrySet()) {
+      if (authority.getValue() == plannedEpoch) {
+        Path config = data.resolve(authority.getKey().settingsFile());
+        runStep("approve", "--plan", change.plan(), "--config", config, "--yes");
+      }
+    }
+    runStep("apply", "--dir", change.root(), "--yes");
+    return change.readCommittee();
+  }
+
+  private static long plannedEpoch(ChangeDirectory change) throws IOException {
+    try {
+      return ChangePlanJson.parse(Files.readString(change.plan())).epoch();
+    } catch (InvalidChangeException e) {
+      throw new IOException(
+          "%s is damaged; delete %s, and repeat the command"
+              .formatted(change.plan(), change.root()),
+          e);
+    }
+  }
+
+  /** Returns the epoch of each authority that can take part. The others can never vote again. */
+  private Map<Service, Long> awaitAuthorities() throws CommandFailure, InterruptedException {
+    long deadlineNanos = System.nanoTime() + START_TIMEOUT.toNanos();
+    Map<Service, Long> epochs = new LinkedHashMap<>();
+    for (Service service : manifest.machine().services()) {
+      if (service.command().equals("authority")) {
+        JsonNode status = awaitStart(service, deadlineNanos);
+        if (status.path("state").asString("").matches("VOTING|CHANGING")) {
+          epochs.put(service, status.path("epoch").asLong());
+        } else {
+          progress.accept(service.directory() + " cannot vote with its data, and is left out.");
+        }
+      }
+    }
+    if (epochs.isEmpty()) {
+      throw CommandFailure.noQuorum("no authority can vote with the data from the disk");
+    }
+    return epochs;
+  }
+
+  private static JsonNode awaitStart(Service service, long deadlineNanos)
+      throws CommandFailure, InterruptedException {
+    URI address = URI.create(service.statusUrl());
+    try (AuthorityHttpClient http =
+        new AuthorityHttpClient(RefundHostSettings.LOOPBACK, address.getPort())) {
+      while (System.nanoTime() - deadlineNanos < 0) {
+        try {
+          JsonNode status = http.status();
+          if (status.path("state").asString("").matches("VOTING|CHANGING|RECOVERING|RETIRED")) {
+            return status;
+          }
+        } catch (IOException notListening) {
+          // It is still starting, or systemd is about to restart it.
+        }
+        Thread.sleep(POLL_INTERVAL);
+      }
+    }
+    throw CommandFailure.noQuorum(
+        ("%1$s does not start. To see why, run: sudo journalctl -e -u meshpay-authority@%1$s. Then"
+                + " repeat this command")
+            .formatted(service.directory()));
+  }
+
+  private void plan(ChangeDirectory change, List<Service> voters)
+      throws CommandFailure, OperatorException {
+    Path file = RefundHostSettings.committeeFile(data, voters.getFirst());
+    List<Object> words =
+        new ArrayList<>(List.of("plan", "--committee", file, "--dir", change.root()));
+    for (AuthorityMember member : CommitteeFiles.readCommittee(file).members()) {
+      if (voters.stream().noneMatch(each -> each.directory().equals(member.name()))) {
+        words.addAll(List.of("--remove", member.name()));
+      }
+    }
+    runStep(words.toArray());
+  }
+
+  private void runStep(Object... words) throws CommandFailure {
+    try {
+      var _ = LocalChange.run(commands, words);
+    } catch (ClusterException e) {
+      throw CommandFailure.failed(e.getMessage() + "You can repeat this command");
+    }
+  }
+}

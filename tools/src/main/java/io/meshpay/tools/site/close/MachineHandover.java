@@ -1,0 +1,145 @@
+package io.meshpay.tools.site.close;
+
+import io.meshpay.authority.data.DataDirectory;
+import io.meshpay.command.CommandFailure;
+import io.meshpay.core.data.EpochDirectories;
+import io.meshpay.node.file.DirectoryLock;
+import io.meshpay.protocol.file.DurableFiles;
+import io.meshpay.tools.setup.CommitteeLayout;
+import io.meshpay.tools.site.bundle.MachineManifest;
+import io.meshpay.tools.site.bundle.MachineManifest.Service;
+import io.meshpay.tools.site.install.LinuxHost;
+import io.meshpay.web.health.SiteServices;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Closes one machine of a site. Its services are disabled before they are copied, so their keys
+ * never work in two places. Nothing is deleted, so a lost disk can be written again.
+ */
+public final class MachineHandover {
+  /** The directory that the services are moved to. An installation refuses a machine with it. */
+  static final String CLOSED = "closed";
+
+  /** The marker's text tells it from that of a real backup, which must stay one on the host. */
+  private static final byte[] NO_VOTES =
+      "The site is closed. This data continues on the refund host, and must never vote here.\n"
+          .getBytes(StandardCharsets.UTF_8);
+
+  private final Path data;
+  private final Path closed;
+  private final ServiceControl services;
+  private final MachineManifest manifest;
+
+  /**
+   * @param data the directory of the manifest and the services' directories
+   */
+  public MachineHandover(Path data, ServiceControl services) throws IOException, CommandFailure {
+    if (!Files.exists(data.resolve(MachineManifest.FILE))) {
+      throw CommandFailure.refused(
+          "NOT_INSTALLED", "no site is installed here; to make this the refund host, add --host");
+    }
+    this.data = data;
+    this.services = services;
+    closed = data.resolve(CLOSED);
+    manifest = MachineManifest.read(data);
+    if (RefundHost.is(manifest)) {
+      throw CommandFailure.refused(
+          "ALREADY_CLOSED",
+          "this is the refund host. To end the refund period, run \"meshpay site report\", and"
+              + " then \"meshpay site install --undo\"");
+    }
+  }
+
+  public MachineManifest manifest() {
+    return manifest;
+  }
+
+  public boolean isClosed() {
+    return Files.exists(closed);
+  }
+
+  /** Closes the machine, and writes it to the disk. It can be repeated after an interruption. */
+  public void run(HandoverDisk disk) throws IOException, CommandFailure {
+    disk.requireDirectory();
+    if (disk.isClaimed(RefundHost.NAME)) {
+      throw CommandFailure.refused(
+          "ALREADY_OPENED",
+          "a refund host has been set up from this disk, and takes no further machine. To retire"
+              + " this one, name an empty directory");
+    }
+    if (!disk.claim(manifest.name(), data.resolve("handover.id"))) {
+      throw CommandFailure.refused(
+          "NAME_TAKEN",
+          "the disk holds another machine named %s, so nothing was changed. Use an empty directory for each site, and close only the machine that was in use last"
+              .formatted(manifest.name()));
+    }
+    DurableFiles.createFolders(closed);
+    services.stop();
+    for (Service service : manifest.machine().services()) {
+      Path active = data.resolve(service.directory());
+      Path retired = closed.resolve(service.directory());
+      if (Files.exists(active)) {
+        requireStopped(active.resolve(CommitteeLayout.AUTHORITY_DATA));
+        DurableFiles.move(active, retired);
+        DurableFiles.forceFolder(closed);
+        DurableFiles.forceFolder(data);
+      }
+      forbidVotes(retired.resolve(CommitteeLayout.AUTHORITY_DATA));
+    }
+    if (HandoverDisk.isNeeded(manifest.machine())) {
+      disk.write(manifest.name(), files());
+    }
+  }
+
+  /** An authority that was started by hand would go on voting after the copy. */
+  private static void requireStopped(Path ledger) throws IOException, CommandFailure {
+    String holder = Files.isDirectory(ledger) ? DirectoryLock.holder(ledger) : null;
+    if (holder != null) {
+      throw CommandFailure.refused(
+          "STILL_RUNNING",
+          "%s is in use by %s. Stop it, and repeat the command".formatted(ledger, holder));
+    }
+  }
+
+  /** Marks every epoch as a backup, on which an authority never votes. */
+  private static void forbidVotes(Path ledger) throws IOException {
+    if (Files.isDirectory(ledger)) {
+      List<Path> epochs = new ArrayList<>(LinuxHost.list(ledger.resolve(EpochDirectories.EPOCHS)));
+      epochs.add(ledger);
+      for (Path epoch : epochs) {
+        if (Files.isDirectory(epoch) && !DataDirectory.isBackup(epoch)) {
+          DurableFiles.replace(epoch.resolve(DataDirectory.BACKUP), NO_VOTES);
+        }
+      }
+    }
+  }
+
+  private Map<String, Path> files() throws IOException {
+    Map<String, Path> files = new TreeMap<>();
+    for (String name : List.of(MachineManifest.FILE, SiteServices.FILE)) {
+      files.put(name, data.resolve(name));
+    }
+    try (Stream<Path> tree = Files.walk(closed)) {
+      for (Path file : tree.filter(Files::isRegularFile).toList()) {
+        String path = closed.relativize(file).toString();
+        if (HandoverDisk.accepts(path) && !isOwnMarker(file)) {
+          files.put(path, file);
+        }
+      }
+    }
+    return files;
+  }
+
+  private static boolean isOwnMarker(Path file) throws IOException {
+    return file.endsWith(DataDirectory.BACKUP) && Arrays.equals(Files.readAllBytes(file), NO_VOTES);
+  }
+}
