@@ -22,13 +22,19 @@ async function inspect(page: Page, name: string): Promise<void> {
     await page.locator(`header button[lang=${language}]`).dispatchEvent('click');
     await page.setViewportSize(size);
     await expectAccessible(page);
-    expect.soft(await page.evaluate(() => document.documentElement.scrollWidth), name).toBe(size.width);
-    await page.screenshot({ path: test.info().outputPath(`${name}-${language}.png`), fullPage: true });
+    expect
+      .soft(await page.evaluate(() => document.documentElement.scrollWidth), name)
+      .toBe(size.width);
+    await page.screenshot({
+      path: test.info().outputPath(`${name}-${language}.png`),
+      fullPage: true,
+    });
   }
 }
 
 async function press(page: Page, ...labels: string[]): Promise<void> {
-  for (const label of labels) await page.getByRole('main').getByRole('button', { name: label, exact: true }).click();
+  for (const label of labels)
+    await page.getByRole('main').getByRole('button', { name: label, exact: true }).click();
 }
 
 async function openTab(page: Page, name: string): Promise<void> {
@@ -53,7 +59,10 @@ async function saved(page: Page, label: string): Promise<string> {
 function callAs(page: Page, link: string, path: string, body: object = {}): Promise<number> {
   const headers = { Authorization: `Bearer ${link.split('=')[1]}` };
   const request = { method: 'POST', headers, body: JSON.stringify(body) };
-  return page.evaluate(async ([path, request]) => (await fetch(path, request)).status, [path, request] as const);
+  return page.evaluate(async ([path, request]) => (await fetch(path, request)).status, [
+    path,
+    request,
+  ] as const);
 }
 
 /** Lets commands take effect, but loses their responses until the page is reloaded. */
@@ -62,13 +71,19 @@ async function loseResponse(page: Page): Promise<void> {
     const send = window.fetch;
     window.fetch = async (url, request) => {
       const response = await send(url, request);
-      if (typeof request?.body === 'string' && request.body.includes('"key"')) throw new Error('lost');
+      if (typeof request?.body === 'string' && request.body.includes('"key"'))
+        throw new Error('lost');
       return response;
     };
   });
 }
 
-async function pay(customers: Customers, visitor: Wallet, sticker: string, amount: bigint): Promise<void> {
+async function pay(
+  customers: Customers,
+  visitor: Wallet,
+  sticker: string,
+  amount: bigint,
+): Promise<void> {
   const link = parseLink(sticker, customers.committee);
   const [token] = customers.committee.tokens;
   if (link.kind !== 'address' || !token) throw new Error(`not a sticker: ${sticker}`);
@@ -103,162 +118,180 @@ async function addStall(page: Page, name: string, iban = ''): Promise<[string, s
   return [till, sticker];
 }
 
-test('an organiser runs an event from the console', { tag: '@https' }, async ({ page, site, customers }) => {
-  test.setTimeout(400_000);
-  const violations: string[] = [];
-  page.on('console', (message) => void (/Content.Security/.test(message.text()) && violations.push(message.text())));
-  await logIn(page, site);
+test(
+  'an organiser runs an event from the console',
+  { tag: '@https' },
+  async ({ page, site, customers }) => {
+    test.setTimeout(400_000);
+    const violations: string[] = [];
+    page.on(
+      'console',
+      (message) =>
+        void (/Content.Security/.test(message.text()) && violations.push(message.text())),
+    );
+    await logIn(page, site);
 
-  const [, bakerySticker] = await addStall(page, 'Bakery', 'DE02 1203 0000 0000 2020 51');
-  const [till, teaSticker] = await addStall(page, STALL);
-  await test.step('tills and limits', async () => {
-    await press(page, 'Edit');
-    await page.getByLabel('Refund limit').fill('15');
-    await press(page, 'Continue', 'Confirm', 'Done');
-    await expect(line(page, 'Refund limit per day')).toContainText('15.00');
-    await press(page, 'Add a till', 'Add a till');
-    const second = await shownCode(page);
-    await press(page, 'Done', 'Revoke: Till 1', 'Revoke', 'Done');
-    await expect(line(page, 'Till 1')).toContainText('Revoked');
-    expect(await callAs(page, till, '/api/till/login')).toBe(401);
-    expect(await callAs(page, second, '/api/till/login')).toBe(200);
-    await inspect(page, 'stall');
+    const [, bakerySticker] = await addStall(page, 'Bakery', 'DE02 1203 0000 0000 2020 51');
+    const [till, teaSticker] = await addStall(page, STALL);
+    await test.step('tills and limits', async () => {
+      await press(page, 'Edit');
+      await page.getByLabel('Refund limit').fill('15');
+      await press(page, 'Continue', 'Confirm', 'Done');
+      await expect(line(page, 'Refund limit per day')).toContainText('15.00');
+      await press(page, 'Add a till', 'Add a till');
+      const second = await shownCode(page);
+      await press(page, 'Done', 'Revoke: Till 1', 'Revoke', 'Done');
+      await expect(line(page, 'Till 1')).toContainText('Revoked');
+      expect(await callAs(page, till, '/api/till/login')).toBe(401);
+      expect(await callAs(page, second, '/api/till/login')).toBe(200);
+      await inspect(page, 'stall');
 
-    await press(page, 'Back', 'Add a stall');
-    await page.getByLabel('Name').fill('Bakery');
-    await press(page, 'Continue', 'Confirm');
-    await expect(page.getByRole('alert')).toContainText('Another stall has this name.');
-    await inspect(page, 'refused');
-    await openTab(page, 'Stalls');
-    await expect(page.getByRole('row')).toHaveCount(3);
-    await inspect(page, 'stalls');
-  });
+      await press(page, 'Back', 'Add a stall');
+      await page.getByLabel('Name').fill('Bakery');
+      await press(page, 'Continue', 'Confirm');
+      await expect(page.getByRole('alert')).toContainText('Another stall has this name.');
+      await inspect(page, 'refused');
+      await openTab(page, 'Stalls');
+      await expect(page.getByRole('row')).toHaveCount(3);
+      await inspect(page, 'stalls');
+    });
 
-  const key = SigningKey.generate();
-  const visitor = customers.wallet(key);
-  const desk = await test.step('a cashier with a float', async () => {
-    await openTab(page, 'Cash desk');
-    await press(page, 'Add a cashier');
-    await page.getByLabel('Name').fill('cashier-1');
-    await page.getByLabel('Limit').fill('500');
-    await press(page, 'Add a cashier');
-    const link = await shownCode(page);
-    const topUp = { key: randomBytes(16).toString('hex'), address: formatAddress(key.publicKey), units: '10000' };
-    expect(await callAs(page, link, '/api/desk/top-up', topUp)).toBe(200);
+    const key = SigningKey.generate();
+    const visitor = customers.wallet(key);
+    const desk = await test.step('a cashier with a float', async () => {
+      await openTab(page, 'Cash desk');
+      await press(page, 'Add a cashier');
+      await page.getByLabel('Name').fill('cashier-1');
+      await page.getByLabel('Limit').fill('500');
+      await press(page, 'Add a cashier');
+      const link = await shownCode(page);
+      const topUp = {
+        key: randomBytes(16).toString('hex'),
+        address: formatAddress(key.publicKey),
+        units: '10000',
+      };
+      expect(await callAs(page, link, '/api/desk/top-up', topUp)).toBe(200);
 
-    await press(page, 'Done', 'Move cash: cashier-1');
-    await page.getByLabel('Float').check();
-    await page.getByLabel('Amount').fill('50');
-    await inspect(page, 'move-cash');
-    await loseResponse(page);
-    await press(page, 'Continue', 'Confirm');
-    await expectScreen(page, 'Outcome unknown');
-    await inspect(page, 'unknown');
+      await press(page, 'Done', 'Move cash: cashier-1');
+      await page.getByLabel('Float').check();
+      await page.getByLabel('Amount').fill('50');
+      await inspect(page, 'move-cash');
+      await loseResponse(page);
+      await press(page, 'Continue', 'Confirm');
+      await expectScreen(page, 'Outcome unknown');
+      await inspect(page, 'unknown');
+      await page.reload();
+      await button(page, 'Repeat now').click();
+      await press(page, 'Done');
+      await expect(line(page, 'Expected')).toContainText('150.00');
+      return link;
+    });
+
+    await test.step('sales and money', async () => {
+      await openTab(page, 'Overview');
+      await expect.poll(() => visitor.state()).toMatchObject({ balances: [{ balance: 10_000n }] });
+      await pay(customers, visitor, teaSticker, 1250n);
+      await pay(customers, visitor, teaSticker, 750n);
+      await pay(customers, visitor, bakerySticker, 3000n);
+      await page.getByLabel('Business day').selectOption('Whole event');
+      await expect(line(page, STALL).getByRole('cell')).toHaveText(['2', '20.00']);
+      await expect(line(page, 'Visitors’ balances')).toContainText('50.00');
+      await press(page, 'Export');
+      expect((await saved(page, 'Every sale')).trim().split('\n')).toHaveLength(4);
+      await inspect(page, 'export');
+      await press(page, 'Back');
+      await expect(page.getByText('It adds up')).toBeVisible();
+      await inspect(page, 'overview');
+      await openTab(page, 'Money');
+      await expect(line(page, 'Cash').getByRole('cell')).toHaveText(['100.00', '0.00', '100.00']);
+      await inspect(page, 'money');
+    });
+
+    await test.step('payouts', async () => {
+      await openTab(page, 'Payouts');
+      await press(page, 'End sales', 'End sales', 'Done', 'Settle all stalls');
+      await expect(line(page, 'Payout')).toContainText('45.00');
+      await inspect(page, 'settle');
+      await press(page, 'Settle now', 'Done');
+      await expect(page.getByText('Due in cash')).toBeVisible();
+      await press(page, 'Create the bank file', 'Create the bank file');
+      const file = await saved(page, 'Save the file');
+      expect(file).toMatch(/>27\.00<[^]*DE02120300000000202051/);
+      await press(page, 'Done');
+      await expect(page.getByText('In a bank file')).toBeVisible();
+      await inspect(page, 'payouts');
+      await page.getByRole('button', { name: 'Save again' }).click();
+      await press(page, 'Confirm');
+      expect(await saved(page, 'Save the file')).toBe(file);
+      await press(page, 'Done');
+      await page.getByRole('button', { name: 'Mark as executed' }).click();
+      await press(page, 'Confirm', 'Done', `Pay in cash: ${STALL}`);
+
+      await loseResponse(page);
+      await press(page, 'Confirm');
+      await expect(page.getByText('Do not hand out the cash yet.')).toBeVisible();
+      await page.reload();
+      await button(page, 'Repeat now').click();
+      await expect(page.getByText('do not do it again')).toBeVisible();
+      await inspect(page, 'pay-cash');
+      await press(page, 'Done', `Statement: ${STALL}`);
+      await expect(line(page, 'Paid in cash').getByRole('cell')).toHaveText([
+        '20.00',
+        '0.00',
+        '2.00',
+        '18.00',
+        'Paid in cash',
+      ]);
+      await inspect(page, 'statement');
+      await press(page, 'Back', 'Final report');
+      await expect(line(page, 'To stalls by bank transfer')).toContainText('27.00');
+      await expect(line(page, 'Fees')).toContainText('5.00');
+      await inspect(page, 'final-report');
+      await page.pdf({ path: test.info().outputPath('final-report.pdf') });
+
+      await openTab(page, 'Stalls');
+      await press(page, 'Bakery', 'Close the stall', 'Close the stall', 'Done');
+      await expect(page.getByText('Closed', { exact: true })).toBeVisible();
+      await openTab(page, 'Log');
+      await expect(line(page, 'Close a stall')).toContainText('organiser');
+      await expect(line(page, 'Move cash')).toHaveCount(1);
+      await inspect(page, 'log');
+    });
+
+    await test.step('without the gateway', async () => {
+      await openTab(page, 'Money');
+      await expect(line(page, 'You owe')).toContainText('55.00');
+      await site.gateway.kill();
+      await expect(page.getByText('Not up to date')).toBeVisible();
+      await openTab(page, 'Health');
+      await expect(page.getByText('“Gateway” is down')).toBeVisible();
+      await inspect(page, 'health');
+
+      await openTab(page, 'Cash desk');
+      await press(page, 'Change the limit: cashier-1');
+      await page.getByLabel('Limit').fill('300');
+      await press(page, 'Confirm', 'Done', 'Count: cashier-1');
+      await page.getByLabel('Counted').fill('149');
+      await press(page, 'Continue', 'Confirm');
+      await expect(line(page, 'Difference')).toContainText('−1.00');
+      await press(page, 'Done');
+      await expect(page.getByText('left of 300.00')).toBeVisible();
+      await inspect(page, 'cashiers');
+      await press(page, 'Revoke: cashier-1', 'Revoke', 'Done');
+      expect(await callAs(page, desk, '/api/desk/login')).toBe(401);
+    });
+
+    await button(page, 'Log out').click();
+    await expectScreen(page, 'Console');
     await page.reload();
-    await button(page, 'Repeat now').click();
-    await press(page, 'Done');
-    await expect(line(page, 'Expected')).toContainText('150.00');
-    return link;
-  });
-
-  await test.step('sales and money', async () => {
-    await openTab(page, 'Overview');
-    await expect.poll(() => visitor.state()).toMatchObject({ balances: [{ balance: 10_000n }] });
-    await pay(customers, visitor, teaSticker, 1250n);
-    await pay(customers, visitor, teaSticker, 750n);
-    await pay(customers, visitor, bakerySticker, 3000n);
-    await page.getByLabel('Business day').selectOption('Whole event');
-    await expect(line(page, STALL).getByRole('cell')).toHaveText(['2', '20.00']);
-    await expect(line(page, 'Visitors’ balances')).toContainText('50.00');
-    await press(page, 'Export');
-    expect((await saved(page, 'Every sale')).trim().split('\n')).toHaveLength(4);
-    await inspect(page, 'export');
-    await press(page, 'Back');
-    await expect(page.getByText('It adds up')).toBeVisible();
-    await inspect(page, 'overview');
-    await openTab(page, 'Money');
-    await expect(line(page, 'Cash').getByRole('cell')).toHaveText(['100.00', '0.00', '100.00']);
-    await inspect(page, 'money');
-  });
-
-  await test.step('payouts', async () => {
-    await openTab(page, 'Payouts');
-    await press(page, 'End sales', 'End sales', 'Done', 'Settle all stalls');
-    await expect(line(page, 'Payout')).toContainText('45.00');
-    await inspect(page, 'settle');
-    await press(page, 'Settle now', 'Done');
-    await expect(page.getByText('Due in cash')).toBeVisible();
-    await press(page, 'Create the bank file', 'Create the bank file');
-    const file = await saved(page, 'Save the file');
-    expect(file).toMatch(/>27\.00<[^]*DE02120300000000202051/);
-    await press(page, 'Done');
-    await expect(page.getByText('In a bank file')).toBeVisible();
-    await inspect(page, 'payouts');
-    await page.getByRole('button', { name: 'Save again' }).click();
-    await press(page, 'Confirm');
-    expect(await saved(page, 'Save the file')).toBe(file);
-    await press(page, 'Done');
-    await page.getByRole('button', { name: 'Mark as executed' }).click();
-    await press(page, 'Confirm', 'Done', `Pay in cash: ${STALL}`);
-
-    await loseResponse(page);
-    await press(page, 'Confirm');
-    await expect(page.getByText('Do not hand out the cash yet.')).toBeVisible();
-    await page.reload();
-    await button(page, 'Repeat now').click();
-    await expect(page.getByText('do not do it again')).toBeVisible();
-    await inspect(page, 'pay-cash');
-    await press(page, 'Done', `Statement: ${STALL}`);
-    await expect(line(page, 'Paid in cash').getByRole('cell')).toHaveText(['20.00', '0.00', '2.00', '18.00', 'Paid in cash']);
-    await inspect(page, 'statement');
-    await press(page, 'Back', 'Final report');
-    await expect(line(page, 'To stalls by bank transfer')).toContainText('27.00');
-    await expect(line(page, 'Fees')).toContainText('5.00');
-    await inspect(page, 'final-report');
-    await page.pdf({ path: test.info().outputPath('final-report.pdf') });
-
-    await openTab(page, 'Stalls');
-    await press(page, 'Bakery', 'Close the stall', 'Close the stall', 'Done');
-    await expect(page.getByText('Closed', { exact: true })).toBeVisible();
-    await openTab(page, 'Log');
-    await expect(line(page, 'Close a stall')).toContainText('organiser');
-    await expect(line(page, 'Move cash')).toHaveCount(1);
-    await inspect(page, 'log');
-  });
-
-  await test.step('without the gateway', async () => {
-    await openTab(page, 'Money');
-    await expect(line(page, 'You owe')).toContainText('55.00');
-    await site.gateway.kill();
-    await expect(page.getByText('Not up to date')).toBeVisible();
-    await openTab(page, 'Health');
-    await expect(page.getByText('“Gateway” is down')).toBeVisible();
-    await inspect(page, 'health');
-
-    await openTab(page, 'Cash desk');
-    await press(page, 'Change the limit: cashier-1');
-    await page.getByLabel('Limit').fill('300');
-    await press(page, 'Confirm', 'Done', 'Count: cashier-1');
-    await page.getByLabel('Counted').fill('149');
-    await press(page, 'Continue', 'Confirm');
-    await expect(line(page, 'Difference')).toContainText('−1.00');
-    await press(page, 'Done');
-    await expect(page.getByText('left of 300.00')).toBeVisible();
-    await inspect(page, 'cashiers');
-    await press(page, 'Revoke: cashier-1', 'Revoke', 'Done');
-    expect(await callAs(page, desk, '/api/desk/login')).toBe(401);
-  });
-
-  await button(page, 'Log out').click();
-  await expectScreen(page, 'Console');
-  await page.reload();
-  await expectScreen(page, 'Console');
-  expect(violations).toEqual([]);
-  const cached = await page.evaluate(async () => {
-    await navigator.serviceWorker.ready;
-    const cache = await caches.open((await caches.keys())[0] ?? '');
-    return (await cache.keys()).map(({ url }) => url).join();
-  });
-  expect(cached).toContain('/till');
-  expect(cached).not.toContain('console');
-});
+    await expectScreen(page, 'Console');
+    expect(violations).toEqual([]);
+    const cached = await page.evaluate(async () => {
+      await navigator.serviceWorker.ready;
+      const cache = await caches.open((await caches.keys())[0] ?? '');
+      return (await cache.keys()).map(({ url }) => url).join();
+    });
+    expect(cached).toContain('/till');
+    expect(cached).not.toContain('console');
+  },
+);

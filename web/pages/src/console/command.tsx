@@ -1,6 +1,6 @@
 // Every change goes through these two screens, which store it, send it and show its outcome.
 import type { ComponentChildren, VNode } from 'preact';
-import { useEffect, useState } from 'preact/hooks';
+import { useEffect, useRef, useState } from 'preact/hooks';
 import { Button, Notice, Outcome, Screen, Spinner } from '../common/index.js';
 import type { Reply } from './api.js';
 import type { Command, StoredCommand } from './outbox.js';
@@ -86,16 +86,22 @@ export function CommandScreen(props: {
   const { api, outbox } = useSession();
   const [reply, setReply] = useState<Reply<unknown>>();
   const [isRepeat, setRepeat] = useState(props.isRepeat);
+  const isShown = useRef(true);
   const Result = resultView(command.operation);
 
   async function send(): Promise<void> {
     const next = await api.command(command.operation, { ...command.body, key: command.key });
+    // An outcome that nobody sees leaves the command unfinished, so that a banner still offers it.
+    if (!isShown.current) return;
     // A result that must be seen, such as a login code, stays retrievable until it is dismissed.
     if (next.kind === 'refused' || (next.kind === 'ok' && !Result)) await outbox.remove(command);
     if (next.kind === 'unknown') setRepeat(true);
     setReply(next);
   }
-  useEffect(() => void send(), []);
+  useEffect(() => {
+    void send();
+    return () => void (isShown.current = false);
+  }, []);
 
   async function close(): Promise<void> {
     if (reply?.kind === 'ok') await outbox.remove(command);

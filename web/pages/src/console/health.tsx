@@ -127,7 +127,9 @@ function ProblemNotice({ problem }: { problem: Problem }): VNode {
   return (
     <Notice kind={problem.severity}>
       <p>{words ?? code}</p>
-      {code === 'DESK_NOT_IN_LEDGER' && <Opens label={t.replay} screen={replay} />}
+      {['DESK_NOT_IN_LEDGER', 'WITHDRAWALS_HELD'].includes(code) && (
+        <Opens label={t.replay} screen={replay} />
+      )}
       <details>
         <summary>{t.forTechnician}</summary>
         <p lang="en">{problem.detail}</p>

@@ -26,7 +26,12 @@ final class ConsoleAccessTest {
   private static int post(TestSite site, String operation, String code, String origin)
       throws Exception {
     return site.send(
-            "POST", "/api/console/" + operation, "Authorization", "Bearer " + code, "Origin", origin)
+            "POST",
+            "/api/console/" + operation,
+            "Authorization",
+            "Bearer " + code,
+            "Origin",
+            origin)
         .statusCode();
   }
 
