@@ -104,7 +104,7 @@ test(
     const phone = await newPhone();
     const [terminal] = await Promise.all([
       site.addStall('Crêpes'),
-      openFundedWallet(phone, site, '9'),
+      openFundedWallet(phone, site, '9.00'),
     ]);
     await logIn(page, terminal, 'Crêpes');
     await site.gateway.kill();
@@ -128,7 +128,7 @@ test(
     const phone = await newPhone();
     const [terminal] = await Promise.all([
       site.addStall('Juice'),
-      openFundedWallet(phone, site, '9'),
+      openFundedWallet(phone, site, '9.00'),
     ]);
     await logIn(page, terminal, 'Juice');
     const code = await charge(page, '3');
@@ -141,6 +141,9 @@ test(
       await inspect(phone, 'wallet-ended');
       await button(phone, 'Withdraw').click();
       await expect(button(phone, /^Cash at the desk/)).toBeVisible();
+      await button(phone, 'Back').click();
+      await expect(phone.getByText('Sales have ended.')).toBeVisible();
+      await inspect(phone, 'wallet-home');
       await expect(page.getByText('Sales have ended.')).toBeVisible();
       await expect(button(page, 'Enter an amount')).toBeHidden();
       await inspect(page, 'till-ended');

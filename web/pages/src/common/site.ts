@@ -13,6 +13,8 @@ export interface Site {
   readonly committee: Committee;
   readonly stalls: Stalls;
   readonly salesEnded: boolean;
+  /** Whether the event is over, and the site only pays balances back to bank accounts. */
+  readonly refundsOnly: boolean;
   /** The addresses of stalls that the organiser has closed. */
   readonly closedStalls: readonly string[];
 }
@@ -102,13 +104,21 @@ function parseSite(siteText?: string, stallsText?: string): Site | undefined {
       demo,
       desk,
       reads,
+      refundsOnly,
       committee: file,
     } = JSON.parse(siteText ?? '') as Record<string, unknown>;
     if (typeof name !== 'string') return undefined;
     const committee = Committee.parse(file);
     const stalls = parseStalls(committee, stallsText);
     const flags = { demo: demo === true, desk: desk === true, privateReads: reads === 'owner' };
-    const site = { name, ...flags, committee, stalls, ...parseClosures(stallsText) };
+    const site = {
+      name,
+      ...flags,
+      refundsOnly: refundsOnly === true,
+      committee,
+      stalls,
+      ...parseClosures(stallsText),
+    };
     sources.set(site, { text: `${siteText}\n${stallsText}`, stallsText });
     return site;
   } catch {

@@ -16,7 +16,7 @@ import { FrozenNotice } from './frozen.js';
 import { OrderList } from './history.js';
 import type { ScreenProps } from './navigation.js';
 import { PrivacyNote } from './privacy.js';
-import { SalesEndedNotice } from './sales-ended.js';
+import { useEnding } from './sales-ended.js';
 
 const RECENT_ENTRIES = 3;
 
@@ -33,6 +33,7 @@ const useText = defineText(
     pendingHint: 'Do not pay again. The wallet finishes this when the network answers.',
     undelivered: 'Your last payment has not reached the payee yet. Keep this page open.',
     pay: 'Scan to pay',
+    scan: 'Scan a voucher or code',
     receive: 'Top up or receive',
     recent: 'Latest payments',
     history: 'History',
@@ -57,6 +58,7 @@ const useText = defineText(
       'Zahlen Sie nicht noch einmal. Das Wallet schließt den Vorgang ab, sobald das Netz antwortet.',
     undelivered: 'Ihre letzte Zahlung ist noch nicht beim Empfänger. Lassen Sie die Seite offen.',
     pay: 'Scannen und zahlen',
+    scan: 'Gutschein oder Code scannen',
     receive: 'Aufladen, empfangen',
     recent: 'Letzte Zahlungen',
     history: 'Verlauf',
@@ -73,7 +75,9 @@ const useText = defineText(
 
 export function HomeScreen({ view, navigate }: ScreenProps): VNode {
   const t = useText();
-  const hasGateway = useSite().committee.gateways.some(({ retired }) => !retired);
+  const { committee, refundsOnly } = useSite();
+  const ending = useEnding();
+  const hasGateway = committee.gateways.some(({ retired }) => !retired);
   const { order, withdrawal, sweeps } = view.pending;
   const unfinished = [order ?? [], withdrawal ?? [], sweeps].flat();
   const recent = view.entries
@@ -85,18 +89,28 @@ export function HomeScreen({ view, navigate }: ScreenProps): VNode {
     <Screen
       title={t.title}
       actions={
-        <Button
-          kind={isEmpty ? 'secondary' : 'primary'}
-          icon="scan"
-          onClick={() => navigate({ screen: 'scan' })}
-        >
-          {t.pay}
-        </Button>
+        ending ? (
+          <Button icon="bank" onClick={() => navigate({ screen: 'withdraw' })}>
+            {t.withdraw}
+          </Button>
+        ) : (
+          <Button
+            kind={isEmpty ? 'secondary' : 'primary'}
+            icon="scan"
+            onClick={() => navigate({ screen: 'scan' })}
+          >
+            {t.pay}
+          </Button>
+        )
       }
     >
       <Balance view={view} />
       {view.storage === 'failed' && <Notice kind="error">{t.storage}</Notice>}
-      <SalesEndedNotice />
+      {ending && (
+        <Notice kind="warning">
+          <strong>{ending.title}.</strong> {ending.help}
+        </Notice>
+      )}
       <FrozenNotice view={view} navigate={navigate} />
       {view.undelivered && <Notice kind="warning">{t.undelivered}</Notice>}
       {unfinished.length > 0 && (
@@ -112,14 +126,18 @@ export function HomeScreen({ view, navigate }: ScreenProps): VNode {
           <p class="muted small">{t.uncollectedHint}</p>
         </section>
       )}
-      <Button
-        kind={isEmpty ? 'primary' : 'secondary'}
-        icon="plus"
-        onClick={() => navigate({ screen: 'receive' })}
-      >
-        {t.receive}
-      </Button>
-      {hasGateway && holdings(view).length > 0 && <p class="center muted small">{t.leaving}</p>}
+      {!refundsOnly && (
+        <Button
+          kind={isEmpty && !ending ? 'primary' : 'secondary'}
+          icon="plus"
+          onClick={() => navigate({ screen: 'receive' })}
+        >
+          {t.receive}
+        </Button>
+      )}
+      {hasGateway && !ending && holdings(view).length > 0 && (
+        <p class="center muted small">{t.leaving}</p>
+      )}
       {recent.length > 0 && (
         <section class="stack" aria-label={t.recent}>
           <h2 class="section-title">{t.recent}</h2>
@@ -128,7 +146,8 @@ export function HomeScreen({ view, navigate }: ScreenProps): VNode {
       )}
       <List>
         <Row icon="history" title={t.history} onClick={() => navigate({ screen: 'history' })} />
-        {hasGateway && (
+        {ending && <Row icon="scan" title={t.scan} onClick={() => navigate({ screen: 'scan' })} />}
+        {hasGateway && !ending && (
           <Row icon="bank" title={t.withdraw} onClick={() => navigate({ screen: 'withdraw' })} />
         )}
         <Row icon="key" title={t.backup} onClick={() => navigate({ screen: 'backup' })} />

@@ -9,6 +9,8 @@ const useText = defineText(
   {
     ended: 'Sales have ended',
     endedHelp: 'The stalls no longer take payments. Withdraw the money that you have left.',
+    over: 'The event is over',
+    overHelp: 'You can send the money that you have left to a bank account.',
     closed: 'This stall is closed',
     closedHelp: 'The organiser has closed this stall, so you cannot pay it.',
     withdraw: 'Withdraw',
@@ -18,6 +20,8 @@ const useText = defineText(
     ended: 'Der Verkauf ist beendet',
     endedHelp:
       'Die Stände nehmen keine Zahlungen mehr an. Lassen Sie sich Ihr restliches Guthaben auszahlen.',
+    over: 'Die Veranstaltung ist vorbei',
+    overHelp: 'Sie können Ihr restliches Guthaben auf ein Bankkonto überweisen lassen.',
     closed: 'Dieser Stand ist geschlossen',
     closedHelp:
       'Der Veranstalter hat diesen Stand geschlossen, daher können Sie hier nicht zahlen.',
@@ -26,22 +30,31 @@ const useText = defineText(
   },
 );
 
+/** Returns why no stall sells any more, or undefined while they do. */
+export function useEnding(): { title: string; help: string } | undefined {
+  const t = useText();
+  const { salesEnded, refundsOnly } = useSite();
+  if (refundsOnly) return { title: t.over, help: t.overHelp };
+  return salesEnded ? { title: t.ended, help: t.endedHelp } : undefined;
+}
+
 /** Whether the payee is a stall that no longer sells. The list is read again, since it may be old. */
 export function useIsClosedStall(payee: Uint8Array): boolean {
-  const { stalls, salesEnded, closedStalls } = useSite();
+  const { stalls, closedStalls } = useSite();
+  const hasEnded = useEnding() !== undefined;
   useEffect(() => stallRequests.set(stallRequests.value + 1), []);
   return (
-    closedStalls.includes(formatAddress(payee)) ||
-    (salesEnded && stalls.nameOf(payee) !== undefined)
+    closedStalls.includes(formatAddress(payee)) || (hasEnded && stalls.nameOf(payee) !== undefined)
   );
 }
 
 export function ClosedStallScreen({ navigate }: { navigate: Navigate }): VNode {
   const t = useText();
   const home = (): void => navigate(HOME);
-  return useSite().salesEnded ? (
+  const ending = useEnding();
+  return ending ? (
     <Screen
-      title={t.ended}
+      title={ending.title}
       onBack={home}
       actions={
         <Button icon="bank" onClick={() => navigate({ screen: 'withdraw' })}>
@@ -49,20 +62,11 @@ export function ClosedStallScreen({ navigate }: { navigate: Navigate }): VNode {
         </Button>
       }
     >
-      <Notice kind="warning">{t.endedHelp}</Notice>
+      <Notice kind="warning">{ending.help}</Notice>
     </Screen>
   ) : (
     <Screen title={t.closed} onBack={home} actions={<Button onClick={home}>{t.done}</Button>}>
       <Notice kind="warning">{t.closedHelp}</Notice>
     </Screen>
   );
-}
-
-export function SalesEndedNotice(): VNode | null {
-  const t = useText();
-  return useSite().salesEnded ? (
-    <Notice kind="warning">
-      <strong>{t.ended}.</strong> {t.endedHelp}
-    </Notice>
-  ) : null;
 }

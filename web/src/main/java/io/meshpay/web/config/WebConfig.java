@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param reads who may read an account through the relay
  * @param desk null if this node serves no cash desk
  * @param gateway null if this node serves no tills with logins
+ * @param isRefundsOnly whether the event is over, so that visitors can only withdraw to a bank
  */
 public record WebConfig(
     Path directory,
@@ -44,10 +45,45 @@ public record WebConfig(
     Limits limits,
     Reads reads,
     @Nullable Desk desk,
-    @Nullable Gateway gateway) {
+    @Nullable Gateway gateway,
+    boolean isRefundsOnly) {
   public static final String HOST_DEFAULT = "127.0.0.1";
   public static final int HTTP_PORT_DEFAULT = 7600;
   public static final int STATUS_PORT_DEFAULT = 7601;
+
+  /** Creates the configuration of a node at a running event. */
+  public WebConfig(
+      Path directory,
+      String name,
+      Path committee,
+      @Nullable URI url,
+      boolean isDemo,
+      Listener http,
+      boolean trustsForwardedFor,
+      @Nullable Tls tls,
+      Listener status,
+      Mesh mesh,
+      Limits limits,
+      Reads reads,
+      @Nullable Desk desk,
+      @Nullable Gateway gateway) {
+    this(
+        directory,
+        name,
+        committee,
+        url,
+        isDemo,
+        http,
+        trustsForwardedFor,
+        tls,
+        status,
+        mesh,
+        limits,
+        reads,
+        desk,
+        gateway,
+        false);
+  }
 
   /** Creates the configuration of a node that serves no tills with logins. */
   public WebConfig(
@@ -205,6 +241,11 @@ public record WebConfig(
   /** Returns this configuration as commented TOML, for a file in {@link #directory}. */
   public String toToml() {
     return WebToml.write(this);
+  }
+
+  /** Returns whether cashiers work at this node. The console needs {@link #desk} for longer. */
+  public boolean hasOpenDesk() {
+    return desk != null && !isRefundsOnly;
   }
 
   /** Returns the file of stall names signed by the operator. It may not exist. */

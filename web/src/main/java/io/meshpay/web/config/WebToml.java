@@ -56,7 +56,8 @@ final class WebToml {
             limits(table.section("limits")),
             reads(table.section("privacy")),
             desk(table.section("desk"), console(table.section("console"), directory), directory),
-            gateway(table.section("gateway"), directory));
+            gateway(table.section("gateway"), directory),
+            table.flag("refundsOnly", false));
     table.rejectUnknownKeys();
     String problem = transportProblem(config);
     if (problem != null) {
@@ -215,6 +216,7 @@ final class WebToml {
     committee = %s
     %s    # what phones open. Never change it: browsers store wallets under this name
     demo = %b    # true allows plain HTTP beyond this machine; never use it with real money
+    refundsOnly = %b    # true after the event: no cash desk, and wallets offer only bank withdrawals
 
     [http]    # the pages and the relay. For phones, set host = "0.0.0.0", port = 443, url and [tls]
     host = %s
@@ -263,6 +265,7 @@ final class WebToml {
             TomlText.quoted(config.committee(), directory),
             line("url", config.url(), "https://pay.example.org", directory),
             config.isDemo(),
+            config.isRefundsOnly(),
             TomlText.quoted(config.http().host()),
             config.http().port(),
             config.trustsForwardedFor(),

@@ -119,8 +119,10 @@ public final class RunningWebNode implements AutoCloseable {
     Supplier<HeldStalls> held = stalls == null ? () -> HeldStalls.NONE : stalls::current;
     SiteRoutes routes = new SiteRoutes(mesh.vertx(), config, committee, pages, held, metrics);
     NodeHttpServer site = routes.server(httpLimits(), relay::accept).configure(relay::configure);
-    if (desk != null) {
+    if (desk != null && config.hasOpenDesk()) {
       routes.addApi(site, "/api/desk/", Outcome.DESK, desk::serve);
+    }
+    if (desk != null) {
       routes.addApi(site, "/api/console/", Outcome.CONSOLE, openConsole(Map.of())::serve);
     }
     if (gateway != null) {

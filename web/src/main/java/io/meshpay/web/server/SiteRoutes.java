@@ -116,7 +116,8 @@ final class SiteRoutes {
             .createObjectNode()
             .put("name", config.name())
             .put("demo", config.isDemo())
-            .put("desk", config.desk() != null)
+            .put("desk", config.hasOpenDesk())
+            .put("refundsOnly", config.isRefundsOnly())
             .put("reads", config.reads().text())
             .set("committee", members));
   }

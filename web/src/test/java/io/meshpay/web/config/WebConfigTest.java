@@ -48,6 +48,7 @@ final class WebConfigTest {
         EVERYTHING,
         "http.host = '::1'",
         "http.forwardedFor = true",
+        "refundsOnly = true",
         "url = 'https://pay.example.org'",
         "demo = true\nhttp.host = '0.0.0.0'\nurl = 'http://pay.lan'"
       })

@@ -52,6 +52,14 @@ final class RunningWebNodeTest {
   }
 
   @Test
+  void aRefundHostServesNoCashDesk() throws Exception {
+    try (TestSite site = TestSite.start(folder, "refundsOnly = true\n" + TestSite.desk(folder))) {
+      assertTrue(site.text("/site.json").contains("\"desk\":false,\"refundsOnly\":true"));
+      assertEquals(404, site.send("POST", "/api/desk/top-up").statusCode());
+    }
+  }
+
+  @Test
   void servesPagesAndNothingElse() throws Exception {
     try (TestSite site = TestSite.start(folder, "")) {
       assertEquals("wallet", site.text("/"));
