@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.cli.cluster.CommitteeFixture;
 import io.meshpay.cli.cluster.EmbeddedAuthorities;
-import io.meshpay.client.committee.CommitteeFile;
 import io.meshpay.client.request.PaymentRequest;
 import io.meshpay.client.request.RequestId;
 import io.meshpay.client.session.Wording;
@@ -17,15 +16,12 @@ import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.certificate.SignedLeaf;
 import io.meshpay.protocol.committee.Committee;
-import io.meshpay.protocol.committee.Endpoint;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.crypto.SigningKey;
-import io.meshpay.protocol.layout.MalformedMessageException;
 import io.meshpay.protocol.message.ConfirmationRequest;
 import io.meshpay.protocol.message.ConfirmationResponse;
 import io.meshpay.protocol.message.ErrorMessage;
 import io.meshpay.protocol.message.Message;
-import io.meshpay.protocol.message.MessageCodec;
 import io.meshpay.protocol.message.ThawRequest;
 import io.meshpay.protocol.message.TransferRequest;
 import io.meshpay.protocol.message.TransferResponse;
@@ -35,17 +31,12 @@ import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.testing.Await;
-import io.meshpay.tools.harness.LocalAuthority;
 import java.io.IOException;
-import java.net.Socket;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -77,7 +68,7 @@ final class FrozenAccountsIT {
               .path("message")
               .asString()
               .contains("committee change"));
-      changeCommittee();
+      committee = CommitteeSteps.change(fixture, folder.resolve("change"));
       assertEquals(1, wallet(1, 1, "unfreeze").path("cancelled").size());
       for (int payer : List.of(1, 2)) {
         assertEquals("unfrozen", wallet(0, payer, "unfreeze", "--yes").path("status").asString());
@@ -192,44 +183,7 @@ final class FrozenAccountsIT {
   }
 
   private Message ask(int member, Message request) {
-    Endpoint endpoint = committee.members().get(member).endpoint();
-    ByteBuffer frame = ByteBuffer.allocate(4096).order(ByteOrder.LITTLE_ENDIAN);
-    int length = MessageCodec.encode(request, new UnsafeBuffer(frame.array()), Integer.BYTES);
-    try (Socket socket = new Socket(endpoint.host(), endpoint.port())) {
-      socket.setSoTimeout(60_000);
-      socket.getOutputStream().write(frame.putInt(length).array(), 0, Integer.BYTES + length);
-      byte[] header = socket.getInputStream().readNBytes(Integer.BYTES);
-      byte[] response =
-          socket
-              .getInputStream()
-              .readNBytes(ByteBuffer.wrap(header).order(ByteOrder.LITTLE_ENDIAN).getInt());
-      return MessageCodec.decode(new UnsafeBuffer(response), 0, response.length);
-    } catch (IOException | MalformedMessageException e) {
-      throw new AssertionError(e);
-    }
-  }
-
-  private void changeCommittee() throws Exception {
-    Path change = folder.resolve("change");
-    runJson(
-        0,
-        "committee",
-        "change",
-        "plan",
-        "--committee=" + fixture.files().committee(),
-        "--dir=" + change);
-    for (LocalAuthority member : fixture.members()) {
-      runJson(
-          0,
-          "committee",
-          "change",
-          "approve",
-          "--plan=" + change.resolve("plan.json"),
-          "--config=" + member.config(),
-          "--yes");
-    }
-    runJson(0, "committee", "change", "apply", "--dir=" + change, "--yes");
-    committee = CommitteeFile.read(change.resolve("committee.json"));
+    return CommitteeSteps.ask(committee, member, request);
   }
 
   private JsonNode wallet(int exitCode, int account, String... command) {

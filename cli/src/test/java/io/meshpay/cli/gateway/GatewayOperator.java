@@ -115,10 +115,11 @@ final class GatewayOperator implements AutoCloseable {
   /** {@code gateway run} on a thread of this process. */
   final class Service implements AutoCloseable {
     private final Thread thread;
+    private final int httpPort = FreePorts.onLoopback(1).getFirst();
 
     /** Starts the gateway and returns when it accepts withdrawals. */
     Service() throws IOException {
-      String[] words = words(List.of("run", "--port=" + FreePorts.onLoopback(1).getFirst()));
+      String[] words = words(List.of("run", "--port=" + httpPort));
       CompletableFuture<String> result = new CompletableFuture<>();
       StringWriter out =
           new StringWriter() {
@@ -134,6 +135,10 @@ final class GatewayOperator implements AutoCloseable {
               .start(() -> result.complete("exit code " + meshpay.execute(words)));
       note("run -> " + result.join().strip());
       assertTrue(result.join().contains("listening"), result.join());
+    }
+
+    int httpPort() {
+      return httpPort;
     }
 
     @Override

@@ -1,0 +1,485 @@
+package io.meshpay.cli.gateway;
+
+import static io.meshpay.cli.gateway.HeldSiteFixture.LOGIN;
+import static io.meshpay.cli.gateway.HeldSiteFixture.PIN;
+import static io.meshpay.cli.gateway.HeldSiteFixture.STALL;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.meshpay.cli.cluster.CommitteeFixture;
+import io.meshpay.cli.cluster.EmbeddedAuthorities;
+import io.meshpay.client.MeshPay;
+import io.meshpay.client.flow.FlowSettings;
+import io.meshpay.client.flow.QueryOutcome;
+import io.meshpay.client.net.ClientOptions;
+import io.meshpay.client.net.CommitteeClient;
+import io.meshpay.client.request.RefundId;
+import io.meshpay.client.session.ClientCalls;
+import io.meshpay.client.wallet.DiskWalletStorage;
+import io.meshpay.client.wallet.Wallet;
+import io.meshpay.gateway.held.HeldAccount;
+import io.meshpay.gateway.held.HeldKeys;
+import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.gateway.site.SiteRefusal;
+import io.meshpay.node.run.OperatorException;
+import io.meshpay.protocol.address.Address;
+import io.meshpay.protocol.certificate.Receipt;
+import io.meshpay.protocol.crypto.SigningKey;
+import io.meshpay.protocol.message.TransferRequest;
+import io.meshpay.protocol.message.TransferResponse;
+import io.meshpay.protocol.order.Order;
+import io.meshpay.protocol.order.TransferOrder;
+import io.meshpay.protocol.order.WithdrawalOrder;
+import io.meshpay.protocol.value.PublicKey;
+import io.meshpay.testing.Await;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Tests held stall accounts against real authorities. Each test has its own site secret. */
+@Execution(ExecutionMode.SAME_THREAD)
+final class HeldStallsIT {
+  private static final int USD = 1;
+  private static final String API_TOKEN = "t".repeat(32);
+
+  @TempDir private static Path shared;
+  private static CommitteeFixture fixture;
+  private static EmbeddedAuthorities authorities;
+  private static CommitteeClient client;
+  private static ClientCalls calls;
+  private static MeshPay visitor;
+
+  @TempDir private Path folder;
+  private final String secret = HeldKeys.generateSecret();
+  private final HeldKeys keys = HeldKeys.parse(secret);
+  private final PublicKey stall = keys.stallAccount(STALL);
+  private final AtomicLong clockMillis = new AtomicLong(System.currentTimeMillis());
+
+  @BeforeAll
+  static void start() throws Exception {
+    fixture = CommitteeFixture.create(shared.resolve("committee"), 1, 2);
+    authorities = EmbeddedAuthorities.start(fixture.members());
+    ClientOptions options = ClientOptions.ofThisMachine();
+    client = CommitteeClient.open(fixture.committee(), options);
+    calls =
+        new ClientCalls(
+            client, FlowSettings.DEFAULT, options.microClock(), ClientCalls.ProgressDisplay.NONE);
+    visitor = MeshPay.open(fixture.files().wallet(1, 1), fixture.files().committee());
+  }
+
+  @AfterAll
+  static void stop() throws IOException {
+    visitor.close();
+    client.close();
+    authorities.close();
+  }
+
+  @Test
+  void refundsOnceWithinThePaymentAndTheDailyLimit() throws Exception {
+    Order small = sell(stall, "6");
+    Order large = sell(stall, "20");
+    try (HeldSiteFixture site = open("site")) {
+      assertFalse(site.refund(refund(small, 400, 1)).path("repeated").asBoolean());
+      JsonNode repeat = site.refund(withPin(refund(small, 400, 1), "0000"));
+      assertTrue(repeat.path("repeated").asBoolean());
+      assertEquals("600", repeat.path("refundRemainingUnits").asString());
+      site.assertRefundRefused("OTHER_REFUND", refund(small, 100, 1));
+      site.assertRefundRefused("MORE_THAN_PAID", refund(small, 201, 2));
+      site.assertRefundRefused("REFUND_LIMIT", refund(large, 601, 1));
+      site.assertRefundRefused("UNKNOWN_PAYMENT", refund(sell(keys.feeAccount(), "1"), 100, 1));
+      site.assertRefused("UNAUTHORIZED", "/till/refund", "d".repeat(32), refund(large, 1, 1));
+      assertEquals(2_200, balance(stall));
+
+      clockMillis.addAndGet(TimeUnit.DAYS.toMillis(1));
+      site.refund(refund(large, 601, 1));
+      List<Order> sent = site.site.accounts().withStall(STALL, HeldAccount::sent);
+      assertTrue(RefundId.isRefund(sent.get(0), small) && RefundId.isRefund(sent.get(1), large));
+      assertEquals(List.of("Coffee, Till 1", "Coffee, Till 1"), site.callersOf("refund"));
+
+      site.site.accounts().withStall(STALL, a -> a.transfer("all", keys.feeAccount(), 1_599));
+      site.assertRefundRefused("INSUFFICIENT_BALANCE", refund(small, 100, 2));
+    }
+  }
+
+  @Test
+  void concurrentRefundsStayWithinTheLimit() throws Exception {
+    Order payment = sell(stall, "50");
+    try (HeldSiteFixture site = open("site");
+        ExecutorService tills = Executors.newVirtualThreadPerTaskExecutor()) {
+      List<Callable<Boolean>> requests = new ArrayList<>();
+      for (int number : List.of(1, 1, 2, 2, 3, 3)) {
+        requests.add(() -> isPaidNow(site, refund(payment, 400, number)));
+      }
+      int paid = 0;
+      for (Future<Boolean> each : tills.invokeAll(requests)) {
+        paid += each.get() ? 1 : 0;
+      }
+      assertEquals(2, paid);
+      assertEquals(4_200, balance(stall));
+    }
+  }
+
+  private static boolean isPaidNow(HeldSiteFixture site, Map<String, ?> request) throws Exception {
+    while (true) {
+      try {
+        return !site.refund(request).path("repeated").asBoolean();
+      } catch (SiteRefusal e) {
+        assertEquals("REFUND_LIMIT", e.code());
+        return false;
+      } catch (IOException e) {
+        assertTrue(String.valueOf(e.getMessage()).contains("busy"), e.getMessage());
+      }
+    }
+  }
+
+  @Test
+  void wrongPinsLockTheTillAcrossARestart() throws Exception {
+    Map<String, ?> request = refund(sell(stall, "5"), 100, 1);
+    try (HeldSiteFixture site = open("site")) {
+      for (int guess = 0; guess < 5; guess++) {
+        Map<String, ?> wrong = withPin(request, "00000" + guess);
+        assertEquals("WRONG_PIN", assertThrows(SiteRefusal.class, () -> site.refund(wrong)).code());
+      }
+    }
+    try (HeldSiteFixture site = open("site")) {
+      site.assertRefundRefused("PIN_LOCKED", request);
+      assertEquals(500, balance(stall));
+      clockMillis.addAndGet(TimeUnit.MINUTES.toMillis(16));
+      site.refund(request);
+      assertEquals(400, balance(stall));
+    }
+  }
+
+  @Test
+  void aRefundIsPaidAndRecordedOnceAfterACrashAtEachCommit() throws Exception {
+    Order payment = sell(stall, "9");
+    int number = 0;
+    try (CrashingDriver driver = CrashingDriver.install("jdbc:sqlite:" + folder)) {
+      for (boolean hasCrashed = true; hasCrashed; ) {
+        Map<String, ?> request = refund(payment, 10, ++number);
+        try (HeldSiteFixture site = open("site")) {
+          var _ = driver.crashAt(number - 1);
+          try {
+            site.refund(request);
+          } catch (LedgerException e) {
+            assertTrue(String.valueOf(e.getMessage()).contains("simulated crash"), e.getMessage());
+          }
+        }
+        hasCrashed = driver.recover();
+        try (HeldSiteFixture site = open("site")) {
+          JsonNode result = site.refund(request);
+          assertEquals(900 - 10L * number, balance(stall));
+          assertEquals(1_000 - 10L * number, result.path("refundRemainingUnits").asLong());
+          assertFalse(site.callersOf("refund").contains("gateway"));
+        }
+      }
+    }
+    assertTrue(number > 6, "a refund has three commits");
+  }
+
+  @Test
+  void anOrderThatOnlyOneAuthorityHasSeenSurvivesTheLossOfTheDirectory() throws Exception {
+    sell(stall, "9");
+    TransferOrder lost = signAsStall("lost", 100);
+    vote(3, lost);
+    try (HeldSiteFixture site = open("restored")) {
+      site.site.restore();
+      Await.until(() -> balance(stall) == 800);
+      assertEquals(List.of(lost), site.site.accounts().withStall(STALL, HeldAccount::sent));
+    }
+  }
+
+  @Test
+  void aFrozenAccountIsThawedAndRefundsAPaymentOfAnEarlierEpoch() throws Exception {
+    Order payment = sell(stall, "9");
+    List<TransferOrder> rivals = List.of(signAsStall("site", 100), signAsStall("site", 200));
+    for (int member = 0; member < 4; member++) {
+      vote(member, rivals.get(member / 2));
+    }
+    try (HeldSiteFixture site = open("site")) {
+      var _ = CommitteeSteps.change(fixture, folder.resolve("change"));
+      site.refund(refund(payment, 50, 1));
+      assertEquals(550, balance(stall));
+    }
+  }
+
+  @Test
+  void aRollbackThatNobodyAnnouncedSuspendsRefunds() throws Exception {
+    Order payment = sell(stall, "20");
+    try (HeldSiteFixture site = open("lost")) {
+      site.refund(refund(payment, 700, 1));
+    }
+    try (HeldSiteFixture site = open("old")) {
+      assertTrue(site.refund(refund(payment, 700, 1)).path("repeated").asBoolean());
+      site.assertRefundRefused("RESTORE_UNCONFIRMED", refund(payment, 100, 2));
+      site.console("confirm-restore", Map.of());
+      site.assertRefundRefused("REFUND_LIMIT", refund(payment, 301, 2));
+      assertEquals(1_300, balance(stall));
+    }
+  }
+
+  @Test
+  void stallsFromTheConsoleAreFoundAgainAndTheirAccountsAreNotReused() throws Exception {
+    String unsold;
+    try (HeldSiteFixture site = open("lost")) {
+      sell(keys.stallAccount(addStall(site, "Tea").path("stallId").asString()), "3");
+      unsold = addStall(site, "Soup").path("stallId").asString();
+    }
+    try (HeldSiteFixture site = open("old")) {
+      Await.until(() -> site.site.stalls().size() == 2);
+      JsonNode listed = site.console("stalls", Map.of());
+      assertTrue(listed.path("restoreUnconfirmed").asBoolean());
+      assertEquals("recovered", listed.at("/stalls/1/status").asString());
+      String found = listed.at("/stalls/1/id").asString();
+      assertEquals(300, site.site.accounts().withStall(found, HeldAccount::balanceUnits));
+      assertNotEquals(unsold, addStall(site, "Cake").path("stallId").asString());
+      JsonNode edited = site.console("edit-stall", Map.of("stallId", found, "name", "Tea"));
+      assertEquals("open", edited.path("status").asString());
+    }
+    sell(keys.stallAccount(unsold), "1");
+    try (HeldSiteFixture site = open("old")) {
+      Await.until(() -> site.site.state().find(unsold) != null);
+    }
+  }
+
+  @Test
+  void theConsoleAddsAndRevokesOnce() throws Exception {
+    try (HeldSiteFixture site = open("site")) {
+      Map<String, ?> request = Map.of("key", key(), "name", " Tea ");
+      JsonNode added = site.console("add-stall", request);
+      assertEquals(added, site.console("add-stall", request));
+      String login = added.path("login").asString();
+      assertEquals("Tea", site.call("/till/login", login, Map.of()).at("/stall/name").asString());
+      String add = "/console/add-stall";
+      site.assertRefused("KEY_REUSED", add, "o", Map.of("key", request.get("key"), "name", "Bar"));
+      site.assertRefused("NAME_TAKEN", add, "o", Map.of("key", key(), "name", "COFFEE"));
+      assertThrows(IllegalArgumentException.class, () -> addStall(site, "Coffee\u200b"));
+
+      String id = added.path("stallId").asString();
+      JsonNode second = site.console("add-terminal", Map.of("key", key(), "stallId", id));
+      site.console("revoke-terminal", Map.of("terminalId", added.path("terminalId")));
+      assertEquals(added, site.console("add-stall", request));
+      site.assertRefused("UNAUTHORIZED", "/till/login", login, Map.of());
+      site.call("/till/login", second.path("login").asString(), Map.of());
+      site.console("revoke-stall", Map.of("stallId", id));
+      site.assertRefused("UNAUTHORIZED", "/till/login", second.path("login").asString(), Map.of());
+
+      site.console("end-sales", Map.of());
+      site.console("end-sales", Map.of());
+      site.assertRefused("SALES_ENDED", add, "o", Map.of("key", key(), "name", "Bar"));
+      JsonNode names = site.call("/till/stall-names", "", Map.of());
+      assertEquals(List.of("Coffee"), names.path("stalls").findValuesAsString("name"));
+      assertEquals(Address.format(keys.stallAccount(id)), names.at("/withdrawn/0").asString());
+      assertTrue(names.path("salesEnded").asBoolean());
+      assertEquals(List.of("organiser-1"), site.callersOf("end-sales"));
+    }
+  }
+
+  @Test
+  void onlyTheFirstActiveGatewayHoldsTheAccounts() throws Exception {
+    SigningKey second = keyOf(fixture.files().gatewayWallet(2));
+    String message =
+        assertThrows(
+                OperatorException.class,
+                () -> new HeldSiteFixture(folder, keys, calls, second, clockMillis::get))
+            .getMessage();
+    assertTrue(String.valueOf(message).startsWith("only gateway-1 may hold"), message);
+    assertFalse(Files.exists(folder.resolve("log")));
+  }
+
+  @Test
+  void aGatewayKeepsItsSiteThroughABackupAndARestore() throws Exception {
+    Path config = fixture.files().gatewayConfig(1);
+    Path secretFile = writePrivately(config.resolveSibling("site.secret"), secret);
+    writePrivately(config.resolveSibling("token"), API_TOKEN);
+    Files.writeString(config.resolveSibling("plan.json"), HeldSiteFixture.plan(keys).toJson());
+    Files.writeString(
+        config,
+        """
+        wallet = "gateway.wallet"
+        committee = "%s"
+        [http]
+        tokenFile = "token"
+        [site]
+        plan = "plan.json"
+        secretFile = "site.secret"
+        """
+            .formatted(fixture.files().committee()));
+    Path backup = folder.resolve("backup");
+    Map<String, ?> refund = refund(sell(stall, "20"), 700, 1);
+    JsonNode added;
+    try (GatewayOperator operator = new GatewayOperator(config, null)) {
+      try (GatewayOperator.Service gateway = operator.new Service()) {
+        operator.run("backup", "--to=" + backup);
+        added = post(gateway, "/console/add-stall", "o", Map.of("key", key(), "name", "Tea"));
+        post(gateway, "/till/refund", LOGIN, refund);
+        JsonNode till = post(gateway, "/till/login", LOGIN, Map.of()).at("/terminal/id");
+        post(gateway, "/console/revoke-terminal", "o", Map.of("terminalId", till));
+        // The second directory is empty, so only the mesh knows of the first one's payout.
+        assertEquals(payOut("first"), payOut("second"));
+        assertEquals(List.of(100L, 200L), List.of(balance(stall), balance(keys.feeAccount())));
+      }
+
+      Files.writeString(secretFile, HeldKeys.generateSecret());
+      String refusal = operator.attempt(List.of("run")).path("message").asString();
+      assertTrue(refusal.startsWith("cannot use the site secret"), refusal);
+      Files.write(
+          secretFile,
+          Files.readAllBytes(Path.of(backup + ".site-secret")),
+          StandardOpenOption.TRUNCATE_EXISTING);
+      JsonNode restored = operator.run("restore", "--from=" + backup);
+      assertEquals(1, restored.path("recoveredWithdrawals").asInt(), restored.toString());
+
+      try (GatewayOperator.Service gateway = operator.new Service()) {
+        assertEquals(
+            "UNAUTHORIZED", post(gateway, "/till/login", LOGIN, Map.of()).path("code").asString());
+        JsonNode tea = post(gateway, "/till/login", added.path("login").asString(), Map.of());
+        assertEquals("Tea", tea.at("/stall/name").asString());
+        JsonNode stalls = post(gateway, "/console/stalls", "o", Map.of());
+        assertTrue(stalls.path("restoreUnconfirmed").asBoolean());
+        assertEquals("300", stalls.at("/stalls/0/refundRemainingUnits").asString());
+      }
+    }
+  }
+
+  private List<Order> payOut(String directory) throws Exception {
+    try (HeldSiteFixture site = open(directory)) {
+      site.site.accounts().withStall(STALL, HeldAccount::sent);
+      site.console("confirm-restore", Map.of());
+      return site.site
+          .accounts()
+          .withStall(
+              STALL,
+              account -> {
+                Order fee = account.transfer("fee", keys.feeAccount(), 200);
+                Order payout = account.withdraw("payout", 1_000, "cash for the stall");
+                assertTrue(account.isSettled(assertInstanceOf(WithdrawalOrder.class, payout)));
+                return List.of(fee, payout);
+              });
+    }
+  }
+
+  /** Repeats a request while its outcome is unknown, as a till does. */
+  private static JsonNode post(
+      GatewayOperator.Service gateway, String path, String caller, Map<String, ?> body)
+      throws Exception {
+    HttpRequest request =
+        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + gateway.httpPort() + path))
+            .headers("Authorization", "Bearer " + API_TOKEN, "X-Caller", caller)
+            .POST(HttpRequest.BodyPublishers.ofString(JsonMapper.shared().writeValueAsString(body)))
+            .build();
+    List<HttpResponse<String>> responses = new ArrayList<>();
+    try (HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
+      Await.until(
+          () ->
+              responses.add(http.send(request, HttpResponse.BodyHandlers.ofString()))
+                  && responses.getLast().statusCode() != 503,
+          () -> responses.getLast().body());
+    }
+    return JsonMapper.shared().readTree(responses.getLast().body());
+  }
+
+  private static Path writePrivately(Path file, String text) throws IOException {
+    return Files.setPosixFilePermissions(
+        Files.writeString(file, text), PosixFilePermissions.fromString("rw-------"));
+  }
+
+  private HeldSiteFixture open(String directory) throws Exception {
+    SigningKey gateway = keyOf(fixture.files().gatewayWallet(1));
+    return new HeldSiteFixture(folder.resolve(directory), keys, calls, gateway, clockMillis::get);
+  }
+
+  private static SigningKey keyOf(Path wallet) throws Exception {
+    try (DiskWalletStorage storage = new DiskWalletStorage(wallet)) {
+      return Wallet.view(storage).unlock(null);
+    }
+  }
+
+  /** Signs the stall's first order with the key in the wallet of a site directory. */
+  private TransferOrder signAsStall(String directory, long units) throws Exception {
+    try (HeldSiteFixture site = open(directory)) {
+      site.site.accounts().withStall(STALL, HeldAccount::sent);
+    }
+    return TransferOrder.sign(
+        keyOf(folder.resolve(directory).resolve("held/stall-coffee.wallet")),
+        calls.committee().signingContext(),
+        UUID.randomUUID(),
+        keys.feeAccount(),
+        USD,
+        units,
+        0,
+        0);
+  }
+
+  /** Repeats the request until the authority has executed the sale that funds the order. */
+  private static void vote(int member, TransferOrder order) {
+    TransferRequest request = new TransferRequest(1, calls.committee().epoch(), order);
+    Await.until(
+        () -> CommitteeSteps.ask(calls.committee(), member, request) instanceof TransferResponse);
+  }
+
+  private static Order sell(PublicKey payee, String amount) throws Exception {
+    String receipt = visitor.pay(Address.format(payee), amount).receipt();
+    return Receipt.parse(receipt.getBytes(StandardCharsets.US_ASCII)).certificate().order();
+  }
+
+  private static long balance(PublicKey account) throws IOException {
+    return assertInstanceOf(QueryOutcome.Answered.class, calls.query(account))
+        .balance(USD)
+        .longValueExact();
+  }
+
+  private static Map<String, ?> refund(Order payment, long units, int number) {
+    return Map.of(
+        "payer", Address.format(payment.payer()),
+        "sequenceNumber", Long.toString(payment.sequenceNumber()),
+        "orderId", payment.orderId().toString(),
+        "units", Long.toString(units),
+        "number", number,
+        "pin", PIN);
+  }
+
+  private static Map<String, ?> withPin(Map<String, ?> request, String pin) {
+    Map<String, Object> changed = new HashMap<>(request);
+    changed.put("pin", pin);
+    return changed;
+  }
+
+  private static JsonNode addStall(HeldSiteFixture site, String name) throws Exception {
+    return site.console("add-stall", Map.of("key", key(), "name", name));
+  }
+
+  private static String key() {
+    return UUID.randomUUID().toString().replace("-", "");
+  }
+}
