@@ -1,6 +1,7 @@
 package io.meshpay.cli.gateway;
 
 import static io.meshpay.cli.CommandRun.runJson;
+
 import io.meshpay.cli.cluster.CommitteeFixture;
 import io.meshpay.client.committee.CommitteeFile;
 import io.meshpay.protocol.committee.Committee;

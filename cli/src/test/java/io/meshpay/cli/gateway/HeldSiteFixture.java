@@ -42,7 +42,8 @@ final class HeldSiteFixture implements AutoCloseable {
   HeldSiteFixture(
       Path directory, HeldKeys keys, ClientCalls calls, Signer gateway, LongSupplier clockMillis)
       throws Exception {
-    ledger = LedgerDatabase.openFile(Files.createDirectories(directory).resolve("books"), clockMillis);
+    ledger =
+        LedgerDatabase.openFile(Files.createDirectories(directory).resolve("books"), clockMillis);
     SiteFiles files =
         new SiteFiles(
             plan(keys),

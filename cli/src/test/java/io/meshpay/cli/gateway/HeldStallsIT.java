@@ -208,6 +208,33 @@ final class HeldStallsIT {
   }
 
   @Test
+  void aStoredOrderIsFinishedAtTheNextStartWithoutARequest() throws Exception {
+    sell(stall, "9");
+    try (CrashingDriver driver = CrashingDriver.install("jdbc:sqlite:" + folder);
+        HeldSiteFixture site = open("site")) {
+      var _ = driver.crashAt(1); // Just after the intent is committed.
+      assertThrows(
+          LedgerException.class,
+          () -> site.site.accounts().withStall(STALL, a -> a.transfer("fee", stall, 100)));
+    }
+    try (Wallet wallet =
+        Wallet.open(new DiskWalletStorage(folder.resolve("site/held/stall-coffee.wallet")))) {
+      wallet.sign(
+          wallet.unlock(null),
+          calls.committee(),
+          0,
+          UUID.randomUUID(),
+          keys.feeAccount(),
+          USD,
+          100,
+          0);
+    }
+    try (var _ = open("site")) {
+      Await.until(() -> balance(stall) == 800);
+    }
+  }
+
+  @Test
   void anOrderThatOnlyOneAuthorityHasSeenSurvivesTheLossOfTheDirectory() throws Exception {
     sell(stall, "9");
     TransferOrder lost = signAsStall("lost", 100);

@@ -48,11 +48,8 @@ final class GatewayBackup extends GatewaySubcommand {
   @Override
   protected int run(Output output) throws CommandFailure, IOException, LedgerException {
     requireNew(target);
-    SiteFiles site = ledgerOptions.site();
     Path secretCopy = Path.of(target + ".site-secret");
-    if (site != null) {
-      requireNew(secretCopy);
-    }
+    requireNew(secretCopy);
     try (PrimaryLedger ledger = ledgerOptions.openExisting()) {
       Path file = ledgerOptions.file();
       if (file != null) {
@@ -66,6 +63,8 @@ final class GatewayBackup extends GatewaySubcommand {
       }
       RollbackMarker.beside(ledgerOptions.wallet).advance(ledger);
     }
+    // Read last, so that a damaged plan or secret does not prevent a backup of the ledger.
+    SiteFiles site = ledgerOptions.site();
     ObjectNode json = Output.object().put("status", "backed_up").put("file", target.toString());
     List<String> lines = new ArrayList<>(List.of("The ledger was backed up to " + target + "."));
     if (site != null) {
