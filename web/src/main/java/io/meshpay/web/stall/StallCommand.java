@@ -1,6 +1,7 @@
 package io.meshpay.web.stall;
 
 import io.meshpay.client.committee.CommitteeFile;
+import io.meshpay.client.request.StallName;
 import io.meshpay.client.wallet.DiskWalletStorage;
 import io.meshpay.client.wallet.Wallet;
 import io.meshpay.client.wallet.WalletException;
@@ -150,7 +151,7 @@ public final class StallCommand extends WebSubcommand {
                   .formatted(each.name(), each.address()));
         }
       }
-      if (stalls.size() >= StallFile.STALLS_MAX) {
+      if (stalls.size() >= StallName.STALLS_MAX) {
         throw CommandFailure.refused(
             "TOO_MANY",
             "%s already has %d stalls; remove one first".formatted(file, stalls.size()));

@@ -19,9 +19,6 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Reads and writes {@code stalls.json}, which the web node serves as it is. */
 final class StallFile {
-  /** Every phone downloads the whole list. */
-  static final int STALLS_MAX = 1_000;
-
   private StallFile() {}
 
   /** Returns the stalls as a list that the caller may modify; empty if there is no file. */
