@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto';
+import { readFileSync, writeFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { formatLink } from '../client/src/index.js';
 import { writeCameraFile } from './fake-camera.js';
@@ -10,6 +11,7 @@ import {
   newAccount,
   openFundedWallet,
   openWallet,
+  shownCode,
   walletCode,
   withdrawCash,
 } from './wallet-page.js';
@@ -50,8 +52,9 @@ async function scan(page: Page, code: string): Promise<void> {
   await paste(page, code);
 }
 
-async function enterAmount(page: Page, amount: string): Promise<void> {
-  await expectScreen(page, 'Top-up');
+async function enterAmount(page: Page, amount: string, title = 'Top-up'): Promise<void> {
+  await expectScreen(page, title);
+  await expect(page.locator('.keypad')).toBeVisible();
   for (const key of amount)
     await page
       .locator('.keypad')
@@ -110,10 +113,14 @@ test('a double tap credits once, the wallet shows it, and the shift adds up', as
   await expect(page.getByText('Top-ups (1)')).toBeVisible();
   await expectStep(page, 'Your shift');
   await button(page, 'Close shift').click();
+  await expect(button(page, 'Close shift now')).toBeDisabled();
+  await page.getByLabel('Cash in the drawer').fill('12');
+  await expect(page.getByText(/0\.50.USD too little/)).toBeVisible();
   await expectStep(page, 'Close the shift?');
   await button(page, 'Close shift now').click();
   await expectStep(page, 'Shift closed');
   await expect(page.locator('.money-large')).toHaveText('12.50 USD');
+  await expect(page.locator('.facts')).toContainText(/Difference[-−]0\.50 USD/);
   await button(page, 'Done').click();
   await expect(page.getByText('87.50 USD')).toBeVisible();
   await button(page, 'Your shift').click();
@@ -222,4 +229,123 @@ test('of two cashiers, exactly one hands out a withdrawal', async ({ page, site,
   await button(winner, 'Back').click();
   await scan(winner, code);
   await expect(winner.getByText('Already paid out')).toBeVisible();
+});
+
+test('a mistaken top-up is questioned, and corrected once with the visitor @https', async ({
+  page,
+  site,
+  newPhone,
+}) => {
+  const visitor = newAccount();
+  const phone = await newPhone();
+  await openWallet(phone, formatLink(site.url, { kind: 'restore', seed: visitor.key.seed }));
+  const cashier = await logIn(page, site, '500');
+  await prepareTopUp(page, visitor.address, '200');
+  await expectStep(page, 'Is this right?');
+  await button(page, /^Yes, top up 200/).click();
+  await button(page, 'Confirm top-up').click();
+  await button(page, 'Done').click();
+  await expectBalance(phone, '200.00');
+
+  await expectStep(page, 'Cash desk');
+  await button(page, /Tap to correct/).click();
+  await enterAmount(page, '20', 'Correct top-up');
+  await expectStep(page, 'Correct top-up');
+  await button(page, 'Continue').click();
+  await expectStep(page, 'Visitor confirms');
+  const code = await shownCode(page, 'Code for the correction');
+  await phone.goto(code.replace(visitor.address, newAccount().address));
+  await expect(phone.getByText('top-up of another wallet')).toBeVisible();
+  await phone.goto(code);
+  await expectStep(phone, 'Correct a top-up');
+  await button(phone, /^Give back 180/).click();
+  await expectStep(phone, 'Top-up corrected');
+  await expectStep(page, 'Top-up corrected');
+  await phone.goto(code);
+  await button(phone, /^Give back 180/).click();
+  await button(phone, 'Done').click();
+  await expectBalance(phone, '20.00');
+  await button(page, 'Done').click();
+  await expect(page.getByText('480.00 USD')).toBeVisible();
+
+  // The cashier has left the code when the visitor confirms the rest.
+  await scan(page, visitor.address);
+  await button(page, 'Correct a top-up').click();
+  await button(page, /Tap to correct/).click();
+  await button(page, 'Take it all back').click();
+  const rest = await shownCode(page, 'Code for the correction');
+  await page.reload();
+  await phone.goto(rest);
+  await button(phone, /^Give back 20/).click();
+  const withdrawals = async (): Promise<LedgerEntry[]> =>
+    (
+      await site.gatewayApi<{ withdrawals: LedgerEntry[] }>(
+        `/withdrawals?address=${visitor.address}`,
+      )
+    ).withdrawals;
+  await expect.poll(withdrawals).toMatchObject([{ status: 'paid' }, { status: 'payable' }]);
+  await scan(page, visitor.address);
+  await expect(page.getByText(`a correction that ${cashier} must still finish`)).toBeVisible();
+  await expectStep(page, 'Top-up');
+  await button(page, 'Correct a top-up').click();
+  await expectScreen(page, 'Top-up corrected');
+  await button(page, 'Done').click();
+  await button(page, 'Your shift').click();
+  await expect(page.getByText('Corrections (2)')).toBeVisible();
+  await expect(page.locator('.money-large')).toHaveText('0.00 USD');
+  await expectStep(page, 'Your shift');
+  const reference = expect.stringContaining(`cashier ${cashier}`);
+  expect(await withdrawals()).toMatchObject([
+    { amount: '180.00', status: 'paid', reference },
+    { amount: '20.00', status: 'paid', reference },
+  ]);
+});
+
+test('the node enforces the balance cap, and the page asks about a repeat @https', async ({
+  page,
+  site,
+  newPhone,
+}) => {
+  const settings = readFileSync(site.webConfig, 'utf8');
+  const restartWith = async (text: string): Promise<void> => {
+    await site.web.kill();
+    writeFileSync(site.webConfig, text);
+    await site.web.start();
+  };
+  await restartWith(settings.replace('[desk]', '[desk]\nbalanceCap = "50"'));
+  try {
+    const { address } = newAccount();
+    await site.fund(address, '15.00');
+    const second = await newPhone();
+    for (const desk of [page, second]) {
+      await logIn(desk, site);
+      await prepareTopUp(desk, address, '20');
+    }
+    await button(page, 'Confirm top-up').click();
+    await button(page, 'Done').click();
+    await button(second, 'Confirm top-up').click();
+    await expect(second.getByText('more than this event allows')).toBeVisible();
+    await expectStep(second, 'Not topped up');
+    await scan(page, address);
+    await enterAmount(page, '16');
+    await expect(page.getByRole('alert')).toContainText('15.00');
+    await expectStep(page, 'Top-up');
+    await page.keyboard.press('Backspace');
+    await button(page, 'Continue').click();
+    await button(page, 'Confirm top-up').click();
+    await button(page, 'Done').click();
+
+    await prepareTopUp(page, address, '1');
+    await expect(page.getByText('This wallet already got this amount')).toBeVisible();
+    await expectStep(page, 'Is this right?');
+    await button(page, 'No, go back').click();
+    await expectScreen(page, 'Top-up');
+    expect((await creditsOf(site, address)).map(({ amount }) => amount)).toEqual([
+      '15.00',
+      '20.00',
+      '1.00',
+    ]);
+  } finally {
+    await restartWith(settings);
+  }
 });

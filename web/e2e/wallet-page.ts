@@ -116,7 +116,7 @@ export async function prepareCashWithdrawal(page: Page, amount: string): Promise
   await expectScreen(page, 'Confirm withdrawal');
 }
 
-async function shownCode(page: Page, name: string): Promise<string> {
+export async function shownCode(page: Page, name: string): Promise<string> {
   const code = page.getByRole('img', { name });
   return (await code.getAttribute('data-text')) ?? '';
 }

@@ -11,6 +11,7 @@ import {
 } from '@meshpay/client';
 import { hmac } from '@noble/hashes/hmac.js';
 import { sha256 } from '@noble/hashes/sha2.js';
+import { isCorrectionRecipient } from './correction.js';
 
 const PREFIX = 'cash:';
 const SECRET_BYTES = 16;
@@ -34,7 +35,7 @@ export function cashRecipient(key: SigningKey, orderId: string): string {
 }
 
 export function isCashRecipient(recipient: string): boolean {
-  return recipient.startsWith(PREFIX);
+  return recipient.startsWith(PREFIX) && !isCorrectionRecipient(recipient);
 }
 
 /** The code that collects the cash of this order. Anyone who sees it can collect it. */

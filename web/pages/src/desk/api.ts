@@ -5,25 +5,37 @@ import { randomBytes, toHex } from '@meshpay/client';
 const TIMEOUT_MILLIS = 20_000;
 const KEY_BYTES = 16;
 
-/** A top-up or cash-out. Repeating it with the same key moves no more money. */
+/** A top-up, cash-out or correction. Repeating it with the same key moves no more money. */
 export interface Transaction {
-  readonly kind: 'TOP_UP' | 'CASH_OUT';
+  readonly kind: 'TOP_UP' | 'CASH_OUT' | 'CORRECTION';
   readonly key: string;
   readonly address: string;
   readonly units: bigint;
-  /** Identifies the withdrawal of a cash-out; 0 for a top-up. */
+  /** Identifies the withdrawal of a cash-out or correction; 0 for a top-up. */
   readonly sequenceNumber: bigint;
   /** The visitor's pickup secret. The node needs it to start a cash-out, but not to finish one. */
   readonly secret?: string;
+  /** The key of the top-up that a correction reduces. */
+  readonly topUp?: string;
 }
 
-export type Operation = Transaction | { readonly kind: 'CLOSE_SHIFT'; readonly key: string };
+export type Operation =
+  | Transaction
+  | { readonly kind: 'CLOSE_SHIFT'; readonly key: string; readonly countedUnits?: bigint };
 
 export interface Totals {
   readonly topUps: number;
   readonly topUpUnits: bigint;
   readonly cashOuts: number;
   readonly cashOutUnits: bigint;
+  readonly corrections: number;
+  readonly correctionUnits: bigint;
+  readonly floatUnits: bigint;
+  readonly fromSafeUnits: bigint;
+  readonly toSafeUnits: bigint;
+  /** The cash that the drawer should hold. */
+  readonly expectedUnits: bigint;
+  readonly countedUnits?: bigint;
 }
 
 export interface Completed {
@@ -51,6 +63,19 @@ export interface Shift {
 
 export type Entry = Transaction & { readonly atMillis: bigint };
 
+/** An earlier top-up of a visitor, by any cashier. */
+export type PastTopUp = Entry &
+  Readonly<{
+    cashier: string;
+    state: 'STARTED' | 'DONE';
+    /** By the node's clock. */
+    ageMillis: bigint;
+    correctedUnits: bigint;
+    correctionRecipient: string;
+    /** The visitor's confirmation of a correction that the desk has yet to record. */
+    confirmed?: { sequenceNumber: bigint; units: bigint };
+  }>;
+
 export interface Withdrawal {
   readonly sequenceNumber: bigint;
   readonly units: bigint;
@@ -63,10 +88,21 @@ export interface Withdrawal {
 export interface Visitor {
   readonly remainingUnits: bigint;
   readonly withdrawals: readonly Withdrawal[];
+  // The other fields are absent for a pickup code.
+  readonly salesEnded?: boolean;
+  /** What the wallet can take below the balance cap, if there is one. */
+  readonly roomUnits?: bigint;
+  /** The smallest top-up that is unusually large. */
+  readonly largeUnits?: bigint;
+  /** Newest first. */
+  readonly topUps?: readonly PastTopUp[];
 }
 
 const REFUSALS = [
   'LIMIT_EXCEEDED',
+  'CAP_EXCEEDED',
+  'SALES_ENDED',
+  'NOT_CORRECTABLE',
   'CREDIT_REJECTED',
   'NOT_PAYABLE',
   'KEY_REUSED',
@@ -87,8 +123,13 @@ export type Reply<T> = Readonly<
 
 export const newKey = (): string => toHex(randomBytes(KEY_BYTES));
 
-const PATHS = { TOP_UP: 'top-up', CASH_OUT: 'cash-out', CLOSE_SHIFT: 'close-shift' } as const;
-const BIGINT_FIELD = /^(?:units|\w+Units|sequenceNumber|atMillis|paidAtMillis)$/;
+const PATHS = {
+  TOP_UP: 'top-up',
+  CASH_OUT: 'cash-out',
+  CORRECTION: 'correct',
+  CLOSE_SHIFT: 'close-shift',
+} as const;
+const BIGINT_FIELD = /^(?:units|\w+Units|sequenceNumber|\w+Millis)$/;
 
 export class DeskApi {
   constructor(private readonly loginCode: string) {}
@@ -103,6 +144,10 @@ export class DeskApi {
 
   visitor(address: string, secret = ''): Promise<Reply<Visitor>> {
     return this.post('visitor', { address, secret });
+  }
+
+  topUps(address: string): Promise<Reply<{ topUps: readonly PastTopUp[] }>> {
+    return this.post('top-ups', { address });
   }
 
   async perform(operation: Operation): Promise<Reply<Completed>> {

@@ -15,8 +15,9 @@ import {
   useLink,
   useSite,
 } from '../common/index.js';
-import type { Operation } from './api.js';
+import type { Entry, Operation } from './api.js';
 import { CodeScanner, linkOf } from './code-scanner.js';
+import { CorrectionScreen } from './correction.js';
 import { OperationScreen } from './operation.js';
 import { QueryScreen, useQuery } from './query.js';
 import type { Session, Start } from './session.js';
@@ -28,11 +29,12 @@ import { VisitorScreen, type VisitorCode } from './visitor.js';
 type View = Readonly<
   | { name: 'loading' | 'storageFailed' | 'home' | 'scan' | 'shift' }
   | { name: 'visitor'; code: VisitorCode }
+  | { name: 'correction'; address: string; topUp?: string }
   | { name: 'operation'; operation: Operation; isNew: boolean; isEarlier: boolean }
 >;
 
 /** A new code replaces these screens, so that none of them passes for the new visitor's. */
-const INTERRUPTIBLE: readonly View['name'][] = ['home', 'scan', 'shift', 'visitor'];
+const INTERRUPTIBLE: readonly View['name'][] = ['home', 'scan', 'shift', 'visitor', 'correction'];
 
 const stay = (): void => undefined;
 
@@ -83,6 +85,9 @@ export function Desk({ session }: { session: Session }): VNode {
     setView({ name: 'operation', operation, isNew, isEarlier: false });
   };
 
+  const correct = ({ address, key }: Entry): void =>
+    setView({ name: 'correction', address, topUp: key });
+
   switch (view.name) {
     case 'loading':
       return (
@@ -97,7 +102,7 @@ export function Desk({ session }: { session: Session }): VNode {
         </Screen>
       );
     case 'home':
-      return <Home session={session} onOpen={(name) => setView({ name })} />;
+      return <Home session={session} onOpen={(name) => setView({ name })} onCorrect={correct} />;
     case 'scan':
       return (
         <Screen title={t.scanTitle} onBack={goHome}>
@@ -115,11 +120,22 @@ export function Desk({ session }: { session: Session }): VNode {
           session={session}
           code={view.code}
           start={start}
+          onCorrect={(address, topUp) => setView({ name: 'correction', address, topUp })}
+          onBack={goHome}
+        />
+      );
+    case 'correction':
+      return (
+        <CorrectionScreen
+          session={session}
+          address={view.address}
+          topUp={view.topUp}
+          start={start}
           onBack={goHome}
         />
       );
     case 'shift':
-      return <ShiftScreen session={session} start={start} onBack={goHome} />;
+      return <ShiftScreen session={session} start={start} onCorrect={correct} onBack={goHome} />;
     case 'operation':
       return (
         // The back gesture must not dismiss an instruction about cash.
@@ -141,9 +157,11 @@ export function Desk({ session }: { session: Session }): VNode {
 function Home({
   session,
   onOpen,
+  onCorrect,
 }: {
   session: Session;
   onOpen: (view: 'scan' | 'shift') => void;
+  onCorrect: (topUp: Entry) => void;
 }): VNode {
   const t = useText();
   const query = useQuery(() => session.api.shift());
@@ -178,7 +196,7 @@ function Home({
         <section class="stack" aria-label={t.latest}>
           <h2>{t.latest}</h2>
           <List>
-            <EntryRow entry={latest} token={session.token} />
+            <EntryRow entry={latest} token={session.token} onCorrect={onCorrect} />
           </List>
         </section>
       )}

@@ -173,6 +173,19 @@ export function OperationScreen(props: {
       </Screen>
     );
   }
+  if (operation.kind === 'CORRECTION') {
+    return (
+      <Screen title={t.corrected} actions={<Button onClick={acknowledge}>{t.done}</Button>}>
+        {earlier}
+        <Outcome kind="success">
+          {subject}
+          <p class="muted">{format.dateTime(atMillis)}</p>
+        </Outcome>
+        <Notice>{t.correctedHint}</Notice>
+        {repeat && <Notice kind="warning">{t.giveBackOnce}</Notice>}
+      </Screen>
+    );
+  }
   const isTopUp = operation.kind === 'TOP_UP';
   return (
     <Screen

@@ -3,8 +3,10 @@ import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import {
   Address,
+  AmountField,
   Button,
   Card,
+  Checkbox,
   Facts,
   List,
   Money,
@@ -20,18 +22,26 @@ import { useText } from './text.js';
 
 export function ShiftTotals({ totals, token }: { totals: Totals; token: Token }): VNode {
   const t = useText();
+  const { expectedUnits, countedUnits } = totals;
+  const unlessZero = (label: string, units: bigint): [string, bigint][] =>
+    units === 0n ? [] : [[label, units]];
+  const rows: [string, bigint][] = [
+    ...unlessZero(t.float, totals.floatUnits),
+    ...unlessZero(t.fromSafe, totals.fromSafeUnits),
+    [t.topUps(totals.topUps), totals.topUpUnits],
+    ...unlessZero(t.corrections(totals.corrections), -totals.correctionUnits),
+    [t.cashOuts(totals.cashOuts), -totals.cashOutUnits],
+    ...unlessZero(t.toSafe, -totals.toSafeUnits),
+  ];
+  if (countedUnits !== undefined)
+    rows.push([t.counted, countedUnits], [t.difference, countedUnits - expectedUnits]);
   return (
     <div class="stack">
-      <p class="center muted">{t.net}</p>
+      <p class="center muted">{t.expected}</p>
       <p class="center">
-        <Money amount={totals.topUpUnits - totals.cashOutUnits} token={token} size="large" />
+        <Money amount={expectedUnits} token={token} size="large" />
       </p>
-      <Facts
-        rows={[
-          [t.topUps(totals.topUps), <Money amount={totals.topUpUnits} token={token} />],
-          [t.cashOuts(totals.cashOuts), <Money amount={totals.cashOutUnits} token={token} />],
-        ]}
-      />
+      <Facts rows={rows.map(([label, units]) => [label, <Money amount={units} token={token} />])} />
     </div>
   );
 }
@@ -41,15 +51,26 @@ function Cash({ transaction, token }: { transaction: Transaction; token: Token }
   return <Money amount={kind === 'TOP_UP' ? units : -units} token={token} signed />;
 }
 
-export function EntryRow({ entry, token }: { entry: Entry; token: Token }): VNode {
+const TITLES = { TOP_UP: 'topUp', CASH_OUT: 'cashOut', CORRECTION: 'correction' } as const;
+
+/** With `onCorrect`, the row of a top-up opens its correction. */
+export function EntryRow(props: {
+  entry: Entry;
+  token: Token;
+  onCorrect?: (topUp: Entry) => void;
+}): VNode {
+  const { entry, token } = props;
+  const onCorrect = entry.kind === 'TOP_UP' ? props.onCorrect : undefined;
   const t = useText();
   const format = useFormat();
   return (
     <Row
-      title={entry.kind === 'TOP_UP' ? t.topUp : t.cashOut}
+      title={t[TITLES[entry.kind]]}
+      onClick={onCorrect && (() => onCorrect(entry))}
       detail={
         <>
           {format.time(entry.atMillis)}
+          {onCorrect && ` · ${t.tapToCorrect}`}
           <br />
           <Address address={parseAddress(entry.address)} short />
         </>
@@ -79,10 +100,12 @@ export function NotArrived({ shift, token }: { shift: Shift; token: Token }): VN
 export function ShiftScreen({
   session,
   start,
+  onCorrect,
   onBack,
 }: {
   session: Session;
   start: Start;
+  onCorrect: (topUp: Entry) => void;
   onBack: () => void;
 }): VNode {
   const { token } = session;
@@ -90,6 +113,8 @@ export function ShiftScreen({
   const format = useFormat();
   const query = useQuery(() => session.api.shift());
   const [closingKey, setClosingKey] = useState<string>();
+  const [typedUnits, setTypedUnits] = useState<bigint>();
+  const [isEmpty, setEmpty] = useState(false);
   if (query.reply?.kind !== 'ok')
     return <QueryScreen title={t.shift} query={query} onBack={onBack} />;
   const { totals, unresolved, recent, unjournaledUnits } = query.reply.value;
@@ -105,15 +130,37 @@ export function ShiftScreen({
     </>
   );
   if (closingKey !== undefined) {
-    const close = (): Promise<void> => start({ kind: 'CLOSE_SHIFT', key: closingKey }, true);
+    const countedUnits = isEmpty ? 0n : typedUnits;
+    const difference = countedUnits === undefined ? 0n : countedUnits - totals.expectedUnits;
+    const close = (): Promise<void> =>
+      start({ kind: 'CLOSE_SHIFT', key: closingKey, countedUnits }, true);
     return (
       <Screen
         title={t.closeTitle}
         onBack={() => setClosingKey(undefined)}
-        actions={<Button onClick={close}>{t.closeButton}</Button>}
+        actions={
+          <Button disabled={countedUnits === undefined} onClick={close}>
+            {t.closeButton}
+          </Button>
+        }
       >
+        <p>{t.closeHint}</p>
+        {!isEmpty && (
+          <AmountField
+            label={t.countedCash}
+            token={token}
+            initial={typedUnits}
+            onChange={setTypedUnits}
+          />
+        )}
+        <Checkbox label={t.emptyDrawer} checked={isEmpty} onChange={setEmpty} />
+        {difference < 0n && (
+          <Notice kind="warning">{t.short(format.money(-difference, token))}</Notice>
+        )}
+        {difference > 0n && (
+          <Notice kind="warning">{t.over(format.money(difference, token))}</Notice>
+        )}
         {summary}
-        <Notice>{t.closeHint}</Notice>
       </Screen>
     );
   }
@@ -123,7 +170,10 @@ export function ShiftScreen({
       title={t.shift}
       onBack={onBack}
       actions={
-        <Button disabled={unresolved.length > 0} onClick={() => setClosingKey(newKey())}>
+        <Button
+          disabled={unresolved.length > 0}
+          onClick={() => query.reload().then(() => setClosingKey(newKey()))}
+        >
           {t.closeShift}
         </Button>
       }
@@ -134,7 +184,7 @@ export function ShiftScreen({
             <Row
               key={each.key}
               icon="help"
-              title={each.kind === 'TOP_UP' ? t.topUp : t.cashOut}
+              title={t[TITLES[each.kind]]}
               detail={t.tapToCheck}
               end={<Cash transaction={each} token={token} />}
               onClick={() => void start(each, false)}
@@ -149,7 +199,7 @@ export function ShiftScreen({
           <h2>{t.recent}</h2>
           <List>
             {recent.map((each) => (
-              <EntryRow key={each.key} entry={each} token={token} />
+              <EntryRow key={each.key} entry={each} token={token} onCorrect={onCorrect} />
             ))}
           </List>
         </>

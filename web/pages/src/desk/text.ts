@@ -29,11 +29,39 @@ export const useText = defineText(
     voided: 'Cancelled. Do not pay out.',
     checkAgain: 'Check again',
     overLimit: (remaining: string) => `Above your limit. You can top up ${remaining} more.`,
+    overCap: (room: string) => `Too much for this wallet. It can take ${room} more.`,
+    salesEnded: 'Sales have ended. Do not take any more cash. You can still pay out.',
+    askTitle: 'Is this right?',
+    askLarge: 'This is an unusually large top-up. Check the amount.',
+    askRepeated: (cashier: string, time: string) =>
+      `This wallet already got this amount at ${time}, from ${cashier}. Go on only if the visitor is paying a second time.`,
+    notRight: 'No, go back',
+    isRight: (amount: string) => `Yes, top up ${amount}`,
+    correction: 'Correction',
+    correct: 'Correct top-up',
+    correctOne: 'Correct a top-up',
+    tapToCorrect: 'Tap to correct',
+    rightAmount: (amount: string) => `The top-up is ${amount}. What should it be?`,
+    onlyLower: 'Enter a lower amount. To add money, make another top-up.',
+    takeBackAll: 'Take it all back',
+    nothingToCorrect:
+      'There is nothing here for you to correct. The top-up may already have been taken back.',
+    awaitVisitor: 'Visitor confirms',
+    correctionCode: 'Code for the correction',
+    awaitVisitorHint:
+      'Ask the visitor to scan this code with their wallet and to confirm. Give back no cash yet.',
+    correctionWaits: (cashier: string) =>
+      `This visitor has confirmed a correction that ${cashier} must still finish.`,
+    corrected: 'Top-up corrected',
+    correctedHint:
+      'This amount has left the wallet. If you took it in cash, give it back. If you only mistyped, give nothing back.',
+    giveBackOnce: 'This correction was already recorded. Do not give cash back twice.',
     payable: 'Ready to pay out',
     pending: 'Not confirmed yet. Check again shortly.',
     blocked: 'Do not pay out. Ask the operator.',
     confirmTopUp: 'Take the cash',
-    confirmTopUpHint: 'Count the cash before you confirm. A top-up cannot be undone.',
+    confirmTopUpHint:
+      'Count the cash before you confirm. You can correct a top-up only together with the visitor.',
     confirmTopUpButton: 'Confirm top-up',
     confirmCashOut: 'Check the withdrawal',
     confirmCashOutHint: 'Hand out the cash only when the next screen says so.',
@@ -72,7 +100,17 @@ export const useText = defineText(
     shift: 'Your shift',
     topUps: (count: number) => `Top-ups (${count})`,
     cashOuts: (count: number) => `Cash-outs (${count})`,
-    net: 'Cash in minus cash out',
+    corrections: (count: number) => `Corrections (${count})`,
+    expected: 'Your drawer should hold',
+    float: 'Starting cash',
+    fromSafe: 'From the safe',
+    toSafe: 'To the safe',
+    counted: 'Counted',
+    difference: 'Difference',
+    countedCash: 'Cash in the drawer',
+    emptyDrawer: 'The drawer is empty',
+    short: (amount: string) => `${amount} too little. Count again before you close.`,
+    over: (amount: string) => `${amount} too much. Count again before you close.`,
     unresolved: 'Some entries have an unknown outcome. Open your shift and tap them.',
     tapToCheck: 'Outcome unknown. Tap to check.',
     unjournaled: (amount: string) =>
@@ -81,7 +119,7 @@ export const useText = defineText(
     closeShift: 'Close shift',
     closeTitle: 'Close the shift?',
     closeHint:
-      'Count your cash and compare. The totals start again from zero; your limit does not.',
+      'Count all the cash in your drawer, and then hand it in. Your next shift starts from zero; your limit does not.',
     closeButton: 'Close shift now',
     closed: 'Shift closed',
   },
@@ -114,12 +152,40 @@ export const useText = defineText(
     voided: 'Storniert. Nicht auszahlen.',
     checkAgain: 'Erneut prüfen',
     overLimit: (remaining) => `Über Ihrem Limit. Sie können noch ${remaining} aufladen.`,
+    overCap: (room) => `Zu viel für dieses Wallet. Es fasst noch ${room}.`,
+    salesEnded:
+      'Der Verkauf ist beendet. Nehmen Sie kein Bargeld mehr an. Auszahlen können Sie weiterhin.',
+    askTitle: 'Stimmt das?',
+    askLarge: 'Diese Aufladung ist ungewöhnlich hoch. Prüfen Sie den Betrag.',
+    askRepeated: (cashier, time) =>
+      `Dieses Wallet hat den Betrag schon um ${time} von ${cashier} erhalten. Fahren Sie nur fort, wenn der Gast ein zweites Mal zahlt.`,
+    notRight: 'Nein, zurück',
+    isRight: (amount) => `Ja, ${amount} aufladen`,
+    correction: 'Korrektur',
+    correct: 'Korrektur',
+    correctOne: 'Aufladung korrigieren',
+    tapToCorrect: 'Zum Korrigieren tippen',
+    rightAmount: (amount) => `Aufgeladen sind ${amount}. Was wäre richtig?`,
+    onlyLower: 'Geben Sie einen niedrigeren Betrag ein. Für mehr Geld laden Sie noch einmal auf.',
+    takeBackAll: 'Alles zurücknehmen',
+    nothingToCorrect:
+      'Hier gibt es für Sie nichts zu korrigieren. Die Aufladung wurde vielleicht schon zurückgenommen.',
+    awaitVisitor: 'Gast bestätigt',
+    correctionCode: 'Code für die Korrektur',
+    awaitVisitorHint:
+      'Bitten Sie den Gast, diesen Code mit dem Wallet zu scannen und zu bestätigen. Geben Sie noch kein Geld zurück.',
+    correctionWaits: (cashier) =>
+      `Dieser Gast hat eine Korrektur bestätigt, die ${cashier} noch abschließen muss.`,
+    corrected: 'Korrigiert',
+    correctedHint:
+      'Dieser Betrag wurde vom Wallet abgebucht. Haben Sie ihn bar angenommen, geben Sie ihn zurück. Haben Sie sich nur vertippt, geben Sie nichts zurück.',
+    giveBackOnce: 'Diese Korrektur war bereits gebucht. Geben Sie das Geld nicht zweimal zurück.',
     payable: 'Bereit zur Auszahlung',
     pending: 'Noch nicht bestätigt. Gleich erneut prüfen.',
     blocked: 'Nicht auszahlen. Fragen Sie den Veranstalter.',
     confirmTopUp: 'Bargeld annehmen',
     confirmTopUpHint:
-      'Zählen Sie das Geld, bevor Sie bestätigen. Eine Aufladung lässt sich nicht rückgängig machen.',
+      'Zählen Sie das Geld, bevor Sie bestätigen. Eine Aufladung können Sie nur zusammen mit dem Gast korrigieren.',
     confirmTopUpButton: 'Aufladung bestätigen',
     confirmCashOut: 'Auszahlung prüfen',
     confirmCashOutHint:
@@ -160,7 +226,17 @@ export const useText = defineText(
     shift: 'Ihre Schicht',
     topUps: (count) => `Aufladungen (${count})`,
     cashOuts: (count) => `Auszahlungen (${count})`,
-    net: 'Einnahmen minus Auszahlungen',
+    corrections: (count) => `Korrekturen (${count})`,
+    expected: 'In Ihrer Kasse sollten sein',
+    float: 'Wechselgeld',
+    fromSafe: 'Aus dem Tresor',
+    toSafe: 'In den Tresor',
+    counted: 'Gezählt',
+    difference: 'Differenz',
+    countedCash: 'Bargeld in der Kasse',
+    emptyDrawer: 'Die Kasse ist leer',
+    short: (amount) => `${amount} zu wenig. Zählen Sie noch einmal, bevor Sie abschließen.`,
+    over: (amount) => `${amount} zu viel. Zählen Sie noch einmal, bevor Sie abschließen.`,
     unresolved:
       'Bei einigen Buchungen ist das Ergebnis unbekannt. Öffnen Sie Ihre Schicht und tippen Sie darauf.',
     tapToCheck: 'Ergebnis unbekannt. Zum Prüfen tippen.',
@@ -170,7 +246,7 @@ export const useText = defineText(
     closeShift: 'Schicht abschließen',
     closeTitle: 'Schicht abschließen?',
     closeHint:
-      'Zählen Sie Ihr Bargeld und vergleichen Sie. Die Summen beginnen wieder bei null, Ihr Limit nicht.',
+      'Zählen Sie alles Bargeld in Ihrer Kasse und geben Sie es dann ab. Die nächste Schicht beginnt bei null, Ihr Limit nicht.',
     closeButton: 'Jetzt abschließen',
     closed: 'Schicht beendet',
   },
@@ -181,25 +257,40 @@ export const useUnknownHint = defineText(
   {
     TOP_UP: 'Keep the cash and do not enter this top-up again.',
     CASH_OUT: 'Do not hand out the cash yet.',
+    CORRECTION: 'Do not give back any cash yet.',
     CLOSE_SHIFT: 'The shift may not be closed yet.',
   },
   {
     TOP_UP: 'Behalten Sie das Geld und geben Sie diese Aufladung nicht erneut ein.',
     CASH_OUT: 'Geben Sie das Geld noch nicht heraus.',
+    CORRECTION: 'Geben Sie noch kein Geld zurück.',
     CLOSE_SHIFT: 'Die Schicht ist möglicherweise noch nicht abgeschlossen.',
   },
 );
 
 /** The title of a refusal, by kind of operation. */
 export const useRefusedTitle = defineText(
-  { TOP_UP: 'Not topped up', CASH_OUT: 'Do not hand out cash', CLOSE_SHIFT: 'Shift not closed' },
-  { TOP_UP: 'Nicht aufgeladen', CASH_OUT: 'Nicht auszahlen', CLOSE_SHIFT: 'Schicht noch offen' },
+  {
+    TOP_UP: 'Not topped up',
+    CASH_OUT: 'Do not hand out cash',
+    CORRECTION: 'Give back no cash',
+    CLOSE_SHIFT: 'Shift not closed',
+  },
+  {
+    TOP_UP: 'Nicht aufgeladen',
+    CASH_OUT: 'Nicht auszahlen',
+    CORRECTION: 'Nichts zurückgeben',
+    CLOSE_SHIFT: 'Schicht noch offen',
+  },
 );
 
 /** The reason for a refusal, by its code. */
 export const useRefusalReason = defineText(
   {
     LIMIT_EXCEEDED: 'This would exceed your limit for 24 hours.',
+    CAP_EXCEEDED: 'The wallet would hold more than this event allows.',
+    SALES_ENDED: 'Sales have ended.',
+    NOT_CORRECTABLE: 'This top-up is not yours, or has already been corrected.',
     CREDIT_REJECTED: 'The gateway refused this address or amount.',
     NOT_PAYABLE: 'This withdrawal has already been paid, or is on hold.',
     KEY_REUSED: 'The reference was already used for something else. Tell the operator.',
@@ -210,6 +301,9 @@ export const useRefusalReason = defineText(
   },
   {
     LIMIT_EXCEEDED: 'Das würde Ihr Limit für 24 Stunden überschreiten.',
+    CAP_EXCEEDED: 'Das Wallet hätte dann mehr Guthaben, als hier erlaubt ist.',
+    SALES_ENDED: 'Der Verkauf ist beendet.',
+    NOT_CORRECTABLE: 'Diese Aufladung ist nicht von Ihnen oder wurde schon korrigiert.',
     CREDIT_REJECTED: 'Das Gateway hat diese Adresse oder diesen Betrag abgelehnt.',
     NOT_PAYABLE: 'Diese Auszahlung ist bereits erfolgt oder gesperrt.',
     KEY_REUSED: 'Die Referenz wurde bereits anders verwendet. Informieren Sie den Veranstalter.',

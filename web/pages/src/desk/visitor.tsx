@@ -15,6 +15,7 @@ import {
   useFormat,
 } from '../common/index.js';
 import { newKey, type Transaction, type Withdrawal } from './api.js';
+import { correctableUnits } from './correction.js';
 import { QueryScreen, useQuery } from './query.js';
 import type { Session, Start } from './session.js';
 import { useText } from './text.js';
@@ -25,6 +26,9 @@ export interface VisitorCode {
   readonly secret?: string;
 }
 
+/** Within this time, a second top-up of a wallet may be the first one entered again. */
+const REPEAT_MILLIS = 10n * 60_000n;
+
 const STATUSES = ['payable', 'pending', 'paid', 'voided'] as const;
 
 /** Offers a cash-out for a pickup code, and a top-up for an address. */
@@ -32,6 +36,7 @@ export function VisitorScreen(props: {
   session: Session;
   code: VisitorCode;
   start: Start;
+  onCorrect: (address: string, topUp?: string) => void;
   onBack: () => void;
 }): VNode {
   const { session, start, onBack } = props;
@@ -43,6 +48,7 @@ export function VisitorScreen(props: {
 
   const [amount, setAmount] = useState<bigint>();
   const [draft, setDraft] = useState<Transaction>();
+  const [isAsking, setAsking] = useState(false);
 
   // The key exists before the confirmation, so every tap on it names the same transaction.
   const prepare = (kind: Transaction['kind'], units: bigint, sequenceNumber = 0n): void =>
@@ -85,7 +91,14 @@ export function VisitorScreen(props: {
   }
   if (query.reply?.kind !== 'ok')
     return <QueryScreen title={t.visitor} query={query} onBack={onBack} />;
-  const { withdrawals, remainingUnits } = query.reply.value;
+  const {
+    withdrawals,
+    remainingUnits,
+    roomUnits,
+    largeUnits,
+    salesEnded,
+    topUps = [],
+  } = query.reply.value;
   const visitor = (
     <p class="center muted">
       {t.visitor} <Address address={address} short />
@@ -124,18 +137,87 @@ export function VisitorScreen(props: {
     );
   }
 
-  const isOverLimit = amount !== undefined && amount > remainingUnits;
+  const own = topUps.filter((each) => correctableUnits(each, session.cashier) > 0n);
+  const confirmed = topUps.find((each) => each.confirmed);
+  const corrections = (
+    <>
+      {confirmed && <Notice kind="warning">{t.correctionWaits(confirmed.cashier)}</Notice>}
+      {own.length > 0 && (
+        <Button
+          kind="quiet"
+          onClick={() =>
+            props.onCorrect(formatAddress(address), own.find((each) => each.confirmed)?.key)
+          }
+        >
+          {t.correctOne}
+        </Button>
+      )}
+    </>
+  );
+  if (salesEnded) {
+    return (
+      <Screen title={t.topUp} onBack={onBack} actions={corrections}>
+        {visitor}
+        <Notice kind="warning">{t.salesEnded}</Notice>
+      </Screen>
+    );
+  }
+
+  const money = (units: bigint): string => format.money(units, token);
+  const isLarge = amount !== undefined && largeUnits !== undefined && amount >= largeUnits;
+  const repeated = topUps.find(
+    (each) => each.units === amount && each.correctedUnits === 0n && each.ageMillis < REPEAT_MILLIS,
+  );
+  if (isAsking && amount !== undefined) {
+    const accept = (): void => {
+      setAsking(false);
+      prepare('TOP_UP', amount);
+    };
+    // A habitual tap or Enter chooses the first button, so that one goes back.
+    const answers = (
+      <>
+        <Button onClick={() => setAsking(false)}>{t.notRight}</Button>
+        <Button kind="secondary" onClick={accept}>
+          {t.isRight(money(amount))}
+        </Button>
+      </>
+    );
+    return (
+      <Screen title={t.askTitle} onBack={() => setAsking(false)} actions={answers}>
+        <p class="center">
+          <Money amount={amount} token={token} size="large" />
+        </p>
+        {isLarge && <Notice kind="warning">{t.askLarge}</Notice>}
+        {repeated && (
+          <Notice kind="warning">
+            {t.askRepeated(repeated.cashier, format.time(repeated.atMillis))}
+          </Notice>
+        )}
+      </Screen>
+    );
+  }
+
+  let refusal: string | undefined;
+  if (amount !== undefined && amount > remainingUnits) refusal = t.overLimit(money(remainingUnits));
+  // The lower bound is the one to name.
+  if (
+    amount !== undefined &&
+    roomUnits !== undefined &&
+    amount > roomUnits &&
+    roomUnits < remainingUnits
+  )
+    refusal = t.overCap(money(roomUnits));
+  const proceed = (): void => {
+    if (isLarge || repeated) setAsking(true);
+    else if (amount) prepare('TOP_UP', amount);
+  };
   const actions = (
     <>
-      {isOverLimit && (
-        <Notice kind="error">{t.overLimit(format.money(remainingUnits, token))}</Notice>
-      )}
-      <Button
-        disabled={amount === undefined || isOverLimit}
-        onClick={() => amount && prepare('TOP_UP', amount)}
-      >
+      {refusal && <Notice kind="error">{refusal}</Notice>}
+      <Button disabled={amount === undefined || refusal !== undefined} onClick={proceed}>
         {t.continue}
       </Button>
+      {amount === undefined && corrections}
     </>
   );
   return (

@@ -21,7 +21,7 @@ import { BadLinkScreen, ScanScreen } from './scan.js';
 import { VoucherScreen } from './voucher.js';
 import { useWaitingLink } from './waiting-link.js';
 import { useWalletView } from './wallet-view.js';
-import { WithdrawScreen } from './withdraw.js';
+import { ConfirmWithdrawal, WithdrawScreen } from './withdraw.js';
 
 const EXPLAINS_FREEZE: readonly Route['screen'][] = ['home', 'unfreeze'];
 
@@ -96,6 +96,15 @@ function RoutedScreen(props: ScreenProps & { route: Route; visit: number }): VNo
       return <HistoryScreen {...common} />;
     case 'withdraw':
       return <WithdrawScreen {...common} />;
+    case 'correction':
+      return (
+        <ConfirmWithdrawal
+          key={visit}
+          {...common}
+          draft={route.correction}
+          onBack={() => navigate(HOME)}
+        />
+      );
     case 'voucher':
       return (
         <VoucherScreen key={visit} {...common} voucher={route.voucher} isBackup={route.isBackup} />

@@ -2,6 +2,7 @@ import { type HistoryEntry, type OrderSummary, equalBytes, parseAddress } from '
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { isCashRecipient } from '../common/cash-pickup.js';
+import { isCorrectionRecipient } from '../common/correction.js';
 import {
   Button,
   List,
@@ -23,6 +24,7 @@ const useText = defineText(
     empty: 'No payments yet.',
     more: 'Show older payments',
     topUp: 'Top-up',
+    correction: 'Correction of a top-up',
     cash: 'Cash withdrawal',
     bank: 'Bank withdrawal',
     to: (name: string) => `To ${name}`,
@@ -37,6 +39,7 @@ const useText = defineText(
     empty: 'Noch keine Zahlungen.',
     more: 'Ältere Zahlungen anzeigen',
     topUp: 'Aufladung',
+    correction: 'Korrektur',
     cash: 'Bar\u00adauszahlung',
     bank: 'Überweisung',
     to: (name) => `An ${name}`,
@@ -118,6 +121,7 @@ export function useOrderTitle(): (order: ListedOrder) => string {
   const { committee } = useSite();
   const stallName = useStallName();
   return ({ kind, counterparty, refundOf }) => {
+    if (isCorrectionRecipient(counterparty)) return t.correction;
     if (kind === 'withdrawal') return isCashRecipient(counterparty) ? t.cash : t.bank;
     const account = parseAddress(counterparty);
     const name = stallName(account) ?? `${counterparty.slice(0, 7)}…${counterparty.slice(-4)}`;

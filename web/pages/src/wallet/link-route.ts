@@ -6,10 +6,17 @@ import {
   equalBytes,
   parseLink,
 } from '@meshpay/client';
+import { parseCorrection } from '../common/correction.js';
 import { HOME, type LinkProblem, type Route } from './navigation.js';
 
 /** Returns the screen for a scanned, pasted or opened link. No link leads past a confirmation. */
 export function routeOfLink(text: string, committee: Committee, ownAccount: Uint8Array): Route {
+  const correction = parseCorrection(text, committee);
+  if (correction) {
+    return equalBytes(correction.address, ownAccount)
+      ? { screen: 'correction', correction }
+      : badLink('otherWallet');
+  }
   let link: Link;
   try {
     link = parseLink(text, committee);

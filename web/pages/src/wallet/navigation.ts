@@ -1,5 +1,6 @@
 import type { SigningKey, Token } from '@meshpay/client';
 import { useCallback, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import type { Correction } from '../common/correction.js';
 import type { WalletView } from './wallet-view.js';
 
 /** A payment that the user has yet to confirm. */
@@ -19,6 +20,7 @@ export type Route = Readonly<
   | { screen: 'remove' }
   | { screen: 'amount'; payee: Uint8Array }
   | { screen: 'confirm'; payment: Payment }
+  | { screen: 'correction'; correction: Correction }
   | { screen: 'order'; orderKey: string; origin: OrderOrigin }
   | { screen: 'voucher'; voucher: SigningKey; isBackup?: boolean }
   | { screen: 'badLink'; problem: LinkProblem }
@@ -27,7 +29,7 @@ export type Route = Readonly<
 /** How the user reached an order: by placing it, by placing it again, or from a list. */
 export type OrderOrigin = 'placed' | 'repeated' | 'home' | 'history';
 
-export type LinkProblem = 'unreadable' | 'unknownToken' | 'forStaff' | 'ownAddress';
+export type LinkProblem = 'unreadable' | 'unknownToken' | 'forStaff' | 'ownAddress' | 'otherWallet';
 
 export type Navigate = (route: Route) => void;
 

@@ -2,6 +2,7 @@ import { isPayoutCommitment, parseAddress, payoutCode, type SigningKey } from '@
 import type { ComponentProps, VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { isCashRecipient, pickupLink } from '../common/cash-pickup.js';
+import { isCorrectionRecipient } from '../common/correction.js';
 import {
   Button,
   Card,
@@ -43,6 +44,9 @@ const useText = defineText(
       'Show this code only to the cashier. It pays out once, to anyone who has it. It stays here after you have collected the cash.',
     pickupCode: 'Pickup code',
     collected: 'I have received the cash',
+    corrected: 'Top-up corrected',
+    correctedHint:
+      'The amount has gone back to the cash desk. Stay until the cashier sees that too.',
     bank: 'Withdrawal accepted',
     bankHint: 'The organiser will transfer the money to your account. This can take a few days.',
     voided: 'Withdrawal cancelled',
@@ -84,6 +88,9 @@ const useText = defineText(
       'Zeigen Sie den Code nur am Schalter. Wer ihn hat, kann das Geld einmal abholen. Er bleibt auch danach hier sichtbar.',
     pickupCode: 'Abholcode',
     collected: 'Ich habe das Geld erhalten',
+    corrected: 'Korrigiert',
+    correctedHint:
+      'Der Betrag ist an den Schalter zurückgegangen. Bleiben Sie, bis man das dort auch sieht.',
     bank: 'Auszahlung angenommen',
     bankHint: 'Der Veranstalter überweist das Geld auf Ihr Konto. Das kann einige Tage dauern.',
     voided: 'Auszahlung storniert',
@@ -114,6 +121,7 @@ const ICONS = {
   open: 'pending',
   cancelling: 'pending',
   cash: undefined,
+  corrected: 'success',
   bank: 'success',
   voided: undefined,
   dropped: undefined,
@@ -130,8 +138,10 @@ function statusOf(
 ): Status {
   if (order === undefined) return 'unknown';
   if (order.kind === 'withdrawal') {
-    if (order.withdrawal === 'settled')
+    if (order.withdrawal === 'settled') {
+      if (isCorrectionRecipient(order.counterparty)) return 'corrected';
       return isCashRecipient(order.counterparty) ? 'cash' : 'bank';
+    }
     if (order.withdrawal === 'voided') return 'voided';
     return cancelling ? 'cancelling' : 'open';
   }
@@ -243,6 +253,7 @@ function OrderFacts({ order, signingKey }: { order: ListedOrder; signingKey: Sig
       )}
       {order.kind === 'withdrawal' &&
         !isCashRecipient(order.counterparty) &&
+        !isCorrectionRecipient(order.counterparty) &&
         !isPayoutCommitment(order.counterparty) && <p class="user-text">{order.counterparty}</p>}
       <Facts rows={rows} />
     </Card>

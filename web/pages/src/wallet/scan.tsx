@@ -11,6 +11,7 @@ const useText = defineText(
       'This is not a MeshPay code, or it is damaged. Scan it again, or ask for a new one.',
     unknownToken: 'This code asks for a currency that is not used here. Ask for a new code.',
     forStaff: 'This code sets up a till or a desk. Open it with the phone’s camera app instead.',
+    otherWallet: 'This code corrects the top-up of another wallet. Tell the cashier.',
     ownAddress: 'This is your own code. Scan the code of the person or stall you want to pay.',
   },
   {
@@ -23,6 +24,8 @@ const useText = defineText(
       'Dieser Code verlangt eine Währung, die es hier nicht gibt. Bitten Sie um einen neuen Code.',
     forStaff:
       'Dieser Code richtet eine Kasse oder einen Schalter ein. Öffnen Sie ihn mit der Kamera-App.',
+    otherWallet:
+      'Dieser Code korrigiert die Aufladung eines anderen Wallets. Sagen Sie das am Schalter.',
     ownAddress: 'Das ist Ihr eigener Code. Scannen Sie den Code des Empfängers.',
   },
 );

@@ -2,6 +2,7 @@ import { type Token, randomOrderId } from '@meshpay/client';
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { cashRecipient, isCashRecipient } from '../common/cash-pickup.js';
+import { isCorrectionRecipient } from '../common/correction.js';
 import {
   AmountField,
   Button,
@@ -47,6 +48,11 @@ const useText = defineText(
     bankWarning: 'Check the IBAN. You cannot cancel a withdrawal once it has been accepted.',
     withdraw: (amount: string) => `Withdraw ${amount}`,
     withdrawing: 'Withdrawing…',
+    correctionTitle: 'Correct a top-up',
+    desk: 'The cash desk',
+    correctionWarning:
+      'The cashier topped up too much, and asks for this amount back. Confirm only if you are at the desk and agree. If you paid it in cash, you get the cash back.',
+    giveBack: (amount: string) => `Give back ${amount}`,
   },
   {
     title: 'Auszahlen',
@@ -70,6 +76,11 @@ const useText = defineText(
     bankWarning: 'Prüfen Sie die IBAN. Eine angenommene Auszahlung können Sie nicht stornieren.',
     withdraw: (amount) => `${amount} auszahlen`,
     withdrawing: 'Auszahlung läuft…',
+    correctionTitle: 'Korrektur',
+    desk: 'Den Schalter',
+    correctionWarning:
+      'Der Schalter hat zu viel aufgeladen und bittet um diesen Betrag zurück. Bestätigen Sie nur, wenn Sie am Schalter stehen und einverstanden sind. Haben Sie ihn bar bezahlt, bekommen Sie das Geld zurück.',
+    giveBack: (amount) => `${amount} zurückgeben`,
   },
 );
 
@@ -182,17 +193,21 @@ function WithdrawalForm(props: ScreenProps & { method: Method; onBack: () => voi
   );
 }
 
-function ConfirmWithdrawal(props: ScreenProps & { draft: Draft; onBack: () => void }): VNode {
+/** Also confirms the correction of a top-up, whose draft comes from the desk's code. */
+export function ConfirmWithdrawal(
+  props: ScreenProps & { draft: Draft; onBack: () => void },
+): VNode {
   const { view, draft, onBack } = props;
   const navigate = useNavigateWhileShown(props.navigate);
   const t = useText();
   const format = useFormat();
   const [isRunning, setRunning] = useState(false);
   const [failure, setFailure] = useState<Failure>();
+  const isCorrection = isCorrectionRecipient(draft.to);
   const withdraw = async (): Promise<void> => {
     setRunning(true);
     setFailure(undefined);
-    const result = await view.run(view.wallet.withdraw({ ...draft, isLocalId: true }));
+    const result = await view.run(view.wallet.withdraw({ ...draft, isLocalId: !isCorrection }));
     if (result === undefined || result.status === 'refused') {
       setRunning(false);
       return setFailure(result?.code ?? 'storage');
@@ -200,16 +215,23 @@ function ConfirmWithdrawal(props: ScreenProps & { draft: Draft; onBack: () => vo
     const { key } = result.status === 'pending' ? result.order : result.withdrawal;
     navigate({ screen: 'order', orderKey: key, origin: 'placed' });
   };
-  const isCash = isCashRecipient(draft.to);
+  const amount = format.money(draft.amount, draft.token);
+  const [to, warning] = isCorrection
+    ? [t.desk, t.correctionWarning]
+    : isCashRecipient(draft.to)
+      ? [t.cash, t.cashWarning]
+      : [draft.to, t.bankWarning];
   return (
     <Screen
-      title={t.confirmTitle}
+      title={isCorrection ? t.correctionTitle : t.confirmTitle}
       onBack={isRunning ? undefined : onBack}
       actions={
         isRunning ? (
           <Spinner label={t.withdrawing} />
         ) : (
-          <Button onClick={withdraw}>{t.withdraw(format.money(draft.amount, draft.token))}</Button>
+          <Button onClick={withdraw}>
+            {isCorrection ? t.giveBack(amount) : t.withdraw(amount)}
+          </Button>
         )
       }
     >
@@ -220,10 +242,10 @@ function ConfirmWithdrawal(props: ScreenProps & { draft: Draft; onBack: () => vo
       <Card>
         <p class="center muted small">{t.to}</p>
         <p class="center user-text">
-          <strong>{isCash ? t.cash : draft.to}</strong>
+          <strong>{to}</strong>
         </p>
       </Card>
-      <Notice kind="info">{isCash ? t.cashWarning : t.bankWarning}</Notice>
+      <Notice kind="info">{warning}</Notice>
     </Screen>
   );
 }

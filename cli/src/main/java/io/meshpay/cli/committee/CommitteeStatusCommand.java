@@ -7,6 +7,7 @@ import io.meshpay.command.CommandFailure;
 import io.meshpay.command.JsonCommand;
 import io.meshpay.command.Output;
 import io.meshpay.command.Table;
+import io.meshpay.command.client.AuthorityHealthReport;
 import io.meshpay.command.client.CommitteeOption;
 import io.meshpay.command.client.NetworkOptions;
 import io.meshpay.node.run.OperatorException;

@@ -11,6 +11,7 @@ import picocli.CommandLine.Command;
       SiteInitCommand.class,
       SiteBuildCommand.class,
       SiteInstallCommand.class,
+      SiteCheckCommand.class,
       SiteSettleCommand.class,
       SiteCloseCommand.class,
       SiteReportCommand.class,

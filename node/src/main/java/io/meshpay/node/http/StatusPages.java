@@ -4,6 +4,10 @@ import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -25,6 +29,11 @@ public final class StatusPages {
   private static final String JSON = "application/json";
   private static final Set<HttpMethod> SERVED = Set.of(HttpMethod.GET, HttpMethod.HEAD);
   private static final Set<String> PATHS = Set.of("/health", "/ready", "/status", "/metrics");
+
+  /** IMF-fixdate (RFC 9110, section 5.6.7). */
+  private static final DateTimeFormatter HTTP_DATE =
+      DateTimeFormatter.ofPattern("EEE, dd MMM uuuu HH:mm:ss 'GMT'", Locale.US)
+          .withZone(ZoneOffset.UTC);
 
   private final Supplier<NodeHealth> health;
   private final Supplier<Future<ObjectNode>> status;
@@ -110,6 +119,8 @@ public final class StatusPages {
       return;
     }
     request.response().setStatusCode(code).putHeader("Content-Type", type);
+    // "site check" compares the machines' clocks by this header (RFC 9110, section 6.6.1).
+    request.response().putHeader("Date", HTTP_DATE.format(Instant.now()));
     // For HEAD requests, Vert.x omits the body but keeps its length.
     var _ = request.response().end(body);
   }

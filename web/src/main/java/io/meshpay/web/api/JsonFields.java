@@ -6,6 +6,7 @@ import io.meshpay.protocol.json.StrictJson;
 import java.io.StringReader;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
@@ -21,14 +22,22 @@ public final class JsonFields {
   /** Reads the object at the parser's position. */
   public static JsonFields read(StrictJson json, String... names) {
     JsonFields fields = new JsonFields();
-    json.object(fields.readers(json, names));
+    json.object(fields.readers(json, List.of(names)));
     return fields;
   }
 
   /** Parses a document that consists of the object. */
   public static JsonFields parse(String text, String... names) {
+    return parse(text, List.of(names), List.of());
+  }
+
+  /** Parses a document whose object also has optional fields; see {@link #has}. */
+  public static JsonFields parse(String text, List<String> required, List<String> optional) {
     JsonFields fields = new JsonFields();
-    StrictJson.read(new StringReader(text), json -> fields.readers(json, names));
+    StrictJson.read(
+        new StringReader(text),
+        json -> fields.readers(json, required),
+        json -> fields.readers(json, optional));
     return fields;
   }
 
@@ -40,12 +49,17 @@ public final class JsonFields {
     }
   }
 
-  private Map<String, Runnable> readers(StrictJson json, String... names) {
+  private Map<String, Runnable> readers(StrictJson json, List<String> names) {
     Map<String, Runnable> readers = new LinkedHashMap<>();
     for (String name : names) {
       readers.put(name, () -> values.put(name, json.text()));
     }
     return readers;
+  }
+
+  /** Returns whether the object has an optional field. */
+  public boolean has(String name) {
+    return values.containsKey(name);
   }
 
   /** Returns one of the fields that were named when the object was read. */

@@ -4,6 +4,7 @@ import io.meshpay.command.Finding;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.file.FailureText;
 import io.meshpay.web.config.WebConfig;
+import io.meshpay.web.health.SiteHealth;
 import io.meshpay.web.server.TlsIdentity;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -19,9 +20,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Checks whether phones will accept the web node's certificate. It needs no network. */
 final class TlsCertificateCheck {
-  /** The threshold of the alert MeshPayWebCertificateExpiring. */
-  private static final int WARNING_DAYS = 14;
-
   private TlsCertificateCheck() {}
 
   /**
@@ -60,7 +58,7 @@ final class TlsCertificateCheck {
     }
     long days = Duration.between(now, identity.expiry()).toDays();
     String text = "the certificate expires in %d days, at %s".formatted(days, identity.expiry());
-    return days < WARNING_DAYS
+    return days < SiteHealth.CERTIFICATE_WARNING_DAYS
         ? Finding.warning("expiry", text + "; renew it while you have internet access")
         : Finding.ok("expiry", text);
   }

@@ -5,6 +5,7 @@ import io.meshpay.command.Finding;
 import io.meshpay.command.Output;
 import io.meshpay.node.config.CommitteeFiles;
 import io.meshpay.node.run.OperatorException;
+import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.protocol.file.FailureText;
 import io.meshpay.web.config.WebConfig;
@@ -31,7 +32,7 @@ import picocli.CommandLine.Option;
       "",
       "Exit codes: 0 no errors (possibly warnings), 1 a check failed, 2 invalid usage or settings."
     })
-final class WebCheck extends WebSubcommand {
+public final class WebCheck extends WebSubcommand {
   private static final int TIMEOUT_SECONDS_MAX = 3_600;
 
   @Option(
@@ -76,6 +77,18 @@ final class WebCheck extends WebSubcommand {
         hasErrors ? "Fix the errors before you open the site." : "No errors found.",
         output);
     return hasErrors ? ExitCode.REFUSED : ExitCode.DONE;
+  }
+
+  /** Returns the findings about a node's own files and its desk, which no other machine can see. */
+  public static List<Finding> localFindings(WebConfig config, @Nullable Path roots)
+      throws IOException, OperatorException {
+    List<Finding> findings = new ArrayList<>(TlsCertificateCheck.run(config, roots, Instant.now()));
+    findings.add(privacy(config));
+    if (config.desk() != null) {
+      Committee committee = CommitteeFiles.readCommittee(config.committee());
+      findings.add(new ReachabilityCheck(config, committee, Duration.ZERO).desk());
+    }
+    return findings;
   }
 
   private static Finding pages() throws IOException {

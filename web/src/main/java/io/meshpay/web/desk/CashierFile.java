@@ -53,6 +53,11 @@ final class CashierFile {
     siteLogins = new LoginIndex(siteFile, () -> namesByHash(siteFile));
   }
 
+  /** Returns the currency of the console, whose site has only one. */
+  Token siteToken() {
+    return committee.get().chain().genesis().tokens().getFirst();
+  }
+
   /** Returns the cashier who has this login code, or null if it is unknown or revoked. */
   @Nullable Cashier authenticate(String code) throws IOException {
     // Comparing hashes in variable time reveals nothing about a code.

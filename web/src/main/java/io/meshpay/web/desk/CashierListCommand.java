@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import picocli.CommandLine.Command;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -45,18 +46,16 @@ final class CashierListCommand extends DeskSubcommand {
               .put("limit", limit)
               .put("token", token.symbol())
               .putArray("shifts");
-      for (JournalEntry entry : journal) {
-        if (entry.operation().kind() == Kind.CLOSE_SHIFT
-            && entry.operation().cashier().equals(cashier.name())) {
-          String closedAt = Instant.ofEpochSecond(entry.atMillis() / 1_000).toString();
+      for (Shift shift : Shift.all(cashier, journal)) {
+        JournalEntry closing = shift.closing();
+        if (closing == null) {
+          describe(shift, "open shift", shifts.addObject(), lines);
+        } else {
+          String closedAt = Instant.ofEpochSecond(closing.atMillis() / 1_000).toString();
           describe(
-              Shift.closedBy(entry.operation().key(), cashier, journal),
-              "closed " + closedAt,
-              shifts.addObject().put("closedAt", closedAt),
-              lines);
+              shift, "closed " + closedAt, shifts.addObject().put("closedAt", closedAt), lines);
         }
       }
-      describe(Shift.open(cashier, journal), "open shift", shifts.addObject(), lines);
     }
     if (lines.isEmpty()) {
       lines.add("There are no cashiers. Add one with \"meshpay web cashier add\".");
@@ -69,7 +68,7 @@ final class CashierListCommand extends DeskSubcommand {
     Token token = shift.token();
     String in = token.format(shift.total(Kind.TOP_UP));
     String out = token.format(shift.total(Kind.CASH_OUT));
-    String net = token.format(shift.total(Kind.TOP_UP).subtract(shift.total(Kind.CASH_OUT)));
+    String net = token.format(shift.taken());
     json.put("topUps", shift.count(Kind.TOP_UP))
         .put("cashIn", in)
         .put("cashOuts", shift.count(Kind.CASH_OUT))
@@ -78,6 +77,17 @@ final class CashierListCommand extends DeskSubcommand {
     lines.add(
         "  %s: top-ups %s (%d), cash-outs %s (%d), net %s"
             .formatted(title, in, shift.count(Kind.TOP_UP), out, shift.count(Kind.CASH_OUT), net));
+    String corrected = token.format(shift.total(Kind.CORRECTION));
+    String expected = token.format(shift.expected());
+    json.put("corrected", corrected).put("expected", expected);
+    String drawer = "    corrections %s, expected in the drawer %s".formatted(corrected, expected);
+    Long counted = shift.counted();
+    if (counted != null) {
+      String difference = token.format(shift.difference());
+      json.put("counted", token.format(counted)).put("difference", difference);
+      drawer += ", counted %s, difference %s".formatted(token.format(counted), difference);
+    }
+    lines.add(drawer);
     ArrayNode unresolved = json.putArray("unresolved");
     for (JournalEntry entry : shift.unresolved()) {
       Operation operation = entry.operation();
@@ -85,7 +95,7 @@ final class CashierListCommand extends DeskSubcommand {
       lines.add(
           "    outcome unknown: %s of %s for %s, %s"
               .formatted(
-                  operation.kind() == Kind.TOP_UP ? "top-up" : "cash-out",
+                  operation.kind().name().toLowerCase(Locale.ROOT).replace('_', '-'),
                   token.format(operation.amount()),
                   operation.address(),
                   operation.ledgerId()));

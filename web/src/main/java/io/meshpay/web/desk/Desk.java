@@ -10,6 +10,9 @@ import io.meshpay.web.desk.GatewayClient.Withdrawal;
 import io.meshpay.web.desk.JournalEntry.State;
 import io.meshpay.web.desk.Operation.Kind;
 import java.io.IOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,11 +27,32 @@ import org.jspecify.annotations.Nullable;
  * and journaled with its outcome. The gateway deduplicates by the operation's key, so repeating an
  * operation is safe at every step, even without the journal.
  *
- * <p>Operations run one at a time, so concurrent requests cannot exceed a limit together.
+ * <p>Operations run one at a time, so concurrent requests cannot exceed a limit or the balance cap
+ * together.
  */
 final class Desk implements AutoCloseable {
   /** Bounds the journal and the memory that it takes. Shifts can still be closed at this limit. */
   static final int OPERATIONS_MAX = 100_000;
+
+  /** Further operations that a full journal accepts from organisers, who must be able to revoke. */
+  private static final int ORGANISER_RESERVE = 10_000;
+
+  /** Checks an operation that does not involve the gateway, and carries it out. */
+  @FunctionalInterface
+  interface LocalStep {
+    /** It runs again after a crash that came before the journal's entry. */
+    void run(Collection<JournalEntry> journal) throws DeskRefusal, IOException;
+  }
+
+  /**
+   * A top-up of a visitor.
+   *
+   * @param ageMillis by the node's clock
+   * @param corrected what corrections have taken back, including those with an unknown outcome
+   * @param confirmed the visitor's confirmation of a correction that is yet to be recorded
+   */
+  record PastTopUp(
+      JournalEntry entry, long ageMillis, long corrected, @Nullable CashWithdrawal confirmed) {}
 
   /**
    * A completed operation.
@@ -56,6 +80,7 @@ final class Desk implements AutoCloseable {
 
   private final DeskJournal journal;
   private final GatewayClient gateway;
+  private final TopUpPolicy policy;
   private final LedgerFollower ledger;
   private final LongSupplier clockMillis;
 
@@ -63,10 +88,12 @@ final class Desk implements AutoCloseable {
   Desk(
       DeskJournal journal,
       GatewayClient gateway,
+      TopUpPolicy policy,
       Supplier<Committee> committee,
       LongSupplier clockMillis) {
     this.journal = journal;
     this.gateway = gateway;
+    this.policy = policy;
     this.clockMillis = clockMillis;
     ledger = new LedgerFollower(gateway, committee);
   }
@@ -93,8 +120,12 @@ final class Desk implements AutoCloseable {
         .toList();
   }
 
-  /** An unresolved top-up counts however old it is, because it can still be booked. */
-  private long remaining(Cashier cashier) {
+  /**
+   * Returns what the limit still allows, without asking the gateway. An unresolved top-up counts
+   * however old it is, because it can still be booked. A correction reduces only its own top-up, so
+   * that of an old one frees nothing.
+   */
+  synchronized long remaining(Cashier cashier) {
     long sinceMillis = clockMillis.getAsLong() - LedgerFollower.WINDOW_MILLIS;
     Map<String, Long> amounts = new HashMap<>();
     ledger.topUpsOf(cashier).forEach(each -> amounts.put(each.key(), each.amount()));
@@ -105,6 +136,8 @@ final class Desk implements AutoCloseable {
               || (entry.is(Kind.TOP_UP, State.DONE) && entry.atMillis() > sinceMillis);
       if (counts && operation.cashier().equals(cashier.name())) {
         amounts.put(operation.key(), operation.amount());
+      } else if (entry.is(Kind.CORRECTION, State.DONE)) {
+        amounts.computeIfPresent(operation.topUp(), (_, amount) -> amount - operation.amount());
       }
     }
     long remaining = cashier.limit();
@@ -118,33 +151,137 @@ final class Desk implements AutoCloseable {
       throws DeskRefusal, GatewayException, IOException {
     JournalEntry known = known(topUp);
     if (known == null) {
-      ledger.catchUp(clockMillis.getAsLong());
-      long remaining = remaining(cashier);
+      DeskRefusal refusal = refusalOf(cashier, topUp);
       // A retry that this journal has not seen must not be refused: its credit exists.
-      if (topUp.amount() > remaining && gateway.findCredit(topUp.ledgerId()) == null) {
-        throw new DeskRefusal(
-            Code.LIMIT_EXCEEDED,
-            "the top-up exceeds your limit for 24 hours: %s %s remain"
-                .formatted(topUp.token().format(remaining), topUp.token().symbol()));
+      if (refusal != null && gateway.findCredit(topUp.ledgerId()) == null) {
+        throw refusal;
       }
       start(topUp);
     } else if (known.state() != State.STARTED) {
       return repeat(known, Code.CREDIT_REJECTED);
     }
-    Decision decision =
-        gateway.credit(
-            topUp.ledgerId(), topUp.address(), topUp.token(), topUp.amount(), topUp.ledgerName());
-    return finish(topUp, decision, Code.CREDIT_REJECTED);
+    return finish(topUp, topUp.book(gateway), Code.CREDIT_REJECTED);
+  }
+
+  private @Nullable DeskRefusal refusalOf(Cashier cashier, Operation topUp)
+      throws GatewayException {
+    Token token = topUp.token();
+    if (policy.hasSalesEnded()) {
+      return new DeskRefusal(Code.SALES_ENDED, "sales have ended, so the desk only pays out");
+    }
+    ledger.catchUp(clockMillis.getAsLong());
+    long remaining = remaining(cashier);
+    if (topUp.amount() > remaining) {
+      return new DeskRefusal(
+          Code.LIMIT_EXCEEDED,
+          "the top-up exceeds your limit for 24 hours: %s %s remain"
+              .formatted(token.format(remaining), token.symbol()));
+    }
+    Long room = room(topUp.address(), token);
+    return room == null || topUp.amount() <= room
+        ? null
+        : new DeskRefusal(
+            Code.CAP_EXCEEDED,
+            "the top-up exceeds the balance cap: this wallet can take %s %s more"
+                .formatted(token.format(room), token.symbol()));
+  }
+
+  /** Returns how much a wallet can take below the balance cap, or null if there is no cap. */
+  synchronized @Nullable Long room(String address, Token token) throws GatewayException {
+    Long cap = policy.capUnits(token);
+    if (cap == null) {
+      return null;
+    }
+    // Money moves from unresolved to booked to paid. Reading in that order may count a top-up
+    // twice, but never misses one.
+    BigInteger room = BigInteger.valueOf(cap);
+    for (JournalEntry entry : journal.entries()) {
+      Operation operation = entry.operation();
+      if (entry.is(Kind.TOP_UP, State.STARTED)
+          && operation.address().equals(address)
+          && gateway.findCredit(operation.ledgerId()) == null) {
+        room = room.subtract(BigInteger.valueOf(operation.amount()));
+      }
+    }
+    return room.subtract(policy.holdings(address))
+        .max(BigInteger.ZERO)
+        .min(BigInteger.valueOf(cap))
+        .longValueExact();
+  }
+
+  /** Returns a visitor's newest top-ups by any cashier of this currency, except refused ones. */
+  synchronized List<PastTopUp> topUpsOf(String address, Token token, int countMax)
+      throws GatewayException {
+    List<JournalEntry> topUps =
+        journal.entries().stream()
+            .filter(each -> each.operation().kind() == Kind.TOP_UP && each.state() != State.REFUSED)
+            .filter(each -> each.operation().address().equals(address))
+            .filter(each -> each.operation().token().equals(token))
+            .toList();
+    if (topUps.isEmpty()) {
+      return List.of();
+    }
+    List<Withdrawal> withdrawals = gateway.withdrawalsOf(address);
+    List<PastTopUp> found = new ArrayList<>();
+    for (JournalEntry entry : topUps.reversed().subList(0, Math.min(countMax, topUps.size()))) {
+      Operation topUp = entry.operation();
+      long corrected = corrected(topUp);
+      CashWithdrawal confirmed =
+          describe(withdrawals, address, Secrets.correctionRecipient(topUp.key()), token).stream()
+              .filter(each -> each.status().equals("payable"))
+              .filter(each -> each.amount() <= topUp.amount() - corrected)
+              .findFirst()
+              .orElse(null);
+      found.add(
+          new PastTopUp(entry, clockMillis.getAsLong() - entry.atMillis(), corrected, confirmed));
+    }
+    return found;
+  }
+
+  private long corrected(Operation topUp) {
+    return journal.entries().stream()
+        .filter(
+            each -> each.operation().topUp().equals(topUp.key()) && each.state() != State.REFUSED)
+        .mapToLong(each -> each.operation().amount())
+        .sum();
+  }
+
+  /**
+   * Takes back a part of a top-up, or all of it. The visitor has confirmed that by signing a
+   * withdrawal that names the top-up, and the gateway has verified its certificate. The correction
+   * is that withdrawal's payout, which the ledger records once.
+   *
+   * <p>Only the cashier of the top-up may correct it, because a mistyped amount moves no cash and
+   * would otherwise leave two drawers wrong.
+   */
+  synchronized Completed correct(Operation correction)
+      throws DeskRefusal, GatewayException, IOException {
+    if (known(correction) == null) {
+      JournalEntry entry = journal.find(correction.topUp());
+      if (entry == null
+          || !entry.is(Kind.TOP_UP, State.DONE)
+          || !entry.operation().cashier().equals(correction.cashier())
+          || !entry.operation().address().equals(correction.address())
+          || correction.amount() > entry.operation().amount() - corrected(entry.operation())) {
+        throw new DeskRefusal(
+            Code.NOT_CORRECTABLE,
+            "you can correct only your own completed top-ups, by at most what is left of them");
+      }
+    }
+    return cashOut(correction, Secrets.correctionRecipient(correction.topUp()));
   }
 
   /** Returns the visitor's withdrawals to a recipient in the cashier's currency, oldest first. */
   synchronized List<CashWithdrawal> cashWithdrawals(
       Cashier cashier, String address, String recipient) throws GatewayException {
-    Map<Long, JournalEntry> handedOut = handedOut(address);
-    return gateway.withdrawalsOf(address).stream()
-        .filter(
-            each -> each.to().equals(recipient) && each.token().equals(cashier.token().symbol()))
-        .map(each -> describe(each, cashier.token(), handedOut.get(each.sequenceNumber())))
+    return describe(gateway.withdrawalsOf(address), address, recipient, cashier.token());
+  }
+
+  private List<CashWithdrawal> describe(
+      List<Withdrawal> withdrawals, String address, String recipient, Token token) {
+    return withdrawals.stream()
+        .filter(each -> each.to().equals(recipient) && each.token().equals(token.symbol()))
+        .map(each -> describe(each, token, handedOut(address).get(each.sequenceNumber())))
         .toList();
   }
 
@@ -172,9 +309,7 @@ final class Desk implements AutoCloseable {
    */
   private Map<Long, JournalEntry> handedOut(String address) {
     return journal.entries().stream()
-        .filter(
-            each ->
-                each.is(Kind.CASH_OUT, State.DONE) && each.operation().address().equals(address))
+        .filter(each -> each.isPayout() && each.operation().address().equals(address))
         .collect(
             Collectors.toMap(
                 each -> each.operation().sequenceNumber(), each -> each, (first, _) -> first));
@@ -200,7 +335,7 @@ final class Desk implements AutoCloseable {
       }
       throw new DeskRefusal(
           Code.NOT_PAYABLE,
-          "do not hand out cash: no payable cash withdrawal matches this pickup code");
+          "do not hand out cash: no payable cash withdrawal matches this request");
     }
     if (known == null) {
       start(cashOut);
@@ -236,19 +371,59 @@ final class Desk implements AutoCloseable {
       return new Completed(known, true);
     }
     Shift shift = Shift.open(cashier, journal.entries());
-    if (!shift.unresolved().isEmpty()) {
-      throw new DeskRefusal(
-          Code.SHIFT_UNRESOLVED,
-          "the shift has operations with an unknown outcome; repeat them before you close it");
-    }
+    shift.requireResolved();
     if (shift.entries().isEmpty()) {
-      requireRoom();
+      requireRoom(OPERATIONS_MAX);
     }
     return new Completed(append(closing, State.DONE), false);
   }
 
   synchronized Shift shiftClosedBy(Cashier cashier, Operation closing) {
-    return Shift.closedBy(closing.key(), cashier, journal.entries());
+    return Shift.all(cashier, journal.entries()).stream()
+        .filter(each -> each.isClosedBy(closing))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  /** Carries out an organiser's operation, once. This does not need the gateway. */
+  synchronized void performLocally(Operation operation, LocalStep step)
+      throws DeskRefusal, IOException {
+    if (known(operation) == null) {
+      requireRoom(OPERATIONS_MAX + ORGANISER_RESERVE);
+      step.run(journal.entries());
+      var _ = append(operation, State.DONE);
+    }
+  }
+
+  /** Returns the latest entry of each operation, oldest first. */
+  synchronized List<JournalEntry> entries() {
+    return List.copyOf(journal.entries());
+  }
+
+  /** Returns the completed top-ups that the ledger does not have, because it was restored. */
+  synchronized List<JournalEntry> missingInLedger() throws GatewayException {
+    List<JournalEntry> missing = notSeenInLedger();
+    // A replay renames recovered credits in place, behind the follower's position.
+    if (!missing.isEmpty()
+        && gateway.findCredit(missing.getFirst().operation().ledgerId()) != null) {
+      ledger.forget();
+      return notSeenInLedger();
+    }
+    return missing;
+  }
+
+  private List<JournalEntry> notSeenInLedger() throws GatewayException {
+    ledger.catchUp(clockMillis.getAsLong());
+    return journal.entries().stream()
+        .filter(each -> each.is(Kind.TOP_UP, State.DONE) && ledger.lacks(each.operation().key()))
+        .toList();
+  }
+
+  /** Gives a restored ledger what it lacks. Cashiers can work meanwhile. */
+  LedgerReplay replay() throws GatewayException {
+    List<JournalEntry> entries = new ArrayList<>(missingInLedger());
+    entries().stream().filter(JournalEntry::isPayout).forEach(entries::add);
+    return LedgerReplay.run(gateway, entries);
   }
 
   private @Nullable JournalEntry known(Operation operation) throws DeskRefusal {
@@ -268,12 +443,12 @@ final class Desk implements AutoCloseable {
   }
 
   private void start(Operation operation) throws DeskRefusal, IOException {
-    requireRoom();
+    requireRoom(OPERATIONS_MAX);
     var _ = append(operation, State.STARTED);
   }
 
-  private void requireRoom() throws DeskRefusal {
-    if (journal.entries().size() >= OPERATIONS_MAX) {
+  private void requireRoom(int operationsMax) throws DeskRefusal {
+    if (journal.entries().size() >= operationsMax) {
       throw new DeskRefusal(
           Code.JOURNAL_FULL,
           "the desk journal is full; close all shifts, stop the web node and move "

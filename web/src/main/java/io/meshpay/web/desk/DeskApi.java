@@ -5,12 +5,13 @@ import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.file.FailureText;
 import io.meshpay.web.api.ApiRefusal;
 import io.meshpay.web.api.ApiServer;
+import io.meshpay.web.config.WebConfig;
+import io.meshpay.web.console.ConsoleOperation;
 import io.meshpay.web.desk.DeskEndpoints.Endpoint;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.http.HttpServerRequest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.URI;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;
@@ -37,16 +38,23 @@ public final class DeskApi implements AutoCloseable {
   private final @Nullable Desk desk;
 
   private final @Nullable DeskEndpoints endpoints;
+  private final DeskConsole console;
   private final ApiServer server;
 
   private volatile @Nullable String journalProblem;
 
   private DeskApi(
-      CashierFile cashiers, GatewayClient gateway, @Nullable Desk desk, MeterRegistry registry) {
+      CashierFile cashiers,
+      GatewayClient gateway,
+      TopUpPolicy policy,
+      @Nullable Desk desk,
+      Path tokenFile,
+      MeterRegistry registry) {
     this.cashiers = cashiers;
     this.gateway = gateway;
     this.desk = desk;
-    endpoints = desk == null ? null : new DeskEndpoints(desk, gateway);
+    endpoints = desk == null ? null : new DeskEndpoints(desk, gateway, policy);
+    console = new DeskConsole(this::desk, cashiers, tokenFile);
     server =
         new ApiServer(
             "desk",
@@ -61,29 +69,27 @@ public final class DeskApi implements AutoCloseable {
    * Opens the desk's journal in the node's directory. Does not contact the gateway. If the journal
    * is unusable, the desk answers 503, so that the node can still relay payments.
    *
-   * @param gatewayOrigin the origin of the gateway's HTTP API
-   * @param tokenFile the file with the gateway's API token
+   * @param config must have a desk
    * @param committee supplies the current committee, because a change can add tokens
    */
   public static DeskApi open(
-      Path directory,
-      URI gatewayOrigin,
-      Path tokenFile,
-      Supplier<Committee> committee,
-      MeterRegistry registry)
+      WebConfig config, Supplier<Committee> committee, MeterRegistry registry)
       throws OperatorException, IOException {
-    GatewayClient gateway = GatewayClient.open(gatewayOrigin, tokenFile);
-    CashierFile cashiers = new CashierFile(directory, committee);
+    WebConfig.Desk settings = Objects.requireNonNull(config.desk());
+    GatewayClient gateway = GatewayClient.open(Objects.requireNonNull(config.deskGateway()));
+    TopUpPolicy policy =
+        new TopUpPolicy(gateway.connection(), settings.balanceCap(), settings.largeTopUp());
+    CashierFile cashiers = new CashierFile(config.directory(), committee);
     try {
-      DeskJournal journal = DeskJournal.open(directory, committee.get());
-      Desk desk = new Desk(journal, gateway, committee, System::currentTimeMillis);
-      return new DeskApi(cashiers, gateway, desk, registry);
+      DeskJournal journal = DeskJournal.open(config.directory(), committee.get());
+      Desk desk = new Desk(journal, gateway, policy, committee, System::currentTimeMillis);
+      return new DeskApi(cashiers, gateway, policy, desk, settings.tokenFile(), registry);
     } catch (OperatorException | IOException e) {
       if (e instanceof OperatorException refusal && !refusal.isConfiguration()) {
         gateway.close(); // Another node runs in this directory.
         throw e;
       }
-      DeskApi closed = new DeskApi(cashiers, gateway, null, registry);
+      DeskApi closed = new DeskApi(cashiers, gateway, policy, null, settings.tokenFile(), registry);
       closed.journalProblem = FailureText.describe(e);
       LOG.error("the cash desk is off until the web node is restarted: {}", closed.journalProblem);
       return closed;
@@ -127,6 +133,23 @@ public final class DeskApi implements AutoCloseable {
     } catch (DeskRefusal e) {
       throw ApiRefusal.conflict(e.code().name(), e.getMessage());
     }
+  }
+
+  /** Returns the console's operations on cashiers and drawers, by name. */
+  public Map<String, ConsoleOperation> consoleOperations() {
+    return console.operations();
+  }
+
+  /** Asks the gateway how many of the desk's top-ups its ledger lacks. */
+  public int topUpsMissingInLedger() throws GatewayException, IOException {
+    return desk().missingInLedger().size();
+  }
+
+  private Desk desk() throws IOException {
+    if (desk == null) {
+      throw new IOException(journalProblem);
+    }
+    return desk;
   }
 
   /** Returns why the desk was last unavailable, or null if it has worked since. */

@@ -3,6 +3,7 @@ package io.meshpay.web.desk;
 import io.meshpay.command.Output;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.address.InvalidAddressException;
+import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.crypto.AccountKeys;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.web.api.JsonFields;
@@ -10,6 +11,7 @@ import io.meshpay.web.desk.Operation.Kind;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
@@ -36,6 +38,8 @@ final class DeskEndpoints {
     VISITOR,
     TOP_UP,
     CASH_OUT,
+    TOP_UPS,
+    CORRECT,
     CLOSE_SHIFT;
 
     /** The last segment of the path, and the label in metrics. */
@@ -66,12 +70,14 @@ final class DeskEndpoints {
 
   private final Desk desk;
   private final GatewayClient gateway;
+  private final TopUpPolicy policy;
 
   /** Runs requests one at a time, in their order of arrival. */
   private final ReentrantLock turn = new ReentrantLock(/* fair= */ true);
 
-  DeskEndpoints(Desk desk, GatewayClient gateway) {
+  DeskEndpoints(Desk desk, GatewayClient gateway, TopUpPolicy policy) {
     this.desk = desk;
+    this.policy = policy;
     this.gateway = gateway;
   }
 
@@ -131,10 +137,16 @@ final class DeskEndpoints {
         yield completed(
             desk.cashOut(parse(() -> cashOut(cashier, fields)), parse(() -> recipient(fields))));
       }
+      case TOP_UPS ->
+          Output.object()
+              .set(
+                  "topUps",
+                  topUps(cashier, parse(() -> address(JsonFields.parse(body, "address")))));
+      case CORRECT -> completed(desk.correct(parse(() -> correction(cashier, body))));
       case CLOSE_SHIFT -> {
         Operation closing = parse(() -> closing(cashier, body));
         yield completed(desk.closeShift(cashier, closing))
-            .set("totals", totals(desk.shiftClosedBy(cashier, closing)));
+            .set("totals", desk.shiftClosedBy(cashier, closing).toJson());
       }
     };
   }
@@ -170,15 +182,36 @@ final class DeskEndpoints {
         number(fields, "sequenceNumber", 0));
   }
 
+  private static Operation correction(Cashier cashier, String body) {
+    JsonFields fields =
+        JsonFields.parse(body, "key", "topUp", "address", "units", "sequenceNumber");
+    return new Operation(
+        Kind.CORRECTION,
+        fields.text("key"),
+        cashier.name(),
+        address(fields),
+        cashier.token(),
+        number(fields, "units", 1),
+        number(fields, "sequenceNumber", 0),
+        fields.text("topUp"),
+        "",
+        null);
+  }
+
   private static Operation closing(Cashier cashier, String body) {
+    JsonFields fields = JsonFields.parse(body, List.of("key"), List.of("countedUnits"));
+    Long counted = fields.has("countedUnits") ? number(fields, "countedUnits", 0) : null;
     return new Operation(
         Kind.CLOSE_SHIFT,
-        JsonFields.parse(body, "key").text("key"),
+        fields.text("key"),
         cashier.name(),
         "",
         cashier.token(),
         0,
-        0);
+        0,
+        "",
+        "",
+        counted);
   }
 
   /** Without a secret, returns the empty string, which is no withdrawal's recipient. */
@@ -195,7 +228,7 @@ final class DeskEndpoints {
     return Address.format(account);
   }
 
-  private static long number(JsonFields fields, String name, long min) {
+  static long number(JsonFields fields, String name, long min) {
     String text = fields.text(name);
     if (!NUMBER.matcher(text).matches() || Long.parseLong(text) < min) {
       throw new IllegalArgumentException(name + " must be a whole number of at least " + min);
@@ -214,7 +247,7 @@ final class DeskEndpoints {
         Output.object()
             .put("remainingUnits", Long.toString(standing.remaining()))
             .put("unjournaledUnits", unjournaled.toString());
-    json.set("totals", totals(shift));
+    json.set("totals", shift.toJson());
     json.putArray("unresolved")
         .addAll(shift.unresolved().stream().limit(LISTED_MAX).map(JournalEntry::toJson).toList());
     json.putArray("notArrived")
@@ -223,24 +256,57 @@ final class DeskEndpoints {
         .addAll(
             shift.entries().reversed().stream()
                 .filter(each -> each.state() == JournalEntry.State.DONE)
+                .filter(each -> !each.operation().address().isEmpty())
                 .limit(LISTED_MAX)
                 .map(JournalEntry::toJson)
                 .toList());
     return json;
   }
 
-  private static ObjectNode totals(Shift shift) {
-    return Output.object()
-        .put("topUps", shift.count(Kind.TOP_UP))
-        .put("topUpUnits", shift.total(Kind.TOP_UP).toString())
-        .put("cashOuts", shift.count(Kind.CASH_OUT))
-        .put("cashOutUnits", shift.total(Kind.CASH_OUT).toString());
+  private ArrayNode topUps(Cashier cashier, String address) throws GatewayException {
+    ArrayNode list = Output.object().arrayNode();
+    for (Desk.PastTopUp each : desk.topUpsOf(address, cashier.token(), LISTED_MAX)) {
+      ObjectNode json =
+          each.entry()
+              .toJson()
+              .put("ageMillis", Long.toString(each.ageMillis()))
+              .put("correctedUnits", Long.toString(each.corrected()))
+              .put(
+                  "correctionRecipient",
+                  Secrets.correctionRecipient(each.entry().operation().key()));
+      Desk.CashWithdrawal confirmed = each.confirmed();
+      if (confirmed != null) {
+        json.putObject("confirmed")
+            .put("sequenceNumber", Long.toString(confirmed.sequenceNumber()))
+            .put("units", Long.toString(confirmed.amount()));
+      }
+      list.add(json);
+    }
+    return list;
+  }
+
+  /** Adds what the page needs to refuse a top-up, or to ask again, before cash changes hands. */
+  private void addTopUpFacts(ObjectNode json, Cashier cashier, String address)
+      throws GatewayException {
+    Token token = cashier.token();
+    boolean hasSalesEnded = policy.hasSalesEnded();
+    json.put("salesEnded", hasSalesEnded)
+        .put("largeUnits", Long.toString(policy.largeUnits(token)))
+        .set("topUps", topUps(cashier, address));
+    Long room = hasSalesEnded ? null : desk.room(address, token);
+    if (room != null) {
+      json.put("roomUnits", room.toString());
+    }
   }
 
   private ObjectNode visitor(Cashier cashier, String address, String recipient)
       throws GatewayException {
     ObjectNode json =
         Output.object().put("remainingUnits", Long.toString(desk.standing(cashier).remaining()));
+    // A cash-out must work without a quorum.
+    if (recipient.isEmpty()) {
+      addTopUpFacts(json, cashier, address);
+    }
     ArrayNode withdrawals = json.putArray("withdrawals");
     for (Desk.CashWithdrawal each :
         desk.cashWithdrawals(cashier, address, recipient).stream().limit(LISTED_MAX).toList()) {

@@ -3,6 +3,7 @@ package io.meshpay.web.desk;
 import io.meshpay.command.Output;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.web.api.JsonFields;
+import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -22,18 +23,34 @@ record JournalEntry(Operation operation, State state, long atMillis) {
     return operation.kind() == kind && state == expected;
   }
 
+  /** Whether the desk has paid a withdrawal with this operation. */
+  boolean isPayout() {
+    return is(Operation.Kind.CASH_OUT, State.DONE) || is(Operation.Kind.CORRECTION, State.DONE);
+  }
+
   /** Returns the entry as the journal and the desk API show it. */
   ObjectNode toJson() {
-    return Output.object()
-        .put("kind", operation.kind().name())
-        .put("key", operation.key())
-        .put("cashier", operation.cashier())
-        .put("address", operation.address())
-        .put("token", operation.token().symbol())
-        .put("units", Long.toString(operation.amount()))
-        .put("sequenceNumber", Long.toString(operation.sequenceNumber()))
-        .put("state", state.name())
-        .put("atMillis", Long.toString(atMillis));
+    ObjectNode json =
+        Output.object()
+            .put("kind", operation.kind().name())
+            .put("key", operation.key())
+            .put("cashier", operation.cashier())
+            .put("address", operation.address())
+            .put("token", operation.token().symbol())
+            .put("units", Long.toString(operation.amount()))
+            .put("sequenceNumber", Long.toString(operation.sequenceNumber()))
+            .put("state", state.name())
+            .put("atMillis", Long.toString(atMillis));
+    if (!operation.topUp().isEmpty()) {
+      json.put("topUp", operation.topUp());
+    }
+    if (!operation.organiser().isEmpty()) {
+      json.put("organiser", operation.organiser());
+    }
+    if (operation.counted() != null) {
+      json.put("countedUnits", operation.counted().toString());
+    }
+    return json;
   }
 
   /**
@@ -43,15 +60,17 @@ record JournalEntry(Operation operation, State state, long atMillis) {
     JsonFields fields =
         JsonFields.parse(
             text,
-            "kind",
-            "key",
-            "cashier",
-            "address",
-            "token",
-            "units",
-            "sequenceNumber",
-            "state",
-            "atMillis");
+            List.of(
+                "kind",
+                "key",
+                "cashier",
+                "address",
+                "token",
+                "units",
+                "sequenceNumber",
+                "state",
+                "atMillis"),
+            List.of("topUp", "organiser", "countedUnits"));
     Operation operation =
         new Operation(
             Operation.Kind.valueOf(fields.text("kind")),
@@ -60,7 +79,10 @@ record JournalEntry(Operation operation, State state, long atMillis) {
             fields.text("address"),
             fields.token(committee),
             Long.parseLong(fields.text("units")),
-            Long.parseLong(fields.text("sequenceNumber")));
+            Long.parseLong(fields.text("sequenceNumber")),
+            fields.has("topUp") ? fields.text("topUp") : "",
+            fields.has("organiser") ? fields.text("organiser") : "",
+            fields.has("countedUnits") ? Long.valueOf(fields.text("countedUnits")) : null);
     return new JournalEntry(
         operation, State.valueOf(fields.text("state")), Long.parseLong(fields.text("atMillis")));
   }

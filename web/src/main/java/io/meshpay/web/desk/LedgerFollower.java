@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -24,6 +25,9 @@ final class LedgerFollower {
   /** Beyond this, the oldest top-ups are dropped and only the journal counts them. */
   private static final int TOP_UPS_MAX = 100_000;
 
+  /** Beyond this, a top-up that the ledger has lost goes unnoticed. */
+  private static final int KEYS_MAX = 500_000;
+
   /** A top-up in the ledger; the amount is in smallest units. */
   record TopUp(String key, String cashier, Token token, long amount, long bookedMillis) {}
 
@@ -33,6 +37,9 @@ final class LedgerFollower {
 
   /** The top-ups of any age that had not reached their wallet when last seen, oldest first. */
   private final Set<TopUp> awaited = new LinkedHashSet<>();
+
+  /** The keys of the top-ups of any age, up to {@link #KEYS_MAX}. */
+  private final Set<String> keys = new HashSet<>();
 
   private GatewayClient.@Nullable Credit last;
 
@@ -50,9 +57,7 @@ final class LedgerFollower {
       List<GatewayClient.Credit> page =
           gateway.creditsAfter(overlap == null ? 0 : overlap.number() - 1);
       if (overlap != null && (page.isEmpty() || !page.getFirst().isSameBooking(overlap))) {
-        last = null;
-        topUps.clear();
-        awaited.clear();
+        forget();
         continue;
       }
       page.stream().skip(overlap == null ? 0 : 1).forEach(this::add);
@@ -61,6 +66,19 @@ final class LedgerFollower {
         return;
       }
     }
+  }
+
+  /** Makes the next {@link #catchUp} start from the first credit. */
+  void forget() {
+    last = null;
+    topUps.clear();
+    awaited.clear();
+    keys.clear();
+  }
+
+  /** Returns whether the ledger lacked this top-up at the last {@link #catchUp}. */
+  boolean lacks(String key) {
+    return keys.size() < KEYS_MAX && !keys.contains(key);
   }
 
   private void add(GatewayClient.Credit credit) {
@@ -80,6 +98,9 @@ final class LedgerFollower {
               token.parseAmount(credit.amount()),
               credit.bookedMillis());
       topUps.add(topUp);
+      if (keys.size() < KEYS_MAX) {
+        keys.add(topUp.key());
+      }
       if (!credit.hasArrived() && awaited.size() < TOP_UPS_MAX) {
         awaited.add(topUp);
       }

@@ -3,14 +3,20 @@ package io.meshpay.web.desk;
 import io.meshpay.protocol.committee.Token;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Something a cashier does at the desk. Two requests are the same if their operations are equal.
+ * Something a cashier does at the desk, or an organiser does to a cashier or a drawer. Two requests
+ * are the same if their operations are equal.
  *
  * @param key the idempotency key, which the page generates
- * @param address the visitor's address; empty when closing a shift
- * @param amount in smallest units; 0 when closing a shift
- * @param sequenceNumber identifies the withdrawal of a cash-out; otherwise 0
+ * @param address the visitor's address; empty if no visitor is involved
+ * @param amount the cash that moves, or a cashier's limit, in smallest units; otherwise 0
+ * @param sequenceNumber identifies the withdrawal of a cash-out or a correction, or the shift of a
+ *     count; otherwise 0
+ * @param topUp the key of the top-up that a correction reduces; otherwise empty
+ * @param organiser who did it in the console; empty for the cashier's own operations
+ * @param counted the cash that was counted in the drawer, if it was
  */
 record Operation(
     Kind kind,
@@ -19,7 +25,10 @@ record Operation(
     String address,
     Token token,
     long amount,
-    long sequenceNumber) {
+    long sequenceNumber,
+    String topUp,
+    String organiser,
+    @Nullable Long counted) {
   /** Starts the id of every credit that a desk books. */
   static final String LEDGER_ID_PREFIX = "desk:";
 
@@ -32,15 +41,52 @@ record Operation(
 
   /** The journal stores these names. */
   enum Kind {
-    TOP_UP,
-    CASH_OUT,
-    CLOSE_SHIFT
+    TOP_UP(1),
+    CASH_OUT(-1),
+    /** A cash-out that takes back a mistaken top-up, or a part of it. */
+    CORRECTION(-1),
+    FLOAT(1),
+    FROM_SAFE(1),
+    TO_SAFE(-1),
+    CLOSE_SHIFT(0),
+    /** An organiser's count, which closes an open shift or replaces the count of a closed one. */
+    COUNT(0),
+    ADD_CASHIER(0),
+    LIMIT_CASHIER(0),
+    REVOKE_CASHIER(0);
+
+    /** 1 if the amount enters the drawer, -1 if it leaves, and 0 if no cash moves. */
+    final int drawerSign;
+
+    Kind(int drawerSign) {
+      this.drawerSign = drawerSign;
+    }
   }
 
   Operation {
-    if (!KEY.matcher(key).matches()) {
+    if (!KEY.matcher(key).matches() || (kind == Kind.CORRECTION && !KEY.matcher(topUp).matches())) {
       throw new IllegalArgumentException("invalid key: expected 32 lower-case hexadecimal digits");
     }
+    if (kind == Kind.COUNT && sequenceNumber < 1) {
+      throw new IllegalArgumentException("invalid shift: expected a number of at least 1");
+    }
+  }
+
+  /** Creates a top-up or a cash-out. */
+  Operation(
+      Kind kind,
+      String key,
+      String cashier,
+      String address,
+      Token token,
+      long amount,
+      long sequenceNumber) {
+    this(kind, key, cashier, address, token, amount, sequenceNumber, "", "", null);
+  }
+
+  /** Records a top-up's credit in the ledger, once. */
+  GatewayClient.Decision book(GatewayClient gateway) throws GatewayException {
+    return gateway.credit(ledgerId(), address, token, amount, ledgerName());
   }
 
   /** The id of a top-up's credit. */

@@ -26,6 +26,7 @@ import io.meshpay.web.gateway.GatewayConnection;
 import io.meshpay.web.gateway.HeldStalls;
 import io.meshpay.web.gateway.StallFollower;
 import io.meshpay.web.gateway.TillApi;
+import io.meshpay.web.health.DeskNodeHealth;
 import io.meshpay.web.relay.ReadPolicy;
 import io.meshpay.web.relay.Relay;
 import io.meshpay.web.relay.RelayLimits;
@@ -37,6 +38,7 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Executors;
@@ -114,7 +116,12 @@ public final class RunningWebNode implements AutoCloseable {
     StallFollower stalls = gateway == null ? null : followStalls(gateway);
     WebTelemetry telemetry =
         new WebTelemetry(
-            config, relay::status, certificate == null ? null : certificate::status, desk, stalls);
+            config,
+            relay::status,
+            certificate == null ? null : certificate::status,
+            desk,
+            stalls,
+            desk == null ? null : watchSite(desk));
     WebMetrics metrics = new WebMetrics(registry);
     Supplier<HeldStalls> held = stalls == null ? () -> HeldStalls.NONE : stalls::current;
     SiteRoutes routes = new SiteRoutes(mesh.vertx(), config, committee, pages, held, metrics);
@@ -123,7 +130,7 @@ public final class RunningWebNode implements AutoCloseable {
       routes.addApi(site, "/api/desk/", Outcome.DESK, desk::serve);
     }
     if (desk != null) {
-      routes.addApi(site, "/api/console/", Outcome.CONSOLE, openConsole(Map.of())::serve);
+      routes.addApi(site, "/api/console/", Outcome.CONSOLE, openConsole(desk, telemetry)::serve);
     }
     if (gateway != null) {
       TillApi tills = new TillApi(gateway, registry);
@@ -190,23 +197,29 @@ public final class RunningWebNode implements AutoCloseable {
 
   private @Nullable DeskApi openDesk(Supplier<Committee> committee)
       throws OperatorException, IOException {
-    WebConfig.Desk settings = config.desk();
-    if (settings == null) {
+    if (config.desk() == null) {
       return null;
     }
-    DeskApi desk =
-        DeskApi.open(
-            config.directory(), settings.gateway(), settings.tokenFile(), committee, registry);
+    DeskApi desk = DeskApi.open(config, committee, registry);
     shutdown.add("desk", _ -> desk.close());
     return desk;
   }
 
-  private ConsoleApi openConsole(Map<String, ConsoleOperation> local) throws OperatorException {
+  private ConsoleApi openConsole(DeskApi desk, WebTelemetry telemetry) throws OperatorException {
+    Map<String, ConsoleOperation> local = new HashMap<>(desk.consoleOperations());
+    local.put("health", _ -> telemetry.siteHealth());
     GatewayConnection gateway =
         GatewayConnection.open(Objects.requireNonNull(config.deskGateway()));
     ConsoleApi console = new ConsoleApi(config.directory(), gateway, local, registry);
     shutdown.add("console", _ -> console.close());
     return console;
+  }
+
+  private DeskNodeHealth watchSite(DeskApi desk) {
+    DeskNodeHealth site =
+        new DeskNodeHealth(Objects.requireNonNull(config.desk()), desk::topUpsMissingInLedger);
+    shutdown.add("site health", _ -> site.close());
+    return site;
   }
 
   private @Nullable GatewayConnection openGateway() throws OperatorException {

@@ -8,12 +8,16 @@ import io.meshpay.node.run.BuildVersion;
 import io.meshpay.web.config.WebConfig;
 import io.meshpay.web.desk.DeskApi;
 import io.meshpay.web.gateway.StallFollower;
+import io.meshpay.web.health.DeskNodeHealth;
 import io.meshpay.web.relay.RelayStatus;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
+import java.io.IOException;
 import java.time.Instant;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +31,7 @@ public final class WebTelemetry {
   private final @Nullable Supplier<CertificateStatus> certificate;
   private final @Nullable DeskApi desk;
   private final @Nullable StallFollower stalls;
+  private final @Nullable DeskNodeHealth site;
   private final long startedNanos = System.nanoTime();
   private volatile boolean isStopping;
 
@@ -34,13 +39,16 @@ public final class WebTelemetry {
    * @param certificate null for plain HTTP
    * @param desk null if this node serves no cash desk
    * @param stalls null if it serves no tills with logins
+   * @param site null if it serves no cash desk
    */
   public WebTelemetry(
       WebConfig config,
       Supplier<RelayStatus> relay,
       @Nullable Supplier<CertificateStatus> certificate,
       @Nullable DeskApi desk,
-      @Nullable StallFollower stalls) {
+      @Nullable StallFollower stalls,
+      @Nullable DeskNodeHealth site) {
+    this.site = site;
     this.config = config;
     this.relay = relay;
     this.certificate = certificate;
@@ -53,8 +61,23 @@ public final class WebTelemetry {
     WorkerExecutor scrapes = vertx.createSharedWorkerExecutor("scrapes", 1);
     return new StatusPages(
         this::health,
-        () -> Future.succeededFuture(status()),
+        () ->
+            config.desk() == null || config.desk().console() == null
+                ? Future.succeededFuture(status())
+                : Future.fromCompletionStage(statusWithSite(), vertx.getOrCreateContext()),
         accept -> scrapes.executeBlocking(() -> PrometheusExposition.of(registry, accept)));
+  }
+
+  /** Returns the health of the whole site. It blocks, and needs a node with a cash desk. */
+  public ObjectNode siteHealth() throws IOException {
+    return Objects.requireNonNull(site).assess(relay.get(), statusWithSite());
+  }
+
+  private CompletableFuture<ObjectNode> statusWithSite() {
+    ObjectNode json = status();
+    return Objects.requireNonNull(site)
+        .report()
+        .thenApply(report -> json.set(DeskNodeHealth.STATUS_FIELD, report));
   }
 
   /** Makes the node report that it is not ready, for the rest of its life. */

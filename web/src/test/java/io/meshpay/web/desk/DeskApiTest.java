@@ -6,12 +6,18 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.meshpay.command.Output;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.error.ExitCode;
+import io.meshpay.protocol.file.DurableFiles;
 import io.meshpay.testing.Await;
 import io.meshpay.testing.Seed;
+import io.meshpay.web.api.ApiRefusal;
 import io.meshpay.web.api.ApiServer;
 import io.meshpay.web.api.LoginCodes;
+import io.meshpay.web.config.WebConfig;
+import io.meshpay.web.console.ConsoleRequest;
+import io.meshpay.web.console.NodeActionLog;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.Vertx;
@@ -22,18 +28,23 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 final class DeskApiTest {
   private static final String TOP_UP =
@@ -59,7 +70,7 @@ final class DeskApiTest {
   private void start() throws Exception {
     api =
         DeskApi.open(
-            directory, node.gateway.origin(), node.tokenFile(), () -> TestNode.COMMITTEE, registry);
+            WebConfig.read(directory.resolve("web.toml")), () -> TestNode.COMMITTEE, registry);
     port =
         vertx
             .createHttpServer()
@@ -223,6 +234,156 @@ final class DeskApiTest {
     api.close();
     start();
     assertEquals(200, post("top-up", code, TOP_UP).statusCode());
+  }
+
+  @Test
+  void anInstallationNeitherRevivesALoginNorUndoesALimit() throws Exception {
+    install("a", "b", "c");
+    assertEquals(200, post("login", "code-a", "{}").statusCode());
+    console("revoke-cashier", 1, "name", "a");
+    console("limit-cashier", 2, "name", "b", "limitUnits", "700");
+    install("a", "b", "c", "d");
+    assertEquals(401, post("top-up", "code-a", TOP_UP).statusCode());
+    assertEquals(409, post("top-up", "code-b", TOP_UP).statusCode());
+    assertEquals(200, post("top-up", "code-c", TOP_UP).statusCode());
+    assertEquals(200, post("login", "code-d", "{}").statusCode());
+
+    String replaced =
+        console("add-cashier", 3, "name", "a", "limitUnits", "5").path("code").asString();
+    install("a");
+    assertEquals(200, post("login", replaced, "{}").statusCode());
+    for (String code : List.of("code-a", "code-b", "code-c", "code-d", "site")) {
+      assertEquals(401, post("login", code, "{}").statusCode(), code);
+    }
+    assertEquals(
+        "1250", console("drawers", 0).path("inDrawersUnits").asString(), "c still holds cash");
+    assertEquals(
+        "0",
+        console("count-drawer", 4, "cashier", "c", "shift", "1", "countedUnits", "1250")
+            .path("differenceUnits")
+            .asString());
+  }
+
+  @Test
+  void aLateRepeatDoesNotUndoALaterChange() throws Exception {
+    JsonNode added = console("add-cashier", 1, "name", "a", "limitUnits", "500");
+    console("limit-cashier", 2, "name", "a", "limitUnits", "600");
+    console("limit-cashier", 3, "name", "a", "limitUnits", "700");
+    console("revoke-cashier", 4, "name", "a");
+    api.close();
+    start();
+    assertEquals(added, console("add-cashier", 1, "name", "a", "limitUnits", "500"));
+    console("limit-cashier", 2, "name", "a", "limitUnits", "600");
+
+    String code = added.path("code").asString();
+    assertEquals(401, post("login", code, "{}").statusCode());
+    assertEquals("700", console("cashiers", 0).at("/cashiers/0/limitUnits").asString());
+    JsonNode log = JsonMapper.shared().readTree(directory.resolve("console-actions.json"));
+    assertEquals(
+        List.of("organiser-1", "organiser-1", "organiser-1", "organiser-1"),
+        log.findValuesAsString("caller"));
+    assertFalse(files().contains(code));
+  }
+
+  @Test
+  void drawersAddUpWithoutTheGatewayAndAfterARestart() throws Exception {
+    install("a", "b");
+    console("move-cash", 1, "cashier", "a", "direction", "float", "units", "10000");
+    assertEquals(200, post("top-up", "code-a", TOP_UP).statusCode());
+    assertEquals(
+        1,
+        JsonMapper.shared().readTree(post("shift", "code-a", "{}").body()).path("recent").size());
+    node.gateway.close();
+    for (int repeat = 0; repeat < 2; repeat++) {
+      console("move-cash", 2, "cashier", "a", "direction", "toSafe", "units", "6000");
+    }
+    console("move-cash", 3, "cashier", "a", "direction", "fromSafe", "units", "500");
+    console("move-cash", 4, "cashier", "b", "direction", "float", "units", "2000");
+    String closing = "{\"key\":\"%s\",\"countedUnits\":\"5700\"}".formatted("c".repeat(32));
+    assertTrue(
+        post("close-shift", "code-a", closing).body().contains("\"differenceUnits\":\"-50\""));
+    console("count-drawer", 5, "cashier", "a", "shift", "1", "countedUnits", "5740");
+    api.close();
+    start();
+
+    JsonNode drawers = console("drawers", 0);
+    assertEquals(
+        List.of("5750", "5740", "organiser-1", "0", "1250", "2000", "-760", "-10"),
+        List.of(
+                "/drawers/0/closed/0/expectedUnits",
+                "/drawers/0/closed/0/countedUnits",
+                "/drawers/0/closed/0/countedBy",
+                "/drawers/0/open/expectedUnits",
+                "/takenUnits",
+                "/inDrawersUnits",
+                "/inSafeUnits",
+                "/differenceUnits")
+            .stream()
+            .map(path -> drawers.at(path).asString())
+            .toList());
+  }
+
+  @Test
+  void refusedConsoleOperationsChangeNoFile() throws Exception {
+    install("a");
+    console("move-cash", 1, "cashier", "a", "direction", "float", "units", "100");
+    node.gateway.refusesPosts = true;
+    assertEquals(503, post("top-up", "code-a", TOP_UP).statusCode());
+    assertRefused(
+        "EXCEEDS_DRAWER", "move-cash", 2, "cashier", "a", "direction", "toSafe", "units", "101");
+    assertRefused(
+        "KEY_REUSED", "move-cash", 1, "cashier", "a", "direction", "float", "units", "101");
+    assertRefused(
+        "UNKNOWN_CASHIER", "move-cash", 2, "cashier", "b", "direction", "float", "units", "1");
+    assertRefused(
+        "INVALID_REQUEST", "move-cash", 2, "cashier", "a", "direction", "home", "units", "1");
+    assertRefused(
+        "INVALID_REQUEST", "move-cash", 2, "cashier", "a", "direction", "float", "units", "-1");
+    assertRefused(
+        "SHIFT_UNRESOLVED", "count-drawer", 2, "cashier", "a", "shift", "1", "countedUnits", "0");
+    assertRefused(
+        "UNKNOWN_SHIFT", "count-drawer", 2, "cashier", "a", "shift", "2", "countedUnits", "0");
+    assertRefused("EXISTS", "add-cashier", 2, "name", "a", "limitUnits", "1");
+    assertRefused("INVALID_REQUEST", "add-cashier", 2, "name", "<b>", "limitUnits", "1");
+    assertRefused("UNKNOWN_CASHIER", "revoke-cashier", 2, "name", "b");
+  }
+
+  private void assertRefused(String code, String operation, int key, String... fields)
+      throws Exception {
+    String before = files();
+    assertEquals(
+        code, assertThrows(ApiRefusal.class, () -> console(operation, key, fields)).code());
+    assertEquals(before, files());
+  }
+
+  /** Returns the text of all of the node's files. */
+  private String files() throws Exception {
+    StringBuilder text = new StringBuilder();
+    try (Stream<Path> files = Files.list(directory)) {
+      for (Path each : files.sorted().toList()) {
+        text.append(Files.readString(each));
+      }
+    }
+    return text.toString();
+  }
+
+  /** Replaces the site's cashiers as an installation does. Each has the code {@code code-NAME}. */
+  private void install(String... names) throws Exception {
+    List<SiteCashiers.Login> logins =
+        Stream.of(names).map(name -> new SiteCashiers.Login(name, 10_000, "code-" + name)).toList();
+    DurableFiles.replace(
+        directory.resolve(SiteCashiers.FILE), SiteCashiers.json(TestNode.USD, logins));
+  }
+
+  /** Calls a console operation with names and values in turn. */
+  private JsonNode console(String operation, int key, String... fields) throws Exception {
+    ObjectNode body = Output.object().put("key", "%032x".formatted(key));
+    for (int i = 0; i < fields.length; i += 2) {
+      body.put(fields[i], fields[i + 1]);
+    }
+    NodeActionLog log = new NodeActionLog(directory, InstantSource.system());
+    return Objects.requireNonNull(api.consoleOperations().get(operation))
+        .call(new ConsoleRequest(operation, "organiser-1", body.toString(), log));
   }
 
   private String addCashier() {

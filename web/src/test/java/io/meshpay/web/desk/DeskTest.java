@@ -25,6 +25,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -43,6 +44,7 @@ final class DeskTest {
   private GatewayClient client;
   private Desk desk;
   private Committee committee = TestNode.COMMITTEE;
+  private @Nullable String balanceCap;
   private int keys;
 
   @BeforeEach
@@ -250,13 +252,156 @@ final class DeskTest {
     assertRefused(Code.NOT_PAYABLE, () -> desk.cashOut(cashOut(BEN, 3), CASH));
     desk.cashOut(cashOut(BEN, 4), CASH);
 
+    gateway.withdrawals.get(1).put("status", "held");
+    BigInteger expected = desk.standing(ANNA).shift().expected();
+    assertEquals(BigInteger.valueOf(1_500), expected);
+    assertEquals(1, desk.missingInLedger().size());
+
     for (int run = 0; run < 2; run++) {
       TestNode.Run replay = node.run(new CashierCommand(), "replay");
-      assertEquals(ExitCode.REFUSED, replay.exitCode());
-      assertEquals(1, replay.json().path("problems").size());
-      assertTrue(replay.json().path("problems").path(0).asString().contains("--paid 2"));
+      assertEquals(ExitCode.DONE, replay.exitCode());
+      assertEquals(1 - run, replay.json().path("cashOuts").asInt());
+      assertTrue(gateway.withdrawals.get(1).path("reference").asString().endsWith("cashier anna"));
       assertEquals(2, gateway.credits.size());
     }
+    assertEquals(List.of(), desk.missingInLedger());
+    assertEquals(expected, desk.standing(ANNA).shift().expected());
+  }
+
+  @Test
+  void aRecoveredCreditCountsAsMissingOnlyUntilItHasItsIdAgain() throws Exception {
+    Operation topUp = topUp(ANNA, 2_000);
+    desk.topUp(ANNA, topUp);
+    desk.topUp(ANNA, topUp(ANNA, 100));
+    gateway.credits.getFirst().put("id", "recovered: gateway-1/0");
+    restart(journal());
+    assertEquals(topUp, desk.missingInLedger().getFirst().operation());
+    gateway.credits.getFirst().put("id", topUp.ledgerId());
+    assertEquals(List.of(), desk.missingInLedger());
+  }
+
+  @Test
+  void replayReportsACashOutThatABankOrderContains() throws Exception {
+    gateway.withdraw(VISITOR, 3, CASH, "payable");
+    desk.cashOut(cashOut(ANNA, 3), CASH);
+    gateway.withdrawals.clear();
+    assertTrue(desk.replay().problems().getFirst().contains("--payer " + VISITOR));
+    gateway.withdraw(VISITOR, 3, CASH, "payable").put("order", "MP-1");
+    assertTrue(desk.replay().problems().getFirst().contains("paid twice"));
+  }
+
+  @Test
+  void theCapCountsPaidBookedAndUnresolvedTopUpsOfAllCashiers() throws Exception {
+    capBalancesAt("50.00");
+    desk.topUp(ANNA, topUp(ANNA, 1_000));
+    gateway.paysCredits = false;
+    desk.topUp(BEN, topUp(BEN, 1_000));
+    Operation neverBooked = topUp(ANNA, 1_000);
+    gateway.refusesPosts = true;
+    assertThrows(GatewayException.class, () -> desk.topUp(ANNA, neverBooked));
+    gateway.refusesPosts = false;
+    gateway.losesResponse = () -> true;
+    assertThrows(GatewayException.class, () -> desk.topUp(ANNA, topUp(ANNA, 1_000)));
+    gateway.losesResponse = () -> false;
+
+    assertRefused(Code.CAP_EXCEEDED, () -> desk.topUp(BEN, topUp(BEN, 1_001)));
+    Operation last = topUp(BEN, 1_000);
+    desk.topUp(BEN, last);
+    desk.topUp(ANNA, neverBooked);
+    restart(new byte[0]);
+    assertTrue(desk.topUp(BEN, last).isRepeat(), "a retry is not refused because of itself");
+    assertEquals(5, gateway.credits.size());
+  }
+
+  @Test
+  void twoCashiersAtOnceCannotPassTheCap() throws Exception {
+    capBalancesAt("50");
+    gateway.paysCredits = false;
+    List<Callable<Desk.Completed>> calls = new ArrayList<>();
+    for (Cashier cashier : List.of(ANNA, BEN, ANNA, BEN, ANNA, BEN)) {
+      Operation topUp = topUp(cashier, 2_000);
+      calls.add(() -> desk.topUp(cashier, topUp));
+    }
+    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      assertEquals(6, threads.invokeAll(calls).size());
+    }
+    assertEquals(2, gateway.credits.size());
+  }
+
+  @Test
+  void withoutABalanceACappedDeskBooksNothing() throws Exception {
+    capBalancesAt("50");
+    gateway.hasSite = false;
+    assertThrows(GatewayException.class, () -> desk.topUp(ANNA, topUp(ANNA, 100)));
+    assertEquals(List.of(), desk.entries());
+    assertEquals(List.of(), gateway.credits);
+  }
+
+  @Test
+  void afterSalesHaveEndedTheDeskFinishesTopUpsAndPaysOut() throws Exception {
+    gateway.hasSite = true;
+    Operation started = topUp(ANNA, 100);
+    gateway.refusesPosts = true;
+    assertThrows(GatewayException.class, () -> desk.topUp(ANNA, started));
+    gateway.refusesPosts = false;
+    gateway.hasSalesEnded = true;
+    assertRefused(Code.SALES_ENDED, () -> desk.topUp(ANNA, topUp(ANNA, 100)));
+    desk.topUp(ANNA, started);
+    gateway.withdraw(VISITOR, 0, CASH, "payable");
+    desk.cashOut(cashOut(ANNA, 0), CASH);
+    assertEquals(BigInteger.valueOf(-400), desk.standing(ANNA).shift().expected());
+  }
+
+  @Test
+  void aCorrectionNeedsTheVisitorsWithdrawalForThatTopUpAndCountsOnce() throws Exception {
+    Operation topUp = topUp(ANNA, 1_200);
+    Operation other = topUp(ANNA, 1_000);
+    desk.topUp(ANNA, topUp);
+    desk.topUp(ANNA, other);
+    assertRefused(Code.NOT_PAYABLE, () -> desk.correct(correction(ANNA, topUp, 0)));
+    String recipient = Secrets.correctionRecipient(topUp.key());
+    for (int number = 0; number < 3; number++) {
+      gateway.withdraw(VISITOR, number, recipient, "payable");
+    }
+    gateway.withdraw(VISITOR, 3, CASH, "payable");
+    gateway.withdraw(VISITOR, 4, recipient, "pending");
+    assertRefused(Code.NOT_PAYABLE, () -> desk.correct(correction(ANNA, topUp, 3)));
+    assertRefused(Code.NOT_PAYABLE, () -> desk.correct(correction(ANNA, topUp, 4)));
+    assertRefused(Code.NOT_PAYABLE, () -> desk.correct(correction(ANNA, other, 0)));
+    assertRefused(Code.NOT_PAYABLE, () -> desk.cashOut(cashOut(ANNA, 0), ""));
+    assertRefused(Code.NOT_CORRECTABLE, () -> desk.correct(correction(BEN, topUp, 0)));
+    assertRefused(Code.NOT_CORRECTABLE, () -> desk.correct(correction(ANNA, topUp(ANNA, 500), 0)));
+
+    Operation correction = correction(ANNA, topUp, 0);
+    gateway.losesResponse = () -> true;
+    assertThrows(GatewayException.class, () -> desk.correct(correction));
+    gateway.losesResponse = () -> false;
+    restart(journal());
+    assertRefused(Code.SHIFT_UNRESOLVED, () -> desk.closeShift(ANNA, closing(ANNA)));
+    assertTrue(desk.correct(correction).isRepeat());
+    assertTrue(desk.correct(correction).isRepeat());
+    assertRefused(Code.NOT_PAYABLE, () -> desk.correct(correction(ANNA, topUp, 0)));
+    assertEquals(
+        correction.ledgerReference(), gateway.withdrawals.getFirst().path("reference").asString());
+    assertEquals(BigInteger.valueOf(1_700), desk.standing(ANNA).shift().expected());
+    assertEquals(8_300, desk.standing(ANNA).remaining());
+
+    desk.correct(correction(ANNA, topUp, 1));
+    assertRefused(Code.NOT_CORRECTABLE, () -> desk.correct(correction(ANNA, topUp, 2)));
+    assertEquals(
+        new Desk.PastTopUp(desk.entries().getFirst(), 0, 1_000, null),
+        desk.topUpsOf(VISITOR, TestNode.USD, 20).getLast());
+  }
+
+  @Test
+  void correctingAnOldTopUpDoesNotRaiseTheLimit() throws Exception {
+    Operation old = topUp(ANNA, 500);
+    desk.topUp(ANNA, old);
+    node.clockMillis.addAndGet(LedgerFollower.WINDOW_MILLIS);
+    desk.topUp(ANNA, topUp(ANNA, 1_000));
+    gateway.withdraw(VISITOR, 0, Secrets.correctionRecipient(old.key()), "payable");
+    desk.correct(correction(ANNA, old, 0));
+    assertEquals(9_000, desk.standing(ANNA).remaining());
   }
 
   @Test
@@ -339,7 +484,11 @@ final class DeskTest {
 
   private Desk deskIn(Path nodeDirectory) throws Exception {
     return new Desk(
-        DeskJournal.open(nodeDirectory, committee), client, () -> committee, node.clockMillis::get);
+        DeskJournal.open(nodeDirectory, committee),
+        client,
+        new TopUpPolicy(client.connection(), balanceCap, null),
+        () -> committee,
+        node.clockMillis::get);
   }
 
   private byte[] journal() throws IOException {
@@ -359,6 +508,26 @@ final class DeskTest {
   private Operation cashOut(Cashier cashier, long sequenceNumber) {
     return new Operation(
         Kind.CASH_OUT, newKey(), cashier.name(), VISITOR, TestNode.USD, 500, sequenceNumber);
+  }
+
+  private Operation correction(Cashier cashier, Operation topUp, long sequenceNumber) {
+    return new Operation(
+        Kind.CORRECTION,
+        newKey(),
+        cashier.name(),
+        VISITOR,
+        TestNode.USD,
+        500,
+        sequenceNumber,
+        topUp.key(),
+        "",
+        null);
+  }
+
+  private void capBalancesAt(String amount) throws Exception {
+    gateway.hasSite = true;
+    balanceCap = amount;
+    restart(journal());
   }
 
   private Operation closing(Cashier cashier) {

@@ -37,6 +37,11 @@ public final class FakeGateway implements AutoCloseable {
   volatile boolean refusesPosts;
   volatile boolean paysCredits = true;
 
+  /** Whether it has the operations of a site. */
+  volatile boolean hasSite;
+
+  volatile boolean hasSalesEnded;
+
   private final LongSupplier clockMillis;
   private final HttpServer server;
 
@@ -67,10 +72,23 @@ public final class FakeGateway implements AutoCloseable {
 
   private void serve(HttpExchange exchange) throws IOException {
     ObjectNode body = Output.object();
-    boolean isPost = exchange.getRequestMethod().equals("POST");
+    String path = exchange.getRequestURI().getPath();
+    boolean isSiteQuery = path.equals("/till/stall-names") || path.equals("/console/balance");
+    boolean isPost = exchange.getRequestMethod().equals("POST") && !isSiteQuery;
     int status;
     if (!("Bearer " + API_TOKEN).equals(exchange.getRequestHeaders().getFirst("Authorization"))) {
       status = 401;
+    } else if (isSiteQuery) {
+      status = hasSite ? 200 : 404;
+      String address =
+          JsonMapper.shared()
+              .readTree(exchange.getRequestBody().readAllBytes())
+              .path("address")
+              .asString("");
+      body.put("salesEnded", hasSalesEnded)
+          .put("units", credited(address, "paid_out"))
+          .put("lockedUnits", "0")
+          .put("pendingUnits", credited(address, "booked"));
     } else if (isPost) {
       status =
           refusesPosts
@@ -90,6 +108,15 @@ public final class FakeGateway implements AutoCloseable {
       exchange.getResponseBody().write(bytes);
     }
     exchange.close();
+  }
+
+  private String credited(String address, String status) {
+    return Long.toString(
+        credits.stream()
+            .filter(each -> each.path("address").asString("").equals(address))
+            .filter(each -> each.path("status").asString().equals(status))
+            .mapToLong(each -> TestNode.USD.parseAmount(each.path("amount").asString()))
+            .sum());
   }
 
   private int get(URI uri, ObjectNode body) {
@@ -140,7 +167,11 @@ public final class FakeGateway implements AutoCloseable {
       return book(request);
     }
     ObjectNode withdrawal = withdrawals.get(Integer.parseInt(path.replaceAll("\\D", "")) - 1);
-    if (withdrawal.path("status").asString().equals("payable") && !withdrawal.has("order")) {
+    String status = withdrawal.path("status").asString();
+    if (path.endsWith("/paid")
+        ? status.equals("payable") || status.equals("held")
+        : status.equals("payable") && !withdrawal.has("order")) {
+      withdrawal.remove("order");
       withdrawal.put("status", "paid").setAll(request);
       withdrawal.put("paidAt", Instant.ofEpochMilli(clockMillis.getAsLong()).toString());
       return 201;

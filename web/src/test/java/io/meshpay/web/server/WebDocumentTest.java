@@ -88,6 +88,7 @@ final class WebDocumentTest {
           new TreeSet<>(
               JsonMapper.shared().readTree(site.statusPage("/status").body()).propertyNames());
       fields.add("deskProblem"); // Appears only after a cashier's request has failed.
+      fields.add("site"); // Appears only with [console].
       assertEquals(fields, firstColumn("Status", "[a-z][A-Za-z]+"));
     }
   }

@@ -1,4 +1,4 @@
-package io.meshpay.cli.committee;
+package io.meshpay.command.client;
 
 import io.meshpay.protocol.committee.AuthorityMember;
 import java.util.ArrayList;
@@ -7,23 +7,23 @@ import java.util.Locale;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The health of one authority, as shown by {@code committee status}.
+ * The health of one authority, as {@code committee status} and {@code site check} show it.
  *
  * @param isAnswering whether it sent a signed response to a client query
  * @param status its {@code /status} document; a missing node if that could not be read
  */
-record AuthorityHealthReport(AuthorityMember member, boolean isAnswering, JsonNode status) {
+public record AuthorityHealthReport(AuthorityMember member, boolean isAnswering, JsonNode status) {
   /** Fields of {@code /status} that are present only while something is wrong. */
   private static final List<String> WARNINGS =
       List.of("journalDamage", "endpointDoubt", "clockDoubt");
 
   /** Returns whether the authority counts towards a payment quorum, as far as is known. */
-  boolean canVote() {
+  public boolean canVote() {
     return isAnswering && (status.isMissingNode() || field("state").equals("VOTING"));
   }
 
   /** Describes the known problems; empty if there are none. */
-  List<String> problems() {
+  public List<String> problems() {
     List<String> problems = new ArrayList<>();
     if (!isAnswering) {
       problems.add(
@@ -56,7 +56,7 @@ record AuthorityHealthReport(AuthorityMember member, boolean isAnswering, JsonNo
     return problems;
   }
 
-  String field(String name) {
+  public String field(String name) {
     return status.path(name).asString("");
   }
 }
