@@ -1,41 +1,28 @@
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
-import { createInterface } from 'node:readline';
-import { expect, test } from '@playwright/test';
-import { LAUNCHER } from './server-process.js';
+import { expect } from '@playwright/test';
+import { salesTile, test } from './demo-site.js';
 import { charge, heading } from './till-page.js';
 import {
   button,
   expectBalance,
   expectScreen,
   openWallet,
+  preparePayment,
   payButton,
   goHome,
 } from './wallet-page.js';
 
-test('the links of "demo --web" lead to a paid till @demo', async ({ context }) => {
-  const demo = spawn(LAUNCHER, ['demo', '--web'], { stdio: ['ignore', 'pipe', 'inherit'] });
-  const ended = once(demo, 'exit');
-  try {
-    const links: string[] = [];
-    for await (const line of createInterface(demo.stdout)) {
-      if (line.startsWith('  http://')) links.push(line.trim());
-      if (line.includes('Ctrl-C')) break;
-    }
-    expect(links).toHaveLength(3);
-    const [tillLink = '', walletLink = '', deskLink = ''] = links;
-
-    const site = await fetch(new URL('/site.json', tillLink));
+test('the links of "demo --web" lead to paid tills and the console @demo', async ({ browser, context, demo }) => {
+    const site = await fetch(new URL('/site.json', demo.till));
     expect(await site.json()).toMatchObject({ reads: 'owner' });
 
     // One browser with three tabs, as on a reader's computer.
     const till = await context.newPage();
-    await till.goto(tillLink);
+    await till.goto(demo.till);
     await button(till, 'Restore wallet').click();
     const code = await charge(till, '3.50');
 
     const wallet = await context.newPage();
-    await openWallet(wallet, walletLink);
+    await openWallet(wallet, demo.wallet);
     await expectBalance(wallet, '100.00');
     await wallet.goto(code);
     await expectScreen(wallet, 'Confirm payment');
@@ -47,10 +34,17 @@ test('the links of "demo --web" lead to a paid till @demo', async ({ context }) 
     await expectBalance(wallet, '96.50');
 
     const desk = await context.newPage();
-    await desk.goto(deskLink);
+    await desk.goto(demo.desk);
     await expect(button(desk, /^Scan/)).toBeVisible();
-  } finally {
-    demo.kill('SIGINT');
-    await ended;
-  }
+
+    const organiser = await context.newPage();
+    await organiser.goto(demo.console);
+    await expect(salesTile(organiser)).toHaveText('100');
+    const bar = await (await browser.newContext()).newPage();
+    await bar.goto(demo.heldTill);
+    await preparePayment(wallet, await charge(bar, '4.50'));
+    await payButton(wallet).click();
+    await expect(heading(bar, 'Paid')).toBeVisible();
+    await expect(salesTile(organiser)).toHaveText('101');
+    await bar.context().close();
 });

@@ -1,6 +1,7 @@
 // Runs the scripts that are not part of the test suite:
 //   npx playwright test -c e2e/scripts.config.ts benchmark
-//   npx playwright test -c e2e/scripts.config.ts screenshots
+//   npx playwright test -c e2e/scripts.config.ts console-scale
+//   npx playwright test -c e2e/scripts.config.ts screenshots console-picture
 import { defineConfig } from '@playwright/test';
 import tests from '../playwright.config.js';
 import type { SiteOptions } from './site.js';
@@ -8,7 +9,7 @@ import type { SiteOptions } from './site.js';
 export default defineConfig<object, SiteOptions>({
   ...tests,
   testDir: '.',
-  testMatch: ['benchmark.ts', 'record-storage.ts', 'screenshots.ts'],
+  testMatch: ['benchmark.ts', 'console-picture.ts', 'console-scale.ts', 'record-storage.ts', 'screenshots.ts'],
   outputDir: '../target/browser-scripts',
   timeout: 900_000,
   projects: [{ name: 'https', use: { mode: 'https' } }],

@@ -36,6 +36,7 @@ public final class SalesSubsystem implements AutoCloseable {
   private static final long ROUND_MILLIS = 3_000;
   private static final long IDLE_AUDIT_MILLIS = 60_000;
   private static final long MONEY_AGE_MILLIS_MAX = 5_000;
+  private static final long MONEY_WAIT_MILLIS = 500;
   private static final long CLOSE_MILLIS = 2_000;
 
   /** A result of the audit, and when it and the last one with a quorum were taken. */
@@ -56,7 +57,7 @@ public final class SalesSubsystem implements AutoCloseable {
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
   private final Map<String, StallFollower> followers = new ConcurrentHashMap<>();
   private final Wakeup auditWakeup = new Wakeup();
-  private final CompletableFuture<Boolean> firstReading = new CompletableFuture<>();
+  private volatile CompletableFuture<Boolean> nextReading = new CompletableFuture<>();
   private volatile @Nullable Reading reading;
 
   private SalesSubsystem(
@@ -123,14 +124,16 @@ public final class SalesSubsystem implements AutoCloseable {
     return money;
   }
 
-  /** Returns the last reading, and requests another if it is old. */
+  /** Returns the last reading. If that is old, it first waits briefly for a new one. */
   Reading lastReading() throws IOException {
-    var _ = firstReading.copy().completeOnTimeout(false, 1, TimeUnit.SECONDS).join();
+    CompletableFuture<Boolean> next = nextReading.copy();
     Reading last = reading;
     if (last == null
         || TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - last.atNanos())
             >= MONEY_AGE_MILLIS_MAX) {
       auditWakeup.request();
+      var _ = next.completeOnTimeout(false, MONEY_WAIT_MILLIS, TimeUnit.MILLISECONDS).join();
+      last = reading;
     }
     if (last == null) {
       throw new IOException("the gateway is still counting; try again in a few seconds");
@@ -161,7 +164,9 @@ public final class SalesSubsystem implements AutoCloseable {
     Long earlierQuorumNanos = last == null ? null : last.quorumAtNanos();
     reading =
         new Reading(money, nowNanos, money.signedUnits() == null ? earlierQuorumNanos : nowNanos);
-    firstReading.complete(true);
+    CompletableFuture<Boolean> awaited = nextReading;
+    nextReading = new CompletableFuture<>();
+    awaited.complete(true);
     return money;
   }
 

@@ -81,7 +81,7 @@ public final class DemoCommand extends BaseCommand {
   @Option(
       names = "--web",
       description =
-          "Instead, keep running with a web node, and print links to a funded wallet, a till and the cash desk for your browser.")
+          "Instead, keep an example site running, and print links to a funded wallet, tills, the cash desk and the organiser's console for your browser.")
   private boolean isWeb;
 
   @Option(
@@ -135,7 +135,7 @@ public final class DemoCommand extends BaseCommand {
       if (isKept) {
         out.println("The committee's files are in " + folder.path());
       }
-      new WebDemo(host, out).run(folder.path().resolve("committee"));
+      new WebDemo(host, out).run(folder.path());
       return ExitCode.DONE;
     } catch (OperatorException e) {
       throw CommandFailure.failed(e.getMessage());

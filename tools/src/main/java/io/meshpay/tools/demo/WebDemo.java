@@ -9,7 +9,9 @@ import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.tools.harness.ClusterException;
 import io.meshpay.tools.harness.LocalCommittee;
 import io.meshpay.tools.harness.WebNodeProcess;
-import io.meshpay.tools.setup.AuthorityTuning;
+import io.meshpay.tools.site.build.Logins;
+import io.meshpay.command.CommandFailure;
+import java.io.Writer;
 import io.meshpay.tools.setup.CommitteeLayout;
 import io.meshpay.web.command.WebCommand;
 import io.meshpay.web.config.Loopback;
@@ -22,23 +24,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Base64;
-import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
- * {@code meshpay demo --web}: runs a committee, a gateway and a web node until interrupted, and
- * prints links to a funded wallet, a till and the cash desk.
+ * {@code meshpay demo --web}: runs an example site until interrupted, and prints links to a funded
+ * wallet, two tills, the cash desk and the console.
  */
 final class WebDemo {
-  private static final LocalCommittee.Size SIZE =
-      new LocalCommittee.Size(4, 0, 0, AuthorityTuning.DEFAULT, List.of(), 1);
   private static final String BALANCE = "100.00";
-  private static final String CASHIER_LIMIT = "1000";
   private static final long CHECK_MILLIS = 500;
 
   /** A browser wallet's key, which reaches the page in the fragment of a link. */
@@ -69,18 +66,20 @@ final class WebDemo {
    * @throws ClusterException if a server fails to start or exits
    */
   void run(Path directory)
-      throws IOException, ClusterException, OperatorException, InterruptedException {
+      throws IOException, CommandFailure, ClusterException, OperatorException, InterruptedException {
     out.printf(
         "Starting %d authorities, a gateway and a web node on this machine ...%n",
-        SIZE.authorities());
+        DemoSite.AUTHORITIES);
     out.flush();
-    try (LocalCommittee demo =
-        LocalCommittee.startWithWebNode(directory, SIZE, ProgressReporter.onStderr())) {
-      CommitteeLayout files = demo.files();
+    Path organiser = directory.resolve("site");
+    CommitteeLayout files = new CommitteeLayout(directory.resolve("committee"));
+    try (LocalCommittee demo = DemoSite.start(organiser, files, ProgressReporter.onStderr())) {
       String origin = configure(files.webConfig(1));
       WebNodeProcess web = demo.startWebNode();
       BrowserKey visitor = BrowserKey.generate();
       BrowserKey stall = BrowserKey.generate();
+      ExampleSales sales = new ExampleSales(demo);
+      sales.bookTopUps();
       call(
           files.gatewayConfig(1),
           "gateway",
@@ -99,13 +98,10 @@ final class WebDemo {
           "Coffee Stall",
           "--wallet",
           files.gatewayWallet(1).toString());
-      String desk =
-          call(files.webConfig(1), "web", "cashier", "add", "demo", "--limit", CASHIER_LIMIT)
-              .path("link")
-              .asString();
+      sales.pay();
       demo.startGateway().awaitReady();
       web.awaitReady();
-      print(origin + "/#restore=" + visitor.seed(), origin + "/till#restore=" + stall.seed(), desk);
+      print(origin, visitor, stall, Logins.read(organiser));
       while (true) {
         demo.cluster().check();
         TimeUnit.MILLISECONDS.sleep(CHECK_MILLIS);
@@ -116,10 +112,12 @@ final class WebDemo {
   /** Switches the web node to demo mode on the chosen address, and returns its origin. */
   private String configure(Path file) throws IOException, OperatorException {
     WebConfig created = WebConfig.read(file);
+    WebConfig.Desk desk = Objects.requireNonNull(created.desk());
+    Path services = Objects.requireNonNull(desk.console()).services();
     WebConfig demo =
         new WebConfig(
             created.directory(),
-            "MeshPay Demo",
+            created.name(),
             created.committee(),
             /* url= */ null,
             /* isDemo= */ true,
@@ -130,39 +128,44 @@ final class WebDemo {
             created.mesh(),
             created.limits(),
             created.reads(),
-            created.desk());
+            new WebConfig.Desk(desk.gateway(), desk.tokenFile(), desk.balanceCap(), desk.largeTopUp(),
+                new WebConfig.Console(services, /* backupStatus= */ null)),
+            created.gateway());
     Files.writeString(file, demo.toToml());
     return demo.origin();
   }
 
-  /** Runs a command in this process, and returns its JSON result. */
-  private static JsonNode call(Path config, String... words) throws IOException {
+  /** Runs a command in this process. */
+  private static void call(Path config, String... words) throws IOException {
     String[] arguments =
         Stream.concat(Stream.of(words), Stream.of("--json", "--config=" + config))
             .toArray(String[]::new);
-    StringWriter result = new StringWriter();
     StringWriter errors = new StringWriter();
     int exitCode =
         new CommandLine(CommandSpec.create())
             .addSubcommand(new GatewayCommand())
             .addSubcommand(new WebCommand())
-            .setOut(new PrintWriter(result))
+            .setOut(new PrintWriter(Writer.nullWriter()))
             .setErr(new PrintWriter(errors))
             .execute(arguments);
     if (exitCode != 0) {
       throw new IOException(
           "\"meshpay %s %s\" failed: %s".formatted(words[0], words[1], errors.toString().strip()));
     }
-    return JsonMapper.shared().readTree(result.toString());
   }
 
-  private void print(String wallet, String till, String desk) {
+  private void print(String origin, BrowserKey visitor, BrowserKey stall, Logins logins) {
+    DemoSite.ExampleStall held = DemoSite.STALLS.getFirst();
     out.println();
-    link("Till (Coffee Stall)", till);
-    link("Wallet (" + BALANCE + " " + LocalCommittee.TOKEN.symbol() + ")", wallet);
-    link("Cash desk", desk);
+    link("Till (Coffee Stall)", origin + "/till#restore=" + stall.seed());
+    link("Wallet (" + BALANCE + " " + LocalCommittee.TOKEN.symbol() + ")", origin + "/#restore=" + visitor.seed());
+    link("Cash desk", origin + "/desk#login=" + logins.cashier(DemoSite.CASHIER).code());
+    link("Organiser's console", origin + "/console#login=" + logins.organiser(DemoSite.ORGANISER).code());
+    link("Till with a login (" + held.name() + ")", origin + "/till#login=" + logins.till(held.id(), 1).code());
     out.println(
         "Open the till and the wallet, and confirm \"Restore wallet\" in each. Enter an amount at the till, then scan its code or choose \"Open link\".");
+    out.println(
+        "The Coffee Stall keeps its own key. To watch a sale arrive in the console, open the till with a login in another browser or a private window.");
     if (Loopback.includes(host)) {
       out.println(
           "These links work only on this machine. For a phone on the same network, add --host with this machine's address.");

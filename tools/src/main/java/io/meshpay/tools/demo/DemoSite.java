@@ -1,0 +1,155 @@
+package io.meshpay.tools.demo;
+
+import io.meshpay.client.committee.CommitteeFile;
+import io.meshpay.command.CommandFailure;
+import io.meshpay.command.ProgressReporter;
+import io.meshpay.mesh.FreePorts;
+import io.meshpay.tools.harness.ClusterException;
+import io.meshpay.tools.harness.LocalAuthority;
+import io.meshpay.tools.harness.LocalCluster;
+import io.meshpay.tools.harness.LocalCommittee;
+import io.meshpay.tools.setup.AuthorityPorts;
+import io.meshpay.tools.setup.CommitteeLayout;
+import io.meshpay.tools.site.build.SiteBuild;
+import io.meshpay.tools.site.bundle.Bundle;
+import io.meshpay.tools.site.bundle.MachineManifest;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/** Builds the demo's site as an organiser would, and starts its authorities on this machine. */
+final class DemoSite {
+  static final int AUTHORITIES = 4;
+  static final String ORGANISER = "organiser-1";
+  static final String CASHIER = "demo";
+
+  /**
+   * A held stall.
+   *
+   * @param priceUnits the price of its cheapest product
+   */
+  record ExampleStall(String id, String name, long priceUnits) {}
+
+  static final List<ExampleStall> STALLS =
+      List.of(
+          new ExampleStall("bar", "Bar", 450),
+          new ExampleStall("pizza", "Pizza Oven", 600),
+          new ExampleStall("falafel", "Falafel", 500),
+          new ExampleStall("ice-cream", "Ice Cream", 250),
+          new ExampleStall("records", "Records", 300));
+
+  private static final String EVENT =
+      """
+      version = 1
+
+      [event]
+      name = "MeshPay Demo"
+      currency = "%s"
+      country = "US"
+      timeZone = "%s"
+      businessDayStart = "%tH:00"
+      balanceCap = 2000
+
+      [web]
+      domain = "localhost"
+
+      [organiser]
+      name = "Example Association"
+      logins = ["%s"]
+
+      [network]
+      link = "loopback"
+      firstPort = %s
+
+      [[cashier]]
+      name = "%s"
+      limit = 1000
+
+      [[machine]]
+      name = "desk"
+      roles = ["gateway", "desk", "access-point"]
+      """;
+
+  private static final String MACHINE =
+      """
+
+      [[machine]]
+      name = "machine-%s"
+      roles = ["authority"]
+      """;
+
+  private static final String STALL =
+      """
+
+      [[stall]]
+      id = "%s"
+      name = "%s"
+      feePercent = 5
+      iban = "cash"
+      """;
+
+  private DemoSite() {}
+
+  /**
+   * Builds the site, unpacks all bundles into one directory and starts the authorities.
+   *
+   * @param organiser receives {@code site.toml} and what {@code site build} makes of it
+   */
+  static LocalCommittee start(Path organiser, CommitteeLayout files, ProgressReporter progress)
+      throws IOException, CommandFailure, ClusterException, InterruptedException {
+    Files.createDirectories(organiser);
+    Files.writeString(organiser.resolve("site.toml"), toml());
+    List<SiteBuild.BuiltBundle> bundles = new SiteBuild(organiser).run().bundles();
+    // The manifest that stays is the last one, and the site's commands need the gateway's.
+    for (SiteBuild.BuiltBundle bundle : bundles.reversed()) {
+      Bundle.read(bundle.file()).unpack(files.root());
+    }
+    // Wallets on the command line expect these two where "committee create" puts them.
+    for (Path file : List.of(files.committee(), files.meshKey())) {
+      Files.copy(files.gateway(1).resolve(file.getFileName()), file);
+    }
+    List<LocalAuthority> members = new ArrayList<>();
+    for (MachineManifest.Machine machine : bundles.getFirst().manifest().machines()) {
+      for (MachineManifest.Service service : machine.services()) {
+        if (service.command().equals("authority")) {
+          URI status = URI.create(service.statusUrl());
+          Path config = files.root().resolve(service.settingsFile());
+          members.add(
+              new LocalAuthority(service.directory(), config, status.getHost(), status.getPort()));
+        }
+      }
+    }
+    return new LocalCommittee(
+        CommitteeFile.read(files.committee()),
+        files,
+        LocalCluster.start(members, files.root().resolve("logs"), progress));
+  }
+
+  private static String toml() throws IOException {
+    String local = ZoneId.systemDefault().getId();
+    String zone = ZoneId.getAvailableZoneIds().contains(local) ? local : "UTC";
+    StringBuilder toml =
+        new StringBuilder(
+            String.format(
+                Locale.ROOT,
+                EVENT,
+                LocalCommittee.TOKEN.symbol(),
+                zone,
+                // The example sales are all in the current business day, whenever the demo starts.
+                ZonedDateTime.now(ZoneId.of(zone)).minus(ExampleSales.PERIOD).minusHours(1),
+                ORGANISER,
+                FreePorts.consecutiveOnLoopback(AuthorityPorts.STRIDE * (1 + AUTHORITIES)),
+                CASHIER));
+    for (int number = 1; number <= AUTHORITIES; number++) {
+      toml.append(MACHINE.formatted(number));
+    }
+    STALLS.forEach(stall -> toml.append(STALL.formatted(stall.id(), stall.name())));
+    return toml.toString();
+  }
+}

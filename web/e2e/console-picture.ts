@@ -1,0 +1,16 @@
+// Writes docs/images/console.png for the README. See scripts.config.ts for the command.
+import { fileURLToPath } from 'node:url';
+import { expect } from '@playwright/test';
+import { salesTile, test } from './demo-site.js';
+
+const PICTURE = fileURLToPath(new URL('../../docs/images/console.png', import.meta.url));
+
+test.use({ viewport: { width: 1280, height: 800 } });
+
+test('picture of the console', async ({ page, demo }) => {
+  await page.goto(demo.console);
+  await expect(salesTile(page)).toHaveText('100');
+  await expect(page.locator('.notice.success')).toBeVisible();
+  await expect(page.locator('.notice.warning')).toHaveCount(0);
+  await page.screenshot({ path: PICTURE, fullPage: true, animations: 'disabled' });
+});
