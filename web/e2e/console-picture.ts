@@ -10,7 +10,7 @@ test.use({ viewport: { width: 1280, height: 800 } });
 test('picture of the console', async ({ page, demo }) => {
   await page.goto(demo.console);
   await expect(salesTile(page)).toHaveText('100');
-  await expect(page.locator('.notice.success')).toBeVisible();
-  await expect(page.locator('.notice.warning')).toHaveCount(0);
+  await expect(page.locator('.notice.tone-success')).toBeVisible();
+  await expect(page.locator('.notice.tone-warning')).toHaveCount(0);
   await page.screenshot({ path: PICTURE, fullPage: true, animations: 'disabled' });
 });
