@@ -5,6 +5,7 @@ import io.meshpay.command.CommandFailure;
 import io.meshpay.command.ProgressReporter;
 import io.meshpay.mesh.FreePorts;
 import io.meshpay.tools.harness.ClusterException;
+import io.meshpay.tools.harness.JavaCommand;
 import io.meshpay.tools.harness.LocalAuthority;
 import io.meshpay.tools.harness.LocalCluster;
 import io.meshpay.tools.harness.LocalCommittee;
@@ -43,6 +44,8 @@ final class DemoSite {
           new ExampleStall("falafel", "Falafel", 500),
           new ExampleStall("ice-cream", "Ice Cream", 250),
           new ExampleStall("records", "Records", 300));
+
+  private static final long READY_MILLIS = 120_000;
 
   private static final String EVENT =
       """
@@ -128,7 +131,7 @@ final class DemoSite {
     return new LocalCommittee(
         CommitteeFile.read(files.committee()),
         files,
-        LocalCluster.start(members, files.root().resolve("logs"), progress));
+        LocalCluster.start(members, files.root().resolve("logs"), JavaCommand.SMALL_PROCESS, READY_MILLIS, progress));
   }
 
   private static String toml() throws IOException {
