@@ -9,7 +9,7 @@ import { dirname, join } from 'node:path';
 import { expect, type Page } from '@playwright/test';
 import { salesTile, test } from './demo-site.js';
 import { charge } from './till-page.js';
-import { button, goHome, openWallet, payButton, preparePayment } from './wallet-page.js';
+import { button, goHome, openWallet, payButton } from './wallet-page.js';
 
 const VISITORS = 50_000;
 const PAYMENTS = 1_000_000;
@@ -83,7 +83,7 @@ test('a large event', async ({ browser, demo }) => {
 
   await Promise.all([till.goto(demo.heldTill), openWallet(wallet, demo.wallet)]);
   await timed('"Pay" in the wallet to the sale in the console', async () => {
-    await preparePayment(wallet, await charge(till, '1'));
+    await wallet.goto(await charge(till, '1'));
     await expect(payButton(wallet)).toBeEnabled();
     const before = await sales(organiser);
     const start = performance.now();
@@ -97,7 +97,7 @@ test('a large event', async ({ browser, demo }) => {
   const start = performance.now();
   const headers = { Authorization: `Bearer ${demo.console.split('=')[1]}` };
   let rows = -1;
-  for (let after: string | null | undefined; after !== null; ) {
+  for (let after: string | null | undefined; after !== null;) {
     const body = JSON.stringify({ kind: 'sales', after });
     const url = new URL('/api/console/export', demo.console);
     const response = await fetch(url, { method: 'POST', headers, body });

@@ -12,33 +12,36 @@ export type Demo = Readonly<
   Record<'till' | 'wallet' | 'desk' | 'console' | 'heldTill' | 'directory', string>
 >;
 
-/** Runs `meshpay demo --web` for one test. */
-export const test = base.extend<{ demo: Demo }>({
-  // eslint-disable-next-line no-empty-pattern -- Playwright reads a fixture's dependencies from it.
-  demo: async ({}, use) => {
-    const temporary = mkdtempSync(join(tmpdir(), 'meshpay-e2e-'));
-    const demo = spawn(LAUNCHER, ['demo', '--web'], {
-      stdio: ['ignore', 'pipe', 'inherit'],
-      env: { ...process.env, MESHPAY_OPTS: `-Djava.io.tmpdir=${temporary}` },
-    });
-    const ended = once(demo, 'exit');
-    try {
-      const links: string[] = [];
-      for await (const line of createInterface(demo.stdout)) {
-        if (line.startsWith('  http://')) links.push(line.trim());
-        if (line.includes('Ctrl-C')) break;
+/** Runs `meshpay demo --web` for the tests of a worker. */
+export const test = base.extend<object, { demo: Demo }>({
+  demo: [
+    // eslint-disable-next-line no-empty-pattern -- Playwright reads a fixture's dependencies from it.
+    async ({}, use) => {
+      const temporary = mkdtempSync(join(tmpdir(), 'meshpay-e2e-'));
+      const demo = spawn(LAUNCHER, ['demo', '--web'], {
+        stdio: ['ignore', 'pipe', 'inherit'],
+        env: { ...process.env, MESHPAY_OPTS: `-Djava.io.tmpdir=${temporary}` },
+      });
+      const ended = once(demo, 'exit');
+      try {
+        const links: string[] = [];
+        for await (const line of createInterface(demo.stdout)) {
+          if (line.startsWith('  http://')) links.push(line.trim());
+          if (line.includes('Ctrl-C')) break;
+        }
+        expect(links).toHaveLength(5);
+        const [till = '', wallet = '', desk = '', console = '', heldTill = ''] = links;
+        const folder = readdirSync(temporary).find((name) => name.startsWith('meshpay-demo-'));
+        const directory = join(temporary, folder ?? '', 'committee');
+        await use({ till, wallet, desk, console, heldTill, directory });
+      } finally {
+        demo.kill('SIGINT');
+        await ended;
+        rmSync(temporary, { recursive: true, force: true });
       }
-      expect(links).toHaveLength(5);
-      const [till = '', wallet = '', desk = '', console = '', heldTill = ''] = links;
-      const folder = readdirSync(temporary).find((name) => name.startsWith('meshpay-demo-'));
-      const directory = join(temporary, folder ?? '', 'committee');
-      await use({ till, wallet, desk, console, heldTill, directory });
-    } finally {
-      demo.kill('SIGINT');
-      await ended;
-      rmSync(temporary, { recursive: true, force: true });
-    }
-  },
+    },
+    { scope: 'worker', timeout: 300_000 },
+  ],
 });
 
 /** The number of sales on the console's overview. */

@@ -9,7 +9,13 @@ import type { SiteOptions } from './site.js';
 export default defineConfig<object, SiteOptions>({
   ...tests,
   testDir: '.',
-  testMatch: ['benchmark.ts', 'console-picture.ts', 'console-scale.ts', 'record-storage.ts', 'screenshots.ts'],
+  testMatch: [
+    'benchmark.ts',
+    'console-picture.ts',
+    'console-scale.ts',
+    'record-storage.ts',
+    'screenshots.ts',
+  ],
   outputDir: '../target/browser-scripts',
   timeout: 900_000,
   projects: [{ name: 'https', use: { mode: 'https' } }],

@@ -131,7 +131,12 @@ final class DemoSite {
     return new LocalCommittee(
         CommitteeFile.read(files.committee()),
         files,
-        LocalCluster.start(members, files.root().resolve("logs"), JavaCommand.SMALL_PROCESS, READY_MILLIS, progress));
+        LocalCluster.start(
+            members,
+            files.root().resolve("logs"),
+            JavaCommand.SMALL_PROCESS,
+            READY_MILLIS,
+            progress));
   }
 
   private static String toml() throws IOException {

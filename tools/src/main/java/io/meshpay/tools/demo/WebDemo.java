@@ -1,6 +1,7 @@
 package io.meshpay.tools.demo;
 
 import io.meshpay.client.request.QrCode;
+import io.meshpay.command.CommandFailure;
 import io.meshpay.command.ProgressReporter;
 import io.meshpay.gateway.command.GatewayCommand;
 import io.meshpay.node.run.OperatorException;
@@ -9,10 +10,8 @@ import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.tools.harness.ClusterException;
 import io.meshpay.tools.harness.LocalCommittee;
 import io.meshpay.tools.harness.WebNodeProcess;
-import io.meshpay.tools.site.build.Logins;
-import io.meshpay.command.CommandFailure;
-import java.io.Writer;
 import io.meshpay.tools.setup.CommitteeLayout;
+import io.meshpay.tools.site.build.Logins;
 import io.meshpay.web.command.WebCommand;
 import io.meshpay.web.config.Loopback;
 import io.meshpay.web.config.WebConfig;
@@ -20,6 +19,7 @@ import java.io.Console;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -66,7 +66,11 @@ final class WebDemo {
    * @throws ClusterException if a server fails to start or exits
    */
   void run(Path directory)
-      throws IOException, CommandFailure, ClusterException, OperatorException, InterruptedException {
+      throws IOException,
+          CommandFailure,
+          ClusterException,
+          OperatorException,
+          InterruptedException {
     out.printf(
         "Starting %d authorities, a gateway and a web node on this machine ...%n",
         DemoSite.AUTHORITIES);
@@ -128,7 +132,11 @@ final class WebDemo {
             created.mesh(),
             created.limits(),
             created.reads(),
-            new WebConfig.Desk(desk.gateway(), desk.tokenFile(), desk.balanceCap(), desk.largeTopUp(),
+            new WebConfig.Desk(
+                desk.gateway(),
+                desk.tokenFile(),
+                desk.balanceCap(),
+                desk.largeTopUp(),
                 new WebConfig.Console(services, /* backupStatus= */ null)),
             created.gateway());
     Files.writeString(file, demo.toToml());
@@ -158,10 +166,16 @@ final class WebDemo {
     DemoSite.ExampleStall held = DemoSite.STALLS.getFirst();
     out.println();
     link("Till (Coffee Stall)", origin + "/till#restore=" + stall.seed());
-    link("Wallet (" + BALANCE + " " + LocalCommittee.TOKEN.symbol() + ")", origin + "/#restore=" + visitor.seed());
+    link(
+        "Wallet (" + BALANCE + " " + LocalCommittee.TOKEN.symbol() + ")",
+        origin + "/#restore=" + visitor.seed());
     link("Cash desk", origin + "/desk#login=" + logins.cashier(DemoSite.CASHIER).code());
-    link("Organiser's console", origin + "/console#login=" + logins.organiser(DemoSite.ORGANISER).code());
-    link("Till with a login (" + held.name() + ")", origin + "/till#login=" + logins.till(held.id(), 1).code());
+    link(
+        "Organiser's console",
+        origin + "/console#login=" + logins.organiser(DemoSite.ORGANISER).code());
+    link(
+        "Till with a login (" + held.name() + ")",
+        origin + "/till#login=" + logins.till(held.id(), 1).code());
     out.println(
         "Open the till and the wallet, and confirm \"Restore wallet\" in each. Enter an amount at the till, then scan its code or choose \"Open link\".");
     out.println(
