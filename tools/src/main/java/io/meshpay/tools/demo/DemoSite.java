@@ -47,56 +47,6 @@ final class DemoSite {
 
   private static final long READY_MILLIS = 120_000;
 
-  private static final String EVENT =
-      """
-      version = 1
-
-      [event]
-      name = "MeshPay Demo"
-      currency = "%s"
-      country = "US"
-      timeZone = "%s"
-      businessDayStart = "%tH:00"
-      balanceCap = 2000
-
-      [web]
-      domain = "localhost"
-
-      [organiser]
-      name = "Example Association"
-      logins = ["%s"]
-
-      [network]
-      link = "loopback"
-      firstPort = %s
-
-      [[cashier]]
-      name = "%s"
-      limit = 1000
-
-      [[machine]]
-      name = "desk"
-      roles = ["gateway", "desk", "access-point"]
-      """;
-
-  private static final String MACHINE =
-      """
-
-      [[machine]]
-      name = "machine-%s"
-      roles = ["authority"]
-      """;
-
-  private static final String STALL =
-      """
-
-      [[stall]]
-      id = "%s"
-      name = "%s"
-      feePercent = 5
-      iban = "cash"
-      """;
-
   private DemoSite() {}
 
   /**
@@ -146,7 +96,36 @@ final class DemoSite {
         new StringBuilder(
             String.format(
                 Locale.ROOT,
-                EVENT,
+                """
+      version = 1
+
+      [event]
+      name = "MeshPay Demo"
+      currency = "%s"
+      country = "US"
+      timeZone = "%s"
+      businessDayStart = "%tH:00"
+      balanceCap = 2000
+
+      [web]
+      domain = "localhost"
+
+      [organiser]
+      name = "Example Association"
+      logins = ["%s"]
+
+      [network]
+      link = "loopback"
+      firstPort = %s
+
+      [[cashier]]
+      name = "%s"
+      limit = 1000
+
+      [[machine]]
+      name = "desk"
+      roles = ["gateway", "desk", "access-point"]
+      """,
                 LocalCommittee.TOKEN.symbol(),
                 zone,
                 // The example sales are all in the current business day, whenever the demo starts.
@@ -155,9 +134,27 @@ final class DemoSite {
                 FreePorts.consecutiveOnLoopback(AuthorityPorts.STRIDE * (1 + AUTHORITIES)),
                 CASHIER));
     for (int number = 1; number <= AUTHORITIES; number++) {
-      toml.append(MACHINE.formatted(number));
+      toml.append(
+          """
+
+      [[machine]]
+      name = "machine-%s"
+      roles = ["authority"]
+      """
+              .formatted(number));
     }
-    STALLS.forEach(stall -> toml.append(STALL.formatted(stall.id(), stall.name())));
+    STALLS.forEach(
+        stall ->
+            toml.append(
+                """
+
+      [[stall]]
+      id = "%s"
+      name = "%s"
+      feePercent = 5
+      iban = "cash"
+      """
+                    .formatted(stall.id(), stall.name())));
     return toml.toString();
   }
 }
