@@ -21,7 +21,7 @@ export const useLoginText = defineText(
     revoked: 'This till is switched off',
     revokedHelp:
       'Its login was revoked. The stall’s money is safe. Ask the organiser for a new login code and scan it.',
-    scanNew: 'Scan a new login code',
+    scanNew: 'Scan a new code',
     logOut: 'Log out',
     logOutHelp:
       'This device stops taking payments for the stall. The stall’s money is not affected. To log in again, you need the login code.',
@@ -69,7 +69,7 @@ export const useLoginText = defineText(
     revoked: 'Diese Kasse ist abgeschaltet',
     revokedHelp:
       'Ihre Anmeldung wurde gesperrt. Das Geld des Stands ist sicher. Bitten Sie den Veranstalter um einen neuen Anmeldecode und scannen Sie ihn.',
-    scanNew: 'Neuen Anmeldecode scannen',
+    scanNew: 'Neuen Code scannen',
     logOut: 'Abmelden',
     logOutHelp:
       'Dieses Gerät kassiert dann nicht mehr für den Stand. Das Guthaben bleibt unberührt. Für eine neue Anmeldung brauchen Sie den Anmeldecode.',

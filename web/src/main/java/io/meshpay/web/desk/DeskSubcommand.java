@@ -37,8 +37,7 @@ public abstract class DeskSubcommand extends WebSubcommand {
   /** Returns a client for the configured gateway. The caller closes it. */
   protected static GatewayClient gateway(WebConfig config)
       throws CommandFailure, OperatorException {
-    WebConfig.Desk desk = settings(config);
-    return GatewayClient.open(desk.gateway(), desk.tokenFile());
+    return GatewayClient.open(settings(config));
   }
 
   /** Parses the value of an option into the token's smallest unit. */
@@ -50,8 +49,8 @@ public abstract class DeskSubcommand extends WebSubcommand {
     }
   }
 
-  private static WebConfig.Desk settings(WebConfig config) throws CommandFailure {
-    WebConfig.Desk desk = config.desk();
+  private static WebConfig.Gateway settings(WebConfig config) throws CommandFailure {
+    WebConfig.Gateway desk = config.deskGateway();
     if (desk == null) {
       throw CommandFailure.usage(
           "this web node has no cash desk; add a [desk] table with gateway and tokenFile to its configuration file");

@@ -7,10 +7,8 @@ import io.meshpay.web.config.WebConfig;
 import io.meshpay.web.gateway.GatewayConnection;
 import io.meshpay.web.gateway.GatewayConnection.Reply;
 import java.io.IOException;
-import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -96,11 +94,6 @@ public final class GatewayClient implements AutoCloseable {
   /** Reads the API token and the certificate. Does not contact the gateway. */
   public static GatewayClient open(WebConfig.Gateway settings) throws OperatorException {
     return new GatewayClient(GatewayConnection.open(settings));
-  }
-
-  /** Opens a client that pins no certificate. */
-  public static GatewayClient open(URI origin, Path tokenFile) throws OperatorException {
-    return open(new WebConfig.Gateway(origin, tokenFile, null));
   }
 
   /** Returns the connection, for site operations. It closes with this client. */

@@ -12,6 +12,7 @@ import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.testing.Seed;
 import io.meshpay.testing.TestCommittee;
+import io.meshpay.web.config.WebConfig;
 import io.meshpay.web.desk.DeskRefusal.Code;
 import io.meshpay.web.desk.Operation.Kind;
 import java.io.IOException;
@@ -51,7 +52,7 @@ final class DeskTest {
   void open() throws Exception {
     node = new TestNode(directory);
     gateway = node.gateway;
-    client = GatewayClient.open(gateway.origin(), node.tokenFile());
+    client = GatewayClient.open(new WebConfig.Gateway(gateway.origin(), node.tokenFile(), null));
     desk = deskIn(directory);
   }
 

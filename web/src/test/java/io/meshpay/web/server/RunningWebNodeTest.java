@@ -129,7 +129,8 @@ final class RunningWebNodeTest {
     try (TestSite site = TestSite.start(folder, "demo = true\n" + TestSite.desk(folder))) {
       JsonNode json = JsonMapper.shared().readTree(site.text("/site.json"));
       assertEquals(
-          List.of("name", "demo", "desk", "reads", "committee"), List.copyOf(json.propertyNames()));
+          List.of("name", "demo", "desk", "refundsOnly", "reads", "committee"),
+          List.copyOf(json.propertyNames()));
       assertEquals("Fête <\"1\">", json.path("name").asString());
       assertTrue(json.path("demo").asBoolean() && json.path("desk").asBoolean());
       assertEquals(

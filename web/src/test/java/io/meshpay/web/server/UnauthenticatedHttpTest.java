@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -26,13 +27,30 @@ final class UnauthenticatedHttpTest {
 
   @Test
   void everyRouteIsListedAndAnswersAsListed() throws Exception {
-    Map<String, List<String>> routes = SecurityDocument.table("HTTP routes");
-    String settings = "[privacy]\nreads = 'owner'\n" + TestSite.desk(folder);
+    Map<String, List<String>> listed = SecurityDocument.table("HTTP routes");
+    Map<String, List<String>> routes = new TreeMap<>(listed);
+    String settings =
+        "[privacy]\nreads = 'owner'\n" + TestSite.desk(folder) + TestSite.tills(folder);
     try (TestSite site = TestSite.start(folder, settings)) {
+      // A row such as /api/desk/* stands for every operation that has a counter.
+      List<String> operations =
+          found(
+                  "meshpay_web_(\\w+_requests_total\\{operation=\"[a-z-]+)",
+                  site.statusPage("/metrics").body())
+              .stream()
+              .map(series -> "/api/" + series.replaceFirst("_.*\"", "/"))
+              .toList();
+      for (String path : operations) {
+        routes.computeIfAbsent(path, _ -> listed.get(path.replaceFirst("[^/]+$", "*")));
+      }
       for (Map.Entry<String, List<String>> route : routes.entrySet()) {
-        // The test site has no desk page, and the till page is served in the same way.
+        // The test site has no desk or console page, and the till page is served in the same way.
         String path =
-            route.getKey().replace("*", "wallet-1a2b.js").replaceFirst("^/desk$", "/till");
+            route
+                .getKey()
+                .replaceFirst("^(/api/.*)\\*", "$1login")
+                .replace("*", "wallet-1a2b.js")
+                .replaceFirst("^/(desk|console)$", "/till");
         List<String> statuses =
             List.of(
                 String.valueOf(site.send("GET", path).statusCode()),
@@ -41,15 +59,12 @@ final class UnauthenticatedHttpTest {
       }
       assertTrue(site.text("/site.json").contains("\"reads\":\"owner\""));
 
-      Stream<String> deskPaths =
-          found("operation=\"([a-z-]+)\"", site.statusPage("/metrics").body()).stream()
-              .map(operation -> "/api/desk/" + operation);
       Path source = Path.of("web/src/main/java/io/meshpay/web/server/SiteRoutes.java");
       List<String> routed =
           found("\"(/[^\"]*[^/\"])\"", Files.readString(SecurityDocument.ROOT.resolve(source)));
       assertEquals(
           List.of(),
-          Stream.concat(deskPaths, routed.stream())
+          Stream.concat(operations.stream(), routed.stream())
               .filter(path -> !routes.containsKey(path))
               .toList(),
           "routes that docs/security.md does not list");

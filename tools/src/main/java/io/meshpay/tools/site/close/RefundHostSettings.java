@@ -139,7 +139,8 @@ record RefundHostSettings(Path root, Committee committee, int firstPort) {
             old.limits(),
             old.reads(),
             old.desk(),
-            old.gateway());
+            old.gateway(),
+            /* isRefundsOnly= */ true);
     DurableFiles.replace(file, moved.toToml());
     return old.status().port();
   }
