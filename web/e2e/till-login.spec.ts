@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { SigningKey, formatAddress } from '../client/src/index.js';
-import { type NewTerminal, expect, expectAccessible } from './site.js';
+import { type NewTerminal, expect, expectAccessible, meshpay } from './site.js';
 import { charge, expectCents, heading, openTill, row, test } from './till-page.js';
 import { button, expectScreen, openFundedWallet, openLink, payLink } from './wallet-page.js';
 
@@ -177,3 +177,9 @@ test(
     await expect(row(page, 'Back up the key')).toBeVisible();
   },
 );
+
+test('web check reaches the gateway over TLS', ONCE, async ({ site }) => {
+  const options = ['--config', site.webConfig, '--roots', site.certificateFile, '--timeout', '60'];
+  const { checks } = await meshpay<{ checks: object[] }>('web', 'check', ...options);
+  expect(checks).toContainEqual(expect.objectContaining({ check: 'tills', result: 'ok' }));
+});

@@ -19,6 +19,7 @@ vi.mock('../common/index.js', () => ({
   useFormat: () => ({ money: String }),
   useStallName: () => () => undefined,
 }));
+vi.mock('./sales-ended.js', () => ({ useIsClosedStall: () => false }));
 
 afterEach(() => void vi.unstubAllGlobals());
 

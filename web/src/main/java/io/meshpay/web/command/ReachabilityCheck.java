@@ -133,11 +133,7 @@ final class ReachabilityCheck {
   }
 
   /** Fetches the stall names as the node does, and tests that the API token allows no more. */
-  Finding tills() {
-    WebConfig.Gateway settings = config.gateway();
-    if (settings == null) {
-      return Finding.ok("tills", "logins are off, because [gateway] is not set");
-    }
+  Finding tills(WebConfig.Gateway settings) {
     try (GatewayConnection gateway = GatewayConnection.open(settings)) {
       int stalls = StallFollower.fetch(gateway).names().size();
       if (FilePermissions.isOpenToOthers(settings.tokenFile())) {

@@ -68,7 +68,9 @@ public final class WebCheck extends WebSubcommand {
     findings.add(privacy(config));
     findings.add(network.authorities());
     findings.addAll(network.withdrawals());
-    findings.add(network.tills());
+    if (config.gateway() != null) {
+      findings.add(network.tills(config.gateway()));
+    }
     findings.add(network.desk());
     boolean hasErrors = findings.stream().anyMatch(each -> each.result() == Finding.Result.ERROR);
     Finding.print(
