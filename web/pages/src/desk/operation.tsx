@@ -86,7 +86,11 @@ export function OperationScreen(props: {
 
   const subject = operation.kind !== 'CLOSE_SHIFT' && (
     <>
-      <Money amount={operation.units} token={session.token} size="large" />
+      <Money
+        amount={operation.kind === 'CORRECTION' ? -operation.units : operation.units}
+        token={session.token}
+        size="large"
+      />
       <Address address={parseAddress(operation.address)} short />
     </>
   );

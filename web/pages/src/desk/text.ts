@@ -41,7 +41,7 @@ export const useText = defineText(
     correct: 'Correct top-up',
     correctOne: 'Correct a top-up',
     tapToCorrect: 'Tap to correct',
-    rightAmount: (amount: string) => `The top-up is ${amount}. What should it be?`,
+    rightAmount: (amount: string) => `Right amount, instead of ${amount}:`,
     onlyLower: 'Enter a lower amount. To add money, make another top-up.',
     takeBackAll: 'Take it all back',
     nothingToCorrect:
@@ -165,7 +165,7 @@ export const useText = defineText(
     correct: 'Korrektur',
     correctOne: 'Aufladung korrigieren',
     tapToCorrect: 'Zum Korrigieren tippen',
-    rightAmount: (amount) => `Aufgeladen sind ${amount}. Was wäre richtig?`,
+    rightAmount: (amount) => `Richtiger Betrag statt ${amount}:`,
     onlyLower: 'Geben Sie einen niedrigeren Betrag ein. Für mehr Geld laden Sie noch einmal auf.',
     takeBackAll: 'Alles zurücknehmen',
     nothingToCorrect:

@@ -173,13 +173,13 @@ export function VisitorScreen(props: {
       setAsking(false);
       prepare('TOP_UP', amount);
     };
-    // A habitual tap or Enter chooses the first button, so that one goes back.
+    // A habitual tap lands where "Continue" was, so the button there goes back.
     const answers = (
       <>
-        <Button onClick={() => setAsking(false)}>{t.notRight}</Button>
         <Button kind="secondary" onClick={accept}>
           {t.isRight(money(amount))}
         </Button>
+        <Button onClick={() => setAsking(false)}>{t.notRight}</Button>
       </>
     );
     return (
@@ -213,11 +213,11 @@ export function VisitorScreen(props: {
   };
   const actions = (
     <>
+      {amount === undefined && corrections}
       {refusal && <Notice kind="error">{refusal}</Notice>}
       <Button disabled={amount === undefined || refusal !== undefined} onClick={proceed}>
         {t.continue}
       </Button>
-      {amount === undefined && corrections}
     </>
   );
   return (

@@ -181,7 +181,9 @@ export function OrderScreen(props: ScreenProps & { orderKey: string; origin: Ord
   const giveUp = async (): Promise<void> => {
     setDropped(await view.wallet.abandon().catch(() => false));
   };
-  const money = order && <Money amount={order.amount} token={order.token} size="large" />;
+  // Without its sign, the amount of a correction would read as the corrected top-up.
+  const sign = status === 'corrected' ? -1n : 1n;
+  const money = order && <Money amount={sign * order.amount} token={order.token} size="large" />;
   const close = (): void => navigate(props.origin === 'history' ? { screen: 'history' } : HOME);
   return (
     <Screen

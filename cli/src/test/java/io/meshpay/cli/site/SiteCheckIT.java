@@ -57,7 +57,8 @@ final class SiteCheckIT {
       """;
 
   private final Map<String, Process> processes = new HashMap<>();
-  private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+  private final HttpClient http =
+      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
   @TempDir private Path directory;
 
@@ -76,17 +77,21 @@ final class SiteCheckIT {
     List<String> before = totals();
     for (int number = 1; number <= 2; number++) {
       JsonNode passed = check(0, "desk");
-      assertTrue(passed.toString().contains("test payment " + number + " is final"), passed::toString);
+      assertTrue(
+          passed.toString().contains("test payment " + number + " is final"), passed::toString);
       assertEquals(1, passed.at("/health/failuresTolerated").asInt());
     }
     assertEquals(before, totals());
     Map<String, String> fromNorth = results(check(0, "north"));
-    assertEquals(List.of("ok", "ok", "untried"), List.of("ledger", "links", "payment").stream().map(fromNorth::get).toList());
+    assertEquals(
+        List.of("ok", "ok", "untried"),
+        List.of("ledger", "links", "payment").stream().map(fromNorth::get).toList());
 
     kill("south/authority");
     kill("desk/gateway");
     JsonNode degraded = check(1, "desk");
-    List<String> expected = List.of("SERVICE_DOWN desk", "MACHINE_DOWN south", "NO_SPARE_MACHINE", "BACKUP_MISSING");
+    List<String> expected =
+        List.of("SERVICE_DOWN desk", "MACHINE_DOWN south", "NO_SPARE_MACHINE", "BACKUP_MISSING");
     assertEquals(expected, problems(degraded.path("health")));
     assertEquals(expected, problems(console("health")));
     assertEquals("ok", results(degraded).get("payment"));
@@ -94,10 +99,15 @@ final class SiteCheckIT {
     kill("east/authority");
     assertEquals("untried", results(check(3, "desk")).get("payment"));
     Path desk = directory.resolve("desk");
-    LinuxHost.Programs systemctl = command -> new LinuxHost.Exit(command.getLast().contains("gateway") ? 3 : 0, "");
+    LinuxHost.Programs systemctl =
+        command -> new LinuxHost.Exit(command.getLast().contains("gateway") ? 3 : 0, "");
     Finding units =
-        new SiteCheck(new LinuxHost(desk, desk, desk, "", systemctl), Duration.ofMillis(100)).run(true, null).findings().getFirst();
-    assertTrue(units.text().startsWith("not active: meshpay-gateway@gateway-1.service;"), units.text());
+        new SiteCheck(new LinuxHost(desk, desk, desk, "", systemctl), Duration.ofMillis(100))
+            .run(true, null)
+            .findings()
+            .getFirst();
+    assertTrue(
+        units.text().startsWith("not active: meshpay-gateway@gateway-1.service;"), units.text());
   }
 
   @Test
@@ -107,7 +117,9 @@ final class SiteCheckIT {
 
   private void startSite() throws IOException {
     LauncherEnvironment.emulate();
-    Files.writeString(directory.resolve("site.toml"), SITE.formatted(FreePorts.consecutiveOnLoopback(4 * AuthorityPorts.STRIDE)));
+    Files.writeString(
+        directory.resolve("site.toml"),
+        SITE.formatted(FreePorts.consecutiveOnLoopback(4 * AuthorityPorts.STRIDE)));
     CommandRun.runJson(0, "site", "build", "--dir", directory.toString());
     for (String name : List.of("north", "east", "south", "desk")) {
       Path machine = directory.resolve(name);
@@ -130,7 +142,14 @@ final class SiteCheckIT {
 
   private JsonNode check(int exitCode, String machine) {
     String timeout = exitCode == 0 ? "30" : "3";
-    return CommandRun.runJson(exitCode, "site", "check", "--dir", directory.resolve(machine).toString(), "--timeout", timeout);
+    return CommandRun.runJson(
+        exitCode,
+        "site",
+        "check",
+        "--dir",
+        directory.resolve(machine).toString(),
+        "--timeout",
+        timeout);
   }
 
   /** Returns every amount of the console's reports. */
@@ -141,15 +160,25 @@ final class SiteCheckIT {
       assertTrue(report.isObject() && !report.has("code"), operation + ": " + report);
       reports.append(report);
     }
-    return Pattern.compile("\"\\w*[uU]nits\":\"-?\\d+\"").matcher(reports).results().map(MatchResult::group).toList();
+    return Pattern.compile("\"\\w*[uU]nits\":\"-?\\d+\"")
+        .matcher(reports)
+        .results()
+        .map(MatchResult::group)
+        .toList();
   }
 
   /** Returns a missing node while the web node does not answer. */
   private JsonNode console(String operation) throws Exception {
     String code =
-        JsonMapper.shared().readTree(directory.resolve("keys/logins.json")).path("logins").valueStream()
+        JsonMapper.shared()
+            .readTree(directory.resolve("keys/logins.json"))
+            .path("logins")
+            .valueStream()
             .filter(each -> each.path("name").asString().equals("organiser/organiser-1"))
-            .findFirst().orElseThrow().path("code").asString();
+            .findFirst()
+            .orElseThrow()
+            .path("code")
+            .asString();
     String url = MachineManifest.read(directory.resolve("desk")).site().url();
     HttpRequest request =
         HttpRequest.newBuilder(URI.create(url + "/api/console/" + operation))
@@ -170,13 +199,23 @@ final class SiteCheckIT {
   }
 
   private static List<String> problems(JsonNode health) {
-    return health.path("problems").valueStream()
-        .map(each -> (each.path("code").asString() + " " + each.path("machine").asString("")).strip())
+    return health
+        .path("problems")
+        .valueStream()
+        .map(
+            each ->
+                (each.path("code").asString() + " " + each.path("machine").asString("")).strip())
         .toList();
   }
 
   private static Map<String, String> results(JsonNode report) {
-    return report.path("checks").valueStream()
-        .collect(Collectors.toMap(each -> each.path("check").asString(), each -> each.path("result").asString(), (first, _) -> first));
+    return report
+        .path("checks")
+        .valueStream()
+        .collect(
+            Collectors.toMap(
+                each -> each.path("check").asString(),
+                each -> each.path("result").asString(),
+                (first, _) -> first));
   }
 }
