@@ -53,7 +53,8 @@ final class SiteCheckIT {
       event = {name = "Fair", currency = "EUR", country = "DE", timeZone = "UTC", balanceCap = 150}
       organiser = {name = "Association", iban = "cash", logins = ["organiser-1"]}
       web = {domain = "localhost"}
-      network = {link = "loopback", firstPort = %d}
+      [network]
+      link = "loopback"
       """;
 
   private final Map<String, Process> processes = new HashMap<>();
@@ -119,7 +120,7 @@ final class SiteCheckIT {
     LauncherEnvironment.emulate();
     Files.writeString(
         directory.resolve("site.toml"),
-        SITE.formatted(FreePorts.consecutiveOnLoopback(4 * AuthorityPorts.STRIDE)));
+        SITE + "firstPort = " + FreePorts.consecutiveOnLoopback(4 * AuthorityPorts.STRIDE));
     CommandRun.runJson(0, "site", "build", "--dir", directory.toString());
     for (String name : List.of("north", "east", "south", "desk")) {
       Path machine = directory.resolve(name);
