@@ -2,12 +2,11 @@ package io.meshpay.tools.site.close;
 
 import io.meshpay.command.CommandFactory;
 import io.meshpay.command.CommandFailure;
-import io.meshpay.core.change.InvalidChangeException;
-import io.meshpay.core.change.plan.ChangePlanJson;
 import io.meshpay.node.config.CommitteeFiles;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.AuthorityMember;
 import io.meshpay.protocol.committee.Committee;
+import io.meshpay.protocol.file.DurableFiles;
 import io.meshpay.tools.harness.AuthorityHttpClient;
 import io.meshpay.tools.harness.ClusterException;
 import io.meshpay.tools.harness.LocalChange;
@@ -20,9 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 import tools.jackson.databind.JsonNode;
 
@@ -41,51 +38,42 @@ public record KeyRotation(
   public Committee run()
       throws IOException, CommandFailure, OperatorException, InterruptedException {
     ChangeDirectory change = new ChangeDirectory(data.resolve("closing-change"));
-    Map<Service, Long> epochs = awaitAuthorities();
+    List<Service> voters = awaitAuthorities();
     if (!Files.exists(change.plan())) {
-      plan(change, List.copyOf(epochs.keySet()));
+      plan(change, voters);
     }
     progress.accept("Replacing the authorities' keys.");
-    long plannedEpoch = plannedEpoch(change);
-    for (Map.Entry<Service, Long> authority : epochs.entrySet()) {
-      if (authority.getValue() == plannedEpoch) {
-        Path config = data.resolve(authority.getKey().settingsFile());
+    // An authority that has begun the next epoch would refuse to approve the plan again.
+    Path approved = change.root().resolve("approved");
+    if (!Files.exists(approved)) {
+      for (Service voter : voters) {
+        Path config = data.resolve(voter.settingsFile());
         runStep("approve", "--plan", change.plan(), "--config", config, "--yes");
       }
+      DurableFiles.replace(approved, "Every authority has approved the plan.\n");
     }
     runStep("apply", "--dir", change.root(), "--yes");
     return change.readCommittee();
   }
 
-  private static long plannedEpoch(ChangeDirectory change) throws IOException {
-    try {
-      return ChangePlanJson.parse(Files.readString(change.plan())).epoch();
-    } catch (InvalidChangeException e) {
-      throw new IOException(
-          "%s is damaged; delete %s, and repeat the command"
-              .formatted(change.plan(), change.root()),
-          e);
-    }
-  }
-
-  /** Returns the epoch of each authority that can take part. The others can never vote again. */
-  private Map<Service, Long> awaitAuthorities() throws CommandFailure, InterruptedException {
+  /** Returns the authorities that can take part. The others can never vote again. */
+  private List<Service> awaitAuthorities() throws CommandFailure, InterruptedException {
     long deadlineNanos = System.nanoTime() + START_TIMEOUT.toNanos();
-    Map<Service, Long> epochs = new LinkedHashMap<>();
+    List<Service> voters = new ArrayList<>();
     for (Service service : manifest.machine().services()) {
       if (service.command().equals("authority")) {
         JsonNode status = awaitStart(service, deadlineNanos);
         if (status.path("state").asString("").matches("VOTING|CHANGING")) {
-          epochs.put(service, status.path("epoch").asLong());
+          voters.add(service);
         } else {
           progress.accept(service.directory() + " cannot vote with its data, and is left out.");
         }
       }
     }
-    if (epochs.isEmpty()) {
+    if (voters.isEmpty()) {
       throw CommandFailure.noQuorum("no authority can vote with the data from the disk");
     }
-    return epochs;
+    return voters;
   }
 
   private static JsonNode awaitStart(Service service, long deadlineNanos)

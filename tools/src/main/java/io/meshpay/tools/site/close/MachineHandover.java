@@ -1,21 +1,16 @@
 package io.meshpay.tools.site.close;
 
-import io.meshpay.authority.data.DataDirectory;
+import io.meshpay.authority.command.HandedOverData;
 import io.meshpay.command.CommandFailure;
-import io.meshpay.core.data.EpochDirectories;
 import io.meshpay.node.file.DirectoryLock;
 import io.meshpay.protocol.file.DurableFiles;
 import io.meshpay.tools.setup.CommitteeLayout;
 import io.meshpay.tools.site.bundle.MachineManifest;
 import io.meshpay.tools.site.bundle.MachineManifest.Service;
-import io.meshpay.tools.site.install.LinuxHost;
 import io.meshpay.web.health.SiteServices;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -28,11 +23,6 @@ import java.util.stream.Stream;
 public final class MachineHandover {
   /** The directory that the services are moved to. An installation refuses a machine with it. */
   static final String CLOSED = "closed";
-
-  /** The marker's text tells it from that of a real backup, which must stay one on the host. */
-  private static final byte[] NO_VOTES =
-      "The site is closed. This data continues on the refund host, and must never vote here.\n"
-          .getBytes(StandardCharsets.UTF_8);
 
   private final Path data;
   private final Path closed;
@@ -93,7 +83,9 @@ public final class MachineHandover {
         DurableFiles.forceFolder(closed);
         DurableFiles.forceFolder(data);
       }
-      forbidVotes(retired.resolve(CommitteeLayout.AUTHORITY_DATA));
+      if (Files.isDirectory(retired.resolve(CommitteeLayout.AUTHORITY_DATA))) {
+        HandedOverData.forbidVotes(retired.resolve(CommitteeLayout.AUTHORITY_DATA));
+      }
     }
     if (HandoverDisk.isNeeded(manifest.machine())) {
       disk.write(manifest.name(), files());
@@ -110,19 +102,6 @@ public final class MachineHandover {
     }
   }
 
-  /** Marks every epoch as a backup, on which an authority never votes. */
-  private static void forbidVotes(Path ledger) throws IOException {
-    if (Files.isDirectory(ledger)) {
-      List<Path> epochs = new ArrayList<>(LinuxHost.list(ledger.resolve(EpochDirectories.EPOCHS)));
-      epochs.add(ledger);
-      for (Path epoch : epochs) {
-        if (Files.isDirectory(epoch) && !DataDirectory.isBackup(epoch)) {
-          DurableFiles.replace(epoch.resolve(DataDirectory.BACKUP), NO_VOTES);
-        }
-      }
-    }
-  }
-
   private Map<String, Path> files() throws IOException {
     Map<String, Path> files = new TreeMap<>();
     for (String name : List.of(MachineManifest.FILE, SiteServices.FILE)) {
@@ -131,15 +110,11 @@ public final class MachineHandover {
     try (Stream<Path> tree = Files.walk(closed)) {
       for (Path file : tree.filter(Files::isRegularFile).toList()) {
         String path = closed.relativize(file).toString();
-        if (HandoverDisk.accepts(path) && !isOwnMarker(file)) {
+        if (HandoverDisk.accepts(path) && !HandedOverData.isMarker(file)) {
           files.put(path, file);
         }
       }
     }
     return files;
-  }
-
-  private static boolean isOwnMarker(Path file) throws IOException {
-    return file.endsWith(DataDirectory.BACKUP) && Arrays.equals(Files.readAllBytes(file), NO_VOTES);
   }
 }
