@@ -572,7 +572,7 @@ final class ArchitectureTest {
                       not(
                           nameMatching(
                               "io\\.meshpay\\.authority\\.(audit\\.AuditCommand"
-                                  + "|command\\.AuthorityCommand"
+                                  + "|command\\.(AuthorityCommand|HandedOverData)"
                                   + "|config\\.(AuthorityConfig|JournalConfig)).*"))));
 
   @ArchTest
