@@ -14,7 +14,7 @@ fail() {
   for machine in "$cgroups"/machines/*/; do
     machine=$(basename "$machine")
     echo "--- $machine" >&2
-    at "$machine" journalctl --no-pager --output=short-monotonic --lines=40 --unit='meshpay-*' >&2 || tail "$disks/$machine.log" >&2
+    at "$machine" journalctl --no-pager --output=short-monotonic --lines=30 --unit='meshpay-*' >&2 || tail -n 3 "$disks/$machine.log" >&2
   done
   exit 1
 }

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Installs the Debian package in cli/target/packages and a site's bundles on machines that real systemd runs.
-#   test-site.sh cable    five machines: power cut, repeated and newer installation, wiped machines, backup, restore and undo
+#   test-site.sh cable    five machines: power cut, repeated and newer installation, wiped machines, backup, restore, undo, close
 #   test-site.sh radios   two machines on the lab's simulated radios; see site-radios.sh
 # Requires root, debootstrap, jq and openssl. Everything runs in private namespaces and in one cgroup, and ends with this script.
 set -euo pipefail
@@ -60,7 +60,7 @@ install_bundle() { at "$1" meshpay site install "bundles/$1.zip" "${@:2}"; }
 
 is_ready() {
   local url
-  for url in $(at "$1" cat /var/lib/meshpay/machine.json | jq -r ".machines[] | select(.name == \"$1\").services[].statusUrl"); do
+  for url in $(at "$1" cat /var/lib/meshpay/machine.json | jq -r '.name as $own | .machines[] | select(.name == $own).services[].statusUrl'); do
     at "$1" curl --silent --fail --max-time 5 "$url/ready" || return
   done
 }
@@ -73,7 +73,8 @@ await_site() {
 }
 
 # A visitor's wallet, on a machine that can reach the authorities.
-wallet() { at north meshpay wallet "$@" --wallet visitor.wallet --committee /var/lib/meshpay/authority-1/committee.json; }
+wallet_machine=north
+wallet() { at $wallet_machine meshpay wallet "$@" --wallet visitor.wallet --committee /var/lib/meshpay/authority-1/committee.json; }
 
 # pay BALANCE: pays 1.00, and checks the balance that a quorum then reports.
 pay() {
@@ -100,7 +101,7 @@ link = \"cable\"
 interface = \"eth0\"
 [backup]
 everyMinutes = 1
-directory = \"$site/backups\"
+place = \"$site/backups\"
 [[machine]]
 name = \"desk\"
 roles = [\"gateway\", \"desk\", \"access-point\"]
@@ -173,4 +174,17 @@ prints 'is set up' install_bundle desk
 await_site
 wait_for 'the top-up has arrived' top_up 5 "$visitor" 100
 pay 26.00
+
+step 'closing the site, and moving it to a refund host'
+mkdir "$host$site/handover"
+for machine in "${machines[@]}"; do prints 'is closed' at "$machine" meshpay site close handover --yes; done
+replace_machine west
+prints 'with new keys' at west meshpay site close handover --host --without west
+cut_power ""
+switch_on west north
+wait_for 'the refund host is ready' is_ready west
+wallet_machine=west
+pay 25.00
+[ -z "$(at north systemctl list-units --no-legend 'meshpay-*')" ] || fail 'a closed machine runs units'
+refuses 'has been closed' install_bundle north
 step 'all tests passed'
