@@ -14,7 +14,7 @@ fail() {
   for machine in "$cgroups"/machines/*/; do
     machine=$(basename "$machine")
     echo "--- $machine" >&2
-    at "$machine" journalctl --no-pager --output=short-monotonic --lines=30 --unit='meshpay-*' >&2 || tail -n 3 "$disks/$machine.log" >&2
+    at "$machine" journalctl --no-pager --output=short-monotonic --lines=20 --unit='meshpay-*' >&2 || tail -n 3 "$disks/$machine.log" >&2
   done
   exit 1
 }
@@ -72,7 +72,7 @@ switch_on() {
       echo $BASHPID >"$cgroups/machines/$machine/cgroup.procs"
       exec nsenter --net="/run/netns/$machine" unshare --mount chroot "$host" systemd-nspawn --boot --machine="$machine" \
         --register=no --keep-unit --link-journal=no --resolv-conf=off --console=read-only --network-namespace-path=/proc/self/ns/net \
-        --bind="$site" --bind-ro=/srv/packages "${nspawn_options[@]}"
+        --capability=CAP_NET_ADMIN --bind="$site" --bind-ro=/srv/packages "${nspawn_options[@]}"
     ) >"$disks/$machine.log" 2>&1 </dev/null &
     disown
   done

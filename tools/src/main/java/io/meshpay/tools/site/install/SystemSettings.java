@@ -56,7 +56,6 @@ public final class SystemSettings {
               + needs(link));
     }
     for (Service service : manifest.machine().services()) {
-      // A web node needs no restart when that radio returns, because it binds only the address.
       String order =
           service.command().equals("web") && visitors != null ? "After=" + visitors + "\n" : "";
       dropIns.put(unitOf(service), needs(link) + order + serviceSection(service));
@@ -130,12 +129,8 @@ public final class SystemSettings {
     return unit;
   }
 
-  /**
-   * A socket is bound to an interface's index, so PartOf= restarts it if the radio is replugged.
-   */
   private static String needs(@Nullable String link) {
-    return "[Unit]\n"
-        + (link == null ? "" : "Wants=%1$s\nAfter=%1$s\nPartOf=%1$s\n".formatted(link));
+    return "[Unit]\n" + (link == null ? "" : "Wants=%1$s\nAfter=%1$s\n".formatted(link));
   }
 
   private static String serviceSection(Service service) {
