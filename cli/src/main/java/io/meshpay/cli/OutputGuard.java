@@ -53,7 +53,7 @@ final class OutputGuard {
   /** Plain-text secrets have no recognisable format, so they are matched by name. */
   private static final Pattern SECRET_NAME =
       Pattern.compile(
-          "token|.*\\.(pem|token)|[^.]*(passphrase|password)[^.]*(\\.txt)?|.*\\.(wallet|books|key)[.-].*");
+          "token|.*\\.(pem|token|secret|seed)|mesh\\.password|(logins|checksums)\\.json|[^.]*(passphrase|password)[^.]*(\\.txt)?|.*\\.(wallet|books|key)[.-].*");
 
   /**
    * Matches the headers of ledgers, dumps, histories and receipts, and the fields of key and

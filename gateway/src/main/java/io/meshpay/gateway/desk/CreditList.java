@@ -39,7 +39,7 @@ public record CreditList(List<CreditLine> lines, List<String> problems) {
   /**
    * Words with which people and spreadsheet programs label a total, as {@link ListColumn#fold}ed.
    */
-  private static final String TOTAL =
+  static final String TOTAL =
       "(grand |sous |sub ?)?total(s|e|es|i)?|totaux|sum|summe|(gesamt|zwischen|end)summe|gesamt"
           + "|gesamtbetrag|insgesamt|(gesamt|teil)?ergebnis|somme|suma|somma"
           + "|(tages|spalten|total)summe|(total|end)betrag|zusammen";

@@ -10,14 +10,17 @@ import io.meshpay.protocol.text.SavedText;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
+import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.iban4j.IbanUtil;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a site's stalls or products from a CSV or XLSX file, as settings of {@code site.toml}. */
@@ -140,12 +143,30 @@ public final class StallList {
     settings.values().removeIf(String::isEmpty);
     try {
       row.requireRegular();
+      requireNoUnreadIban(row);
+      if (ListColumn.fold(row.cell(ListColumn.STALL)).matches(CreditList.TOTAL)) {
+        throw new IllegalArgumentException("it looks like a total; delete it, or rename the stall");
+      }
       requireUnsplit(row, ListColumn.PRICE);
       requireUnsplit(row, ListColumn.FEE);
       requireUnsplit(row, ListColumn.REFUND_LIMIT);
       return new Line(row.number(), settings, null);
     } catch (IllegalArgumentException e) {
       return new Line(row.number(), settings, e.getMessage());
+    }
+  }
+
+  /** A stall without an IBAN is paid in cash, so an ignored one must not go unnoticed. */
+  private void requireNoUnreadIban(Row row) {
+    if (!settingNames.containsKey(ListColumn.IBAN) || !row.cell(ListColumn.IBAN).isEmpty()) {
+      return;
+    }
+    for (int i = 0; i < row.cells().size(); i++) {
+      if (IbanUtil.isValid(SavedText.withoutGaps(row.cells().get(i)).toUpperCase(Locale.ROOT))) {
+        throw new IllegalArgumentException(
+            "it has an IBAN under %s; move it to a column with the title \"iban\""
+                .formatted(row.header().title(i)));
+      }
     }
   }
 
@@ -169,7 +190,7 @@ public final class StallList {
     if (title.length() > TITLE_CHARS_MAX) {
       return null;
     }
-    String bare = UNIT.matcher(title).replaceFirst("");
+    String bare = withUnit(title).replaceFirst("");
     return ListColumn.fold(bare).equals("name")
         ? nameColumn
         : settingNames.keySet().stream()
@@ -178,8 +199,12 @@ public final class StallList {
             .orElse(null);
   }
 
+  private static Matcher withUnit(String title) {
+    return UNIT.matcher(Normalizer.normalize(title, Normalizer.Form.NFKC));
+  }
+
   private static String unit(String title) {
-    Matcher unit = UNIT.matcher(title);
+    Matcher unit = withUnit(title);
     return !unit.find() ? "" : unit.group(1) != null ? unit.group(1).strip() : unit.group(2);
   }
 }

@@ -30,7 +30,7 @@ final class LocatedToml {
   private static final Pattern HEADER = Pattern.compile("\\s*\\[(\\[?)\\s*([\\w.-]+)\\s*]]?\\s*");
   private static final Pattern KEY = Pattern.compile("\\s*([\\w.-]+)\\s*=.*");
   private static final Pattern NUMBER_AS_SPOKEN =
-      Pattern.compile("[^\"'#]*=\\s*(\\p{Sc}|[\\d.]++(,\\d|\\s*+[%\\p{Sc}]| [A-Z]{3}\\b)).*");
+      Pattern.compile("[^#]*=\\s*(\\p{Sc}|[\\d.]++(,\\d|\\s*+[%\\p{Sc}]| [A-Z]{3}\\b)).*");
 
   private final String file;
   private final JsonNode root;

@@ -184,7 +184,7 @@ final class SiteFileReader {
     }
     if (identity.chain().size() == 1 && !domain.equals(LOCALHOST)) {
       warnings.add(
-          "%s has no intermediate certificate, so phones will probably refuse it; use fullchain.pem"
+          "%s has no intermediate certificate, so phones will probably refuse it; use the full chain"
               .formatted(tls.certificate().getFileName()));
     }
   }

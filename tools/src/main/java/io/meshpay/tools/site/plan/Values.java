@@ -57,7 +57,7 @@ final class Values {
       check(!name.isEmpty(), "it is empty; write a name");
       check(
           SavedText.visible(name).equals(name) && name.matches("\\P{C}*"),
-          "it has a line break or an invisible character; type it again");
+          "it has a line break, an invisible character or a composed emoji; type it without");
       check(
           name.getBytes(StandardCharsets.UTF_8).length <= bytesMax,
           "shorten it to %d letters; a letter with an accent counts twice".formatted(bytesMax));
@@ -86,6 +86,9 @@ final class Values {
 
   static Function<String, Long> amount(Token token) {
     return text -> {
+      check(
+          text.matches("[^\\d-]*\\d[^+-]*"),
+          "write an amount above 0, such as " + token.format(250));
       long units = AmountParser.parse(text, token);
       check(units <= UNITS_MAX, "write at most " + token.format(UNITS_MAX));
       return units;

@@ -100,7 +100,7 @@ final class Guides {
       <h2>If something goes wrong</h2>
       <ul>
       <li><b>“Outcome unknown” or “Not in the wallet yet”:</b> do not enter it again. Keep the cash of a top-up, hand out none, and wait.</li>
-      <li><b>You topped up the wrong amount:</b> ask the visitor to stay, and correct the entry under “Your shift”. They confirm it on their phone.</li>
+      <li><b>You topped up the wrong amount:</b> tap the entry under “Your shift”, and enter the right amount. The visitor scans your code and confirms. Give no cash back before “Top-up corrected”.</li>
       <li><b>Your phone or card is lost:</b> tell the organiser at once.</li>
       </ul>
       <h2>After your shift</h2>
@@ -130,7 +130,7 @@ final class Guides {
       <h2>Wenn etwas schiefgeht</h2>
       <ul>
       <li><b>„Ergebnis unbekannt“ oder „Noch nicht im Wallet“:</b> Nicht erneut eingeben. Behalten Sie das Geld einer Aufladung, zahlen Sie nichts aus und warten Sie.</li>
-      <li><b>Falscher Betrag aufgeladen:</b> Bitten Sie den Gast zu bleiben und korrigieren Sie den Eintrag unter „Ihre Schicht“. Der Gast bestätigt am eigenen Handy.</li>
+      <li><b>Falscher Betrag aufgeladen:</b> Tippen Sie unter „Ihre Schicht“ auf den Eintrag und geben Sie den richtigen Betrag ein. Der Gast scannt Ihren Code und bestätigt. Geben Sie Geld erst bei „Korrigiert“ zurück.</li>
       <li><b>Handy oder Karte sind weg:</b> Melden Sie es sofort dem Veranstalter.</li>
       </ul>
       <h2>Nach der Schicht</h2>
