@@ -3,6 +3,7 @@ import { useState } from 'preact/hooks';
 import { Button, Notice, Screen, useFormat } from '../common/index.js';
 import { Loaded, useLive } from './live.js';
 import { lookUp, useFigures, useSession } from './session.js';
+import { useText as useCashierText } from './text/cashiers.js';
 import { useActionName, useText } from './text/frame.js';
 import { Table } from './ui.js';
 
@@ -12,6 +13,7 @@ const POLL_MILLIS = 5000;
 export function ActionsTab(): VNode {
   const t = useText();
   const names = useActionName();
+  const { float, toSafe, fromSafe } = useCashierText();
   const { dateTime } = useFormat();
   const { money } = useFigures();
   const [cursors, setCursors] = useState<readonly string[]>([]);
@@ -28,7 +30,13 @@ export function ActionsTab(): VNode {
                 columns={[t.what, t.concerning, t.who, t.when]}
                 rows={actions.map(({ action, subject, details, units, actor, atMillis }) => [
                   lookUp(names, action) ?? action,
-                  [subject, details, units !== 0n && money(units)].filter(Boolean).join(' · '),
+                  [
+                    subject,
+                    action === 'move-cash' ? lookUp({ float, toSafe, fromSafe }, details) : details,
+                    units !== 0n && money(units),
+                  ]
+                    .filter(Boolean)
+                    .join(' · '),
                   actor,
                   dateTime(atMillis),
                 ])}

@@ -18,6 +18,12 @@ public record ConsoleRequest(String operation, String organiser, String body, No
    * @param units the amount that the action concerns, if any
    */
   public void record(String key, String subject, @Nullable Long units) throws IOException {
-    log.record(key, organiser, operation, subject, units);
+    record(key, subject, units, "");
+  }
+
+  /** Also records a language-neutral detail, such as the direction in which cash was moved. */
+  public void record(String key, String subject, @Nullable Long units, String details)
+      throws IOException {
+    log.record(key, organiser, operation, subject, units, details);
   }
 }

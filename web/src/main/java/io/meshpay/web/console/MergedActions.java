@@ -108,6 +108,6 @@ final class MergedActions implements ConsoleOperation {
         .put("action", entry.action())
         .put("subject", entry.subject())
         .put("units", entry.units().isEmpty() ? "0" : entry.units())
-        .put("details", "");
+        .put("details", entry.details());
   }
 }

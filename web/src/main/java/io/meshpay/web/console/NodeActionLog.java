@@ -35,7 +35,13 @@ public final class NodeActionLog {
    * @param units empty if the action concerns no amount
    */
   record Entry(
-      String key, long atMillis, String caller, String action, String subject, String units) {
+      String key,
+      long atMillis,
+      String caller,
+      String action,
+      String subject,
+      String units,
+      String details) {
     ObjectNode toJson() {
       return Output.object()
           .put("key", key)
@@ -43,7 +49,8 @@ public final class NodeActionLog {
           .put("caller", caller)
           .put("action", action)
           .put("subject", subject)
-          .put("units", units);
+          .put("units", units)
+          .put("details", details);
     }
   }
 
@@ -56,7 +63,12 @@ public final class NodeActionLog {
   }
 
   synchronized void record(
-      String key, String caller, String action, String subject, @Nullable Long units)
+      String key,
+      String caller,
+      String action,
+      String subject,
+      @Nullable Long units,
+      String details)
       throws IOException {
     List<Entry> entries = read();
     if (entries.stream().anyMatch(each -> each.key().equals(key) && each.action().equals(action))) {
@@ -68,7 +80,13 @@ public final class NodeActionLog {
     }
     entries.add(
         new Entry(
-            key, clock.millis(), caller, action, subject, units == null ? "" : units.toString()));
+            key,
+            clock.millis(),
+            caller,
+            action,
+            subject,
+            units == null ? "" : units.toString(),
+            details));
     write(file, entries);
   }
 
@@ -95,14 +113,15 @@ public final class NodeActionLog {
 
   private static Entry entry(StrictJson json) {
     JsonFields fields =
-        JsonFields.read(json, "key", "atMillis", "caller", "action", "subject", "units");
+        JsonFields.read(json, "key", "atMillis", "caller", "action", "subject", "units", "details");
     return new Entry(
         fields.text("key"),
         Long.parseLong(fields.text("atMillis")),
         fields.text("caller"),
         fields.text("action"),
         fields.text("subject"),
-        fields.text("units"));
+        fields.text("units"),
+        fields.text("details"));
   }
 
   private static void write(Path target, List<Entry> entries) throws IOException {

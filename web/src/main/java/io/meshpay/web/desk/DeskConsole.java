@@ -193,6 +193,11 @@ final class DeskConsole {
       throws DeskRefusal, IOException {
     desk.get().performLocally(operation, step);
     Long units = operation.amount() > 0 ? Long.valueOf(operation.amount()) : operation.counted();
-    request.record(operation.key(), operation.cashier(), units);
+    String direction =
+        DIRECTIONS.keySet().stream()
+            .filter(name -> DIRECTIONS.get(name) == operation.kind())
+            .findAny()
+            .orElse("");
+    request.record(operation.key(), operation.cashier(), units, direction);
   }
 }

@@ -44,7 +44,7 @@ final class NodeActionLogTest {
       nowMillis = random.nextInt(20);
       expected.add("entry-" + i);
       if (random.nextInt(4) == 0) {
-        log().record("key-" + i, "organiser", "move-cash", "entry-" + i, 5L);
+        log().record("key-" + i, "organiser", "move-cash", "entry-" + i, 5L, "float");
       } else {
         remote.addFirst(
             Output.object().put("id", i).put("atMillis", nowMillis).put("stallName", "entry-" + i));
@@ -75,8 +75,8 @@ final class NodeActionLogTest {
 
   @Test
   void repeatIsRecordedOnceAndListedWithoutTheGateway() throws Exception {
-    log().record("key", "organiser", "revoke-cashier", "cashier-1", null);
-    log().record("key", "organiser", "revoke-cashier", "cashier-1", null);
+    log().record("key", "organiser", "revoke-cashier", "cashier-1", null, "");
+    log().record("key", "organiser", "revoke-cashier", "cashier-1", null, "");
     ObjectNode page =
         page(
             _ -> {
@@ -91,17 +91,17 @@ final class NodeActionLogTest {
   void fullLogIsArchived() throws Exception {
     ObjectNode full = Output.object().put("version", 1);
     IntStream.range(0, NodeActionLog.ENTRIES_MAX)
-        .mapToObj(i -> new NodeActionLog.Entry("key-" + i, 0, "a", "b", "c", "").toJson())
+        .mapToObj(i -> new NodeActionLog.Entry("key-" + i, 0, "a", "b", "c", "", "").toJson())
         .forEach(full.putArray("actions")::add);
     Files.writeString(directory.resolve(NodeActionLog.FILE), full.toString());
-    log().record("new", "organiser", "revoke-cashier", "cashier-1", null);
+    log().record("new", "organiser", "revoke-cashier", "cashier-1", null, "");
     assertEquals(1, log().read().size());
     assertEquals(full, JsonMapper.shared().readTree(directory.resolve("console-actions-1.json")));
   }
 
   @Test
   void damagedOrNewerLogIsRefusedAndKept() throws Exception {
-    log().record("key", "organiser", "move-cash", "cashier-1", 5L);
+    log().record("key", "organiser", "move-cash", "cashier-1", 5L, "float");
     Path file = directory.resolve(NodeActionLog.FILE);
     String whole = Files.readString(file).strip();
     List<String> texts = new ArrayList<>(List.of(whole.replace(": 1,", ": 2,")));
@@ -109,7 +109,8 @@ final class NodeActionLogTest {
     for (String text : texts) {
       Files.writeString(file, text);
       IOException refusal =
-          assertThrows(IOException.class, () -> log().record("other", "a", "b", "c", null), text);
+          assertThrows(
+              IOException.class, () -> log().record("other", "a", "b", "c", null, ""), text);
       assertTrue(String.valueOf(refusal.getMessage()).contains("move it aside"));
       assertEquals(text, Files.readString(file));
     }
