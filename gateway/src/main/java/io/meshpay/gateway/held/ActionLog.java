@@ -175,9 +175,9 @@ public final class ActionLog {
     return found.isEmpty() ? null : found.getFirst();
   }
 
-  /** Returns the newest actions before a time, newest first. */
-  List<SiteAction> before(long endMillis, int actionsMax) throws LedgerException {
-    return select("at_millis < ? ORDER BY at_millis DESC, id DESC LIMIT ?", endMillis, actionsMax);
+  /** Returns the newest actions before an id, newest first. Times can tie, so they cannot page. */
+  List<SiteAction> before(long endId, int actionsMax) throws LedgerException {
+    return select("id < ? ORDER BY id DESC LIMIT ?", endId, actionsMax);
   }
 
   /** Returns a stall's actions of one kind, from one time up to but excluding another. */

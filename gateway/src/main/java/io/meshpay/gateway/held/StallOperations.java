@@ -78,17 +78,16 @@ final class StallOperations {
   }
 
   private ObjectNode actions(SiteRequest request) throws LedgerException {
-    long endMillis =
-        request.has("beforeMillis")
-            ? request.number("beforeMillis", 0, Long.MAX_VALUE)
-            : Long.MAX_VALUE;
+    long endId =
+        request.has("before") ? request.number("before", 0, Long.MAX_VALUE) : Long.MAX_VALUE;
     long limit = request.has("limit") ? request.number("limit", 1, ACTIONS_MAX) : ACTIONS_DEFAULT;
     ObjectNode json = HeldJson.object();
     ArrayNode list = json.putArray("actions");
-    for (SiteAction each : actions.before(endMillis, (int) limit)) {
+    for (SiteAction each : actions.before(endId, (int) limit)) {
       HeldStall stall = site.state().find(each.stallId());
       ObjectNode entry =
           list.addObject()
+              .put("id", each.id())
               .put("atMillis", each.atMillis())
               .put("caller", each.caller())
               .put("action", each.action())
