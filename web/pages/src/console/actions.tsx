@@ -28,7 +28,7 @@ export function ActionsTab(): VNode {
               <Table
                 isText
                 columns={[t.what, t.concerning, t.who, t.when]}
-                rows={actions.map(({ action, subject, details, units, actor, atMillis }) => [
+                rows={actions.map(({ action, subject, details, units, caller, atMillis }) => [
                   lookUp(names, action) ?? action,
                   [
                     subject,
@@ -37,7 +37,7 @@ export function ActionsTab(): VNode {
                   ]
                     .filter(Boolean)
                     .join(' · '),
-                  actor,
+                  caller,
                   dateTime(atMillis),
                 ])}
               />

@@ -21,7 +21,7 @@ export type NewTerminal = Record<'stallId' | 'terminalName' | 'login' | 'pin', s
 
 export interface Action {
   atMillis: number;
-  actor: string;
+  caller: string;
   action: string;
   subject: string;
   units: bigint;

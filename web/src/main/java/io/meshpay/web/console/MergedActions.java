@@ -94,17 +94,17 @@ final class MergedActions implements ConsoleOperation {
   private static ObjectNode fromGateway(JsonNode action) {
     return Output.object()
         .put("atMillis", action.path("atMillis").asLong())
-        .put("actor", action.path("actor").asString())
+        .put("caller", action.path("caller").asString())
         .put("action", action.path("action").asString())
-        .put("subject", action.path("stallName").asString())
-        .put("units", action.path("units").asString())
+        .put("subject", action.path("subject").asString())
+        .put("units", action.path("units").asString("0"))
         .put("details", action.path("details").asString());
   }
 
   private static ObjectNode fromNode(NodeActionLog.Entry entry) {
     return Output.object()
         .put("atMillis", entry.atMillis())
-        .put("actor", entry.caller())
+        .put("caller", entry.caller())
         .put("action", entry.action())
         .put("subject", entry.subject())
         .put("units", entry.units().isEmpty() ? "0" : entry.units())

@@ -47,7 +47,7 @@ final class NodeActionLogTest {
         log().record("key-" + i, "organiser", "move-cash", "entry-" + i, 5L, "float");
       } else {
         remote.addFirst(
-            Output.object().put("id", i).put("atMillis", nowMillis).put("stallName", "entry-" + i));
+            Output.object().put("id", i).put("atMillis", nowMillis).put("subject", "entry-" + i));
       }
     }
     ConsoleOperation gateway =
