@@ -21,7 +21,7 @@ async function inspect(page: Page, name: string): Promise<void> {
   ] as const) {
     await page.locator(`header button[lang=${language}]`).dispatchEvent('click');
     await page.setViewportSize(size);
-    if (process.env.AXE) await expectAccessible(page);
+    await expectAccessible(page);
     expect
       .soft(await page.evaluate(() => document.documentElement.scrollWidth), name)
       .toBe(size.width);
@@ -200,6 +200,8 @@ test(
       expect((await saved(page, 'Every sale')).trim().split('\n')).toHaveLength(4);
       await inspect(page, 'export');
       await press(page, 'Back');
+      await page.getByLabel('Business day').selectOption({ index: 0 });
+      await expect(page.getByRole('img', { name: 'Takings by hour' })).toBeVisible();
       await expect(page.getByText('It adds up')).toBeVisible();
       await inspect(page, 'overview');
       await openTab(page, 'Money');
@@ -254,7 +256,7 @@ test(
       await expect(page.getByText('Closed', { exact: true })).toBeVisible();
       await openTab(page, 'Log');
       await expect(line(page, 'Close a stall')).toContainText('organiser');
-      await expect(line(page, 'Move cash')).toHaveCount(1);
+      await expect(line(page, 'Move cash')).toHaveText([/cashier-1 · Float · 50.00/]);
       await inspect(page, 'log');
     });
 

@@ -4,7 +4,7 @@ import type { VNode } from 'preact';
 import { useLocale } from '../common/index.js';
 import { sum, useFigures, useSession } from './session.js';
 
-const LABELS_MAX = 6;
+const LABELS_MAX = 8;
 const STEPS_MAX = 4;
 
 const percent = (share: number): string => `${(100 * share).toFixed(3)}%`;
@@ -16,7 +16,7 @@ export const largest = (amounts: readonly bigint[]): bigint =>
   amounts.reduce((a, b) => (b > a ? b : a), 0n);
 
 /** Returns the values of the grid lines: multiples of 1, 2 or 5 times a power of ten. */
-export function gridLines(top: bigint, smallestStep: bigint): bigint[] {
+function gridLines(top: bigint, smallestStep: bigint): bigint[] {
   for (let power = smallestStep; ; power *= 10n) {
     const step = [power, 2n * power, 5n * power].find((each) => each * BigInt(STEPS_MAX) >= top);
     if (step === undefined) continue;
@@ -71,7 +71,13 @@ export function ColumnChart({
               <title>{`${column.label}: ${money(column.units)}`}</title>
             </rect>
             {index % labelStep === 0 && (
-              <text x={x(index + 0.5)} y="100%" dy="20" text-anchor="middle">
+              <text
+                class={index % (2 * labelStep) === 0 ? undefined : 'minor'}
+                x={x(index + 0.5)}
+                y="100%"
+                dy="20"
+                text-anchor="middle"
+              >
                 {column.label}
               </text>
             )}

@@ -20,6 +20,9 @@ const TONES = {
   contradicted: 'error',
 } as const;
 
+const hasTakings = (period: Period): boolean =>
+  TAKINGS.some((name) => period[`${name}Units`] !== 0n);
+
 /** The four columns of every table of takings. `cells` adds up its arguments. */
 export function useTakingsColumns(): { names: string[]; cells: (...all: Takings[]) => string[] } {
   const t = useText();
@@ -90,7 +93,7 @@ export function StatementScreen({ stall }: { stall: string }): VNode {
               />
               <Table
                 columns={[t.settledOn, ...takings.names, t.status]}
-                rows={[...statement.periods, statement.next].map((period) => [
+                rows={[...statement.periods, statement.next].filter(hasTakings).map((period) => [
                   <>
                     {period.settledMillis ? dateTime(period.settledMillis) : t.notYet}
                     <small>{period.payee || t.cash}</small>

@@ -43,10 +43,9 @@ export function MoneyTab(): VNode {
                 [t.signed, money.signedUnits === null ? '–' : withSymbol(money.signedUnits)],
               ]}
             />
-            <div class="columns">
-              <OwedPanel money={money} />
-              <HeldPanel money={money} />
-            </div>
+
+            <OwedPanel money={money} />
+            <HeldPanel money={money} />
           </>
         )}
       </Loaded>
@@ -83,18 +82,18 @@ export function OwedPanel({
 }): VNode {
   const t = useText();
   const names = useCreditor();
-  const { amount } = useFigures();
+  const { money } = useFigures();
   return (
-    <Panel title={t.whoIsOwed}>
+    <Panel title={t.whoIsOwed} aside={<strong>{money(owed.totalUnits)}</strong>}>
       <Bar parts={CREDITORS.map((name) => owed[`${name}Units`])} />
-      <Table
-        columns={[t.owedTo, useSession().token.symbol]}
-        rows={CREDITORS.map((name, index) => [
-          <span class={`legend series-${index}`}>{names[name]}</span>,
-          amount(owed[`${name}Units`]),
-        ])}
-        total={[t.total, amount(owed.totalUnits)]}
-      />
+      <dl class="legend">
+        {CREDITORS.map((name, index) => (
+          <div key={name} class={`series-${index}`}>
+            <dt>{names[name]}</dt>
+            <dd>{money(owed[`${name}Units`])}</dd>
+          </div>
+        ))}
+      </dl>
       {children}
     </Panel>
   );

@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
-import { useState } from 'preact/hooks';
 import { Notice, Screen, useLocale } from '../common/index.js';
+import { Observable, useObservable } from '../common/observable.js';
 import { Bar, ColumnChart, largest } from './charts.js';
 import { ExportScreen } from './export.js';
 import { HealthSummary } from './health.js';
@@ -18,8 +18,11 @@ const HOURS_MIN = 6;
 const HOURS_MAX = 168;
 const NOTHING: SalesFigures = { sales: 0, refundUnits: 0n, netUnits: 0n };
 
+/** Outlasts a visit to another screen. Undefined means today. */
+const chosenDay = new Observable<string | undefined>(undefined);
+
 /** Returns consecutive hours, including those without a sale. */
-export function fillHours(hours: Sales['hours']): Sales['hours'] {
+function fillHours(hours: Sales['hours']): Sales['hours'] {
   const lastMillis = hours.at(-1)?.startMillis ?? 0;
   const age = (startMillis: number): number => Math.round((lastMillis - startMillis) / HOUR_MILLIS);
   if (!hours[0]) return [];
@@ -46,7 +49,7 @@ function useDayName(): (day: string) => string {
 
 export function OverviewTab(): VNode {
   const t = useText();
-  const [day, setDay] = useState<string>();
+  const day = useObservable(chosenDay);
   const sales = useLive(useSession().api, 'sales', POLL_MILLIS, { day });
   const money = useMoney();
   return (
@@ -54,30 +57,28 @@ export function OverviewTab(): VNode {
       <Loaded live={sales}>
         {(value) => (
           <>
-            <DayPicker sales={value} onPick={setDay} />
+            <DayPicker sales={value} />
             <KeyFigures sales={value} />
+            <div class="dashboard">
+              <SalesOverTime sales={value} />
+              <SalesByStall sales={value} />
+            </div>
           </>
         )}
       </Loaded>
-      <div class="dashboard">
-        {sales.value && <SalesOverTime sales={sales.value} />}
-        {sales.value && <SalesByStall sales={sales.value} />}
-        <div class="stack">
-          <Loaded live={money}>
-            {(value) => (
-              <OwedPanel money={value}>
-                <MoneyVerdict money={value} />
-              </OwedPanel>
-            )}
-          </Loaded>
-        </div>
-      </div>
+      <Loaded live={money}>
+        {(value) => (
+          <OwedPanel money={value}>
+            <MoneyVerdict money={value} />
+          </OwedPanel>
+        )}
+      </Loaded>
     </Screen>
   );
 }
 
 /** Shows the day of the figures on display. Choosing today follows the gateway into the next day. */
-function DayPicker({ sales, onPick }: { sales: Sales; onPick: (day?: string) => void }): VNode {
+function DayPicker({ sales }: { sales: Sales }): VNode {
   const t = useText();
   const dayName = useDayName();
   const label = sales.day === 'all' ? t.wholeEvent : dayName(sales.day);
@@ -87,7 +88,7 @@ function DayPicker({ sales, onPick }: { sales: Sales; onPick: (day?: string) => 
         aria-label={t.businessDay}
         value={sales.day}
         onChange={({ currentTarget: { value } }) =>
-          onPick(value === sales.today ? undefined : value)
+          chosenDay.set(value === sales.today ? undefined : value)
         }
       >
         {sales.days.map(({ day }) => (
