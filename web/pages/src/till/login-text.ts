@@ -27,8 +27,7 @@ export const useLoginText = defineText(
       'This device stops taking payments for the stall. The stall’s money is not affected. To log in again, you need the login code.',
     gatewayDown: 'The organiser’s server cannot be reached. You can take payments, but not refund.',
     salesEnded: 'Sales have ended',
-    salesEndedHelp:
-      'The organiser has ended sales, so this till starts no new ones. You can still see the takings and refund.',
+    salesEndedHelp: 'This till starts no new sales. You can still see the takings and refund.',
     frozenHeld: 'The organiser holds this stall’s key. Tell the organiser.',
 
     pin: 'PIN',
@@ -77,7 +76,7 @@ export const useLoginText = defineText(
       'Der Server des Veranstalters ist nicht erreichbar. Sie können kassieren, aber nicht erstatten.',
     salesEnded: 'Der Verkauf ist beendet',
     salesEndedHelp:
-      'Der Veranstalter hat den Verkauf beendet, daher kassiert diese Kasse nicht mehr. Sie können weiter die Einnahmen sehen und erstatten.',
+      'Diese Kasse kassiert nicht mehr. Sie können weiter die Einnahmen sehen und erstatten.',
     frozenHeld: 'Der Veranstalter verwahrt den Schlüssel dieses Stands. Sagen Sie ihm Bescheid.',
 
     pin: 'PIN',
