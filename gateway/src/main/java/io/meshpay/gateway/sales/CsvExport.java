@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.StringJoiner;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -35,6 +36,9 @@ record CsvExport(SalesSite site, PrimaryLedger ledger) {
 
   /** The cursor after the last part. */
   private static final long END = -1;
+
+  /** Most cells are ids and times, and escaping them would dominate the time of an export. */
+  private static final Pattern PLAIN = Pattern.compile("[0-9a-z][0-9a-z :-]*");
 
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss", Locale.ROOT);
@@ -200,6 +204,7 @@ record CsvExport(SalesSite site, PrimaryLedger ledger) {
     private String format(Object cell) {
       return switch (cell) {
         case Units(long units) -> site.token().format(units).replace('.', isGerman ? ',' : '.');
+        case String words when PLAIN.matcher(words).matches() -> '"' + words + '"';
         case String words ->
             '"' + CsvFormulaEscaper.of(SavedText.visible(words)).replace("\"", "\"\"") + '"';
         default -> cell.toString();

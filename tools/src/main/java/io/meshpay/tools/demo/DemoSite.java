@@ -18,11 +18,11 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 
 /** Builds the demo's site as an organiser would, and starts its authorities on this machine. */
 final class DemoSite {
@@ -92,69 +92,71 @@ final class DemoSite {
   private static String toml() throws IOException {
     String local = ZoneId.systemDefault().getId();
     String zone = ZoneId.getAvailableZoneIds().contains(local) ? local : "UTC";
-    StringBuilder toml =
-        new StringBuilder(
-            String.format(
-                Locale.ROOT,
-                """
-      version = 1
+    // The example sales are all in the current business day, whenever the demo starts.
+    ZonedDateTime dayStart =
+        ZonedDateTime.now(ZoneId.of(zone)).minus(ExampleSales.PERIOD).minusHours(1);
+    int firstPort = FreePorts.consecutiveOnLoopback(AuthorityPorts.STRIDE * (1 + AUTHORITIES));
+    StringBuilder toml = new StringBuilder();
+    toml.append(
+        """
+        version = 1
 
-      [event]
-      name = "MeshPay Demo"
-      currency = "%s"
-      country = "US"
-      timeZone = "%s"
-      businessDayStart = "%tH:00"
-      balanceCap = 2000
+        [event]
+        name = "MeshPay Demo"
+        currency = "%s"
+        country = "US"
+        timeZone = "%s"
+        businessDayStart = "%s"
+        balanceCap = 2000
 
-      [web]
-      domain = "localhost"
+        [web]
+        domain = "localhost"
 
-      [organiser]
-      name = "Example Association"
-      logins = ["%s"]
+        [organiser]
+        name = "Example Association"
+        logins = ["%s"]
 
-      [network]
-      link = "loopback"
-      firstPort = %s
+        [network]
+        link = "loopback"
+        firstPort = %s
 
-      [[cashier]]
-      name = "%s"
-      limit = 1000
+        [[cashier]]
+        name = "%s"
+        limit = 1000
 
-      [[machine]]
-      name = "desk"
-      roles = ["gateway", "desk", "access-point"]
-      """,
+        [[machine]]
+        name = "desk"
+        roles = ["gateway", "desk", "access-point"]
+        """
+            .formatted(
                 LocalCommittee.TOKEN.symbol(),
                 zone,
-                // The example sales are all in the current business day, whenever the demo starts.
-                ZonedDateTime.now(ZoneId.of(zone)).minus(ExampleSales.PERIOD).minusHours(1),
+                LocalTime.of(dayStart.getHour(), 0),
                 ORGANISER,
-                FreePorts.consecutiveOnLoopback(AuthorityPorts.STRIDE * (1 + AUTHORITIES)),
+                firstPort,
                 CASHIER));
     for (int number = 1; number <= AUTHORITIES; number++) {
       toml.append(
           """
 
-      [[machine]]
-      name = "machine-%s"
-      roles = ["authority"]
-      """
+          [[machine]]
+          name = "machine-%s"
+          roles = ["authority"]
+          """
               .formatted(number));
     }
-    STALLS.forEach(
-        stall ->
-            toml.append(
-                """
+    for (ExampleStall stall : STALLS) {
+      toml.append(
+          """
 
-      [[stall]]
-      id = "%s"
-      name = "%s"
-      feePercent = 5
-      iban = "cash"
-      """
-                    .formatted(stall.id(), stall.name())));
+          [[stall]]
+          id = "%s"
+          name = "%s"
+          feePercent = 5
+          iban = "cash"
+          """
+              .formatted(stall.id(), stall.name()));
+    }
     return toml.toString();
   }
 }
