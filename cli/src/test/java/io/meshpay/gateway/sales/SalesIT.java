@@ -66,7 +66,7 @@ final class SalesIT {
   @TempDir private Path folder;
   private SalesSite site;
   private PrimaryLedger ledger;
-  private StallFollower follower;
+  private SalesFollower follower;
   private SigningKey visitor;
 
   @BeforeAll
@@ -96,7 +96,7 @@ final class SalesIT {
 
   private void open(String file) throws Exception {
     ledger = LedgerDatabase.openFile(folder.resolve(file), nowMillis::get);
-    follower = new StallFollower(site, stall, index(), mesh.calls, Runnable::run, nowMillis::get);
+    follower = new SalesFollower(site, stall, index(), mesh.calls, Runnable::run, nowMillis::get);
   }
 
   private SalesIndex index() {
@@ -167,7 +167,7 @@ final class SalesIT {
 
     mesh.historyFault = (question, _) -> listing(question.authority());
     mesh.pay(visitor, stall.key(), 200);
-    for (int round = 0; round < StallFollower.SUSPECT_ROUNDS_MAX; round++) {
+    for (int round = 0; round < SalesFollower.SUSPECT_ROUNDS_MAX; round++) {
       assertEquals(0, follower.differenceUnits());
       assertNull(follower.round());
     }

@@ -56,7 +56,7 @@ final class MoneyAudit {
   private @Nullable Long differsSinceNanos;
 
   /**
-   * @param stallDifference see {@link StallFollower#differenceUnits}
+   * @param stallDifference see {@link SalesFollower#differenceUnits}
    */
   MoneyAudit(
       SalesSite site,

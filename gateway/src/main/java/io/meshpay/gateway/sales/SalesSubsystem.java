@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs a {@link StallFollower} for every stall and the {@link MoneyAudit} in the background. */
+/** Runs a {@link SalesFollower} for every stall and the {@link MoneyAudit} in the background. */
 public final class SalesSubsystem implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SalesSubsystem.class);
   private static final FlowSettings SETTINGS =
@@ -55,7 +55,7 @@ public final class SalesSubsystem implements AutoCloseable {
   private final LongSupplier clockMillis;
   private final MoneyAudit audit;
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-  private final Map<String, StallFollower> followers = new ConcurrentHashMap<>();
+  private final Map<String, SalesFollower> followers = new ConcurrentHashMap<>();
   private final Wakeup auditWakeup = new Wakeup();
   private volatile CompletableFuture<Boolean> nextReading = new CompletableFuture<>();
   private volatile @Nullable Reading reading;
@@ -142,12 +142,12 @@ public final class SalesSubsystem implements AutoCloseable {
   }
 
   boolean isCurrent(StallAccount stall) {
-    StallFollower follower = followers.get(stall.id());
+    SalesFollower follower = followers.get(stall.id());
     return follower != null && follower.isCurrent();
   }
 
   private long differenceUnits(StallAccount stall) {
-    StallFollower follower = followers.get(stall.id());
+    SalesFollower follower = followers.get(stall.id());
     return follower == null ? 0 : follower.differenceUnits();
   }
 
@@ -176,12 +176,12 @@ public final class SalesSubsystem implements AutoCloseable {
     }
   }
 
-  private synchronized StallFollower follower(StallAccount stall) throws LedgerException {
-    StallFollower known = followers.get(stall.id());
+  private synchronized SalesFollower follower(StallAccount stall) throws LedgerException {
+    SalesFollower known = followers.get(stall.id());
     if (known != null) {
       return known;
     }
-    StallFollower follower = new StallFollower(site, stall, index, calls, threads, clockMillis);
+    SalesFollower follower = new SalesFollower(site, stall, index, calls, threads, clockMillis);
     followers.put(stall.id(), follower);
     Wakeup wakeup = new Wakeup();
     if (followers.size() <= WATCHED_STALLS_MAX) {

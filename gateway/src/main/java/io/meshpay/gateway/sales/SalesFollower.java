@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Recording is idempotent, and a checkpoint is saved only after its payments. A kill or a
  * restored ledger therefore only repeats reads.
  */
-final class StallFollower {
+final class SalesFollower {
   /** A difference in fewer consecutive rounds is attributed to payments in flight. */
   static final int SUSPECT_ROUNDS_MAX = 3;
 
@@ -90,7 +90,7 @@ final class StallFollower {
     }
   }
 
-  StallFollower(
+  SalesFollower(
       SalesSite site,
       StallAccount stall,
       SalesIndex index,
