@@ -84,7 +84,12 @@ public final class RelayPhone implements AutoCloseable {
     this.http = http;
     this.committee = committee;
     this.origin = origin;
-    authorities = IntStream.range(0, committee.members().size()).boxed().toList();
+    authorities = new ArrayList<>(IntStream.range(0, committee.members().size()).boxed().toList());
+  }
+
+  /** Stops asking an authority that is down, for which every request would wait in vain. */
+  public void skip(String authority) {
+    authorities.removeIf(each -> committee.members().get(each).name().equals(authority));
   }
 
   /** Returns how many WebSockets the phone has tried to open. */
@@ -288,7 +293,7 @@ public final class RelayPhone implements AutoCloseable {
   private Settlement end(Message request) throws InterruptedException {
     Settlement receipt =
         atNode(
-                authorities.size(),
+                committee.members().size(),
                 MessageCodec.encode(request),
                 SettlementResponse.class,
                 RelayPhone::decode)

@@ -8,6 +8,7 @@ import io.meshpay.cli.cluster.LauncherEnvironment;
 import io.meshpay.cli.cluster.RelayPhone;
 import io.meshpay.client.committee.CommitteeFile;
 import io.meshpay.mesh.FreePorts;
+import io.meshpay.protocol.committee.Committee;
 import io.meshpay.testing.Await;
 import io.meshpay.tools.harness.JavaCommand;
 import io.meshpay.tools.site.bundle.Bundle;
@@ -19,7 +20,6 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,6 +30,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
@@ -57,6 +58,7 @@ final class EventSite implements AutoCloseable {
 
   private final Path directory;
   private final MachineManifest manifest;
+  private final Committee committee;
   private final Map<String, JsonNode> logins = new HashMap<>();
   private final Map<String, Process> processes = new HashMap<>();
   private final HttpClient http =
@@ -72,7 +74,8 @@ final class EventSite implements AutoCloseable {
     LauncherEnvironment.emulate();
     StringBuilder toml = new StringBuilder(event);
     toml.append("[web]\ndomain = \"localhost\"\n[network]\nlink = \"loopback\"\n");
-    toml.append("firstPort = %d\n".formatted(FreePorts.onLoopback(1).getFirst()));
+    toml.append(
+        "firstPort = %d\n".formatted(FreePorts.consecutiveOnLoopback(10 * MACHINES.size())));
     for (String machine : MACHINES) {
       String roles = machine.equals("desk") ? "'gateway', 'desk', 'access-point'" : "'authority'";
       toml.append("[[machine]]\nname = '%s'\nroles = [%s]\n".formatted(machine, roles));
@@ -84,6 +87,7 @@ final class EventSite implements AutoCloseable {
       Bundle.read(organiser.resolve("bundles/" + machine + ".zip")).unpack(directory);
     }
     manifest = MachineManifest.read(directory);
+    committee = CommitteeFile.read(file(WEB + "/committee.json"));
     JsonMapper.shared()
         .readTree(organiser.resolve("keys/logins.json"))
         .path("logins")
@@ -99,9 +103,13 @@ final class EventSite implements AutoCloseable {
     return directory.resolve(name);
   }
 
-  RelayPhone newPhone() throws IOException {
-    return new RelayPhone(
-        http, manifest.site().url(), CommitteeFile.read(file(WEB + "/committee.json")));
+  RelayPhone newPhone() {
+    RelayPhone phone = new RelayPhone(http, manifest.site().url(), committee);
+    services()
+        .map(Service::directory)
+        .filter(each -> !processes.containsKey(each))
+        .forEach(phone::skip);
+    return phone;
   }
 
   Instant now() {
@@ -129,7 +137,7 @@ final class EventSite implements AutoCloseable {
     for (Service each : services().toList()) {
       Process process = Objects.requireNonNull(processes.get(each.directory()));
       HttpRequest.Builder ready = HttpRequest.newBuilder(URI.create(each.statusUrl() + "/ready"));
-      poll(() -> !process.isAlive() || send(ready).status() == 200);
+      poll(() -> !process.isAlive() || send(ready).join().status() == 200);
       assertTrue(process.isAlive(), Files.readString(file(each.directory() + ".log")));
     }
   }
@@ -170,7 +178,7 @@ final class EventSite implements AutoCloseable {
   }
 
   /** Sends one request to an API of the web node, such as {@code till/refund}. */
-  Response post(String operation, String login, Map<String, ?> body) throws InterruptedException {
+  CompletableFuture<Response> post(String operation, String login, Map<String, ?> body) {
     return send(
         HttpRequest.newBuilder(URI.create(manifest.site().url() + "/api/" + operation))
             .header("Authorization", "Bearer " + login)
@@ -183,7 +191,7 @@ final class EventSite implements AutoCloseable {
     AtomicReference<Response> last = new AtomicReference<>();
     Await.until(
         () -> {
-          if (last.getAndSet(post(operation, login, body)) != null) {
+          if (last.getAndSet(post(operation, login, body).join()) != null) {
             LockSupport.parkNanos(POLL_NANOS);
           }
           return !List.of(0, 429, 503).contains(Objects.requireNonNull(last.get()).status());
@@ -209,14 +217,15 @@ final class EventSite implements AutoCloseable {
         });
   }
 
-  private Response send(HttpRequest.Builder request) throws InterruptedException {
-    try {
-      HttpResponse<String> response = http.send(request.build(), BodyHandlers.ofString());
-      String body = response.body().startsWith("{") ? response.body() : "{}";
-      return new Response(response.statusCode(), JsonMapper.shared().readTree(body));
-    } catch (IOException e) {
-      return new Response(0, JsonMapper.shared().createObjectNode().put("message", e.toString()));
-    }
+  private CompletableFuture<Response> send(HttpRequest.Builder request) {
+    return http.sendAsync(request.build(), BodyHandlers.ofString())
+        .handle(
+            (response, failure) -> {
+              boolean isJson = failure == null && response.body().startsWith("{");
+              return new Response(
+                  failure == null ? response.statusCode() : 0,
+                  JsonMapper.shared().readTree(isJson ? response.body() : "{}"));
+            });
   }
 
   @Override
