@@ -94,7 +94,7 @@ final class SiteCheckIT {
     List<String> expected =
         List.of("SERVICE_DOWN desk", "MACHINE_DOWN south", "NO_SPARE_MACHINE", "BACKUP_MISSING");
     assertEquals(expected, problems(degraded.path("health")));
-    assertEquals(expected, problems(console("health")));
+    Await.until(() -> paced(problems(console("health")).equals(expected)));
     assertEquals("ok", results(degraded).get("payment"));
 
     kill("east/authority");

@@ -76,6 +76,8 @@ public final class SiteHealth {
             .map(each -> each.getValue().json().path(DeskNodeHealth.STATUS_FIELD))
             .findFirst()
             .orElse(MissingNode.getInstance());
+    boolean isAnySilent =
+        !committee.members().stream().allMatch(each -> answering.contains(each.name()));
     // The committee decides who counts: a change may have added or removed an authority.
     for (AuthorityMember member : committee.members()) {
       Service listed =
@@ -83,12 +85,17 @@ public final class SiteHealth {
               .filter(each -> each.role() == Role.AUTHORITY && each.name().equals(member.name()))
               .findFirst()
               .orElse(null);
+      JsonNode page =
+          listed == null ? Page.NONE.json() : pages.getOrDefault(listed, Page.NONE).json();
+      // Every authority reports a missing peer, but only that peer's machine needs attention.
+      if (isAnySilent
+          && page instanceof ObjectNode status
+          && !text(page, "contact").equals("RECOVERING")) {
+        page = status.deepCopy().without("contact");
+      }
       judgeAuthority(
           listed == null ? member.name() : listed.machine(),
-          new AuthorityHealthReport(
-              member,
-              answering.contains(member.name()),
-              (listed == null ? Page.NONE : pages.getOrDefault(listed, Page.NONE)).json()));
+          new AuthorityHealthReport(member, answering.contains(member.name()), page));
     }
     pages.forEach(
         (service, page) -> {

@@ -47,6 +47,8 @@ final class SiteHealthTest {
     site("a", "b", "c", "d", "e", "f", "g");
     assertProblems();
     assertEquals(2, health().failuresTolerated());
+    replace("g", new Page(Output.object().put("state", "VOTING").put("contact", "DEGRADED"), 0L));
+    assertProblems("SERVICE_IMPAIRED g");
     stop("a");
     assertProblems("MACHINE_DOWN a");
     assertEquals(1, health().failuresTolerated());
