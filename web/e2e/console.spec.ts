@@ -32,6 +32,13 @@ async function inspect(page: Page, name: string): Promise<void> {
   }
 }
 
+async function inspectPrintout(page: Page, name: string): Promise<void> {
+  await page.emulateMedia({ media: 'print' });
+  await expect(page.getByRole('button')).toHaveCount(0);
+  await page.screenshot({ path: test.info().outputPath(`${name}-print.png`), fullPage: true });
+  await page.emulateMedia({ media: 'screen' });
+}
+
 async function press(page: Page, ...labels: string[]): Promise<void> {
   for (const label of labels)
     await page.getByRole('main').getByRole('button', { name: label, exact: true }).click();
@@ -68,7 +75,7 @@ function callAs(page: Page, link: string, path: string, body: object = {}): Prom
 /** Lets commands take effect, but loses their responses until the page is reloaded. */
 async function loseResponse(page: Page): Promise<void> {
   await page.evaluate(() => {
-    const send = window.fetch;
+    const send = window.fetch.bind(window);
     window.fetch = async (url, request) => {
       const response = await send(url, request);
       if (typeof request?.body === 'string' && request.body.includes('"key"'))
@@ -110,10 +117,10 @@ async function addStall(page: Page, name: string, iban = ''): Promise<[string, s
   if (iban) await inspect(page, 'add-stall');
   await press(page, 'Continue', 'Confirm');
   const till = await shownCode(page);
-  if (iban) await inspect(page, 'till-login');
+  await (iban ? inspect : inspectPrintout)(page, 'till-login');
   await press(page, 'Done', 'Sticker');
   const sticker = await shownCode(page, 'Sticker');
-  if (iban) await inspect(page, 'sticker');
+  await (iban ? inspect : inspectPrintout)(page, 'sticker');
   await press(page, 'Back');
   return [till, sticker];
 }
@@ -245,11 +252,12 @@ test(
         'Paid in cash',
       ]);
       await inspect(page, 'statement');
+      await inspectPrintout(page, 'statement');
       await press(page, 'Back', 'Final report');
       await expect(line(page, 'To stalls by bank transfer')).toContainText('27.00');
       await expect(line(page, 'Fees')).toContainText('5.00');
       await inspect(page, 'final-report');
-      await page.pdf({ path: test.info().outputPath('final-report.pdf') });
+      await inspectPrintout(page, 'final-report');
 
       await openTab(page, 'Stalls');
       await press(page, 'Bakery', 'Close the stall', 'Close the stall', 'Done');

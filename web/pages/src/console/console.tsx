@@ -100,7 +100,7 @@ export function Console(props: {
   return (
     <SessionContext.Provider value={session}>
       <div class="console">
-        <nav class="tabs no-print" aria-label={t.console}>
+        <nav class="tabs" aria-label={t.console}>
           {TAB_NAMES.map((name) => (
             <button
               key={name}
