@@ -5,15 +5,41 @@ import { Loaded, useLive } from './live.js';
 import { lookUp, useFigures, useSession } from './session.js';
 import { useText as useCashierText } from './text/cashiers.js';
 import { useActionName, useText } from './text/frame.js';
+import { useText as useStallText } from './text/stalls.js';
 import { Table } from './ui.js';
 
 const POLL_MILLIS = 5000;
+
+/** Puts an entry's language-neutral details, such as "feeBasisPoints: 250 -> 300", into words. */
+function useDetails(): (action: string, details: string) => string {
+  const { float, toSafe, fromSafe } = useCashierText();
+  const { fee, refundLimit, name, payeeName, iban } = useStallText();
+  const { money, percent } = useFigures();
+
+  function describeChange(change: string): string {
+    const [, field = '', ...values] = /^(\w+): (.*) -> (.*)$/.exec(change) ?? [];
+    const words = (label: string, format: (value: string) => string): string =>
+      `${label}: ${values.map(format).join(' → ')}`;
+    const isNumeric = values.every((value) => /^\d+$/.test(value));
+    if (isNumeric && field === 'feeBasisPoints')
+      return words(fee, (value) => percent(Number(value)));
+    if (isNumeric && field === 'refundLimitUnits')
+      return words(refundLimit, (value) => money(BigInt(value)));
+    const label = lookUp({ name, payeeName, iban }, field);
+    return label ? words(label, (value) => value || '–') : change;
+  }
+
+  return (action, details) =>
+    action === 'edit-stall'
+      ? details.split('; ').map(describeChange).join('; ')
+      : (action === 'move-cash' && lookUp({ float, toSafe, fromSafe }, details)) || details;
+}
 
 /** The log of who did what, one page at a time. */
 export function ActionsTab(): VNode {
   const t = useText();
   const names = useActionName();
-  const { float, toSafe, fromSafe } = useCashierText();
+  const describe = useDetails();
   const { dateTime } = useFormat();
   const { money } = useFigures();
   const [cursors, setCursors] = useState<readonly string[]>([]);
@@ -30,11 +56,7 @@ export function ActionsTab(): VNode {
                 columns={[t.what, t.concerning, t.who, t.when]}
                 rows={actions.map(({ action, subject, details, units, caller, atMillis }) => [
                   lookUp(names, action) ?? action,
-                  [
-                    subject,
-                    action === 'move-cash' ? lookUp({ float, toSafe, fromSafe }, details) : details,
-                    units !== 0n && money(units),
-                  ]
+                  [subject, describe(action, details), units !== 0n && money(units)]
                     .filter(Boolean)
                     .join(' · '),
                   caller,

@@ -51,6 +51,7 @@ function LoginCard(props: {
     <>
       <div class="card cut-out">
         <h2>{props.name}</h2>
+        <strong>{t.secret}</strong>
         <QrCode text={link} label={t.loginCode} />
         {props.children}
       </div>

@@ -39,7 +39,7 @@ export const useText = defineText(
     balance: 'Bestand',
     total: 'Summe',
     heldHelp:
-      'Bargeld sind Laden und Tresor, ohne Ihr eigenes Wechselgeld. Gutscheine zählen zum Nennwert, ob verkauft oder nicht.',
+      'Bargeld sind Kassenladen und Tresor, ohne Ihr eigenes Wechselgeld. Gutscheine zählen zum Nennwert, ob verkauft oder nicht.',
   },
 );
 

@@ -4,8 +4,8 @@ export const useText = defineText(
   {
     loginCode: 'Login code',
     copyLink: 'Copy the link',
-    shownOnce:
-      'This code is shown only now. Keep it away from visitors: anyone who scans it is logged in.',
+    secret: 'Secret login: keep it away from visitors.',
+    shownOnce: 'This code is shown only now. Anyone who scans it is logged in.',
     scanWithTill: 'Scan this with the phone that becomes the till.',
     scanWithDesk: 'Scan this with the cashier’s phone, at the cash desk.',
     pin: 'PIN for refunds:',
@@ -34,8 +34,8 @@ export const useText = defineText(
   {
     loginCode: 'Anmeldecode',
     copyLink: 'Link kopieren',
-    shownOnce:
-      'Dieser Code wird nur jetzt angezeigt. Halten Sie ihn von Gästen fern: Wer ihn scannt, ist angemeldet.',
+    secret: 'Geheime Anmeldung: nicht für Gäste.',
+    shownOnce: 'Dieser Code wird nur jetzt angezeigt. Wer ihn scannt, ist angemeldet.',
     scanWithTill: 'Scannen Sie den Code mit dem Handy, das zur Kasse wird.',
     scanWithDesk: 'Scannen Sie den Code am Schalter mit dem Handy der Kassenkraft.',
     pin: 'PIN für Erstattungen:',
