@@ -29,7 +29,7 @@ give_radio() {
   ip -n "$1" link set "radio$2" name "$3"
 }
 
-join_wifi() { at phone iw dev wlan0 connect -w 'Test Festival' | grep -q ': connected'; }
+join_wifi() { at phone timeout 30 iw dev wlan0 connect -w 'Test Festival' | grep -q ': connected'; }
 
 # pays NUMBER: the phone joins the access point, and a top-up crosses the mesh.
 pays() {
@@ -80,7 +80,9 @@ step 'a top-up has crossed the access point and the mesh'
 
 step 'cutting the power, and booting with a clock that is years behind'
 cut_power ""
-date --set='2021-01-01' >/dev/null
+elapsed=$SECONDS
+date --set=2021-01-01 >/dev/null
+SECONDS=$elapsed
 switch_on phone north desk
 # The phone would reject a certificate from the future, but real phones know the date.
 curl_options=(--insecure)
