@@ -93,4 +93,8 @@ prints 'backup-0+1.zip' at desk sh -c 'mount /dev/loop0 /mnt && ls /mnt/*; umoun
 step 'the mesh unit rejoins after its radio has left the mesh'
 at north ip link set wlan0 down
 wait_for 'the top-up has arrived' top_up 3 "$visitor" 100
+
+step 'removing the package gives the radio back'
+at north dpkg --remove meshpay >/dev/null
+at north sh -c '! grep -rl "site install" /etc && test -e /var/lib/meshpay/authority-1/authority.key' || fail 'the removal was wrong'
 step 'all tests passed'
