@@ -34,7 +34,7 @@ import tools.jackson.databind.node.ObjectNode;
     name = "close",
     description = {
       "End the event, and move the site to one host for the refund period. Needs root.",
-      "Run it on each machine, in any order, with the same USB disk. The machine stops for good,"
+      "Run it on each machine, the desk's first, with the same USB disk. The machine stops for good,"
           + " and its data is copied to the disk. Then run it with --host on the refund host."
           + " You can repeat either step after an interruption."
     },
@@ -52,8 +52,9 @@ final class SiteCloseCommand extends JsonCommand {
 
   @Option(
       names = "--without",
-      paramLabel = "MACHINE",
-      description = "With --host: do without this lost machine; may be repeated.")
+      paramLabel = "NAME",
+      description =
+          "With --host: do without this lost machine or damaged authority; may be repeated.")
   private List<String> lost = new ArrayList<>();
 
   @Option(
@@ -123,7 +124,7 @@ final class SiteCloseCommand extends JsonCommand {
                 new HandoverDisk(directory),
                 new RefundHost.Options(lost, backupPlace, AuthorityPorts.DEFAULT_BASE_PORT));
     Committee committee =
-        new KeyRotation(host.data(), manifest, CommandFactory.of(spec), output::note).run();
+        new KeyRotation(host.data(), manifest, lost, CommandFactory.of(spec), output::note).run();
     endSales();
     String url = manifest.site().url();
     output.printableResult(

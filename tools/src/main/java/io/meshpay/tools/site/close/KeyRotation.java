@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.function.Consumer;
 import tools.jackson.databind.JsonNode;
@@ -28,9 +29,14 @@ import tools.jackson.databind.JsonNode;
  * machines, in the bundles and on the disk are then worthless. It can be repeated at any point.
  *
  * @param data the directory of the services' directories
+ * @param lost the authorities not to wait for, which the change removes
  */
 public record KeyRotation(
-    Path data, MachineManifest manifest, CommandFactory commands, Consumer<String> progress) {
+    Path data,
+    MachineManifest manifest,
+    Collection<String> lost,
+    CommandFactory commands,
+    Consumer<String> progress) {
   private static final Duration START_TIMEOUT = Duration.ofMinutes(5);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
@@ -61,7 +67,7 @@ public record KeyRotation(
     long deadlineNanos = System.nanoTime() + START_TIMEOUT.toNanos();
     List<Service> voters = new ArrayList<>();
     for (Service service : manifest.machine().services()) {
-      if (service.command().equals("authority")) {
+      if (service.command().equals("authority") && !lost.contains(service.directory())) {
         JsonNode status = awaitStart(service, deadlineNanos);
         if (status.path("state").asString("").matches("VOTING|CHANGING")) {
           voters.add(service);
@@ -95,13 +101,14 @@ public record KeyRotation(
     }
     throw CommandFailure.noQuorum(
         ("%1$s does not start. To see why, run: sudo journalctl -e -u meshpay-authority@%1$s. Then"
-                + " repeat this command")
+                + " repeat this command; if its data is damaged, add --without %1$s")
             .formatted(service.directory()));
   }
 
   private void plan(ChangeDirectory change, List<Service> voters)
       throws CommandFailure, OperatorException {
     Path file = RefundHostSettings.committeeFile(data, voters.getFirst());
+    RefundHost.requireQuorum(CommitteeFiles.readCommittee(file), voters);
     List<Object> words =
         new ArrayList<>(List.of("plan", "--committee", file, "--dir", change.root()));
     for (AuthorityMember member : CommitteeFiles.readCommittee(file).members()) {

@@ -6,6 +6,8 @@ import io.meshpay.node.file.DirectoryLock;
 import io.meshpay.protocol.file.DurableFiles;
 import io.meshpay.tools.setup.CommitteeLayout;
 import io.meshpay.tools.site.bundle.MachineManifest;
+import io.meshpay.tools.site.bundle.MachineManifest.Machine;
+import io.meshpay.tools.site.bundle.MachineManifest.Role;
 import io.meshpay.tools.site.bundle.MachineManifest.Service;
 import io.meshpay.web.health.SiteServices;
 import java.io.IOException;
@@ -64,8 +66,9 @@ public final class MachineHandover {
       throw CommandFailure.refused(
           "ALREADY_OPENED",
           "a refund host has been set up from this disk, and takes no further machine. To retire"
-              + " this one, name an empty directory");
+              + " this one, run \"meshpay site install --undo\"");
     }
+    requireGatewayFirst(disk);
     if (!disk.claim(manifest.name(), data.resolve("handover.id"))) {
       throw CommandFailure.refused(
           "NAME_TAKEN",
@@ -89,6 +92,21 @@ public final class MachineHandover {
     }
     if (HandoverDisk.isNeeded(manifest.machine())) {
       disk.write(manifest.name(), files());
+    }
+  }
+
+  /** A lost gateway can be restored only while the authorities still vote. */
+  private void requireGatewayFirst(HandoverDisk disk) throws CommandFailure {
+    for (Machine other : manifest.machines()) {
+      if (!isClosed()
+          && other.has(Role.GATEWAY)
+          && !other.name().equals(manifest.name())
+          && disk.missing(manifest).contains(other.name())) {
+        throw CommandFailure.refused(
+            "GATEWAY_FIRST",
+            "nothing was changed: close the machine %s first, with this disk"
+                .formatted(other.name()));
+      }
     }
   }
 

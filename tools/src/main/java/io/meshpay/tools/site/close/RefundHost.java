@@ -46,7 +46,7 @@ public final class RefundHost {
   /**
    * The operator's choices.
    *
-   * @param lost the machines to do without
+   * @param lost the machines to do without; a name of an authority is left to {@link KeyRotation}
    * @param backupPlace where the gateway's backups go
    * @param firstPort the first of the loopback ports for the mesh protocol
    */
@@ -168,7 +168,8 @@ public final class RefundHost {
               .formatted(disk.directory()));
     }
     for (String name : options.lost()) {
-      if (desk.machines().stream().noneMatch(each -> each.name().equals(name))) {
+      if (!name.matches("authority-\\d+")
+          && desk.machines().stream().noneMatch(each -> each.name().equals(name))) {
         throw CommandFailure.usage("--without: the site has no machine named " + name);
       }
     }
@@ -207,15 +208,14 @@ public final class RefundHost {
             incoming.resolve(authority.directory()).resolve(CommitteeLayout.AUTHORITY_DATA));
   }
 
-  private static void requireQuorum(Committee committee, List<Service> found)
-      throws CommandFailure {
+  static void requireQuorum(Committee committee, List<Service> found) throws CommandFailure {
     List<String> names = found.stream().map(Service::directory).toList();
     List<AuthorityMember> members = committee.members();
     long power = committee.power(index -> names.contains(members.get(index).name()));
     if (power < committee.quorum()) {
       throw refusal(
           "NO_QUORUM",
-          "the disk has the data of %d of the %d authorities, but %d are needed"
+          "%d of the %d authorities have usable data, but %d are needed"
               .formatted(power, committee.totalPower(), committee.quorum()));
     }
   }
