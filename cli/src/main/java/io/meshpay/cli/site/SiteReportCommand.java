@@ -84,6 +84,7 @@ final class SiteReportCommand extends JsonCommand {
     lines.add("");
     lines.addAll(stalls.lines());
     lines.add("");
+    report.path("notes").forEach(each -> lines.add("Note: " + each.asString()));
     report.path("problems").forEach(each -> lines.add("Problem: " + each.asString()));
     if (report.path("problems").isEmpty()) {
       lines.add("What came in less what went out equals the fees plus what is unclaimed.");

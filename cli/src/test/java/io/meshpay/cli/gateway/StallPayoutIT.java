@@ -152,6 +152,31 @@ final class StallPayoutIT {
   }
 
   @Test
+  void aPayoutOfARejectedOrderCanBePaidInCash() throws Exception {
+    String stall = site.addStall("Rejected", WRONG_IBAN);
+    site.sell(stall, 1_000);
+    settle(site, stall);
+    awaitPayable(site, stall);
+    String order = id(site.call("bank-file", Map.of("key", newKey())));
+    site.call("edit-stall", Map.of("stallId", stall, "iban", ""));
+    site.assertRefused("NOT_PAYABLE", "pay-cash", cashRequest(stall));
+    assertFalse(site.call("bank-file", Map.of("key", newKey(), "again", order)).has("file"));
+    assertEquals("paid", site.call("pay-cash", cashRequest(stall)).path("status").asString());
+    site.assertRefused("ORDER_CLOSED", "bank-file", Map.of("order", order));
+  }
+
+  @Test
+  void uncollectedCashIsListedWhenSalesHaveEnded() throws Exception {
+    String recipient = "cash:" + newKey();
+    site.visitor.withdraw(recipient, "2.00");
+    assertFalse(site.call("payouts", Map.of()).findValuesAsString("to").contains(recipient));
+    site.call("end-sales", Map.of());
+    List<String> listed = site.call("payouts", Map.of()).findValuesAsString("to");
+    site.call("end-sales", Map.of("ended", false));
+    assertTrue(listed.contains(recipient), listed.toString());
+  }
+
+  @Test
   void theBankPaysEachWithdrawalOnce() throws Exception {
     payByBank(site);
   }

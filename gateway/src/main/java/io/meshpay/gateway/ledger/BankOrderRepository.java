@@ -56,6 +56,14 @@ public final class BankOrderRepository {
             });
   }
 
+  /** Takes the payable withdrawals out of an order that the bank has rejected. */
+  public void release(BankOrder order) throws LedgerException {
+    transactions.update(
+        "UPDATE withdrawal SET reference = '' WHERE reference = ? AND "
+            + JdbcWithdrawalRepository.PAYABLE,
+        order.id());
+  }
+
   public @Nullable BankOrder find(String id) throws LedgerException {
     return select("WHERE id = ?", id).stream().findFirst().orElse(null);
   }

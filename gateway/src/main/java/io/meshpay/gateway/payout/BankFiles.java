@@ -36,6 +36,9 @@ final class BankFiles {
   /** The rest waits for the next order. */
   private static final int ORDER_PAYMENTS_MAX = 5_000;
 
+  /** Starts the recipient of a withdrawal that a visitor collects at the desk. */
+  private static final String DESK_PREFIX = "cash:";
+
   private static final int UNPAID_MAX = 100_000;
   private static final int LISTED_MAX = 100;
 
@@ -59,14 +62,20 @@ final class BankFiles {
   /**
    * Makes an order, unless this key has made one.
    *
-   * @param rejected an order that the bank did not accept, whose payments are ordered again
+   * @param rejected an order that the bank did not accept, whose payments can then be ordered again
+   *     or paid in cash
    * @return null if there is nothing to pay
    */
   synchronized @Nullable BankOrder create(String key, String caller, @Nullable BankOrder rejected)
       throws SiteRefusal, LedgerException {
     BankOrder order = orders.findByKey(key);
     if (order == null) {
-      List<Payment> payments = payments(unpaid(), rejected == null ? "" : rejected.id());
+      if (rejected != null && !openIn(rejected, unpaid()).isEmpty()) {
+        String id = rejected.id();
+        site.actions().record("bank-rejected:" + id, caller, "bank-rejected", "", 0, id);
+        orders.release(rejected);
+      }
+      List<Payment> payments = payments(unpaid());
       if (payments.isEmpty()) {
         return null;
       }
@@ -112,10 +121,10 @@ final class BankFiles {
             .formatted(reason));
   }
 
-  private List<Payment> payments(List<BookedWithdrawal> unpaid, String rejectedOrder) {
+  private List<Payment> payments(List<BookedWithdrawal> unpaid) {
     return forBank(unpaid).stream()
         .filter(BookedWithdrawal::isPayable)
-        .filter(each -> each.reference().isEmpty() || each.reference().equals(rejectedOrder))
+        .filter(each -> each.reference().isEmpty())
         .map(each -> Payment.of(each, site.token()))
         .filter(Objects::nonNull)
         .limit(ORDER_PAYMENTS_MAX)
@@ -132,7 +141,7 @@ final class BankFiles {
     List<BookedWithdrawal> result = new ArrayList<>();
     for (BookedWithdrawal each : unpaid) {
       String to = payees.getOrDefault(each.withdrawal().account(), each.withdrawal().recipient());
-      if (!to.isEmpty() && !to.startsWith("cash:")) {
+      if (!to.isEmpty() && !to.startsWith(DESK_PREFIX)) {
         result.add(each.withRecipient(to));
       }
     }
@@ -206,22 +215,34 @@ final class BankFiles {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     ArrayNode listed = json.putArray("bankOrders");
     orders.newest(LISTED_MAX).forEach(each -> listed.add(toJson(each, unpaid)));
-    List<Payment> next = payments(unpaid, "");
+    List<Payment> next = payments(unpaid);
     json.putObject("forBank").put("payments", next.size()).put("units", Long.toString(units(next)));
     ArrayNode manual = json.putArray("manual");
     for (BookedWithdrawal each : forBank(unpaid)) {
       String reason =
           each.isPayable() ? Payment.obstacle(each, site.token()) : "it is " + each.state().text();
-      if (reason != null && manual.size() < LISTED_MAX) {
-        manual
-            .addObject()
-            .put("withdrawal", Long.toString(each.id()))
-            .put("to", each.withdrawal().visibleRecipient())
-            .put("units", Long.toString(each.withdrawal().amount()))
-            .put("status", each.state().text())
-            .put("reason", reason);
+      if (reason != null) {
+        addManual(manual, each, reason);
       }
     }
+    // The desk will soon be gone, and no other list has these.
+    if (site.state().hasSalesEnded()) {
+      unpaid.stream()
+          .filter(each -> each.withdrawal().recipient().startsWith(DESK_PREFIX))
+          .forEach(each -> addManual(manual, each, "its cash was not collected"));
+    }
     return json;
+  }
+
+  private static void addManual(ArrayNode manual, BookedWithdrawal booked, String reason) {
+    if (manual.size() < LISTED_MAX) {
+      manual
+          .addObject()
+          .put("withdrawal", Long.toString(booked.id()))
+          .put("to", booked.withdrawal().visibleRecipient())
+          .put("units", Long.toString(booked.withdrawal().amount()))
+          .put("status", booked.state().text())
+          .put("reason", reason);
+    }
   }
 }

@@ -76,9 +76,21 @@ record FinalReport(
             new Row("unpaidWithdrawals", "Withdrawn but not yet paid", money.withdrawalsUnits())));
   }
 
+  /** Returns what deserves attention although the figures add up. */
+  private List<String> notes() {
+    return reasons(/* areWarnings= */ true);
+  }
+
+  private List<String> reasons(boolean areWarnings) {
+    return money.reasons().stream()
+        .filter(each -> each.code().isWarning() == areWarnings)
+        .map(each -> each.text(token))
+        .toList();
+  }
+
   private List<String> problems() {
     List<String> problems = new ArrayList<>(unreadable);
-    money.reasons().forEach(each -> problems.add(each.text(token)));
+    problems.addAll(reasons(/* areWarnings= */ false));
     boolean isMoving =
         money.status() == MoneySummary.Status.CHECKING
             || money.owedUnits() != money.flow().heldUnits()
@@ -100,6 +112,7 @@ record FinalReport(
     }
     json.putArray("stalls").addAll(stalls.stream().map(StallStatement::toJson).toList());
     problems().forEach(json.putArray("problems")::add);
+    notes().forEach(json.putArray("notes")::add);
     return json;
   }
 
@@ -130,6 +143,9 @@ record FinalReport(
     }
     for (String problem : problems()) {
       CSV.printRecord(csv, "Problem", CsvFormulaEscaper.of(problem), "", "");
+    }
+    for (String note : notes()) {
+      CSV.printRecord(csv, "Note", CsvFormulaEscaper.of(note), "", "");
     }
     return csv.toString();
   }
