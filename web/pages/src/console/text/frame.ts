@@ -156,6 +156,7 @@ export const useActionName = defineText(
     'pay-cash': 'Pay in cash',
     'bank-file': 'Bank file',
     'bank-paid': 'Bank file executed',
+    'bank-rejected': 'Bank file rejected',
   },
   {
     'add-stall': 'Stand anlegen',
@@ -182,6 +183,7 @@ export const useActionName = defineText(
     'pay-cash': 'Bar auszahlen',
     'bank-file': 'Bankdatei',
     'bank-paid': 'Bankdatei ausgeführt',
+    'bank-rejected': 'Bankdatei abgelehnt',
   },
 );
 
