@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
 import { formatAddress, parseLink, SigningKey, type Wallet } from '../client/src/index.js';
 import { type Site, expect, expectAccessible } from './site.js';
@@ -233,6 +233,13 @@ test(
       await press(page, 'Confirm');
       expect(await saved(page, 'Save the file')).toBe(file);
       await press(page, 'Done');
+      await page.getByRole('button', { name: 'Replace' }).click();
+      await press(page, 'Confirm');
+      const replacement = await saved(page, 'Save the file');
+      expect(replacement).toContain('>27.00<');
+      expect(replacement).not.toBe(file);
+      await press(page, 'Done');
+      await expect(page.getByText('Closed', { exact: true })).toBeVisible();
       await page.getByRole('button', { name: 'Mark as executed' }).click();
       await press(page, 'Confirm', 'Done', `Pay in cash: ${STALL}`);
 
@@ -265,7 +272,11 @@ test(
       await openTab(page, 'Log');
       await expect(line(page, 'Close a stall')).toContainText('organiser');
       await expect(line(page, 'Move cash')).toHaveText([/cashier-1 · Float · 50.00/]);
+      await expect(line(page, 'Edit a stall')).toContainText(/0\.00.EUR → 15\.00.EUR/);
       await inspect(page, 'log');
+      await openTab(page, 'Payouts');
+      await press(page, 'Resume sales', 'Resume sales', 'Done');
+      await expect(button(page, 'End sales')).toBeVisible();
     });
 
     await test.step('without the gateway', async () => {
@@ -289,6 +300,8 @@ test(
       await inspect(page, 'cashiers');
       await press(page, 'Revoke: cashier-1', 'Revoke', 'Done');
       expect(await callAs(page, desk, '/api/desk/login')).toBe(401);
+      await press(page, 'New login: cashier-1', 'New login');
+      expect(await callAs(page, await shownCode(page), '/api/desk/login')).toBe(200);
     });
 
     await button(page, 'Log out').click();
@@ -303,5 +316,14 @@ test(
     });
     expect(cached).toContain('/till');
     expect(cached).not.toContain('console');
+
+    await site.web.kill();
+    writeFileSync(
+      site.webConfig,
+      readFileSync(site.webConfig, 'utf8').replace(/\[desk\][^[]*/, ''),
+    );
+    await site.web.start('/health');
+    await page.reload();
+    await expect(page.getByText('The console is on the machine at the cash desk.')).toBeVisible();
   },
 );
