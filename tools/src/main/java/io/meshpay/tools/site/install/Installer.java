@@ -4,6 +4,8 @@ import io.meshpay.command.CommandFailure;
 import io.meshpay.protocol.file.DurableFiles;
 import io.meshpay.protocol.file.FailureText;
 import io.meshpay.protocol.file.FilePermissions;
+import io.meshpay.tools.setup.ChangeDirectory;
+import io.meshpay.tools.setup.CommitteeLayout;
 import io.meshpay.tools.site.bundle.Bundle;
 import io.meshpay.tools.site.bundle.MachineManifest;
 import io.meshpay.tools.site.bundle.MachineManifest.Entry;
@@ -65,7 +67,7 @@ public final class Installer {
       for (Admission admission : unclaimed) {
         changes.make(
             "register the installation of " + admission.directory().getFileName(),
-            isReplacement ? admission::markReplacement : () -> claim(manifest, admission));
+            () -> register(bundle, admission, isReplacement));
       }
       if (!unclaimed.isEmpty() && !isReplacement) {
         changes.outdate(SystemSettings.WITNESS);
@@ -135,12 +137,27 @@ public final class Installer {
     return unclaimed;
   }
 
-  private static void claim(MachineManifest manifest, Admission admission) throws IOException {
-    if (Admission.witnesses(manifest).isEmpty()) {
+  private static void register(Bundle bundle, Admission admission, boolean isReplacement)
+      throws IOException {
+    if (isReplacement
+        ? isNewMember(bundle, admission.directory())
+        : Admission.witnesses(bundle.manifest()).isEmpty()) {
       admission.admit();
+    } else if (isReplacement) {
+      admission.markReplacement();
     } else {
       admission.beginClaim();
     }
+  }
+
+  /** Returns whether "committee change plan" has written the directory, with a key of its own. */
+  private static boolean isNewMember(Bundle bundle, Path directory) throws IOException {
+    Path key = directory.resolve(CommitteeLayout.AUTHORITY_KEY);
+    return Files.exists(directory.resolve(ChangeDirectory.PLAN))
+        && Files.exists(key)
+        && !Arrays.equals(
+            Files.readAllBytes(key),
+            bundle.content(directory.getFileName() + "/" + key.getFileName()));
   }
 
   private static byte[] receiptOf(MachineManifest manifest) {

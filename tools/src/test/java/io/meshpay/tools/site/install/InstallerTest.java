@@ -176,4 +176,25 @@ final class InstallerTest {
     assertEquals(
         List.of(), new InstallationWitness(machine.host.data(), manifest, _ -> {}).claims());
   }
+
+  @Test
+  void aReplacementAdmitsOnlyTheNewMemberOfACommitteeChange() throws Exception {
+    Installer installer = new Installer(machine.host, false);
+    var _ = installer.install(bundle("first"), true);
+    Path directory = machine.data("authority-1");
+    for (String key : List.of("first", "new key")) {
+      for (boolean hasPlan : List.of(false, true)) {
+        StagedDirectory.deleteTree(directory);
+        Files.writeString(Files.createDirectory(directory).resolve("authority.key"), key);
+        if (hasPlan) {
+          Files.createFile(directory.resolve("plan.json"));
+        }
+        var _ = installer.install(bundle("first"), true);
+        assertEquals(
+            hasPlan && key.equals("new key") ? State.ADMITTED : State.REPLACEMENT,
+            new Admission(directory).state());
+        assertEquals(key, Files.readString(directory.resolve("authority.key")));
+      }
+    }
+  }
 }
