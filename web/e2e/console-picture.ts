@@ -5,7 +5,7 @@ import { salesTile, test } from './demo-site.js';
 
 const PICTURE = fileURLToPath(new URL('../../docs/images/console.png', import.meta.url));
 
-test.use({ viewport: { width: 1280, height: 800 } });
+test.use({ viewport: { width: 1280, height: 860 } });
 
 test('picture of the console', async ({ page, demo }) => {
   await page.goto(demo.console);

@@ -74,7 +74,7 @@ test('a large event', async ({ browser, demo }) => {
     const start = performance.now();
     await page.goto(demo.console);
     await page.waitForFunction(
-      () => document.querySelector('.tiles') && document.querySelector('.dashboard .notice'),
+      () => document.querySelector('.tiles') && document.querySelector('.card .notice'),
     );
     const millis = performance.now() - start;
     await page.context().close();
