@@ -12,5 +12,7 @@ test('picture of the console', async ({ page, demo }) => {
   await expect(salesTile(page)).toHaveText('100');
   await expect(page.locator('.notice.tone-success')).toBeVisible();
   await expect(page.locator('.notice.tone-warning')).toHaveCount(0);
+  await expect(page.getByText('Act now')).toHaveCount(0);
+  await expect(page.getByText('1 machine may fail')).toBeVisible();
   await page.screenshot({ path: PICTURE, fullPage: true, animations: 'disabled' });
 });

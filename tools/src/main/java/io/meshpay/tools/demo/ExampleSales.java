@@ -29,68 +29,65 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /**
  * Gives the demo's console something to show. The payments are real, but are made before the
- * gateway starts and carry earlier timestamps, so it dates them as it does after an outage.
+ * gateway starts and carry earlier timestamps, so it dates them as it does after an outage. They all
+ * have one payer, because authorities doubt their own clock if most payers disagree with it.
  */
 final class ExampleSales {
   static final Duration PERIOD = Duration.ofHours(8);
 
-  private static final int VISITORS = 10;
-  private static final int SALES_PER_VISITOR = 10;
-  private static final long TOP_UP_UNITS = 12_000;
+  private static final int SALES = 100;
+  private static final long TOP_UP_UNITS = 120_000;
   private static final FlowSettings PATIENT =
       FlowSettings.DEFAULT.withDeadlineMicros(TimeUnit.MINUTES.toMicros(1));
 
   private final LocalCommittee site;
   private final long startMillis = Instant.now().minus(PERIOD).toEpochMilli();
-  private final List<SigningKey> visitors =
-      Stream.generate(SigningKey::generate).limit(VISITORS).toList();
+  private final SigningKey visitor = SigningKey.generate();
 
   ExampleSales(LocalCommittee site) {
     this.site = site;
   }
 
-  /** Books the visitors' top-ups. The gateway pays them together with its next credit. */
-  void bookTopUps() throws IOException {
+  /** Books the visitor's top-up. The gateway pays it together with its next credit. */
+  void bookTopUp() throws IOException {
     try (PrimaryLedger ledger =
         LedgerDatabase.openFile(site.files().gatewayLedger(1), () -> startMillis)) {
-      var _ = ledger.book(visitors.stream().map(ExampleSales::topUp).toList());
+      var _ = ledger.book(List.of(topUp()));
     } catch (LedgerException e) {
       throw new IOException(e.getMessage(), e);
     }
   }
 
-  private static Credit topUp(SigningKey visitor) {
+  private Credit topUp() {
     String address = Address.format(visitor.publicKey());
     return new Credit(
         "bank: example " + address, address, LocalCommittee.TOKEN.symbol(), TOP_UP_UNITS, "");
   }
 
-  /** Lets the visitors buy, more often as the day goes on. */
+  /** Lets the visitor buy, more often as the day goes on. */
   void pay() throws IOException, OperatorException, InterruptedException {
     GatewayConfig gateway = GatewayConfig.read(site.files().gatewayConfig(1));
     HeldKeys keys = HeldKeys.read(Objects.requireNonNull(gateway.site()).secretFile());
     ClientOptions options =
         ClientOptions.ofThisMachine().withMeshKeys(MeshKeyFile.read(site.files().meshKey()));
     Random random = new Random(1);
-    int sales = VISITORS * SALES_PER_VISITOR;
     try (CommitteeClient client = CommitteeClient.open(site.committee(), options)) {
-      for (int i = 0; i < sales; i++) {
+      for (int i = 0; i < SALES; i++) {
         ExampleStall stall = DemoSite.STALLS.get(random.nextInt(DemoSite.STALLS.size()));
-        long atMillis = startMillis + (long) (PERIOD.toMillis() * Math.sqrt((i + 1.0) / sales));
+        long atMillis = startMillis + (long) (PERIOD.toMillis() * Math.sqrt((i + 1.0) / SALES));
         pay(
             client,
             TransferOrder.sign(
-                visitors.get(i % VISITORS),
+                visitor,
                 site.committee().signingContext(),
                 UUID.randomUUID(),
                 keys.stallAccount(stall.id()),
                 site.committee().tokens().getFirst().id(),
                 stall.priceUnits() * (1 + random.nextInt(2)),
-                i / VISITORS,
+                i,
                 TimeUnit.MILLISECONDS.toMicros(atMillis)));
       }
     }

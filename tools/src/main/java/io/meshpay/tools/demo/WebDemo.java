@@ -83,7 +83,7 @@ final class WebDemo {
       BrowserKey visitor = BrowserKey.generate();
       BrowserKey stall = BrowserKey.generate();
       ExampleSales sales = new ExampleSales(demo);
-      sales.bookTopUps();
+      sales.bookTopUp();
       call(
           files.gatewayConfig(1),
           "gateway",
