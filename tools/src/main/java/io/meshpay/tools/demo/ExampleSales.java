@@ -32,8 +32,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Gives the demo's console something to show. The payments are real, but are made before the
- * gateway starts and carry earlier timestamps, so it dates them as it does after an outage. They all
- * have one payer, because authorities doubt their own clock if most payers disagree with it.
+ * gateway starts and carry earlier timestamps, so it dates them as it does after an outage. They
+ * all have one payer, because authorities doubt their own clock if most payers disagree with it.
  */
 final class ExampleSales {
   static final Duration PERIOD = Duration.ofHours(8);
