@@ -56,8 +56,8 @@ final class EventSite implements AutoCloseable {
     }
   }
 
-  private final Path directory;
-  private final MachineManifest manifest;
+  private Path directory;
+  private MachineManifest manifest;
   private final Committee committee;
   private final Map<String, JsonNode> logins = new HashMap<>();
   private final Map<String, Process> processes = new HashMap<>();
@@ -175,6 +175,20 @@ final class EventSite implements AutoCloseable {
   /** Sends SIGKILL to a service, and waits for its end. */
   void kill(String service) throws InterruptedException {
     Objects.requireNonNull(processes.remove(service)).destroyForcibly().waitFor();
+  }
+
+  /** Sends SIGTERM to all services, and waits for their end. */
+  void stopAll() {
+    processes.values().forEach(Process::destroy);
+    processes.values().forEach(each -> each.onExit().join());
+    processes.clear();
+  }
+
+  /** Continues with the services of another installation of this site. */
+  void moveTo(Path host) throws IOException {
+    Files.copy(file("clock"), host.resolve("clock"));
+    directory = host;
+    manifest = MachineManifest.read(host);
   }
 
   /** Sends one request to an API of the web node, such as {@code till/refund}. */
