@@ -30,7 +30,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -148,7 +147,7 @@ final class SiteCloseIT {
 
     Path archive = disk.directory().resolve("east.closed.zip");
     byte[] damaged = Files.readAllBytes(archive);
-    Arrays.fill(damaged, damaged.length / 2, damaged.length / 2 + 4_096, (byte) 0xff);
+    damaged[100] ^= 0x55; // In the first file, which is the key.
     Files.write(archive, damaged);
     String message = assertThrows(IOException.class, () -> open(host, disk, "west")).getMessage();
     assertTrue(message.contains("on east again"), message);
