@@ -119,7 +119,8 @@ public final class RelayPhone implements AutoCloseable {
       throws IOException, InterruptedException {
     ByteBuffer frame =
         ByteBuffer.allocate(NODE_BYTES + message.length).order(ByteOrder.LITTLE_ENDIAN);
-    frame.putShort((short) node).put(message).flip();
+    long changes = committee.epoch() - committee.genesisEpoch();
+    frame.putShort((short) (changes << Byte.SIZE | node)).put(message).flip();
     CompletableFuture<byte[]> response = new CompletableFuture<>();
     if (frame.limit() >= REQUEST_ID + Long.BYTES) {
       long id = ThreadLocalRandom.current().nextLong();

@@ -150,7 +150,7 @@ final class SiteCloseIT {
     damaged[100] ^= 0x55; // In the first file, which is the key.
     Files.write(archive, damaged);
     String message = assertThrows(IOException.class, () -> open(host, disk, "west")).getMessage();
-    assertTrue(message.contains("on east again"), message);
+    assertTrue(String.valueOf(message).contains("on east again"), message);
     close("east", disk);
   }
 
