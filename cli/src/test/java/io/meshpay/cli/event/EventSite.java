@@ -58,7 +58,6 @@ final class EventSite implements AutoCloseable {
 
   private Path directory;
   private MachineManifest manifest;
-  private final Committee committee;
   private final Map<String, JsonNode> logins = new HashMap<>();
   private final Map<String, Process> processes = new HashMap<>();
   private final HttpClient http =
@@ -87,7 +86,6 @@ final class EventSite implements AutoCloseable {
       Bundle.read(organiser.resolve("bundles/" + machine + ".zip")).unpack(directory);
     }
     manifest = MachineManifest.read(directory);
-    committee = CommitteeFile.read(file(WEB + "/committee.json"));
     JsonMapper.shared()
         .readTree(organiser.resolve("keys/logins.json"))
         .path("logins")
@@ -103,7 +101,8 @@ final class EventSite implements AutoCloseable {
     return directory.resolve(name);
   }
 
-  RelayPhone newPhone() {
+  RelayPhone newPhone() throws IOException {
+    Committee committee = CommitteeFile.read(file(WEB + "/committee.json"));
     RelayPhone phone = new RelayPhone(http, manifest.site().url(), committee);
     services()
         .map(Service::directory)
