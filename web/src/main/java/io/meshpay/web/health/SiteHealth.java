@@ -76,8 +76,13 @@ public final class SiteHealth {
             .map(each -> each.getValue().json().path(DeskNodeHealth.STATUS_FIELD))
             .findFirst()
             .orElse(MissingNode.getInstance());
+    // A replacement in standby accepts connections, but sends no heartbeats.
     boolean isAnySilent =
-        !committee.members().stream().allMatch(each -> answering.contains(each.name()));
+        !committee.members().stream().allMatch(each -> answering.contains(each.name()))
+            || pages.entrySet().stream()
+                .filter(each -> each.getKey().role() == Role.AUTHORITY)
+                .map(each -> text(each.getValue().json(), "state"))
+                .anyMatch(state -> !state.isEmpty() && !state.equals("VOTING"));
     // The committee decides who counts: a change may have added or removed an authority.
     for (AuthorityMember member : committee.members()) {
       Service listed =

@@ -22,6 +22,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
@@ -60,6 +61,16 @@ final class SiteHealthTest {
     assertProblems("MACHINE_DOWN a", "MACHINE_DOWN b", "MACHINE_DOWN c", "NO_QUORUM");
     assertFalse(health().canPay());
     assertTrue(health().isFaultTolerant());
+  }
+
+  @Test
+  void anAuthorityThatRunsWithoutVotingIsTheOnlyOneNamed() {
+    site("a", "b", "c", "d");
+    replace("a", new Page(Output.object().put("state", "VOTING").put("contact", "DEGRADED"), 0L));
+    replace("d", new Page(Output.object().put("state", "STANDBY"), 0L));
+    assertEquals(
+        List.of("d"),
+        health().problems().stream().map(SiteProblem::machine).filter(Objects::nonNull).toList());
   }
 
   @Test
