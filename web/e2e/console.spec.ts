@@ -317,13 +317,18 @@ test(
     expect(cached).toContain('/till');
     expect(cached).not.toContain('console');
 
-    await site.web.kill();
-    writeFileSync(
-      site.webConfig,
-      readFileSync(site.webConfig, 'utf8').replace(/\[desk\][^[]*/, ''),
-    );
-    await site.web.start('/health');
-    await page.reload();
+    const settings = readFileSync(site.webConfig, 'utf8');
+    const restartWith = async (changed: string): Promise<void> => {
+      await site.web.kill();
+      writeFileSync(site.webConfig, changed);
+      await site.web.start('/health');
+      await page.reload();
+    };
+    await restartWith(`refundsOnly = true\n${settings.replace(/^refundsOnly.*/m, '')}`);
+    await page.goto(`/console#login=${site.organiserLogin}`);
+    await expect(button(page, 'Log out')).toBeVisible();
+
+    await restartWith(settings.replace(/\[desk\][^[]*/, ''));
     await expect(page.getByText('The console is on the machine at the cash desk.')).toBeVisible();
   },
 );

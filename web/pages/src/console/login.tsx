@@ -28,7 +28,9 @@ const LOGIN = /^(?:login=)?([\w.~-]{1,256})$/;
 /** Shows the console once this browser has a login. A link replaces it only if the node accepts it. */
 export function LoginGate(): VNode {
   const t = useText();
-  const { committee, desk } = useSite();
+  const { committee, desk, refundsOnly } = useSite();
+  // The refund host has the console, although its cash desk is closed.
+  const isServed = desk || refundsOnly;
   const [link, clearLink] = useLink();
   const [login, setLogin] = useState<Login | 'loading' | undefined>('loading');
   const [failure, setFailure] = useState<Failure>();
@@ -47,15 +49,15 @@ export function LoginGate(): VNode {
 
   async function load(): Promise<void> {
     try {
-      if (link !== undefined && desk) setFailure(await accept(link));
+      if (link !== undefined && isServed) setFailure(await accept(link));
       setLogin((await keyValues.get(storageKey)) as Login | undefined);
     } catch {
       setFailure('storageFailed');
       setLogin(undefined);
     }
-    if (link !== undefined && desk) clearLink();
+    if (link !== undefined && isServed) clearLink();
   }
-  useEffect(() => void load(), [storageKey, link, desk]);
+  useEffect(() => void load(), [storageKey, link, isServed]);
 
   async function logOut(reason?: Failure): Promise<void> {
     await keyValues.delete(storageKey);
@@ -63,7 +65,7 @@ export function LoginGate(): VNode {
     setLogin(undefined);
   }
 
-  if (desk && typeof login === 'object') {
+  if (isServed && typeof login === 'object') {
     return (
       <Console
         key={login.code}
@@ -77,7 +79,7 @@ export function LoginGate(): VNode {
   }
   return (
     <Screen title={t.console}>
-      {!desk ? (
+      {!isServed ? (
         <Notice>{t.noConsole}</Notice>
       ) : login === 'loading' ? (
         <Spinner />

@@ -7,6 +7,7 @@ import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.protocol.file.FailureText;
+import io.meshpay.tools.site.close.MachineHandover;
 import io.meshpay.tools.site.install.LinuxHost;
 import io.meshpay.web.config.WebConfig;
 import io.meshpay.web.gateway.GatewayConnection;
@@ -79,6 +80,7 @@ final class GatewayConsole {
   }
 
   private WebConfig.Gateway settings() throws CommandFailure, OperatorException {
+    MachineHandover.requireOpen(directory);
     Path file = directory.resolve("gateway-1/gateway.toml");
     if (!Files.isReadable(file)) {
       throw CommandFailure.input(

@@ -10,6 +10,7 @@ import io.meshpay.protocol.error.ExitCode;
 import io.meshpay.protocol.file.FailureText;
 import io.meshpay.tools.site.bundle.MachineManifest;
 import io.meshpay.tools.site.check.SiteCheck;
+import io.meshpay.tools.site.close.MachineHandover;
 import io.meshpay.tools.site.install.LinuxHost;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -62,6 +63,7 @@ final class SiteCheckCommand extends JsonCommand {
               + host.data()
               + "; run this on a machine where you have run \"meshpay site install\"");
     }
+    MachineHandover.requireOpen(host.data());
     SiteCheck.Result result;
     try {
       result = new SiteCheck(host, Duration.ofMillis(timeoutMillis)).run(directory == null, roots);

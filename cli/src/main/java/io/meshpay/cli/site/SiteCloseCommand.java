@@ -4,7 +4,6 @@ import io.meshpay.command.CommandFactory;
 import io.meshpay.command.CommandFailure;
 import io.meshpay.command.Confirmation;
 import io.meshpay.command.JsonCommand;
-import io.meshpay.command.Launcher;
 import io.meshpay.command.Output;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Committee;
@@ -100,9 +99,8 @@ final class SiteCloseCommand extends JsonCommand {
           "Close %s of %s permanently? Payments stop until the refund host runs."
               .formatted(manifest.name(), manifest.site().name()));
     }
-    output.note("Stopping the services and copying their data.");
     HandoverDisk disk = new HandoverDisk(directory);
-    handover.run(disk);
+    handover.run(disk, output::note);
     List<String> missing = disk.missing(manifest);
     ObjectNode json = Output.object().put("status", "closed").put("machine", manifest.name());
     missing.forEach(json.putArray("missing")::add);
@@ -111,8 +109,7 @@ final class SiteCloseCommand extends JsonCommand {
         List.of(
             manifest.name() + " is closed. Guard the disk: its keys control all the money.",
             missing.isEmpty()
-                ? "Take the disk to the refund host, and run there: sudo "
-                    + Launcher.line("meshpay", "site", "close", directory, "--host")
+                ? "Copy its files to the refund host, and run there: sudo meshpay site close DIR --host"
                 : "Repeat this command with the same disk on: " + String.join(", ", missing)));
   }
 

@@ -133,6 +133,10 @@ final class SiteCloseIT {
     assertFalse(Files.exists(directory.resolve("north/closed")));
     assertRefused("INCOMPLETE", host, disk);
     close("desk", disk);
+    String closed = directory.resolve("desk").toString();
+    assertEquals(
+        "SITE_CLOSED",
+        CommandRun.runJson(1, "site", "report", "--dir", closed).path("code").asString());
     close("north", disk);
     close("east", disk);
     assertRefused("INCOMPLETE", host, disk, "west");
@@ -156,7 +160,7 @@ final class SiteCloseIT {
 
   private void close(String machine, HandoverDisk disk) throws Exception {
     Path data = directory.resolve(machine);
-    new MachineHandover(data, control(data)).run(disk);
+    new MachineHandover(data, control(data)).run(disk, _ -> {});
   }
 
   private static MachineManifest open(Path host, HandoverDisk disk, String... lost)

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -51,6 +52,14 @@ public final class MachineHandover {
     }
   }
 
+  /** Refuses a command that needs the services of a machine that has been closed. */
+  public static void requireOpen(Path data) throws CommandFailure {
+    if (Files.exists(data.resolve(CLOSED)) && !Files.exists(data.resolve(RefundHost.ID_FILE))) {
+      throw CommandFailure.refused(
+          "SITE_CLOSED", "this machine has been closed; run this command on the refund host");
+    }
+  }
+
   public MachineManifest manifest() {
     return manifest;
   }
@@ -60,7 +69,7 @@ public final class MachineHandover {
   }
 
   /** Closes the machine, and writes it to the disk. It can be repeated after an interruption. */
-  public void run(HandoverDisk disk) throws IOException, CommandFailure {
+  public void run(HandoverDisk disk, Consumer<String> progress) throws IOException, CommandFailure {
     disk.requireDirectory();
     if (disk.isClaimed(RefundHost.NAME)) {
       throw CommandFailure.refused(
@@ -75,6 +84,7 @@ public final class MachineHandover {
           "the disk holds another machine named %s, so nothing was changed. Use an empty directory for each site, and close only the machine that was in use last"
               .formatted(manifest.name()));
     }
+    progress.accept("Stopping the services and copying their data.");
     DurableFiles.createFolders(closed);
     services.stop();
     for (Service service : manifest.machine().services()) {

@@ -39,7 +39,7 @@ public final class RefundHost {
   /** The host's name in its manifest. Unlike that of a bundle, this manifest lists no files. */
   static final String NAME = "refund-host";
 
-  private static final String ID_FILE = "refund-host.id";
+  static final String ID_FILE = "refund-host.id";
   private static final int BACKUP_MINUTES = 60;
   private static final int BACKUPS_KEPT = 72;
 
