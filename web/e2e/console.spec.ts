@@ -272,7 +272,7 @@ test(
       await openTab(page, 'Log');
       await expect(line(page, 'Close a stall')).toContainText('organiser');
       await expect(line(page, 'Move cash')).toHaveText([/cashier-1 · Float · 50.00/]);
-      await expect(line(page, 'Edit a stall')).toContainText(/0\.00.EUR → 15\.00.EUR/);
+      await expect(line(page, 'Edit a stall')).toContainText(/50\.00.EUR → 15\.00.EUR/);
       await inspect(page, 'log');
       await openTab(page, 'Payouts');
       await press(page, 'Resume sales', 'Resume sales', 'Done');

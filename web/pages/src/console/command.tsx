@@ -4,7 +4,7 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import { Button, Notice, Outcome, Screen, Spinner } from '../common/index.js';
 import type { Reply } from './api.js';
 import type { Command, StoredCommand } from './outbox.js';
-import { resultView } from './results.js';
+import { RETAINED_RESULTS, resultView } from './results.js';
 import { lookUp, useFigures, useSession } from './session.js';
 import { useActionName, useRefusalReason, useText } from './text/frame.js';
 
@@ -94,7 +94,9 @@ export function CommandScreen(props: {
     // An outcome that nobody sees leaves the command unfinished, so that a banner still offers it.
     if (!isShown.current) return;
     // A result that must be seen, such as a login code, stays retrievable until it is dismissed.
-    if (next.kind === 'refused' || (next.kind === 'ok' && !Result)) await outbox.remove(command);
+    const isRetained = RETAINED_RESULTS.includes(command.operation);
+    if (next.kind === 'refused' || (next.kind === 'ok' && !isRetained))
+      await outbox.remove(command);
     if (next.kind === 'unknown') setRepeat(true);
     setReply(next);
   }

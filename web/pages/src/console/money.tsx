@@ -40,7 +40,13 @@ export function MoneyTab(): VNode {
               tiles={[
                 [t.owed, withSymbol(money.owed.totalUnits)],
                 [t.held, withSymbol(money.held.totalUnits)],
-                [t.signed, money.signedUnits === null ? '–' : withSymbol(money.signedUnits)],
+                [
+                  t.signed,
+                  money.signedUnits === null ? '–' : withSymbol(money.signedUnits),
+                  money.owed.withdrawalsUnits > 0n
+                    ? t.withoutWithdrawals(withSymbol(money.owed.withdrawalsUnits))
+                    : undefined,
+                ],
               ]}
             />
 

@@ -8,6 +8,7 @@ import {
   StatementScreen,
   useTakingsColumns,
 } from './documents.js';
+import { HoldsPanel } from './holds.js';
 import { Loaded, useLive } from './live.js';
 import type { Period, Statement } from './responses.js';
 import { sum, useFigures, useSession } from './session.js';
@@ -44,6 +45,7 @@ export function PayoutsTab(): VNode {
         {(payouts) => (
           <>
             <StallProblems stalls={payouts.unreadable} />
+            {payouts.held.length > 0 && <HoldsPanel held={payouts.held} />}
             <Preview stalls={payouts.stalls} />
             <Unpaid stalls={payouts.stalls} />
             <BankPanel payouts={payouts} />
@@ -137,10 +139,9 @@ function Unpaid({ stalls }: { stalls: readonly Statement[] }): VNode {
           stall.name,
           money(period.payoutUnits),
           <PeriodStatus period={period} />,
-          (period.status === 'payable' ||
-            (period.status === 'held' && period.method === 'cash')) && (
+          period.status === 'payable' && (
             <Opens
-              label={period.status === 'held' ? t.recordPaid : t.payCash}
+              label={t.payCash}
               subject={stall.name}
               screen={<PayCash stall={stall} period={period} />}
             />
@@ -155,15 +156,11 @@ function PayCash({ stall: { stall, name }, period }: { stall: Statement; period:
   const t = useText();
   const { money } = useFigures();
   const units = period.payoutUnits;
-  const isHeld = period.status === 'held';
-  const body = { stall, period: period.period, ...(isHeld && { alreadyPaid: true }) };
+  const body = { stall, period: period.period };
   return (
-    <CommandForm
-      title={isHeld ? t.recordPaid : t.payCash}
-      command={{ operation: 'pay-cash', body, subject: name, units }}
-    >
+    <CommandForm title={t.payCash} command={{ operation: 'pay-cash', body, subject: name, units }}>
       <Facts rows={[[name, money(units)]]} />
-      <Notice kind="warning">{isHeld ? t.recordPaidHelp : t.payCashHelp}</Notice>
+      <Notice kind="warning">{t.payCashHelp}</Notice>
     </CommandForm>
   );
 }

@@ -142,7 +142,19 @@ export interface BankOrder {
   units: bigint;
 }
 
+export interface HeldWithdrawal {
+  withdrawal: string;
+  account: string;
+  number: number;
+  /** Empty for a visitor. */
+  stallName: string;
+  to: string;
+  units: bigint;
+  method: 'bank' | 'cash';
+}
+
 export interface Payouts {
+  held: HeldWithdrawal[];
   stalls: Statement[];
   unreadable: StallProblem[];
   bankOrders: BankOrder[];
@@ -203,4 +215,5 @@ export type CommandName =
   | 'end-sales'
   | 'confirm-restore'
   | 'move-cash'
+  | `hold-${'paid' | 'release'}`
   | 'bank-paid';

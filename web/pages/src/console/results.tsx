@@ -37,6 +37,15 @@ export function resultView(operation: CommandName): View | undefined {
   return (VIEWS as Partial<Record<CommandName, View>>)[operation];
 }
 
+/** The results that the organiser must act on, and that no other screen shows. */
+export const RETAINED_RESULTS: readonly CommandName[] = [
+  'add-stall',
+  'add-terminal',
+  'add-cashier',
+  'bank-file',
+  'pay-cash',
+];
+
 export const save = (file: TextFile): void => download(file.fileName, file.text, file.mediaType);
 
 function LoginCard(props: {
@@ -156,11 +165,10 @@ function CashPaid({ value, command }: Props<Results['pay-cash']>): VNode {
   const t = useText();
   const { money } = useFigures();
   const { dateTime } = useFormat();
-  const isOnlyRecorded = 'alreadyPaid' in command.body;
   return (
     <Outcome kind="success" title={money(value.payoutUnits)}>
-      <p>{isOnlyRecorded ? t.recordedAsPaid : t.handOut(command.subject ?? '')}</p>
-      {value.repeat && !isOnlyRecorded && (
+      <p>{t.handOut(command.subject ?? '')}</p>
+      {value.repeat && (
         <Notice kind="warning">{t.handOutOnce(dateTime(value.paidMillis ?? NaN))}</Notice>
       )}
     </Outcome>

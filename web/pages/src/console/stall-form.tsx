@@ -13,13 +13,15 @@ import { NumberField, parseNumber } from './ui.js';
 /** A percentage with two decimals is a number of basis points. */
 const FEE_DECIMALS = 2;
 const FEE_MAX = 10_000n;
-const NEW_STALL: StallSettings = {
+/** In whole units of the currency, as in site.toml. */
+const REFUND_LIMIT_DEFAULT = 50n;
+const newStall = (decimals: number): StallSettings => ({
   name: '',
   feeBasisPoints: 0,
   payeeName: '',
   iban: '',
-  refundLimitUnits: 0n,
-};
+  refundLimitUnits: REFUND_LIMIT_DEFAULT * 10n ** BigInt(decimals),
+});
 
 /** Returns the empty string for an empty field, and undefined for an invalid IBAN. */
 function readIban(typed: string): string | undefined {
@@ -56,7 +58,7 @@ export function StallForm({
   const locale = useLocale();
   const { money, percent } = useFigures();
   const { decimals } = useSession().token;
-  const initial = stall ?? NEW_STALL;
+  const initial = stall ?? newStall(decimals);
   const [typed, setTyped] = useState({
     name: initial.name,
     fee: formatTypedAmount(BigInt(initial.feeBasisPoints), FEE_DECIMALS, locale),

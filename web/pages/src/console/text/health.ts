@@ -112,7 +112,7 @@ export const useProblemText = defineText(
     CREDITS_WAITING: ({ figure }: Subject) =>
       `Top-ups that have not reached their wallets yet: ${figure}.`,
     WITHDRAWALS_HELD: ({ figure }: Subject) =>
-      `Withdrawals on hold, because they may have been paid already: ${figure}.`,
+      `Withdrawals on hold, because they may have been paid already: ${figure}. See Payouts.`,
     DESK_NOT_IN_LEDGER: ({ figure }: Subject) =>
       `Entries of the cash desk that the gateway’s ledger lacks: ${figure}.`,
     CERTIFICATE_EXPIRING: () =>
@@ -140,7 +140,7 @@ export const useProblemText = defineText(
       'Das Buch des Gateways ist älter als das Netz. Aufladungen warten, bis es wiederhergestellt ist.',
     CREDITS_WAITING: ({ figure }) => `Aufladungen, die noch nicht im Wallet sind: ${figure}.`,
     WITHDRAWALS_HELD: ({ figure }) =>
-      `Gesperrte Auszahlungen, die schon gezahlt sein könnten: ${figure}.`,
+      `Gesperrte Auszahlungen, die schon gezahlt sein könnten: ${figure}. Siehe Auszahlung.`,
     DESK_NOT_IN_LEDGER: ({ figure }) =>
       `Buchungen des Schalters, die im Buch des Gateways fehlen: ${figure}.`,
     CERTIFICATE_EXPIRING: () =>

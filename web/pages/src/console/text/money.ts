@@ -6,6 +6,8 @@ export const useText = defineText(
     owed: 'You owe',
     held: 'You should hold',
     signed: 'Signed by the network',
+    withoutWithdrawals: (amount: string) =>
+      `You also owe ${amount} of unpaid withdrawals, which have already left the network.`,
     balanced: 'It adds up to what the network has signed.',
     checking: 'Payments are under way. The check follows in a moment.',
     unbalanced: 'It does not add up.',
@@ -26,6 +28,8 @@ export const useText = defineText(
     owed: 'Sie schulden',
     held: 'Sie sollten haben',
     signed: 'Vom Netz signiert',
+    withoutWithdrawals: (amount) =>
+      `Dazu schulden Sie ${amount} für offene Auszahlungen, die das Netz schon verlassen haben.`,
     balanced: 'Die Summe stimmt mit dem überein, was das Netz signiert hat.',
     checking: 'Zahlungen sind unterwegs. Die Prüfung folgt gleich.',
     unbalanced: 'Die Summe stimmt nicht.',
@@ -82,9 +86,9 @@ export const useReason = defineText(
   {
     NO_QUORUM: () => 'Too few machines answer. See Health.',
     LEDGER_LACKS_TOP_UPS: (amount: string) =>
-      `The gateway’s ledger lacks top-ups of ${amount}. If it comes from a backup, run “meshpay gateway restore”.`,
+      `The gateway’s ledger lacks top-ups of ${amount}. Run “sudo meshpay site restore” on the desk machine.`,
     LEDGER_LACKS_WITHDRAWALS: (amount: string) =>
-      `The gateway’s ledger lacks withdrawals of ${amount}. If it comes from a backup, run “meshpay gateway restore”.`,
+      `The gateway’s ledger lacks withdrawals of ${amount}. Run “sudo meshpay site restore” on the desk machine.`,
     STALL_DIFFERS: (amount: string, stall: string) =>
       `The recorded sales of ${stall} differ from its signed balance by ${amount}.`,
     MORE_HELD_THAN_ISSUED: (amount: string) =>
@@ -92,14 +96,14 @@ export const useReason = defineText(
     RECOVERED_TOP_UPS: (amount: string) =>
       `Top-ups of ${amount} were recovered after a restore, and count as other top-ups for now.`,
     WITHDRAWALS_ON_HOLD: (amount: string) =>
-      `Withdrawals of ${amount} are on hold, because they may have been paid already.`,
+      `Withdrawals of ${amount} are on hold, because they may have been paid already. See Payouts.`,
   },
   {
     NO_QUORUM: () => 'Zu wenige Rechner antworten. Siehe Zustand.',
     LEDGER_LACKS_TOP_UPS: (amount) =>
-      `Im Buch des Gateways fehlen Aufladungen über ${amount}. Stammt es aus einer Sicherung, führen Sie „meshpay gateway restore“ aus.`,
+      `Im Buch des Gateways fehlen Aufladungen über ${amount}. Führen Sie auf dem Rechner am Schalter „sudo meshpay site restore“ aus.`,
     LEDGER_LACKS_WITHDRAWALS: (amount) =>
-      `Im Buch des Gateways fehlen Auszahlungen über ${amount}. Stammt es aus einer Sicherung, führen Sie „meshpay gateway restore“ aus.`,
+      `Im Buch des Gateways fehlen Auszahlungen über ${amount}. Führen Sie auf dem Rechner am Schalter „sudo meshpay site restore“ aus.`,
     STALL_DIFFERS: (amount, stall) =>
       `Die erfassten Verkäufe von ${stall} weichen um ${amount} vom signierten Guthaben ab.`,
     MORE_HELD_THAN_ISSUED: (amount) =>
@@ -107,6 +111,6 @@ export const useReason = defineText(
     RECOVERED_TOP_UPS: (amount) =>
       `Aufladungen über ${amount} wurden wiederhergestellt und zählen vorerst als andere Aufladungen.`,
     WITHDRAWALS_ON_HOLD: (amount) =>
-      `Auszahlungen über ${amount} sind gesperrt, weil sie schon gezahlt sein könnten.`,
+      `Auszahlungen über ${amount} sind gesperrt, weil sie schon gezahlt sein könnten. Siehe Auszahlung.`,
   },
 );

@@ -34,13 +34,11 @@ export const useText = defineText(
     contradicted: 'Conflict: do not pay',
     payCash: 'Pay in cash',
     payCashHelp: 'Hand out the cash only when the next screen tells you to.',
-    recordPaid: 'Record as paid',
-    recordPaidHelp: 'Confirm only if the stall received this cash before the backup was restored.',
     bankFiles: 'Bank files',
     forBank: (count: number, amount: string) =>
       `Transfers that wait for a file: ${count}, for ${amount} in all.`,
     manual:
-      'No file can pay the following withdrawals. Check them with “meshpay gateway withdrawals”.',
+      'No file can pay the following withdrawals. Check them on the desk machine with “sudo meshpay gateway withdrawals --config /var/lib/meshpay/gateway-1/gateway.toml”.',
     createFile: 'Create the bank file',
     createFileHelp:
       'The file pays the settled stalls, and the visitors who have withdrawn to a bank account.',
@@ -102,14 +100,11 @@ export const useText = defineText(
     contradicted: 'Widerspruch: nicht zahlen',
     payCash: 'Bar auszahlen',
     payCashHelp: 'Geben Sie das Geld erst heraus, wenn der nächste Bildschirm Sie dazu auffordert.',
-    recordPaid: 'Als gezahlt buchen',
-    recordPaidHelp:
-      'Bestätigen Sie nur, wenn der Stand dieses Geld vor der Wiederherstellung erhalten hat.',
     bankFiles: 'Bankdateien',
     forBank: (count, amount) =>
       `Überweisungen, die auf eine Datei warten: ${count}, zusammen ${amount}.`,
     manual:
-      'Die folgenden Auszahlungen passen in keine Datei. Prüfen Sie sie mit „meshpay gateway withdrawals“.',
+      'Die folgenden Auszahlungen passen in keine Datei. Prüfen Sie sie auf dem Rechner am Schalter mit „sudo meshpay gateway withdrawals --config /var/lib/meshpay/gateway-1/gateway.toml“.',
     createFile: 'Bankdatei erstellen',
     createFileHelp:
       'Die Datei bezahlt die abgerechneten Stände und die Gäste, die auf ein Bankkonto ausgezahlt haben.',

@@ -29,7 +29,6 @@ export const useText = defineText(
     handOut: (name: string) => `Hand this amount from the safe to ${name}.`,
     handOutOnce: (time: string) =>
       `This was recorded on ${time}. If you have handed out the cash, do not do it again.`,
-    recordedAsPaid: 'Recorded as paid. Do not hand out cash.',
   },
   {
     loginCode: 'Anmeldecode',
@@ -60,6 +59,5 @@ export const useText = defineText(
     handOut: (name) => `Geben Sie diesen Betrag aus dem Tresor an ${name}.`,
     handOutOnce: (time) =>
       `Das wurde am ${time} gebucht. Wenn Sie das Geld schon herausgegeben haben, zahlen Sie nicht noch einmal.`,
-    recordedAsPaid: 'Als gezahlt gebucht. Geben Sie kein Geld heraus.',
   },
 );

@@ -77,7 +77,10 @@ final class SiteCheckCommand extends JsonCommand {
         Output.object()
             .put("status", hasErrors ? "failed" : "passed")
             .set("health", result.health().toJson()),
-        hasErrors ? "Fix the errors from the top, and check again." : "No errors found.",
+        hasErrors
+            ? "If a machine was just installed or switched on, wait a minute and check again."
+                + " Otherwise fix the errors from the top."
+            : "No errors found.",
         output);
     if (!result.health().canPay()) {
       return ExitCode.NO_QUORUM;

@@ -188,10 +188,17 @@ final class SiteSettleCommand extends JsonCommand {
         }
       }
     }
+    json.set("held", payouts.path("held"));
+    for (JsonNode each : payouts.path("held")) {
+      lines.add(
+          ("Withdrawal %s of %s is on hold, because it may have been paid before a restore."
+                  + " Resolve it under Payouts in the console.")
+              .formatted(each.path("withdrawal").asString(), amount(token, each, "units")));
+    }
     json.set("manual", payouts.path("manual"));
     for (JsonNode each : payouts.path("manual")) {
       lines.add(
-          "Withdrawal %s of %s is left out: %s. See \"meshpay gateway withdrawals\"."
+          "Withdrawal %s of %s is left out: %s. See Payouts in the console."
               .formatted(
                   each.path("withdrawal").asString(),
                   amount(token, each, "units"),

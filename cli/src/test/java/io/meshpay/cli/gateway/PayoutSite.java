@@ -38,7 +38,7 @@ final class PayoutSite {
   private final HeldKeys keys;
   private final CommitteeFixture committee;
   private final EmbeddedAuthorities authorities;
-  private final GatewayOperator.Service gateway;
+  private GatewayOperator.Service gateway;
   private final HttpClient http =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
@@ -167,7 +167,18 @@ final class PayoutSite {
 
   private List<JsonNode> state() {
     JsonNode payouts = call("payouts", Map.of());
-    return List.of(payouts.path("stalls"), payouts.path("bankOrders"), call("actions", Map.of()));
+    return List.of(
+        payouts.path("stalls"),
+        payouts.path("held"),
+        payouts.path("bankOrders"),
+        call("actions", Map.of()));
+  }
+
+  /** Rebuilds the ledger, which puts every unpaid withdrawal on hold. */
+  void restore() throws Exception {
+    gateway.close();
+    operator.run("restore");
+    gateway = operator.new Service();
   }
 
   void stop() throws Exception {

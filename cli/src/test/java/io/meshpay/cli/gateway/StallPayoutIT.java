@@ -177,6 +177,69 @@ final class StallPayoutIT {
   }
 
   @Test
+  void anOrganiserResolvesTheHoldsOfARestore() throws Exception {
+    PayoutSite other = new PayoutSite(directory, null);
+    try {
+      resolveHolds(other);
+    } finally {
+      other.stop();
+    }
+  }
+
+  private static void resolveHolds(PayoutSite at) throws Exception {
+    for (String iban : List.of("", RIGHT_IBAN)) {
+      String stall = at.addStall(iban.isEmpty() ? "Cash" : "Bank", iban);
+      at.sell(stall, 1_000);
+      settle(at, stall);
+      awaitPayable(at, stall);
+    }
+    at.visitor.withdraw("cash:" + newKey(), "2.00");
+    at.visitor.withdraw("Visitor " + WRONG_IBAN, "3.00");
+    at.call("end-sales", Map.of());
+    at.restore();
+    Await.until(() -> at.call("payouts", Map.of()).path("held").size() == 4);
+    JsonNode payouts = at.call("payouts", Map.of());
+    JsonNode held = payouts.path("held");
+    assertEquals(List.of("cash", "bank", "cash", "bank"), held.findValuesAsString("method"));
+    assertEquals("[]", payouts.path("manual").toString());
+    at.assertRefused("RESTORE_UNCONFIRMED", "hold-release", holdRequest(held.get(1)));
+    at.call("confirm-restore", Map.of());
+
+    at.call("hold-paid", holdRequest(held.get(0)));
+    Map<String, ?> release = holdRequest(held.get(1));
+    assertEquals(at.call("hold-release", release), at.call("hold-release", release));
+    at.call("hold-release", holdRequest(held.get(2)));
+    at.call("hold-paid", holdRequest(held.get(3)));
+    at.assertRefused("NOT_HELD", "hold-release", holdRequest(held.get(0)));
+    at.assertRefused("NOT_HELD", "hold-paid", holdRequest(held.get(1)));
+    at.assertRefused(
+        "UNKNOWN_PAYOUT", "hold-paid", Map.of("key", newKey(), "account", "none", "number", 0));
+    assertEquals(
+        "its cash was not collected",
+        at.call("payouts", Map.of()).at("/manual/0/reason").asString());
+    assertEquals(
+        "975", at.call("bank-file", Map.of("key", newKey())).at("/order/units").asString());
+    Await.until(() -> at.call("money", Map.of()).path("safePayoutsUnits").asString().equals("975"));
+    assertEquals(
+        List.of("organiser-1", "organiser-1", "organiser-1", "organiser-1"),
+        at.call("actions", Map.of())
+            .path("actions")
+            .valueStream()
+            .filter(each -> each.path("action").asString().startsWith("hold-"))
+            .map(each -> each.path("caller").asString())
+            .toList());
+
+    // The bank may have paid the file by now, so the old request must not end the new hold.
+    at.restore();
+    at.call("confirm-restore", Map.of());
+    at.assertRefused("STILL_HELD", "hold-release", release);
+  }
+
+  private static Map<String, ?> holdRequest(JsonNode held) {
+    return Map.of("key", newKey(), "account", held.path("account"), "number", held.path("number"));
+  }
+
+  @Test
   void theBankPaysEachWithdrawalOnce() throws Exception {
     payByBank(site);
   }

@@ -50,7 +50,7 @@ final class SiteCheckIT {
       ]
       cashier = [{name = "cashier-1", limit = 100}]
       stall = [{name = "Tea", feePercent = 5, iban = "cash"}]
-      event = {name = "Fair", currency = "EUR", country = "DE", timeZone = "UTC", balanceCap = 150}
+      event = {name = "Fair", currency = "EUR", country = "DE", timeZone = "Asia/Tokyo", balanceCap = 150}
       organiser = {name = "Association", iban = "cash", logins = ["organiser-1"]}
       web = {domain = "localhost"}
       [network]
@@ -78,6 +78,7 @@ final class SiteCheckIT {
     List<String> before = totals();
     for (int number = 1; number <= 2; number++) {
       JsonNode passed = check(0, "desk");
+      assertTrue(passed.path("checks").toString().contains("(Asia/Tokyo)"), passed.toString());
       assertTrue(
           passed.toString().contains("test payment " + number + " is final"), passed::toString);
       assertEquals(1, passed.at("/health/failuresTolerated").asInt());

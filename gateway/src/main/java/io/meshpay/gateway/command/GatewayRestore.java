@@ -132,7 +132,7 @@ final class GatewayRestore extends GatewaySubcommand {
     List<PublicKey> payerAccounts = payerAccounts();
     SiteFiles site = ledgerOptions.site();
     RollbackMarker marker = RollbackMarker.beside(ledgerOptions.wallet);
-    RestoreReport report = new RestoreReport(committee);
+    RestoreReport report = new RestoreReport(committee, site != null);
     try (MeshPay wallet = mesh.open(ledgerOptions.wallet, committee);
         Connection connection = mesh.network.connect(committee)) {
       MeshAccountReader accounts = new MeshAccountReader(connection.calls());

@@ -20,12 +20,19 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Collects and prints the results of a ledger restore and the steps left for the operator. */
 final class RestoreReport {
+  private static final String IN_CONSOLE = "under Payouts in the console";
+
   private final Committee committee;
+  private final boolean isSite;
   private final ObjectNode json = Output.object().put("status", "restored");
   private final List<String> lines = new ArrayList<>();
 
-  RestoreReport(Committee committee) {
+  /**
+   * @param isSite whether the reader is an organiser, who works in the console
+   */
+  RestoreReport(Committee committee, boolean isSite) {
     this.committee = committee;
+    this.isSite = isSite;
   }
 
   void replaced(@Nullable Path kept) {
@@ -50,8 +57,10 @@ final class RestoreReport {
     json.put("heldWithdrawals", withdrawals);
     if (withdrawals > 0) {
       lines.add(
-          "Put %s on hold. Check each against the bank, then mark it as paid or release it with \"meshpay gateway withdrawals\"."
-              .formatted(count(withdrawals, "unpaid withdrawal")));
+          "Put %s on hold. Check each against the bank, then mark it as paid or release it %s."
+              .formatted(
+                  count(withdrawals, "unpaid withdrawal"),
+                  isSite ? IN_CONSOLE : "with \"meshpay gateway withdrawals\""));
     }
   }
 
@@ -59,8 +68,8 @@ final class RestoreReport {
     json.put("recoveredWithdrawals", result.adopted());
     if (result.adopted() > 0) {
       lines.add(
-          "Recovered %s from the mesh, on hold. They have new numbers, so identify them by recipient and amount. Check each against the bank before you release it."
-              .formatted(count(result.adopted(), "withdrawal")));
+          "Recovered %s from the mesh, on hold. They have new numbers, so identify them by recipient and amount. Check each against the bank before you release it%s."
+              .formatted(count(result.adopted(), "withdrawal"), isSite ? " " + IN_CONSOLE : ""));
     }
     ArrayNode missing = json.putArray("missingWithdrawals");
     for (Map.Entry<Token, BigInteger> each : result.missing().entrySet()) {
@@ -69,9 +78,13 @@ final class RestoreReport {
       missing.addObject().put("token", symbol).put("amount", amount);
       lines.add(
           ("The gateway has received %s %s that is missing from the ledger, probably as"
-                  + " withdrawals. If you know the payers, run this command again with --payer"
-                  + " ADDRESS.")
-              .formatted(amount, symbol));
+                  + " withdrawals. If you know the payers, %s.")
+              .formatted(
+                  amount,
+                  symbol,
+                  isSite
+                      ? "docs/install.md shows how to search their accounts"
+                      : "run this command again with --payer ADDRESS"));
     }
   }
 
@@ -108,9 +121,12 @@ final class RestoreReport {
           .put("token", credit.token())
           .put("matchedBy", each.isIdentified() ? "id" : "amount");
     }
-    lines.add(
-        "Now repeat all bank statement imports, list imports and POST requests made"
-            + " since the backup. Only what was not paid is credited.");
+    // A site's credits come from the desk, whose journal "site restore" replays.
+    if (!isSite) {
+      lines.add(
+          "Now repeat all bank statement imports, list imports and POST requests made"
+              + " since the backup. Only what was not paid is credited.");
+    }
     lines.addAll(matchingByAmount(credits));
   }
 

@@ -1,10 +1,12 @@
 package io.meshpay.gateway.ledger;
 
+import io.meshpay.node.file.FileOwnership;
 import io.meshpay.protocol.file.DurableFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -54,7 +56,7 @@ public final class RollbackMarker {
     Path real = DurableFiles.target(wallet);
     String name = String.valueOf(real.getFileName()).replace(".wallet", "");
     return new RollbackMarker(
-        new MarkerFile(real.resolveSibling(name + ".ledger-marker")), UUID::randomUUID);
+        new MarkerFile(real.resolveSibling(name + ".ledger-marker"), real), UUID::randomUUID);
   }
 
   /** Whether this gateway has had a ledger with entries. */
@@ -147,7 +149,7 @@ public final class RollbackMarker {
             String.join("\n", state.gateways())));
   }
 
-  private record MarkerFile(Path file) implements Storage {
+  private record MarkerFile(Path file, Path wallet) implements Storage {
     @Override
     public boolean exists() {
       return Files.exists(file);
@@ -173,6 +175,7 @@ public final class RollbackMarker {
               file.getFileName() + ".",
               DurableFiles.DRAFT_SUFFIX);
       try {
+        giveToWalletOwner(temporary);
         try (FileChannel channel = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
           DurableFiles.writeAndForce(
               channel, ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)));
@@ -181,6 +184,15 @@ public final class RollbackMarker {
         DurableFiles.forceFolderOf(file);
       } finally {
         Files.deleteIfExists(temporary);
+      }
+    }
+
+    /** Only its owner can read the marker, so one that root kept would stop the service. */
+    private void giveToWalletOwner(Path temporary) throws IOException {
+      try {
+        FileOwnership.copy(wallet, temporary);
+      } catch (FileSystemException _) {
+        // There is no wallet, or this process is not root and cannot give files away.
       }
     }
   }

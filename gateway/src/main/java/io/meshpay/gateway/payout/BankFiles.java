@@ -37,10 +37,10 @@ final class BankFiles {
   private static final int ORDER_PAYMENTS_MAX = 5_000;
 
   /** Starts the recipient of a withdrawal that a visitor collects at the desk. */
-  private static final String DESK_PREFIX = "cash:";
+  static final String DESK_PREFIX = "cash:";
 
-  private static final int UNPAID_MAX = 100_000;
-  private static final int LISTED_MAX = 100;
+  static final int UNPAID_MAX = 100_000;
+  static final int LISTED_MAX = 100;
 
   private final HeldSite site;
   private final WithdrawalRepository withdrawals;
@@ -218,7 +218,10 @@ final class BankFiles {
     List<Payment> next = payments(unpaid);
     json.putObject("forBank").put("payments", next.size()).put("units", Long.toString(units(next)));
     ArrayNode manual = json.putArray("manual");
-    for (BookedWithdrawal each : forBank(unpaid)) {
+    // WithdrawalHolds lists the others.
+    List<BookedWithdrawal> notHeld =
+        unpaid.stream().filter(each -> each.state() != BookedWithdrawal.State.HELD).toList();
+    for (BookedWithdrawal each : forBank(notHeld)) {
       String reason =
           each.isPayable() ? Payment.obstacle(each, site.token()) : "it is " + each.state().text();
       if (reason != null) {
@@ -227,9 +230,14 @@ final class BankFiles {
     }
     // The desk will soon be gone, and no other list has these.
     if (site.state().hasSalesEnded()) {
-      unpaid.stream()
-          .filter(each -> each.withdrawal().recipient().startsWith(DESK_PREFIX))
-          .forEach(each -> addManual(manual, each, "its cash was not collected"));
+      for (BookedWithdrawal each : notHeld) {
+        if (each.withdrawal().recipient().startsWith(DESK_PREFIX)) {
+          addManual(
+              manual,
+              each,
+              each.isPayable() ? "its cash was not collected" : "it is " + each.state().text());
+        }
+      }
     }
     return json;
   }

@@ -33,7 +33,7 @@ record CashPayouts(HeldSite site, WithdrawalRepository withdrawals) {
     return by < 0 ? "" : reference.substring(by + BY.length());
   }
 
-  private static String reference(String key, String caller) {
+  static String reference(String key, String caller) {
     String name = SavedText.visible(caller);
     return PREFIX + key + BY + name.substring(0, Math.min(name.length(), NAME_CHARACTERS_MAX));
   }
@@ -46,22 +46,16 @@ record CashPayouts(HeldSite site, WithdrawalRepository withdrawals) {
   /**
    * Records a payout, unless it is paid, on hold or in a bank order.
    *
-   * @param isAlreadyPaid whether the cash was handed out earlier, which also ends a hold
    * @return the ledger's entry afterwards
    */
-  BookedWithdrawal pay(
-      HeldStall stall, PayoutPeriod period, String key, String caller, boolean isAlreadyPaid)
+  BookedWithdrawal pay(HeldStall stall, PayoutPeriod period, String key, String caller)
       throws SiteRefusal, LedgerException {
     BookedWithdrawal payout = period.withdrawal();
     if (payout == null) {
-      throw notPayable("not in the ledger; run \"meshpay gateway restore\"");
+      throw notPayable("not in the ledger; run \"sudo meshpay site restore\"");
     }
     String reference = reference(key, caller);
-    // Cash must not end the hold of a payout that the bank may also make.
-    var _ =
-        (isAlreadyPaid && payout.reference().isEmpty())
-            ? withdrawals.paid(payout.id(), reference)
-            : withdrawals.claimPayout(payout.id(), reference);
+    var _ = withdrawals.claimPayout(payout.id(), reference);
     // Read after the update, because a concurrent copy of this request may have won.
     BookedWithdrawal now =
         Objects.requireNonNull(withdrawals.find(stall.address(), payout.withdrawal().number()));

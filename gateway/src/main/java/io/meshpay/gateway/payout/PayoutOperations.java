@@ -34,6 +34,7 @@ public final class PayoutOperations {
   private final StallSettler settler;
   private final CashPayouts cash;
   private final BankFiles bank;
+  private final WithdrawalHolds holds;
 
   /** What is done for each of several stalls. */
   @FunctionalInterface
@@ -60,6 +61,7 @@ public final class PayoutOperations {
     settler = new StallSettler(site, ledger.withdrawals());
     cash = new CashPayouts(site, ledger.withdrawals());
     bank = new BankFiles(site, ledger, clockMillis);
+    holds = new WithdrawalHolds(site, ledger.withdrawals());
   }
 
   /** Serves the operations, after it has recorded the cash payouts that a restore has lost. */
@@ -72,6 +74,8 @@ public final class PayoutOperations {
         .console("pay-cash", this::payCash)
         .console("bank-file", this::bankFile)
         .console("bank-paid", this::bankPaid)
+        .console("hold-release", request -> resolveHold(request, /* isPaid= */ false))
+        .console("hold-paid", request -> resolveHold(request, /* isPaid= */ true))
         .console("final-report", _ -> finalReport());
   }
 
@@ -81,6 +85,7 @@ public final class PayoutOperations {
     json.set(
         "unreadable",
         forEach(site.stalls(), stall -> stalls.add(settler.statement(stall.id()).toJson())));
+    json.set("held", holds.list());
     return json.setAll(bank.overview());
   }
 
@@ -117,8 +122,7 @@ public final class PayoutOperations {
     if (period == null) {
       throw new SiteRefusal("UNKNOWN_PAYOUT", "this period is not settled; settle the stall first");
     }
-    boolean isAlreadyPaid = request.body().path("alreadyPaid").booleanValue(false);
-    BookedWithdrawal paid = cash.pay(stall, period, key, request.caller(), isAlreadyPaid);
+    BookedWithdrawal paid = cash.pay(stall, period, key, request.caller());
     marker.advance(ledger);
     return period.with(paid).toJson(stall.settings()).put("repeat", period.isPaid());
   }
@@ -149,6 +153,14 @@ public final class PayoutOperations {
     bank.markPaid(order, request.caller());
     marker.advance(ledger);
     return bank.toJson(order);
+  }
+
+  private ObjectNode resolveHold(SiteRequest request, boolean isPaid)
+      throws SiteRefusal, LedgerException, IOException {
+    requireTrustedLedger();
+    ObjectNode resolved = holds.resolve(request, isPaid);
+    marker.advance(ledger);
+    return resolved;
   }
 
   private ObjectNode finalReport() throws SiteRefusal, LedgerException, IOException {

@@ -37,9 +37,9 @@ public record MoneySummary(
   public enum Code {
     NO_QUORUM("no quorum has confirmed these figures; check the authorities and the network"),
     LEDGER_LACKS_TOP_UPS(
-        "%s more is in circulation than the ledger shows; run \"meshpay gateway restore\""),
+        "%s more is in circulation than the ledger shows; run \"sudo meshpay site restore\""),
     LEDGER_LACKS_WITHDRAWALS(
-        "%s less is in circulation than the ledger shows; run \"meshpay gateway restore\""),
+        "%s less is in circulation than the ledger shows; run \"sudo meshpay site restore\""),
     STALL_DIFFERS(
         "the signed balance of %2$s differs from its recorded sales by %1$s; check that the"
             + " authorities have their whole history"),
@@ -50,7 +50,7 @@ public record MoneySummary(
         "top-ups of %s were recovered after a restore, and may be cash or bank; replay the desk's"
             + " journal and import the bank files again"),
     WITHDRAWALS_ON_HOLD(
-        "withdrawals of %s are on hold and may have been paid; see \"meshpay gateway withdrawals\"");
+        "withdrawals of %s are on hold and may have been paid; resolve them under Payouts in the console");
 
     private final String explanation;
 

@@ -48,6 +48,8 @@ public final class ConsoleApi implements AutoCloseable {
           "bank-file",
           "bank-paid",
           "pay-cash",
+          "hold-release",
+          "hold-paid",
           "statement",
           "final-report");
 

@@ -62,7 +62,7 @@ record LedgerReplay(int topUps, int cashOuts, List<String> problems) {
 
   private static String explain(@Nullable Withdrawal found, Operation cashOut) {
     if (found == null) {
-      return "The ledger lacks a withdrawal that was paid in cash. Run: meshpay gateway restore --payer "
+      return "The ledger lacks a withdrawal that was paid in cash. Stop the gateway, and run this with its --config: meshpay gateway restore --payer "
           + cashOut.address();
     }
     return found.status().equals("paid")
@@ -70,7 +70,7 @@ record LedgerReplay(int topUps, int cashOuts, List<String> problems) {
             found,
             cashOut,
             "the ledger has a payout with the reference '" + found.reference() + "'")
-        : "Withdrawal %d was paid in cash but is %s. See \"meshpay gateway withdrawals\", and then repeat the replay."
+        : "Withdrawal %d was paid in cash but is %s. See \"meshpay gateway withdrawals\" with the gateway's --config, and then repeat the replay."
             .formatted(found.number(), found.status());
   }
 

@@ -230,7 +230,14 @@ public final class SiteHealth {
         json.path("withdrawalsHeld").asLong(0) + json.path("withdrawalsContradicted").asLong(0);
     long missing = deskReport.path("topUpsMissing").asLong(0);
     if (isBehind) {
-      add(Code.LEDGER_BEHIND, true, service, null, text(json, "reason"));
+      // The gateway's own reason names a command that needs further options at a site.
+      add(
+          Code.LEDGER_BEHIND,
+          true,
+          service,
+          null,
+          "the ledger is out of date, so money could be paid twice; run \"sudo meshpay site restore\" on "
+              + service.machine());
     } else if (owed > 0 && text(json, "status").equals("waiting")) {
       add(
           Code.CREDITS_WAITING,
@@ -245,7 +252,7 @@ public final class SiteHealth {
           true,
           service,
           missing,
-          "the ledger lacks %d of the desk's top-ups; if it was restored, repeat them in the console or with \"meshpay web cashier replay\""
+          "the ledger lacks %d of the desk's top-ups; if it was restored, repeat them under Health in the console"
               .formatted(missing));
     }
     if (held > 0) {
@@ -254,8 +261,7 @@ public final class SiteHealth {
           false,
           service,
           held,
-          "%d withdrawals are on hold; see \"meshpay gateway withdrawals\" on %s"
-              .formatted(held, service.machine()));
+          "%d withdrawals are on hold; see Payouts in the console".formatted(held));
     }
   }
 

@@ -7,6 +7,8 @@ import io.meshpay.client.net.ReachabilityProbe;
 import io.meshpay.command.CommandFailure;
 import io.meshpay.command.Finding;
 import io.meshpay.command.client.NetworkOptions;
+import io.meshpay.gateway.config.GatewayConfig;
+import io.meshpay.gateway.held.SitePlan;
 import io.meshpay.node.config.CommitteeFiles;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Committee;
@@ -28,9 +30,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -42,6 +46,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SiteCheck {
   private static final long FOLLOW_MILLIS = 2_000;
+  private static final DateTimeFormatter CLOCK =
+      DateTimeFormatter.ofPattern("HH:mm:ss 'on' uuuu-MM-dd (VV)", Locale.ROOT);
 
   /** The findings in the order in which to fix them, and the health that most of them come from. */
   public record Result(List<Finding> findings, SiteHealth health) {}
@@ -175,9 +181,9 @@ public final class SiteCheck {
         health,
         Finding.ok(
             "clocks",
-            "those that answer agree within %d s; check that it is now %s (UTC)"
+            "those that answer agree within %d s; check that it is now %s"
                 .formatted(
-                    SiteHealth.CLOCK_SECONDS_MAX, Instant.now().truncatedTo(ChronoUnit.SECONDS))));
+                    SiteHealth.CLOCK_SECONDS_MAX, CLOCK.format(Instant.now().atZone(timeZone())))));
     Instant expiry = health.certificateExpiry();
     report(
         health,
@@ -202,6 +208,24 @@ public final class SiteCheck {
         minutes == null
             ? untried("backup", "it needs the web node on " + deskMachine())
             : Finding.ok("backup", "the last one is %d min old".formatted(minutes)));
+  }
+
+  /** Only the gateway's machine has the event's time zone. The others use their own. */
+  private ZoneId timeZone() {
+    for (Service service : manifest.machine().services()) {
+      if (service.command().equals("gateway")) {
+        try {
+          GatewayConfig.Site site =
+              GatewayConfig.read(host.data().resolve(service.settingsFile())).site();
+          if (site != null) {
+            return SitePlan.read(site.plan()).timeZone();
+          }
+        } catch (OperatorException | IOException | IllegalArgumentException _) {
+          // The gateway reports its own files, and the printed time names its zone.
+        }
+      }
+    }
+    return ZoneId.systemDefault();
   }
 
   /** Adds the problems of one check, or else {@code otherwise}. */

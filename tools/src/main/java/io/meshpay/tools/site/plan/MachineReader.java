@@ -123,7 +123,9 @@ final class MachineReader {
     String visitors = machine.visitorInterface();
     if (!fields.has(key)) {
       if (isAccessPoint && network.link() != Link.LOOPBACK) {
-        fields.reject("roles", "an access point needs its own radio; add visitorRadio = \"wlan1\"");
+        fields.reject(
+            "roles",
+            "an access point needs its own radio or cable port; add visitorRadio = \"wlan1\" or visitorCable = \"eth1\"");
       }
     } else if (fields.has("visitorRadio") && fields.has("visitorCable")) {
       fields.reject(key, "keep either visitorRadio or visitorCable");

@@ -15,7 +15,7 @@ public enum SiteTemplate {
       [[machine]]
       name = "desk"
       roles = ["gateway", "desk", "access-point"]
-      visitorRadio = "wlan1"       # a second radio, for the phones
+      visitorRadio = "wlan1"       # a second radio, for the phones; or visitorCable = "eth1"
 
       [[machine]]
       name = "north"
@@ -108,6 +108,7 @@ public enum SiteTemplate {
     # payee = "Name"             # the holder of that account, unless it has the stall's name
     tills = 1
     refundLimit = 50             # the most that its tills may refund in a day
+    # Tills do not show products yet, so you can leave them out.
     # products = [{ name = "Tea", price = 2.50 }, { name = "Cake", price = 3 }]
 
     # Or list stalls and products in CSV or XLSX files.

@@ -1,0 +1,68 @@
+import type { VNode } from 'preact';
+import { Facts, Notice } from '../common/index.js';
+import { CommandForm } from './command.js';
+import type { HeldWithdrawal } from './responses.js';
+import { useFigures } from './session.js';
+import { useText } from './text/holds.js';
+import { Opens, Panel, Table } from './ui.js';
+
+/** The withdrawals that a restore has put on hold, because they may have been paid. */
+export function HoldsPanel({ held }: { held: readonly HeldWithdrawal[] }): VNode {
+  const t = useText();
+  const { money } = useFigures();
+  const nameOf = ({ withdrawal, stallName, method, to }: HeldWithdrawal): string =>
+    `#${withdrawal} ${stallName || (method === 'cash' ? t.visitor : to)}`;
+  return (
+    <Panel title={t.onHold}>
+      <p>{t.onHoldHelp}</p>
+      <Table
+        columns={[t.recipient, t.amount, t.method, '']}
+        rowKeys={held.map(({ account, number }) => `${account}/${number}`)}
+        rows={held.map((each) => [
+          nameOf(each),
+          money(each.units),
+          t[each.method],
+          <span class="inline">
+            {(['hold-paid', 'hold-release'] as const).map((operation) => (
+              <Opens
+                key={operation}
+                label={t[operation]}
+                subject={nameOf(each)}
+                screen={<Resolve held={each} name={nameOf(each)} operation={operation} />}
+              />
+            ))}
+          </span>,
+        ])}
+      />
+    </Panel>
+  );
+}
+
+function Resolve(props: {
+  held: HeldWithdrawal;
+  name: string;
+  operation: 'hold-paid' | 'hold-release';
+}): VNode {
+  const { held, name, operation } = props;
+  const { account, number, units, method, stallName, to } = held;
+  const t = useText();
+  const { money } = useFigures();
+  const isRelease = operation === 'hold-release';
+  return (
+    <CommandForm
+      title={isRelease ? t.releaseQuestion : t.paidQuestion}
+      label={t[operation]}
+      isDangerous={isRelease}
+      command={{ operation, body: { account, number }, subject: name, units }}
+    >
+      <Facts
+        rows={[
+          [name, money(units)],
+          [t.method, method === 'bank' ? to : t.cash],
+        ]}
+      />
+      <p>{method === 'bank' ? t.checkBank : stallName ? t.checkSafe : t.checkDesk}</p>
+      <Notice kind="warning">{isRelease ? t.releaseWarning : t.paidWarning}</Notice>
+    </CommandForm>
+  );
+}

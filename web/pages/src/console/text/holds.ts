@@ -1,0 +1,50 @@
+import { defineText } from '../../common/index.js';
+
+export const useText = defineText(
+  {
+    onHold: 'On hold after a restore',
+    onHoldHelp:
+      'The backup does not show whether these withdrawals were paid. Nobody can pay them until you decide.',
+    recipient: 'Recipient',
+    amount: 'Amount',
+    method: 'Payment',
+    visitor: 'Visitor',
+    cash: 'In cash',
+    bank: 'By bank transfer',
+    'hold-paid': 'Already paid',
+    'hold-release': 'Not paid, release it',
+    paidQuestion: 'Was this already paid?',
+    releaseQuestion: 'Is this really unpaid?',
+    checkBank:
+      'First look for this recipient and amount in your bank statement, and in every bank file that you have uploaded or may still upload. A transfer that the bank is still going to make counts as paid.',
+    checkSafe: 'First count the safe, and ask the stall and whoever hands out the cash.',
+    checkDesk:
+      'First see under Health that none of the desk’s entries are missing. Then count the drawers, and ask the cashiers.',
+    releaseWarning: 'If it was paid and you release it, it is paid twice.',
+    paidWarning: 'If it was not paid, the recipient never gets this money. You cannot undo this.',
+  },
+  {
+    onHold: 'Nach einer Wiederherstellung gesperrt',
+    onHoldHelp:
+      'Die Sicherung zeigt nicht, ob diese Auszahlungen erfolgt sind. Niemand kann sie auszahlen, bis Sie entscheiden.',
+    recipient: 'Empfänger',
+    amount: 'Betrag',
+    method: 'Zahlung',
+    visitor: 'Gast',
+    cash: 'Bar',
+    bank: 'Per Überweisung',
+    'hold-paid': 'Schon gezahlt',
+    'hold-release': 'Nicht gezahlt, freigeben',
+    paidQuestion: 'Wurde das schon gezahlt?',
+    releaseQuestion: 'Wurde das wirklich nicht gezahlt?',
+    checkBank:
+      'Suchen Sie Empfänger und Betrag zuerst im Kontoauszug und in jeder Bankdatei, die Sie hochgeladen haben oder noch hochladen könnten. Eine Überweisung, die die Bank noch ausführen wird, gilt als gezahlt.',
+    checkSafe:
+      'Zählen Sie zuerst den Tresor, und fragen Sie den Stand und die Person, die das Geld herausgibt.',
+    checkDesk:
+      'Prüfen Sie zuerst unter Zustand, dass keine Schalterbuchungen fehlen. Zählen Sie dann die Kassenladen, und fragen Sie die Kassenkräfte.',
+    releaseWarning: 'Wenn schon gezahlt wurde und Sie freigeben, wird doppelt gezahlt.',
+    paidWarning:
+      'Wenn nicht gezahlt wurde, erhält der Empfänger dieses Geld nie. Das lässt sich nicht rückgängig machen.',
+  },
+);
