@@ -29,6 +29,9 @@ public abstract class BaseCommand implements Callable<Integer> {
   /** Runs the steps that a family of commands shares, before {@link #run}. */
   protected void prepare(Output output) throws Exception {}
 
+  /** Runs the steps that a family of commands shares at its end, also after a failure. */
+  protected void cleanUp(Output output) {}
+
   /** Returns the failure to report for an exception, or null if the command does not expect it. */
   protected @Nullable CommandFailure failureOf(Exception thrown) {
     return null;
@@ -53,6 +56,7 @@ public abstract class BaseCommand implements Callable<Integer> {
       output.failure(failure, failureDetails);
       return failure.exitCode();
     } finally {
+      cleanUp(output);
       out().flush();
     }
   }

@@ -6,9 +6,12 @@ import io.meshpay.command.JsonCommand;
 import io.meshpay.command.Output;
 import io.meshpay.gateway.ledger.CreditRefusedException;
 import io.meshpay.gateway.ledger.LedgerException;
+import io.meshpay.node.file.FileOwnership;
+import io.meshpay.protocol.file.DurableFiles;
 import io.meshpay.protocol.file.FailureText;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,10 +19,28 @@ import org.jspecify.annotations.Nullable;
  * errors their codes.
  */
 abstract class GatewaySubcommand extends JsonCommand {
+  private final Instant start = Instant.now();
+
   @Override
   protected final void prepare(Output output) throws CommandFailure, IOException {
     GatewayDefaults.apply(spec, System.getenv(GatewayDefaults.VARIABLE));
     requireLedger(output);
+  }
+
+  /** A service cannot use the files that a command run with sudo has created or replaced. */
+  @Override
+  protected final void cleanUp(Output output) {
+    Path wallet = spec.findOption("--wallet").getValue();
+    try {
+      if (wallet != null) {
+        FileOwnership.handBack(
+            DurableFiles.target(wallet).toAbsolutePath().resolveSibling("."), start);
+      }
+    } catch (IOException e) {
+      output.warn(
+          "the service may be unable to use its files; check their owner: "
+              + FailureText.describe(e));
+    }
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.meshpay.gateway.command;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.meshpay.gateway.ledger.LedgerDatabase;
 import io.meshpay.gateway.ledger.PrimaryLedger;
@@ -18,6 +19,8 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.UserPrincipal;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -137,6 +140,21 @@ final class GatewayWithdrawalsTest {
     Files.copy(backup, folder.resolve("gateway.books"), StandardCopyOption.REPLACE_EXISTING);
     assertEquals("LEDGER_BEHIND", order(1, "second.xml").path("code").asString());
     assertFalse(Files.exists(folder.resolve("second.xml")));
+  }
+
+  @Test
+  void whatRootWritesGoesToTheOwnerOfTheDirectory() throws Exception {
+    assumeTrue(System.getProperty("user.name").equals("root"), "only root can give files away");
+    UserPrincipal service =
+        folder.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("nobody");
+    Files.setOwner(folder, service);
+    Path older =
+        Files.setLastModifiedTime(folder.resolve("committee.json"), FileTime.fromMillis(0));
+    Path sheet = Files.createDirectory(folder.resolve("lists")).resolve("payable.csv");
+    var _ = run(0, "--release", "2", "--csv", sheet.toString());
+    assertEquals(service, Files.getOwner(folder.resolve("gateway.ledger-marker")));
+    assertEquals(service, Files.getOwner(sheet));
+    assertEquals("root", Files.getOwner(older).getName());
   }
 
   private String adoptWithoutDetails(PayoutDetails details) throws Exception {

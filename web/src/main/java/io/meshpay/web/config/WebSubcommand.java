@@ -4,9 +4,12 @@ import io.meshpay.client.wallet.WalletException;
 import io.meshpay.command.CommandFailure;
 import io.meshpay.command.JsonCommand;
 import io.meshpay.command.Output;
+import io.meshpay.node.file.FileOwnership;
 import io.meshpay.node.run.OperatorException;
+import io.meshpay.protocol.file.FailureText;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -19,6 +22,8 @@ public abstract class WebSubcommand extends JsonCommand {
       description = "The web node's configuration file, web.toml.")
   private Path configFile;
 
+  private final Instant start = Instant.now();
+
   /** Runs the command and returns its exit code. */
   protected abstract int run(WebConfig config, Output output)
       throws CommandFailure, IOException, OperatorException, WalletException;
@@ -27,6 +32,18 @@ public abstract class WebSubcommand extends JsonCommand {
   protected final int run(Output output)
       throws CommandFailure, IOException, OperatorException, WalletException {
     return run(WebConfig.read(configFile), output);
+  }
+
+  /** A service cannot use the files that a command run with sudo has created or replaced. */
+  @Override
+  protected final void cleanUp(Output output) {
+    try {
+      FileOwnership.handBack(configFile.toAbsolutePath().resolveSibling("."), start);
+    } catch (IOException e) {
+      output.warn(
+          "the service may be unable to use its files; check their owner: "
+              + FailureText.describe(e));
+    }
   }
 
   @Override

@@ -46,6 +46,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SiteCheck {
   private static final long FOLLOW_MILLIS = 2_000;
+  private static final int FILES_NAMED_MAX = 5;
   private static final DateTimeFormatter CLOCK =
       DateTimeFormatter.ofPattern("HH:mm:ss 'on' uuuu-MM-dd (VV)", Locale.ROOT);
 
@@ -75,6 +76,9 @@ public final class SiteCheck {
   public Result run(boolean isInstalled, @Nullable Path roots)
       throws IOException, OperatorException, CommandFailure {
     findings.add(isInstalled ? units() : untried("units", "an unpacked bundle has none"));
+    if (isInstalled) {
+      findings.add(files());
+    }
     for (Service service : manifest.machine().services()) {
       if (service.command().equals("web")) {
         checkWebNode(service, roots);
@@ -135,6 +139,23 @@ public final class SiteCheck {
             "units",
             "not active: %s; see \"journalctl -e -u %s\", or install the bundle again"
                 .formatted(String.join(", ", stopped), stopped.getFirst()));
+  }
+
+  private Finding files() throws IOException {
+    List<Path> foreign = host.foreignFiles(manifest);
+    return foreign.isEmpty()
+        ? Finding.ok("files", "the services own all of theirs")
+        : Finding.error(
+            "files",
+            "the services may be unable to use files of another user (%d in all): %s; run \"sudo chown -R %s: %s\""
+                .formatted(
+                    foreign.size(),
+                    foreign.stream()
+                        .limit(FILES_NAMED_MAX)
+                        .map(Path::toString)
+                        .collect(Collectors.joining(", ")),
+                    host.user(),
+                    host.data()));
   }
 
   private void checkWebNode(Service service, @Nullable Path roots) throws IOException {

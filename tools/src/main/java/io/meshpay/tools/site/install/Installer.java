@@ -268,7 +268,7 @@ public final class Installer {
         return false;
       }
     }
-    return true;
+    return host.foreignFiles(manifest).isEmpty();
   }
 
   void restrictData() throws IOException {

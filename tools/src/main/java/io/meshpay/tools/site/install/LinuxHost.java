@@ -10,6 +10,7 @@ import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFileAttributeView;
@@ -113,6 +114,29 @@ public record LinuxHost(Path root, Path data, Path home, String user, Programs p
   void handOver(Path file) throws IOException {
     Files.getFileAttributeView(file, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS)
         .setOwner(file.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName(user));
+  }
+
+  /** Returns the files in the services' directories that are not the service user's. */
+  public List<Path> foreignFiles(MachineManifest manifest) throws IOException {
+    List<Path> found = new ArrayList<>();
+    for (MachineManifest.Service service : manifest.machine().services()) {
+      addForeignFiles(data.resolve(service.directory()), found);
+    }
+    return found;
+  }
+
+  private void addForeignFiles(Path path, List<Path> found) throws IOException {
+    try {
+      if (!Files.getOwner(path, LinkOption.NOFOLLOW_LINKS).getName().equals(user)) {
+        found.add(path);
+      } else if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
+        for (Path entry : list(path)) {
+          addForeignFiles(entry, found);
+        }
+      }
+    } catch (NoSuchFileException _) {
+      // It is not installed yet, or the running service has removed it.
+    }
   }
 
   /** Waits for any other installation, backup or restore, and excludes them until it is closed. */

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.meshpay.command.CommandFailure;
 import io.meshpay.command.file.StagedDirectory;
@@ -92,6 +93,19 @@ final class InstallerTest {
     assertEquals(List.of(), install("first").changes());
     assertEquals(installed, machine.snapshot());
     assertEquals(List.of(), machine.restarted);
+  }
+
+  @Test
+  void installingAgainRepairsAFileOfAnotherUser() throws Exception {
+    assumeTrue(System.getProperty("user.name").equals("root"), "only root can give files away");
+    var _ = install("first");
+    Path marker = Files.createFile(machine.data("gateway-1/gateway.ledger-marker"));
+    Files.setOwner(
+        marker,
+        marker.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("nobody"));
+    assertEquals(List.of(marker), machine.host.foreignFiles(manifest));
+    var _ = install("first");
+    assertEquals(List.of(), machine.host.foreignFiles(manifest));
   }
 
   @Test
