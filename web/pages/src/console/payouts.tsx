@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import { Button, Facts, Notice, Screen } from '../common/index.js';
+import { Button, Facts, Notice, Screen, useSite } from '../common/index.js';
 import { BankPanel } from './bank.js';
 import { CommandForm } from './command.js';
 import {
@@ -23,6 +23,7 @@ const isDue = ({ next, periods }: Statement): boolean =>
 export function PayoutsTab(): VNode {
   const t = useText();
   const { api, stalls } = useSession();
+  const { refundsOnly } = useSite();
   const ended = !stalls.value?.salesEnded;
   const label = ended ? t.endSales : t.resumeSales;
   const endSales = (
@@ -38,7 +39,7 @@ export function PayoutsTab(): VNode {
   return (
     <Screen title={t.payouts}>
       <div class="toolbar">
-        <Opens label={label} screen={endSales} />
+        {!refundsOnly && <Opens label={label} screen={endSales} />}
         <Opens label={t.finalReport} screen={<FinalReportScreen />} />
       </div>
       <Loaded live={useLive(api, 'payouts', POLL_MILLIS)}>

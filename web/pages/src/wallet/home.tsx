@@ -43,6 +43,8 @@ const useText = defineText(
     uncollected: 'Cash to collect',
     uncollectedHint:
       'If you have not collected this money yet, tap it to show your pickup code at the desk.',
+    uncollectedAfterHint:
+      'If you did not collect this money, contact the organiser. Tap it for the code that they will ask for.',
     leaving: 'Withdraw what is left before you leave. The wallet works only on the site’s Wi-Fi.',
   },
   {
@@ -68,6 +70,8 @@ const useText = defineText(
     uncollected: 'Bargeld zum Abholen',
     uncollectedHint:
       'Wenn Sie dieses Geld noch nicht abgeholt haben, tippen Sie darauf und zeigen Sie den Abholcode am Schalter.',
+    uncollectedAfterHint:
+      'Wenn Sie dieses Geld nicht abgeholt haben, wenden Sie sich an den Veranstalter. Tippen Sie darauf, um den Code dafür zu sehen.',
     leaving:
       'Lassen Sie sich den Rest auszahlen, bevor Sie gehen. Das Wallet funktioniert nur im WLAN vor Ort.',
   },
@@ -123,7 +127,7 @@ export function HomeScreen({ view, navigate }: ScreenProps): VNode {
         <section class="stack" aria-label={t.uncollected}>
           <h2 class="section-title">{t.uncollected}</h2>
           <OrderList orders={view.uncollected} uncollected={view.uncollected} onOpen={open} />
-          <p class="muted small">{t.uncollectedHint}</p>
+          <p class="muted small">{refundsOnly ? t.uncollectedAfterHint : t.uncollectedHint}</p>
         </section>
       )}
       {!refundsOnly && (
