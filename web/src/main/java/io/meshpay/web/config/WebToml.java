@@ -281,10 +281,11 @@ final class WebToml {
             limits.requestsInFlightMax(),
             limits.requestsPerSecond(),
             TomlText.quoted(config.reads().text()),
-            line("url", gateway == null ? null : gateway.url(), "https://10.0.0.1:7501", directory),
-            line(
+            gatewayLine(
+                "url", gateway == null ? null : gateway.url(), "https://10.0.0.1:7501", directory),
+            gatewayLine(
                 "tokenFile", gateway == null ? null : gateway.tokenFile(), "till.token", directory),
-            line(
+            gatewayLine(
                 "certificate",
                 gateway == null ? null : gateway.certificate(),
                 "gateway.pem",
@@ -316,5 +317,14 @@ final class WebToml {
       case Path file -> key + " = " + TomlText.quoted(file, directory);
       default -> key + " = " + TomlText.quoted(value.toString());
     };
+  }
+
+  /**
+   * Scripts enable settings of the released file by replacing lines that start with "# url" or the
+   * like, so this section's examples must not match them.
+   */
+  private static String gatewayLine(
+      String key, @Nullable Object value, String example, Path directory) {
+    return line(key, value, example, directory).replaceFirst("^# ", "#");
   }
 }
