@@ -51,7 +51,7 @@ final class WebDocumentTest {
       if (line.startsWith("[")) {
         prefix = line.substring(1, line.indexOf(']')) + ".";
       }
-      for (String key : names("(?:# )?(\\w+) = ", line)) {
+      for (String key : names("(?:# ?)?(\\w+) = ", line)) {
         settings.add(prefix + key);
       }
     }
