@@ -17,7 +17,7 @@ export const useText = defineText(
     releaseQuestion: 'Is this really unpaid?',
     checkBank:
       'First look for this recipient and amount in your bank statement, and in every bank file that you have uploaded or may still upload. A transfer that the bank is still going to make counts as paid.',
-    checkSafe: 'First count the safe, and ask the stall and whoever hands out the cash.',
+    checkSafe: 'First count the safe, and ask the stall and the person who pays out cash.',
     checkDesk:
       'First see under Health that none of the desk’s entries are missing. Then count the drawers, and ask the cashiers.',
     releaseWarning: 'If it was paid and you release it, it is paid twice.',

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * The record of who did what at a site, from which the {@link SiteState} follows. An action is
  * durable in the ledger and in the {@link ActionLogCopy} before its caller gets a response.
  *
- * <p>Thread-safe. Whoever decides on an action from the state holds this object's monitor from
+ * <p>Thread-safe. A caller that decides an action from the state holds this object's monitor from
  * {@link #refresh} until the action is recorded.
  */
 public final class ActionLog {
