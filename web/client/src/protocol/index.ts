@@ -43,6 +43,7 @@ export {
   type WithdrawalFields,
   type WithdrawalOrder,
 } from './order.js';
+export { formatOrderCode } from './order-code.js';
 export {
   parseOrderId,
   randomOrderId,

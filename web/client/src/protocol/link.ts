@@ -3,6 +3,8 @@ import { formatAddress, parsePayee } from './address.js';
 import { fromBase64Url, toBase64Url } from './bytes.js';
 import type { Committee } from './committee.js';
 import { InputError } from './input-error.js';
+import { parseOrderCode } from './order-code.js';
+import type { TransferOrder } from './order.js';
 import { PaymentRequest, URI_SCHEME } from './payment-request.js';
 import { ReadKey } from './read-key.js';
 import { checkSeed } from './signature.js';
@@ -17,7 +19,15 @@ export type Link = Readonly<
   | { kind: 'login'; code: string }
 >;
 
+/** A printed card. `digits` is its whole secret code, which begins with its `serial`. */
+export type CardLink = Readonly<{ kind: 'card'; digits: string; serial: string }>;
+
+/** Anything that a scanner may read. `Link` stays as it is, because programs switch over its kinds. */
+export type Code = Link | CardLink | Readonly<{ kind: 'order'; order: TransferOrder }>;
+
 const CHARACTERS_MAX = 2_300;
+const CARD_DIGITS = 42;
+const SERIAL_DIGITS = 12;
 const READ_KEY_FIELD = '&read=';
 const LOGIN_CODE = /^[\w.~-]{1,256}$/;
 
@@ -26,8 +36,7 @@ const LOGIN_CODE = /^[\w.~-]{1,256}$/;
  * URL's origin and path are ignored. Error messages never quote the text, which may hold a secret.
  */
 export function parseLink(text: string, committee: Committee): Link {
-  if (text.length > CHARACTERS_MAX) throw invalid('the text is too long');
-  const content = withoutGaps(text).replace(/^(?:https?:\/\/[^#]*|\/[^#]*)?#/i, '');
+  const content = contentOf(text);
   if (/^meshpay:.*\?/i.test(content)) {
     return { kind: 'request', request: PaymentRequest.parse(content, committee) };
   }
@@ -49,6 +58,23 @@ export function parseLink(text: string, committee: Committee): Link {
   }
 }
 
+/** Like {@link parseLink}, but also reads an order code, and a card's link or bare digits. */
+export function parseCode(text: string, committee: Committee): Code {
+  const content = contentOf(text);
+  const [, isCard, digits] = /^(card=)?(\d+)$/.exec(content) ?? [];
+  if (digits === undefined) return parseLink(text, committee);
+  if (digits.length === CARD_DIGITS) {
+    return { kind: 'card', digits, serial: digits.slice(0, SERIAL_DIGITS) };
+  }
+  if (isCard) throw invalid('the card code is damaged');
+  return { kind: 'order', order: parseOrderCode(digits) };
+}
+
+function contentOf(text: string): string {
+  if (text.length > CHARACTERS_MAX) throw invalid('the text is too long');
+  return withoutGaps(text).replace(/^(?:https?:\/\/[^#]*|\/[^#]*)?#/i, '');
+}
+
 function parseWatch(value: string, committee: Committee): Link {
   const [payee = '', ...secrets] = value.split(READ_KEY_FIELD);
   const address = parsePayee(payee);
@@ -60,16 +86,20 @@ function parseWatch(value: string, committee: Committee): Link {
 }
 
 /** Returns the URL of a link. `path` overrides the page that normally opens this kind of link. */
-export function formatLink(origin: string, link: Link, path: string = defaultPath(link)): string {
+export function formatLink(
+  origin: string,
+  link: Link | Omit<CardLink, 'serial'>,
+  path: string = defaultPath(link),
+): string {
   return `${origin.replace(/\/$/, '')}${path}#${fragment(link)}`;
 }
 
-function defaultPath({ kind }: Link): string {
+function defaultPath({ kind }: Pick<Code, 'kind'>): string {
   if (kind === 'watch') return '/till';
   return kind === 'login' ? '/desk' : '/';
 }
 
-function fragment(link: Link): string {
+function fragment(link: Link | Omit<CardLink, 'serial'>): string {
   switch (link.kind) {
     case 'request':
       return link.request.toString();
@@ -82,6 +112,8 @@ function fragment(link: Link): string {
       return `watch=${formatAddress(link.address)}${link.readKey ? READ_KEY_FIELD + toBase64Url(link.readKey.toBytes()) : ''}`;
     case 'login':
       return `login=${link.code}`;
+    case 'card':
+      return `card=${link.digits}`;
   }
 }
 

@@ -1,16 +1,19 @@
 import type { Relay } from '../net/relay.js';
 import {
+  type AnyCertificate,
   type Committee,
   equalBytes,
   formatAddress,
   parseOrderId,
   type PaymentRequest,
   type ReadKey,
+  type TransferOrder,
 } from '../protocol/index.js';
 import { ArrivalWatch } from './arrival-watch.js';
 import { CommitteeFollower } from './committee-follower.js';
 import { Context } from './context.js';
 import { HistorySync } from './history-sync.js';
+import { submitOrder } from './payee.js';
 import { readAccount } from './quorum-read.js';
 import { StateCache } from './state-cache.js';
 import type { WalletStore } from './store.js';
@@ -22,6 +25,7 @@ import type {
   ClientOptions,
   HistoryEntry,
   KnownState,
+  SubmitResult,
   SyncResult,
   WatchOptions,
 } from './types.js';
@@ -116,9 +120,7 @@ export class Account {
 
   /** Finds out whether one of this account's payment requests has been paid. */
   async check(request: PaymentRequest): Promise<CheckResult> {
-    if (!equalBytes(request.payee, this.publicKey)) {
-      throw new RangeError('the request is for another account: check it with that account');
-    }
+    this.requireOwn(request);
     const { ledger } = this.context;
     const lookUp = (): CheckResult | undefined => {
       const payments = ledger
@@ -134,6 +136,30 @@ export class Account {
     if (known?.status === 'paid') return known;
     const { proven } = await this.sync();
     return lookUp() ?? { status: proven ? 'notPaid' : 'unknown' };
+  }
+
+  /**
+   * Collects the votes for an order that a payer has shown, and confirms it. It delivers any valid
+   * order, because that order blocks the payer's later ones. Repeating it is safe.
+   */
+  async submitOrder(order: TransferOrder, request?: PaymentRequest): Promise<SubmitResult> {
+    if (request !== undefined) this.requireOwn(request);
+    return submitOrder(this.context, order, request, this.sync);
+  }
+
+  /**
+   * Verifies and stores a certificate from an untrusted source.
+   *
+   * @returns the payment, or undefined unless it is proven to pay this account
+   */
+  async acceptCertificate(certificate: AnyCertificate): Promise<HistoryEntry | undefined> {
+    const { ledger } = this.context;
+    const { epoch, order } = certificate;
+    await ledger.load();
+    if (order.kind === 'thaw' || !ledger.isReceived(order)) return undefined;
+    // Only the current authorities can vouch for a certificate of another epoch.
+    if (!(await ledger.accept(certificate)) && epoch !== this.committee.epoch) await this.sync();
+    return ledger.has(order) ? ledger.entry(order) : undefined;
   }
 
   /** Keeps the account in sync and reports changes. Returns a function that stops watching. */
@@ -164,6 +190,12 @@ export class Account {
   protected refreshWatchers(): void {
     if (this.listeners.size === 0) return;
     this.sync().catch((error: unknown) => this.emit({ type: 'error', error }));
+  }
+
+  private requireOwn(request: PaymentRequest): void {
+    if (!equalBytes(request.payee, this.publicKey)) {
+      throw new RangeError('the request is for another account: check it with that account');
+    }
   }
 
   private emit(event: AccountEvent): void {

@@ -109,6 +109,23 @@ export type CheckResult =
   | { readonly status: 'notPaid' }
   | { readonly status: 'unknown' };
 
+/** What became of an order that a payer has shown. */
+export type SubmitResult =
+  /** Its certificate is in the store, and it pays the request. */
+  | { readonly status: 'paid'; readonly payment: HistoryEntry }
+  /** It does not pay the request, and no longer blocks its payer. `payment` is set if it paid this account. */
+  | { readonly status: 'otherSale'; readonly payment?: HistoryEntry }
+  /** The payer must show their earlier orders first. Submit those too, oldest first. */
+  | { readonly status: 'earlierOrderMissing' }
+  /** It is not paid. A validly signed order may still be paid later, for example after a top-up. */
+  | {
+      readonly status: 'refused';
+      readonly code: 'badSignature' | 'insufficientFunds' | 'superseded' | 'frozen' | 'rejected';
+      readonly error?: ErrorCode;
+    }
+  /** It may or may not be paid. Submit it again, and do not ask for a second payment. */
+  | { readonly status: 'unknown' };
+
 export interface Transfer {
   /** An address or a public key. */
   readonly to: string | Uint8Array;

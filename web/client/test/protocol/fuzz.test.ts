@@ -2,6 +2,7 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { describe, expect, test } from 'vitest';
 import {
+  type Code,
   Committee,
   decode,
   decodeCertificate,
@@ -11,16 +12,19 @@ import {
   formatAmount,
   formatIban,
   formatLink,
+  formatOrderCode,
   formatReceipt,
   InputError,
   parseAddress,
   parseAmount,
+  parseCode,
   parseIban,
   parseLink,
   parseReceipt,
   toHex,
   utf8ToBytes,
   verifyCertificate,
+  verifyOrder,
   verifyStalls,
   ReadKey,
 } from '../../src/protocol/index.js';
@@ -75,6 +79,10 @@ function fuzzText<T>(
     const value = attempt(() => parse(mutant.join('')));
     if (!(value instanceof InputError)) expect(parse(format(value))).toEqual(value);
   }
+}
+
+function formatCode(code: Code): string {
+  return code.kind === 'order' ? formatOrderCode(code.order) : formatLink('', code);
 }
 
 describe(`MESHPAY_SEED=${seed}`, () => {
@@ -141,6 +149,31 @@ describe(`MESHPAY_SEED=${seed}`, () => {
       (text) => parseLink(text, committee),
       (value) => formatLink('', value),
     );
+  });
+
+  test('card', () => {
+    const digits = '1234567'.repeat(6);
+    const link = formatLink('https://pay.example.org', { kind: 'card', digits });
+    const card = { kind: 'card', digits, serial: '123456712345' };
+    expect([link, digits].map((text) => parseCode(text, committee))).toEqual([card, card]);
+    expect(() => parseLink(link, committee)).toThrow(InputError);
+    fuzzText(link, (text) => parseCode(text, committee), formatCode);
+  });
+
+  test('an order code has one spelling, and no mutant verifies', () => {
+    const { order } = golden('transfer-request', 'transferRequest');
+    const original = formatOrderCode(order);
+    expect(original).toMatch(/^1\d{415}$/);
+    expect(parseCode(original, committee)).toEqual({ kind: 'order', order });
+    for (const text of [`2${original.slice(1)}`, `1${'9'.repeat(415)}`, `card=${original}`]) {
+      expect(() => parseCode(text, committee)).toThrow(InputError);
+    }
+    for (const mutant of mutants([...original], SPECIAL_TEXT)) {
+      const code = attempt(() => parseCode(mutant.join(''), committee));
+      if (code instanceof InputError || code.kind !== 'order') continue;
+      expect(formatOrderCode(code.order)).toBe(mutant.join('').replace(/\D/g, ''));
+      expect(verifyOrder(committee, code.order)).toBe(formatOrderCode(code.order) === original);
+    }
   });
 
   test('address', () => fuzzText(address, parseAddress, formatAddress));

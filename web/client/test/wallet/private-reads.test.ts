@@ -1,52 +1,13 @@
 import { expect, test } from 'vitest';
 import * as p from '../../src/index.js';
 import { keyOf } from '../links.js';
-import { error } from './simulated-authority.js';
+import { makePrivate } from './private-relay.js';
 import { USD, World } from './world.js';
 
 const payee = keyOf(99);
 const transfer = { to: payee.publicKey, token: USD, amount: 10n };
 const countOf = (world: World, type: p.MessageType): number =>
   world.requests.filter((request) => request.type === type).length;
-
-/** Makes the relay serve an account only after a proof. Returns a function that restarts it. */
-function makePrivate(
-  world: World,
-  isLost: (request: p.Message) => boolean = () => false,
-): () => void {
-  const proven = new Set<string>();
-  let challenge = p.randomBytes(32);
-  const isValid = ({
-    account,
-    readKey,
-    grant,
-    signature,
-  }: p.MessageOf<'proofRequest'>): boolean => {
-    const body = p.concatBytes(challenge, account, p.utf8ToBytes('http://relay'));
-    return (
-      p.verify(account, world.genesis.signedMessage('read key', readKey), grant) &&
-      p.verify(readKey, world.genesis.signedMessage('read', body), signature)
-    );
-  };
-  world.intercept = ({ request, forward, reply }) => {
-    if (isLost(request)) return;
-    if (request.type === 'challengeRequest') return reply({ type: 'challengeResponse', challenge });
-    if (request.type === 'proofRequest') {
-      if (!isValid(request)) return reply(error('BAD_SIGNATURE'));
-      proven.add(p.toHex(request.account));
-      return reply({ type: 'proofResponse' });
-    }
-    if ('account' in request && !proven.has(p.toHex(request.account))) {
-      return reply(error('UNSUPPORTED', p.WITHHELD));
-    }
-    forward();
-  };
-  return () => {
-    proven.clear();
-    challenge = p.randomBytes(32);
-    world.restartRelay();
-  };
-}
 
 test('a wallet sends no proof to a web node with public reads', async () => {
   const world = new World();

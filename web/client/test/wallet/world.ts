@@ -233,6 +233,13 @@ export class World {
     return device;
   }
 
+  /** A watch-only terminal of the key's account. */
+  till(key: p.SigningKey): p.Account {
+    const { relay, wallet } = this.device(key);
+    const options = { readKey: wallet.readKey };
+    return new p.Account(this.genesis, relay, new p.MemoryStore(), key.publicKey, options);
+  }
+
   /** Whether some store accepted the order. */
   wasStored(order: p.Order): boolean {
     return this.storedOrders.has(p.toHex(order.bytes));
