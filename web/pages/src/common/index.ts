@@ -9,7 +9,7 @@ export { DefaultBack } from './back.js';
 export { useOnline, useRelay, useResume } from './connection.js';
 export { download } from './download.js';
 export { useFormat, type Format } from './format.js';
-export { defineText, useLanguage, useLocale, type Language } from './i18n.js';
+export { defineText, useLanguage, useLocale } from './i18n.js';
 export { openLink, pageUrl, useLink } from './links.js';
 export { BackupScreen } from './onboarding/Backup.js';
 export { RemoveKeyScreen } from './onboarding/Remove.js';

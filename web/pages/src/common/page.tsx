@@ -4,7 +4,7 @@ import { useEffect, useErrorBoundary, useLayoutEffect, useRef, useState } from '
 import { chainNews } from './account.js';
 import { startBackGesture } from './back.js';
 import { startConnections, useConnectionState, useResume } from './connection.js';
-import { setLanguage, useLanguage } from './i18n.js';
+import { startLanguage, useTranslation, type LanguageFile } from './i18n.js';
 import { startLinkIntake } from './links.js';
 import { Observable, useObservable } from './observable.js';
 import {
@@ -20,12 +20,19 @@ import { startTapGuard } from './tap-guard.js';
 import { useText } from './text.js';
 import { Button } from './ui/Button.js';
 import { Notice, Outcome, Spinner } from './ui/feedback.js';
+import { LanguagePicker } from './ui/LanguagePicker.js';
 import { Screen } from './ui/Screen.js';
 
 const unhandledFailure = new Observable(false);
 
+interface PageOptions {
+  relay?: boolean;
+  /** The languages that the page speaks besides English and German. */
+  languages?: readonly LanguageFile[];
+}
+
 /** Starts a page. `app` renders once the site's settings are known. */
-export function startPage(app: VNode, { relay = true }: { relay?: boolean } = {}): void {
+export function startPage(app: VNode, { relay = true, languages = [] }: PageOptions = {}): void {
   startLinkIntake();
   startBackGesture();
   startTapGuard();
@@ -33,7 +40,7 @@ export function startPage(app: VNode, { relay = true }: { relay?: boolean } = {}
   addEventListener('unhandledrejection', () => unhandledFailure.set(true));
   const root = document.getElementById('app');
   if (!root) throw new Error('the page has no element with the id "app"');
-  render(<Page relay={relay}>{app}</Page>, root);
+  void startLanguage(languages).then(() => render(<Page relay={relay}>{app}</Page>, root));
   // Insecure origins have no service worker. Without one, the page only needs a connection to open.
   addEventListener('load', () => {
     navigator.serviceWorker?.register('/sw.js').catch(console.warn);
@@ -135,29 +142,29 @@ function Page({ relay, children }: { relay: boolean; children: ComponentChildren
 
 function Header({ site, relay }: { site?: Site; relay: boolean }): VNode {
   const t = useText();
-  const language = useLanguage();
-  const other = language === 'en' ? 'de' : 'en';
+  const { tag, direction, machineTranslated } = useTranslation();
   const connection = useConnectionState();
   const failed = useObservable(unhandledFailure);
   useLayoutEffect(() => {
-    document.documentElement.lang = language;
-  }, [language]);
+    Object.assign(document.documentElement, { lang: tag, dir: direction });
+  }, [tag, direction]);
 
   return (
     <header>
       {/* The origin counts too: a node cannot hide plain HTTP by denying it in site.json. */}
       {(site?.demo || !isSecureContext) && <p class="banner">{t.demo}</p>}
       <div class="top-bar">
-        <span class="top-bar-name">{site?.name}</span>
+        <span class="top-bar-name">
+          <bdi>{site?.name}</bdi>
+        </span>
         {relay && (
           <span class={`connection connection-${connection}`} role="status">
             {t[connection]}
           </span>
         )}
-        <button type="button" lang={other} onClick={() => setLanguage(other)}>
-          {t.otherLanguage}
-        </button>
+        <LanguagePicker />
       </div>
+      {machineTranslated && <p class="translation-note">{t.machineTranslated}</p>}
       <div aria-live="polite">
         {site && connection === 'offline' && <p class="banner">{t.offlineHelp}</p>}
       </div>

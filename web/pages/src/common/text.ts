@@ -2,6 +2,7 @@ import { defineText } from './i18n.js';
 
 /** The words of the shared components and of the page frame. */
 export const useText = defineText(
+  'common',
   {
     back: 'Back',
     loading: 'Loading…',
@@ -19,8 +20,8 @@ export const useText = defineText(
     ambiguous:
       'This could mean thousands or decimals. Enter thousands without a separator, such as 1000.',
     ambiguousDecimals: 'If you mean decimals, add a 0 at the end.',
-    decimals: (count: number) =>
-      count === 0 ? 'Enter a whole number.' : `Enter at most ${count} decimal places.`,
+    wholeNumber: 'Enter a whole number.',
+    decimals: (count: number) => `Enter at most ${count} decimal places.`,
     zero: 'Enter an amount above zero.',
     large: 'This amount is too large.',
     verified: 'Verified stall',
@@ -31,7 +32,8 @@ export const useText = defineText(
     offlineHelp:
       'No connection. Join the site’s Wi-Fi. If that does not help, turn off mobile data.',
     demo: 'Demo mode: not secure. Do not use real money.',
-    otherLanguage: 'Deutsch',
+    language: 'Language',
+    machineTranslated: 'Machine translation. It may contain mistakes.',
     camera: 'Camera view',
     aim: 'Point the camera at the QR code.',
     cameraInsecure: 'The live camera is not available here. Take a photo of the code instead.',
@@ -76,10 +78,8 @@ export const useText = defineText(
     ambiguous:
       'Das kann Tausender oder Nachkommastellen bedeuten. Geben Sie Tausender ohne Trennzeichen ein, etwa 1000.',
     ambiguousDecimals: 'Wenn Sie Nachkommastellen meinen, hängen Sie eine 0 an.',
-    decimals: (count) =>
-      count === 0
-        ? 'Geben Sie eine ganze Zahl ein.'
-        : `Geben Sie höchstens ${count} Nachkommastellen ein.`,
+    wholeNumber: 'Geben Sie eine ganze Zahl ein.',
+    decimals: (count) => `Geben Sie höchstens ${count} Nachkommastellen ein.`,
     zero: 'Geben Sie einen Betrag über null ein.',
     large: 'Dieser Betrag ist zu groß.',
     verified: 'Geprüfter Stand',
@@ -90,7 +90,8 @@ export const useText = defineText(
     offlineHelp:
       'Keine Verbindung. Nutzen Sie das WLAN vor Ort. Hilft das nicht, schalten Sie mobile Daten aus.',
     demo: 'Demo-Modus: nicht sicher. Kein echtes Geld verwenden.',
-    otherLanguage: 'English',
+    language: 'Sprache',
+    machineTranslated: 'Maschinelle Übersetzung. Sie kann Fehler enthalten.',
     camera: 'Kamerabild',
     aim: 'Richten Sie die Kamera auf den QR-Code.',
     cameraInsecure:

@@ -6,6 +6,7 @@ import { Notice, defineText, useSite } from '../common/index.js';
 export type Failure = RefusalCode | 'storage';
 
 const useText = defineText(
+  'failure',
   {
     refused: 'No money was moved.',
     storage:

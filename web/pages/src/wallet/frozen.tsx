@@ -6,6 +6,7 @@ import { HOME, type ScreenProps } from './navigation.js';
 import type * as Unfreeze from './unfreeze.js';
 
 const useText = defineText(
+  'frozen',
   {
     frozen:
       'This wallet is frozen, because two devices paid from it at the same time. It can pay again once you unfreeze it.',

@@ -19,6 +19,7 @@ import { HOME, type ScreenProps } from './navigation.js';
 const ENTRIES_PER_PAGE = 50;
 
 const useText = defineText(
+  'history',
   {
     title: 'History',
     empty: 'No payments yet.',

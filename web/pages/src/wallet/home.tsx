@@ -21,6 +21,7 @@ import { useEnding } from './sales-ended.js';
 const RECENT_ENTRIES = 3;
 
 const useText = defineText(
+  'home',
   {
     title: 'Wallet',
     balance: 'Balance',

@@ -22,6 +22,7 @@ import { type ListedOrder, orderMillis, useOrderTitle } from './history.js';
 import { HOME, type OrderOrigin, type ScreenProps } from './navigation.js';
 
 const useText = defineText(
+  'order',
   {
     paid: 'Paid',
     repeated: 'Already paid',

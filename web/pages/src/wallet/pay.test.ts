@@ -15,7 +15,7 @@ vi.mock('../common/index.js', () => ({
   Money: null,
   Notice: null,
   Party: null,
-  defineText: (english: unknown) => () => english,
+  defineText: (_section: string, english: unknown) => () => english,
   useFormat: () => ({ money: String }),
   useStallName: () => () => undefined,
 }));

@@ -33,6 +33,7 @@ import { currentBalance } from './account-view.js';
 const REPETITION_WINDOW_MILLIS = 5 * 60_000;
 
 const useText = defineText(
+  'pay',
   {
     amountTitle: 'Enter the amount',
     amount: 'Amount',

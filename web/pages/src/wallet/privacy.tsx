@@ -2,6 +2,7 @@ import type { VNode } from 'preact';
 import { defineText, useSite } from '../common/index.js';
 
 const useText = defineText(
+  'privacy',
   {
     private:
       'Other visitors cannot look up your balance or payments. The organisers, and anyone they give access to their network, can see them.',

@@ -18,6 +18,7 @@ import { HOME, type ScreenProps } from './navigation.js';
 const ARRIVALS_SHOWN_MAX = 3;
 
 const useText = defineText(
+  'receive',
   {
     title: 'Top up or receive',
     hint: 'Show this code at the desk to top up, or to someone who wants to pay you.',

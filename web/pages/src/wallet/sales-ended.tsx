@@ -6,6 +6,7 @@ import { stallRequests } from '../common/stall-name.js';
 import { HOME, type Navigate } from './navigation.js';
 
 const useText = defineText(
+  'salesEnded',
   {
     ended: 'Sales have ended',
     endedHelp: 'The stalls no longer take payments. Withdraw the money that you have left.',

@@ -3,6 +3,7 @@ import { Button, Notice, Scanner, Screen, defineText, openLink } from '../common
 import { HOME, type LinkProblem, type Navigate } from './navigation.js';
 
 const useText = defineText(
+  'scan',
   {
     title: 'Scan a code',
     badTitle: 'Cannot use this code',

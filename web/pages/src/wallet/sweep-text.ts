@@ -2,6 +2,7 @@ import { defineText } from '../common/index.js';
 
 /** Replaces the voucher screen's words when the money comes from a recovery card, such as a till's. */
 export const useSweepText = defineText(
+  'sweep',
   {
     title: 'Move money to this wallet',
     checking: 'Checking the other wallet…',

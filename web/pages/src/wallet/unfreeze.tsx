@@ -19,6 +19,7 @@ import { orderMillis } from './history.js';
 import { HOME, type ScreenProps } from './navigation.js';
 
 const useText = defineText(
+  'unfreeze',
   {
     title: 'Unfreeze wallet',
     checking: 'Looking for the conflicting payments…',

@@ -26,6 +26,7 @@ import { HOME, type ScreenProps } from './navigation.js';
 import { useSweepText } from './sweep-text.js';
 
 const useText = defineText(
+  'voucher',
   {
     title: 'Redeem voucher',
     checking: 'Checking the voucher…',

@@ -27,6 +27,7 @@ import { currentBalance } from './account-view.js';
 import { HOLDER_CHARACTERS_MAX, bankRecipient } from './withdrawal-recipient.js';
 
 const useText = defineText(
+  'withdraw',
   {
     title: 'Withdraw',
     cash: 'Cash at the desk',

@@ -1,6 +1,7 @@
 import { defineText } from '../i18n.js';
 
 export const useOnboardingText = defineText(
+  'onboarding',
   {
     walletTitle: 'Pay with your phone',
     walletIntro:

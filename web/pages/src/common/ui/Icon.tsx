@@ -14,6 +14,7 @@ const PATHS = {
   delete: 'M9 5h12v14H9l-6-7zM12 9.5l5 5M17 9.5l-5 5',
   download: 'M12 4v11M7 10l5 5 5-5M4 20h16',
   forward: 'M9 5l7 7-7 7',
+  globe: `${CIRCLE}M3 12h18M12 3c-5 5-5 13 0 18 5-5 5-13 0-18`,
   help: 'M8.5 9a3.5 3.5 0 1 1 5.2 3c-1.1.7-1.7 1.3-1.7 2.5M12 18.5v.01',
   history: 'M4 6h16M4 12h16M4 18h10',
   info: `${CIRCLE}M12 11v5M12 8v.01`,
@@ -30,10 +31,24 @@ const PATHS = {
 
 export type IconName = keyof typeof PATHS;
 
+/** These point along the line of text, so a right-to-left page mirrors them. */
+const DIRECTIONAL: readonly IconName[] = [
+  'back',
+  'forward',
+  'history',
+  'receive',
+  'refund',
+  'send',
+];
+
 /** A decorative icon; the text beside it carries the meaning. */
 export function Icon({ name }: { name: IconName }): VNode {
   return (
-    <svg class="icon" viewBox="0 0 24 24" aria-hidden="true">
+    <svg
+      class={DIRECTIONAL.includes(name) ? 'icon icon-directional' : 'icon'}
+      viewBox="0 0 24 24"
+      aria-hidden="true"
+    >
       <path d={PATHS[name]} />
     </svg>
   );

@@ -20,6 +20,7 @@ export interface TextFieldProps {
 }
 
 const VERBATIM = {
+  dir: 'ltr',
   autocomplete: 'off',
   autocapitalize: 'none',
   spellcheck: false,
@@ -35,6 +36,7 @@ export function TextField(props: TextFieldProps): VNode {
     value,
     inputMode,
     maxLength,
+    dir: 'auto' as const,
     placeholder: props.compact ? label : undefined,
     'aria-invalid': Boolean(error),
     'aria-describedby': `${id}-note`,

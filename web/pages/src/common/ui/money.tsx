@@ -2,7 +2,6 @@ import type { VNode } from 'preact';
 import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import {
   decimalSeparator,
-  formatMoney,
   formatNumber,
   formatTypedAmount,
   keypadEntry,
@@ -13,6 +12,7 @@ import {
   type AmountProblem,
   type Denomination,
 } from '../amounts.js';
+import { useFormat } from '../format.js';
 import { useLocale } from '../i18n.js';
 import { useText } from '../text.js';
 import { TextField } from './fields.js';
@@ -59,6 +59,7 @@ export function AmountField(props: AmountProps & { label: string; initial?: bigi
   const { label, token, initial, onChange } = props;
   const t = useText();
   const locale = useLocale();
+  const format = useFormat();
   const [typed, setTyped] = useState(
     initial ? formatTypedAmount(initial, token.decimals, locale) : '',
   );
@@ -71,7 +72,7 @@ export function AmountField(props: AmountProps & { label: string; initial?: bigi
     zero: undefined,
     malformed: t.malformed(formatNumber(125n, Math.min(token.decimals, 1), locale)),
     ambiguous: token.decimals < 3 ? t.ambiguous : `${t.ambiguous} ${t.ambiguousDecimals}`,
-    decimals: t.decimals(token.decimals),
+    decimals: token.decimals === 0 ? t.wholeNumber : t.decimals(token.decimals),
     large: t.large,
   };
   const valid = typeof parsed === 'bigint';
@@ -84,7 +85,7 @@ export function AmountField(props: AmountProps & { label: string; initial?: bigi
       inputMode="decimal"
       maxLength={TYPED_CHARACTERS_MAX}
       verbatim
-      hint={valid ? formatMoney(parsed, token, locale) : parsed === 'zero' ? t.zero : undefined}
+      hint={valid ? format.money(parsed, token) : parsed === 'zero' ? t.zero : undefined}
       error={valid ? undefined : errors[parsed]}
     />
   );
@@ -116,7 +117,7 @@ export function Keypad(props: AmountProps & { initial?: bigint }): VNode {
   const shown = entry.replace('.', separator) || '0';
   const labels: Record<string, string> = { '.': t.decimalSeparator, delete: t.deleteDigit };
   return (
-    <div class="keypad">
+    <div class="keypad" dir="ltr">
       <output class={largeClass(shown)} aria-label={t.amount}>
         {shown} <span class="money-symbol">{token.symbol}</span>
       </output>

@@ -1,0 +1,20 @@
+import type { LanguageFile } from './i18n.js';
+
+// The files are Java resources too, for printed cards. Vite needs the patterns as literals.
+// The query makes the names separate modules, so that the texts stay out of the first load.
+const names = import.meta.glob<string>(
+  ['../../../src/main/resources/io/meshpay/web/languages/*.json', '!**/{en,de}.json'],
+  { eager: true, import: 'name', query: '?name' },
+);
+const loaders = import.meta.glob<Awaited<ReturnType<LanguageFile['load']>>>(
+  ['../../../src/main/resources/io/meshpay/web/languages/*.json', '!**/{en,de}.json'],
+  { import: 'default' },
+);
+
+/** The wallet's languages besides English and German. */
+export const LANGUAGE_FILES: readonly LanguageFile[] = Object.entries(loaders).map(
+  ([path, load]) => {
+    const tag = path.slice(path.lastIndexOf('/') + 1, -'.json'.length);
+    return { tag, name: names[path] ?? tag, load };
+  },
+);

@@ -1,0 +1,110 @@
+package io.meshpay.web.languages;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The texts for printing in one language: the section "print" of the resource {@code TAG.json}. */
+public final class Language {
+  private static final String ENGLISH = "en";
+  private static final String SUFFIX = ".json";
+  private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\d)}");
+
+  private final String tag;
+  private final JsonNode file;
+
+  private Language(String tag) {
+    this.tag = tag;
+    try (InputStream in = Language.class.getResourceAsStream(tag + SUFFIX)) {
+      file = JsonMapper.shared().readTree(in);
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot read the language file " + tag + SUFFIX, e);
+    }
+  }
+
+  /**
+   * Returns the language with a BCP 47 tag, such as "ar".
+   *
+   * @throws IllegalArgumentException if it has no file
+   */
+  public static Language of(String tag) {
+    List<String> known = tags();
+    if (!known.contains(tag)) {
+      throw new IllegalArgumentException(
+          "unknown language \"" + tag + "\": use one of " + String.join(", ", known));
+    }
+    return new Language(tag);
+  }
+
+  /** Returns the tags of all language files, sorted. */
+  public static List<String> tags() {
+    Path classes =
+        Path.of(
+            URI.create(
+                Language.class.getProtectionDomain().getCodeSource().getLocation().toString()));
+    String directory = Language.class.getPackageName().replace('.', '/');
+    try (FileSystem jar = Files.isDirectory(classes) ? null : FileSystems.newFileSystem(classes);
+        Stream<Path> files =
+            Files.list(jar == null ? classes.resolve(directory) : jar.getPath(directory))) {
+      return files
+          .map(path -> path.getFileName().toString())
+          .filter(name -> name.endsWith(SUFFIX))
+          .map(name -> name.substring(0, name.length() - SUFFIX.length()))
+          .sorted()
+          .toList();
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot list the language files in " + classes, e);
+    }
+  }
+
+  public String tag() {
+    return tag;
+  }
+
+  /** Returns the language's name for itself. */
+  public String name() {
+    return file.required("name").asString();
+  }
+
+  /** Returns "ltr" or "rtl", as HTML's {@code dir} attribute takes it. */
+  public String direction() {
+    return file.required("direction").asString();
+  }
+
+  public boolean machineTranslated() {
+    return file.required("machineTranslated").asBoolean();
+  }
+
+  /**
+   * Returns plain text, in English if this language lacks it. The values replace {0}, {1} and so
+   * on. A right-to-left text isolates them, so that their signs and digit groups keep their order
+   * (Unicode Standard Annex 9).
+   */
+  public String text(String key, Object... values) {
+    JsonNode template = file.path("texts").path("print").get(key);
+    if (template == null) {
+      if (tag.equals(ENGLISH)) {
+        throw new IllegalArgumentException("en.json has no printed text \"" + key + "\"");
+      }
+      return new Language(ENGLISH).text(key, values);
+    }
+    String format = direction().equals("rtl") ? "\u2068%s\u2069" : "%s";
+    return PLACEHOLDER
+        .matcher(template.asString())
+        .replaceAll(
+            match ->
+                Matcher.quoteReplacement(
+                    format.formatted(values[Integer.parseInt(match.group(1))])));
+  }
+}
