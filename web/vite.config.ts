@@ -24,6 +24,19 @@ const content = (output: Output): string | Uint8Array =>
 
 const gzip = (data: string | Uint8Array): Buffer => gzipSync(data, { level: 9 });
 
+/** Makes TAG.json?name a module with only the language's name, so that its texts load on demand. */
+function languageName(): Plugin {
+  return {
+    name: 'meshpay-language-name',
+    enforce: 'pre',
+    load(id) {
+      if (!id.endsWith('.json?name')) return undefined;
+      const file = readFileSync(id.slice(0, -'?name'.length), 'utf8');
+      return `export const name = ${JSON.stringify((JSON.parse(file) as { name: string }).name)};`;
+    },
+  };
+}
+
 /** Emits sw.js with the URLs of this build and a version that changes with any of their bytes. */
 function serviceWorker(): Plugin {
   return {
@@ -81,7 +94,7 @@ export default defineConfig({
   root: path('pages'),
   cacheDir: path('target/vite'),
   resolve: { alias: [{ find: /^@meshpay\/client$/, replacement: path('client/src/index.ts') }] },
-  plugins: [serviceWorker(), precompress()],
+  plugins: [languageName(), serviceWorker(), precompress()],
   build: {
     outDir: path('target/pages'),
     emptyOutDir: true,

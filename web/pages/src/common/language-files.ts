@@ -1,7 +1,7 @@
 import type { LanguageFile } from './i18n.js';
 
 // The files are Java resources too, for printed cards. Vite needs the patterns as literals.
-// The query makes the names separate modules, so that the texts stay out of the first load.
+// vite.config.ts implements the query.
 const names = import.meta.glob<string>(
   ['../../../src/main/resources/io/meshpay/web/languages/*.json', '!**/{en,de}.json'],
   { eager: true, import: 'name', query: '?name' },
