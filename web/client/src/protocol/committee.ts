@@ -22,6 +22,7 @@ const GENESIS_DOMAINS = [
   'settle',
   'void',
   'stall',
+  'prices',
   'read key',
   'read',
 ] as const;

@@ -28,8 +28,10 @@ record PlanImport(SitePlan plan, HeldKeys keys, ActionLog actions) {
         actions.change(CALLER, SiteAction.REMOVE_STALL, each.with(Status.REMOVED), "");
       }
     }
+    PriceLists prices = new PriceLists(actions);
     for (PlannedStall each : plan.stalls()) {
       importTerminals(importSettings(each), each.terminals());
+      prices.importPlan(CALLER, each.id(), each.products());
     }
     renameNamesakes();
   }

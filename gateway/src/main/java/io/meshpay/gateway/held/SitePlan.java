@@ -62,14 +62,26 @@ public record SitePlan(
           "a stall has at most " + HeldStall.TERMINALS_MAX + " tills");
       products = copy(products);
       terminals = copy(terminals);
+      require(
+          products.stream().map(Product::name).distinct().count() == products.size(),
+          "the stall " + id + " has two products of one name");
     }
   }
 
-  /** An entry of a stall's price list. */
-  public record Product(String name, long priceUnits) {
+  /**
+   * An entry of a stall's price list.
+   *
+   * @param depositUnits is charged on top of the price, and returned for the cup or bottle
+   */
+  public record Product(String name, long priceUnits, long depositUnits) {
     public Product {
       name = StallName.normalize(name, "product name");
       require(priceUnits >= 0, "invalid price: it must not be negative");
+      require(depositUnits >= 0, "invalid deposit: it must not be negative");
+    }
+
+    public Product(String name, long priceUnits) {
+      this(name, priceUnits, 0);
     }
   }
 
@@ -135,14 +147,6 @@ public record SitePlan(
 
   public BusinessDays businessDays() {
     return new BusinessDays(timeZone, businessDayStart);
-  }
-
-  /** Returns the price list of a stall; empty if the plan does not have the stall. */
-  public List<Product> products(String stallId) {
-    return stalls.stream()
-        .filter(each -> each.id().equals(stallId))
-        .flatMap(each -> each.products().stream())
-        .toList();
   }
 
   private static <T> List<T> copy(List<T> list) {

@@ -15,7 +15,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The console's operations on stalls and terminals. None needs a quorum. */
+/** The console's operations on stalls, their price lists and terminals. None needs a quorum. */
 final class StallOperations {
   private static final int ACTIONS_DEFAULT = 100;
   private static final int ACTIONS_MAX = 500;
@@ -31,10 +31,12 @@ final class StallOperations {
 
   private final HeldSite site;
   private final ActionLog actions;
+  private final PriceLists prices;
 
   StallOperations(HeldSite site) {
     this.site = site;
     actions = site.actions();
+    prices = new PriceLists(actions);
   }
 
   void register(SiteOperations operations) {
@@ -44,6 +46,8 @@ final class StallOperations {
         .console("add-stall", serialized(this::addStall))
         .console("edit-stall", serialized(this::editStall))
         .console("revoke-stall", serialized(this::revokeStall))
+        .console("price-list", this::priceList)
+        .console("edit-product", serialized(this::editProduct))
         .console("add-terminal", serialized(this::addTerminal))
         .console("revoke-terminal", serialized(this::revokeTerminal))
         .console("end-sales", serialized(this::endSales))
@@ -93,12 +97,20 @@ final class StallOperations {
               .put("action", each.action())
               .put("stallId", each.stallId())
               .put("subject", stall == null ? "" : stall.name())
-              .put("details", each.action().equals(SiteAction.OPEN_SITE) ? "" : each.details());
+              .put("details", details(each));
       if (each.units() > 0) {
         entry.put("units", Long.toString(each.units()));
       }
     }
     return json;
+  }
+
+  private static String details(SiteAction action) {
+    return switch (action.action()) {
+      case SiteAction.OPEN_SITE -> "";
+      case PriceLists.ACTION -> PriceLists.changesIn(action);
+      default -> action.details();
+    };
   }
 
   private ObjectNode addStall(SiteRequest request, SiteState state)
@@ -146,6 +158,29 @@ final class StallOperations {
           "STALL_CLOSED", "enter this stall's fee and payee first, so that it can be paid out");
     }
     return change(request, SiteAction.REVOKE_STALL, known, known.with(Status.REVOKED), "");
+  }
+
+  private ObjectNode priceList(SiteRequest request) throws SiteRefusal, LedgerException {
+    return prices.current(site.state().stall(request.text("stallId")).id()).toJson();
+  }
+
+  private ObjectNode editProduct(SiteRequest request, SiteState state)
+      throws SiteRefusal, LedgerException {
+    return prices
+        .edit(
+            request.caller(),
+            state.stall(request.text("stallId")).id(),
+            request.has("before") ? product(request.object("before")) : null,
+            request.has("after") ? product(request.object("after")) : null,
+            request.has("position")
+                ? (int) request.number("position", 0, SitePlan.PRODUCTS_MAX)
+                : null)
+        .toJson();
+  }
+
+  static SitePlan.Product product(SiteRequest fields) {
+    return new SitePlan.Product(
+        fields.text("name"), fields.units("priceUnits"), fields.units("depositUnits"));
   }
 
   private ObjectNode addTerminal(SiteRequest request, SiteState state)

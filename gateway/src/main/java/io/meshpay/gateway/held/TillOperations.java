@@ -18,18 +18,20 @@ final class TillOperations {
   private final TillLogins logins;
   private final Committee committee;
   private final Signer gateway;
+  private final PriceLists prices;
 
   /** The last signed name of each stall, because every web node polls all of them. */
   private final Map<String, ObjectNode> signedNames = new ConcurrentHashMap<>();
 
   /**
-   * @param committee of any epoch, because names and read keys are signed for the genesis
+   * @param committee of any epoch, because names, prices and read keys are signed for the genesis
    */
   TillOperations(HeldSite site, TillLogins logins, Committee committee, Signer gateway) {
     this.site = site;
     this.logins = logins;
     this.committee = committee;
     this.gateway = gateway;
+    prices = new PriceLists(site.actions());
   }
 
   ObjectNode login(SiteRequest request) throws SiteRefusal, LedgerException {
@@ -38,7 +40,7 @@ final class TillOperations {
     ObjectNode json = HeldJson.object();
     json.putObject("terminal").put("id", till.terminal().id()).put("name", till.terminal().name());
     json.putObject("stall").put("id", stall.id()).setAll(signedName(stall));
-    json.set("products", HeldJson.MAPPER.valueToTree(site.plan().products(stall.id())));
+    json.set("priceList", prices.current(stall.id()).sign(committee, gateway, stall.account()));
     return json.put("readKey", site.keys().readKey(committee, stall.id()))
         .put("token", site.plan().token())
         .put("refundRemainingUnits", Long.toString(site.refundLimit().remainingUnits(stall)))

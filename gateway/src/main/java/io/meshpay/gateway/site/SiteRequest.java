@@ -1,5 +1,6 @@
 package io.meshpay.gateway.site;
 
+import java.util.List;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -47,6 +48,28 @@ public record SiteRequest(String caller, ObjectNode body) {
       throw new IllegalArgumentException(field + " must be a number from " + low + " to " + high);
     }
     return value.asLong();
+  }
+
+  /** Returns the fields of a nested object. */
+  public SiteRequest object(String field) {
+    return nested(field, body.path(field));
+  }
+
+  /** Returns the objects in an array. */
+  public List<SiteRequest> objects(String field, int objectsMax) {
+    JsonNode array = body.path(field);
+    if (!array.isArray() || array.size() > objectsMax) {
+      throw new IllegalArgumentException(
+          field + " must be an array of at most " + objectsMax + " objects");
+    }
+    return array.valueStream().map(each -> nested("each of " + field, each)).toList();
+  }
+
+  private SiteRequest nested(String what, JsonNode value) {
+    if (!(value instanceof ObjectNode fields)) {
+      throw new IllegalArgumentException(what + " must be an object");
+    }
+    return new SiteRequest(caller, fields);
   }
 
   private String matching(String field, Pattern pattern, String expected) {

@@ -29,7 +29,8 @@ public enum Domain {
   CHANGE_ACCEPT("MeshPay accept"),
   COMMITTEE_SEAL("MeshPay seal"),
   READ_GRANT("MeshPay read key"),
-  READ_PROOF("MeshPay read");
+  READ_PROOF("MeshPay read"),
+  PRICE_LIST("MeshPay prices");
 
   /** Length of a tag in bytes. */
   public static final int TAG_BYTES = 16;
@@ -54,7 +55,8 @@ public enum Domain {
           SETTLEMENT_RECEIPT,
           READ_GRANT,
           READ_PROOF,
-          STALL_NAME ->
+          STALL_NAME,
+          PRICE_LIST ->
           true;
       case VOTE_ROOT,
           ACKNOWLEDGEMENT_ROOT,

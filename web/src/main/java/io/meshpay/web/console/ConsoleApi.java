@@ -31,6 +31,8 @@ public final class ConsoleApi implements AutoCloseable {
           "add-stall",
           "edit-stall",
           "revoke-stall",
+          "price-list",
+          "edit-product",
           "add-terminal",
           "revoke-terminal",
           "end-sales",
