@@ -1,4 +1,5 @@
 import { writeFileSync } from 'node:fs';
+import { type Page, expect } from '@playwright/test';
 import { encodeQR } from 'qr';
 
 const WIDTH = 640;
@@ -25,4 +26,102 @@ export function writeCameraFile(path: string, text: string | undefined): void {
   const header = Buffer.from(`YUV4MPEG2 W${WIDTH} H${HEIGHT} F10:1 Ip A1:1 C420jpeg\nFRAME\n`);
   const chroma = Buffer.alloc((WIDTH * HEIGHT) / 2, NO_COLOR);
   writeFileSync(path, Buffer.concat([header, luma, chroma]));
+}
+
+interface CameraGlobals {
+  /** The picture as one string per row of modules, with 1 for a dark one. */
+  cameraPicture: string[];
+  lastCameraPicture(): Promise<string[]>;
+}
+
+/** Runs in the page: replaces its camera with a canvas that shows `cameraPicture`. */
+function installCamera([width, height]: readonly [number, number]): void {
+  const globals = globalThis as unknown as CameraGlobals;
+  if (!navigator.mediaDevices) return;
+  localStorage.setItem('meshpay.camera', localStorage.getItem('meshpay.camera') ?? 'on');
+  navigator.mediaDevices.getUserMedia = async () => {
+    globals.cameraPicture = await globals.lastCameraPicture();
+    const canvas = Object.assign(document.createElement('canvas'), { width, height });
+    const context = canvas.getContext('2d') as CanvasRenderingContext2D;
+    const stream = canvas.captureStream();
+    let drawn: string[] | undefined;
+    const timer = setInterval(() => {
+      if (!stream.active) clearInterval(timer);
+      if (drawn === globals.cameraPicture) return;
+      drawn = globals.cameraPicture;
+      context.fillStyle = '#fff';
+      context.fillRect(0, 0, width, height);
+      context.fillStyle = '#000';
+      const scale = Math.floor((0.9 * height) / drawn.length);
+      for (const [y, row] of drawn.entries()) {
+        for (const { index, 0: run } of row.matchAll(/1+/g)) {
+          context.fillRect(100 + index * scale, 20 + y * scale, run.length * scale, scale);
+        }
+      }
+    }, 10);
+    return stream;
+  };
+}
+
+/** A camera for one page, whose picture a test can change. The picture survives a reload. */
+export class FakeCamera {
+  private picture: string[] = [];
+
+  private constructor(private readonly page: Page) {}
+
+  /** Call this before the page is opened. The camera counts as allowed. */
+  static async attach(page: Page): Promise<FakeCamera> {
+    const camera = new FakeCamera(page);
+    await page.exposeFunction('lastCameraPicture', () => camera.picture);
+    await page.addInitScript(installCamera, [WIDTH, HEIGHT] as const);
+    return camera;
+  }
+
+  async show(text: string): Promise<void> {
+    const modules = encodeQR(text, 'raw', { border: 4 });
+    await this.draw(modules.map((row) => row.map(Number).join('')));
+  }
+
+  /** Empties the picture, and waits until the page has noticed that the code is gone. */
+  async clear(): Promise<void> {
+    await this.draw([]);
+    await expect(this.page.locator('video.has-code')).toHaveCount(0);
+  }
+
+  private async draw(picture: string[]): Promise<void> {
+    this.picture = picture;
+    await this.page.evaluate((rows) => {
+      (globalThis as unknown as CameraGlobals).cameraPicture = rows;
+    }, picture);
+  }
+}
+
+/** Presses keys one millisecond apart, by their time stamps, however busy the machine is. */
+export async function pressKeys(
+  page: Page,
+  keys: readonly { key: string; code?: string; shiftKey?: boolean }[],
+): Promise<void> {
+  const session = await page.context().newCDPSession(page);
+  const startMillis = Date.now();
+  await Promise.all(
+    keys.map(({ key, code, shiftKey }, i) =>
+      session.send('Input.dispatchKeyEvent', {
+        type: 'keyDown',
+        key,
+        code,
+        text: key === 'Enter' ? '\r' : key.length === 1 ? key : undefined,
+        modifiers: shiftKey ? 8 : 0,
+        timestamp: (startMillis + i) / 1000,
+      }),
+    ),
+  );
+  await session.detach();
+}
+
+/** Types a code as a USB scanner does, followed by Enter. */
+export async function typeCode(page: Page, text: string): Promise<void> {
+  await pressKeys(
+    page,
+    [...text, 'Enter'].map((key) => ({ key })),
+  );
 }
