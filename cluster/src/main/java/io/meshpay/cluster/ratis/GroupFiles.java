@@ -9,8 +9,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
-import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.server.RaftConfiguration;
+import org.apache.ratis.server.raftlog.LogProtoUtils;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The files of one Raft group on this machine. The public methods change nothing.
@@ -52,23 +55,27 @@ public record GroupFiles(Path directory, UUID group) {
 
   /**
    * Returns the sorted addresses of the group's members, or an empty list if Ratis has stored none
-   * that it can read (RaftStorageImpl.readRaftConfiguration). They take precedence over the cluster
-   * file.
+   * that it can read. They take precedence over the cluster file.
    */
   public List<String> addresses() throws IOException {
+    RaftConfiguration stored = configuration();
+    return stored == null
+        ? List.of()
+        : stored.getCurrentPeers().stream().map(RaftPeer::getAddress).sorted().toList();
+  }
+
+  /**
+   * Returns Ratis's copy of the last applied configuration entry, which has no checksum. Ratis
+   * ignores a copy that it cannot read (RaftStorageImpl.readRaftConfiguration).
+   */
+  @Nullable RaftConfiguration configuration() throws IOException {
     Path file = current().resolve("raft-meta.conf");
     try {
-      return !Files.exists(file)
-          ? List.of()
-          : LogEntryProto.parseFrom(Files.readAllBytes(file))
-              .getConfigurationEntry()
-              .getPeersList()
-              .stream()
-              .map(RaftPeerProto::getAddress)
-              .sorted()
-              .toList();
-    } catch (InvalidProtocolBufferException damaged) {
-      return List.of();
+      return Files.exists(file)
+          ? LogProtoUtils.toRaftConfiguration(LogEntryProto.parseFrom(Files.readAllBytes(file)))
+          : null;
+    } catch (InvalidProtocolBufferException | RuntimeException damaged) {
+      return null;
     }
   }
 }

@@ -10,14 +10,18 @@ import java.io.InputStream;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Properties;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.protocol.exceptions.ChecksumException;
+import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.LogProtoUtils;
 import org.apache.ratis.server.raftlog.segmented.LogSegment;
 import org.apache.ratis.server.raftlog.segmented.LogSegmentPath;
 
@@ -63,6 +67,7 @@ final class LogRecovery {
     scan();
     requireVote(mark);
     requireEntries(mark);
+    requireSameConfiguration();
   }
 
   /** Returns the index of the last entry that this replica knows to be committed. */
@@ -116,11 +121,11 @@ final class LogRecovery {
       if (firstIndexOf(segment) != lastIndex + 1) {
         throw damaged("has a gap after entry " + lastIndex);
       }
-      read(segment);
+      read(segment, this::onEntry);
     }
   }
 
-  private void read(LogSegmentPath segment) throws IOException {
+  private void read(LogSegmentPath segment, Consumer<LogEntryProto> onEntry) throws IOException {
     try {
       LogSegment.readSegmentFile(
           segment.getPath().toFile(),
@@ -128,7 +133,7 @@ final class LogRecovery {
           RatisProperties.ENTRY_SIZE_MAX,
           CorruptionPolicy.EXCEPTION,
           null,
-          this::onEntry);
+          onEntry);
     } catch (IOException | IllegalStateException | IllegalArgumentException e) {
       if (!(e instanceof ChecksumException && isOpen(segment) && endsInZeros(segment))) {
         throw damaged(
@@ -208,6 +213,33 @@ final class LogRecovery {
       throw damaged(
           "ends at entry %d, but this replica has acknowledged entry %d"
               .formatted(lastIndex, mark.index()));
+    }
+  }
+
+  /**
+   * Ratis fails an assertion, without a message, if its copy of a configuration differs from the
+   * log's entry (ConfigurationManager.addConfiguration).
+   */
+  private void requireSameConfiguration() throws IOException {
+    RaftConfiguration copy = files.configuration();
+    if (copy == null || !continuesCheckpoint) {
+      return;
+    }
+    List<LogEntryProto> logged = new ArrayList<>();
+    for (LogSegmentPath segment : segments.reversed()) {
+      if (firstIndexOf(segment) <= copy.getLogEntryIndex()) {
+        read(
+            segment,
+            entry -> {
+              if (entry.getIndex() == copy.getLogEntryIndex() && entry.hasConfigurationEntry()) {
+                logged.add(entry);
+              }
+            });
+        break;
+      }
+    }
+    if (!logged.stream().map(LogProtoUtils::toRaftConfiguration).allMatch(copy::equals)) {
+      throw damaged("has other members than its file raft-meta.conf");
     }
   }
 

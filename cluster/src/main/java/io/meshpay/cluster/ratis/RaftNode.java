@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -243,7 +244,8 @@ public final class RaftNode implements AutoCloseable {
         throw reply.getException();
       }
     } catch (IOException | RuntimeException e) {
-      throw new IOException(rootCause(e).getMessage(), e);
+      throw new IOException(
+          Objects.toString(rootCause(e).getMessage(), rootCause(e).toString()), e);
     }
   }
 

@@ -1,6 +1,7 @@
 package io.meshpay.cluster.ratis;
 
 import static io.meshpay.cluster.ratis.TestMachine.SEGMENT_BYTES;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -170,6 +171,22 @@ final class RaftStorageTest {
     }
     Files.delete(file);
     assertRefused("raft-meta");
+  }
+
+  @Test
+  void aCopyOfTheConfigurationThatNamesOtherMembersIsRefused() throws Exception {
+    machine.commit(1, 1, 8);
+    machine.replica.stop();
+    Path file = machine.groupFiles().current().resolve("raft-meta.conf");
+    String intact = Files.readString(file, ISO_8859_1);
+    String damaged = intact.replace("m0", "m1");
+    Files.writeString(file, damaged, ISO_8859_1);
+    assertRefused("raft-meta.conf");
+    assertEquals(damaged, Files.readString(file, ISO_8859_1));
+
+    Files.writeString(file, intact, ISO_8859_1);
+    restart();
+    assertEquals(List.of(1), machine.listener.numbers());
   }
 
   @Test
