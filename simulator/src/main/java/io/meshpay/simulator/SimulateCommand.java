@@ -71,7 +71,7 @@ public final class SimulateCommand implements Callable<Integer> {
       defaultValue = "all",
       description =
           "Set of faults to inject: all, attacks, calm, cluster, crashes, disks, epochs, gateways,"
-              + " network or overload. Alternatively, a TOML file with the keys authorities,"
+              + " network, offline or overload. Alternatively, a TOML file with the keys authorities,"
               + " wallets, payments, real_signatures and troubles (the faults, such as"
               + " \"loss, kill\").")
   private String scenarioName = "all";

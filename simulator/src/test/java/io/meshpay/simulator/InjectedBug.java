@@ -259,6 +259,12 @@ enum InjectedBug {
   A_THAW_OVERDRAWS_THE_ACCOUNT(
       "committee-change,thief,faulty-authorities",
       new Patch("", "io.meshpay.state.rules.ThawRules", "allowsFunds", "yes")),
+  AN_OFFLINE_ORDER_IS_SHOWN_BUT_NOT_STORED(
+      InjectedBugSearch.OFFLINE,
+      new Patch("", "io.meshpay.simulator.world.OfflinePayer", "store", "nothing")),
+  AN_OFFLINE_PAYER_SPENDS_ITS_BALANCE_AGAIN(
+      InjectedBugSearch.OFFLINE,
+      new Patch("", "io.meshpay.simulator.world.OfflinePayer", "outstandingAmount", "zero")),
   A_LEADER_SIGNS_BEFORE_THE_COMMIT(
       InjectedBugSearch.CLUSTER,
       new Patch("", "io.meshpay.cluster.log.Leadership", "isSettled", "yes"),

@@ -16,6 +16,9 @@ public final class InjectedBugSearch {
   /** Stands for all faults of the cluster scenario. */
   static final String CLUSTER = "cluster";
 
+  /** Stands for all faults of the offline scenario. */
+  static final String OFFLINE = "offline";
+
   private InjectedBugSearch() {}
 
   /**
@@ -27,9 +30,10 @@ public final class InjectedBugSearch {
         switch (faultNames) {
           case "" -> withoutChanges();
           case CLUSTER -> Scenario.CLUSTER;
+          case OFFLINE -> Scenario.OFFLINE;
           default -> Scenario.ALL.with(Scenario.troubles(faultNames));
         };
-    boolean namesFaults = !faultNames.isEmpty() && !faultNames.equals(CLUSTER);
+    boolean namesFaults = !faultNames.isEmpty() && scenario.kind() == Scenario.Kind.COMMITTEE;
     long seed = firstSeed;
     for (int run = 0; run < runsMax; run++, seed++) {
       // Skip seeds that do not inject all the named faults together.

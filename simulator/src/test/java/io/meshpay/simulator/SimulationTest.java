@@ -68,6 +68,11 @@ final class SimulationTest {
   }
 
   @Test
+  void invariantsHoldWithOfflinePayers() throws Exception {
+    holds(Scenario.OFFLINE, RUNS / 8);
+  }
+
+  @Test
   void invariantsHoldInClusters() throws Exception {
     holds(Scenario.CLUSTER, RUNS / 8);
     holds(Scenario.CLUSTER.with(4, 12, 6), RUNS / 200);

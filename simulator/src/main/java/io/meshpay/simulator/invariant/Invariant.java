@@ -30,6 +30,7 @@ public enum Invariant {
   FOUND_OUT("every honest authority detects each equivocating payer, and accuses no other"),
   ACCOUNTED("exactly the payments reported as final are executed, each once"),
   ONE_INTENT("all devices sign a request alike, and it is paid once and has one certificate"),
+  OFFLINE_ORDER("a payer without a connection uses each sequence number once, in order"),
   ONE_SUCCESSOR("an epoch has at most one successor"),
   LIVE_SUCCESSOR("no committee is sealed after it has lost its quorum"),
   STOP_IS_FINAL("an authority signs no vote or acknowledgement after it has reported its state"),

@@ -39,12 +39,16 @@ public record SimulatedGenesis(
   /** The account that two devices share. */
   public static final SigningKey SHARED_ACCOUNT = key('x', 0);
 
+  /** The accounts of the phones that pay without a connection. */
+  public static final List<SigningKey> OFFLINE_PAYERS = keys('o', 2);
+
   /** The most gateways that a committee has, including those that changes add. */
   public static final int GATEWAYS_MAX = 4;
 
   private static final List<SigningKey> LATER_GATEWAYS = keys('g', GATEWAYS_MAX - 1);
 
-  private record Size(int authorities, int wallets, boolean isCrowded, int dormant) {}
+  private record Size(
+      int authorities, int wallets, boolean isCrowded, int dormant, boolean hasOfflinePayers) {}
 
   private static final Map<Size, SimulatedGenesis> CACHE = new ConcurrentHashMap<>();
   private static final int CROWDED_FREE_ENTRIES = 2;
@@ -56,7 +60,7 @@ public record SimulatedGenesis(
 
   public static SimulatedGenesis of(int authorities, int wallets) {
     return CACHE.computeIfAbsent(
-        new Size(authorities, wallets, false, 0), SimulatedGenesis::create);
+        new Size(authorities, wallets, false, 0, false), SimulatedGenesis::create);
   }
 
   /**
@@ -65,13 +69,19 @@ public record SimulatedGenesis(
    */
   public SimulatedGenesis crowded() {
     return CACHE.computeIfAbsent(
-        new Size(members.size(), wallets.size(), true, 0), SimulatedGenesis::create);
+        new Size(members.size(), wallets.size(), true, 0, false), SimulatedGenesis::create);
   }
 
   /** Returns a setup of the same size with dormant accounts, which have one unit of token 1. */
   public SimulatedGenesis withDormant(int accounts) {
     return CACHE.computeIfAbsent(
-        new Size(members.size(), wallets.size(), false, accounts), SimulatedGenesis::create);
+        new Size(members.size(), wallets.size(), false, accounts, false), SimulatedGenesis::create);
+  }
+
+  /** Returns a setup of the same size in which the offline payers have funds. */
+  public SimulatedGenesis withOfflinePayers() {
+    return CACHE.computeIfAbsent(
+        new Size(members.size(), wallets.size(), false, 0, true), SimulatedGenesis::create);
   }
 
   /** Returns the key of a dormant account. */
@@ -113,6 +123,9 @@ public record SimulatedGenesis(
       for (Token token : tokens) {
         balances.add(new OpeningBalance(wallet.publicKey(), token.id(), FUNDS));
       }
+    }
+    if (size.hasOfflinePayers) {
+      OFFLINE_PAYERS.forEach(key -> balances.add(new OpeningBalance(key.publicKey(), 1, FUNDS)));
     }
     int dormant = size.dormant;
     if (size.isCrowded) {

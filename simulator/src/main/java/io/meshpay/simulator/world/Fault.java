@@ -147,6 +147,11 @@ public enum Fault {
     @Override
     void inject(SimulatedWorld world, SplittableRandom random) {
       world.repeatDuringFaultPhase(random, () -> world.anyWallet(random, WalletNode::kill));
+      List<OfflineDevice> devices = world.offlineDevices();
+      if (!devices.isEmpty()) {
+        world.repeatDuringFaultPhase(
+            random, () -> devices.get(random.nextInt(devices.size())).kill());
+      }
     }
   },
 

@@ -37,13 +37,19 @@ public record Scenario(
     COMMITTEE,
     /** A committee that changes in every run. */
     EPOCHS,
+    /** A committee with phones that pay without a connection, and tills that submit for them. */
+    OFFLINE,
     /** One authority with shards and replicas. */
     CLUSTER;
 
     /** Returns the faults that such a run can inject. */
     Set<Fault> faults() {
       if (this != CLUSTER) {
-        return EnumSet.range(Fault.LOSS, Fault.TWO_DEVICES);
+        Set<Fault> faults = EnumSet.range(Fault.LOSS, Fault.TWO_DEVICES);
+        if (this == OFFLINE) {
+          faults.remove(Fault.FULL_ACCOUNT_MAP); // It needs a genesis of its own.
+        }
+        return faults;
       }
       Set<Fault> faults = EnumSet.range(Fault.FAILOVER, Fault.REPLICA_COPY);
       Collections.addAll(
@@ -81,6 +87,19 @@ public record Scenario(
   /** The scenario of one authority that runs as a cluster, with all of its faults. */
   public static final Scenario CLUSTER =
       new Scenario(4, 4, 2, Kind.CLUSTER.faults(), SignatureMode.QUICK, Kind.CLUSTER);
+
+  /** The scenario of offline payers, with the faults that can meet their orders. */
+  public static final Scenario OFFLINE =
+      new Scenario(
+          4,
+          1,
+          2,
+          troubles(
+              "loss, repetition, delay, partition, power-cut, kill, wallet-kill, faulty-authorities,"
+                  + " transient-errors, pruned-segments, isolated-authorities, committee-change,"
+                  + " coordinator-kill, disk-loss"),
+          SignatureMode.QUICK,
+          Kind.OFFLINE);
 
   private static final Map<String, Scenario> NAMED =
       new TreeMap<>(
@@ -133,6 +152,10 @@ public record Scenario(
               "attacks",
               CALM.with(EnumSet.of(Fault.FAULTY_AUTHORITIES, Fault.THIEF, Fault.LOSS))));
 
+  static {
+    NAMED.put("offline", OFFLINE); // Map.of takes at most ten entries.
+  }
+
   public Scenario {
     troubles = troubles.isEmpty() ? EnumSet.noneOf(Fault.class) : EnumSet.copyOf(troubles);
     requireIn("authorities", authorities, 1, AUTHORITIES_MAX);
@@ -144,8 +167,10 @@ public record Scenario(
         throw new IllegalArgumentException(
             "the fault "
                 + fault.option()
-                + (kind == Kind.CLUSTER
-                    ? " does not apply to a cluster; expected one of "
+                + (kind == Kind.CLUSTER || kind == Kind.OFFLINE
+                    ? " does not apply to "
+                        + (kind == Kind.CLUSTER ? "a cluster" : "offline payers")
+                        + "; expected one of "
                         + possible.stream().map(Fault::option).collect(Collectors.joining(", "))
                     : " requires --scenario cluster"));
       }
@@ -252,7 +277,9 @@ public record Scenario(
         authorities,
         wallets,
         payments,
-        troubles.equals(kind.faults()) ? "" : " --faults " + (names.isEmpty() ? "none" : names),
+        troubles.equals(kind == Kind.OFFLINE ? OFFLINE.troubles : kind.faults())
+            ? ""
+            : " --faults " + (names.isEmpty() ? "none" : names),
         signatures == SignatureMode.REAL ? " --real-signatures" : "");
   }
 }

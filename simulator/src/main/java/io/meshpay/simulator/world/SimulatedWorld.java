@@ -77,6 +77,8 @@ public final class SimulatedWorld {
 
   private final List<GatewayNode> gateways = new ArrayList<>();
 
+  private final List<OfflineDevice> offlineDevices = new ArrayList<>();
+
   /** The faults of this run, each with its own random stream. */
   private final Map<Fault, SplittableRandom> faults;
 
@@ -90,7 +92,9 @@ public final class SimulatedWorld {
     trace.attach(scheduler);
     faults = scenario.faults(seededRandom);
     changes = new ChangeSchedule(this);
-    SimulatedGenesis sized = has(Fault.FULL_ACCOUNT_MAP) ? genesis.crowded() : genesis;
+    boolean isOffline = scenario.kind() == Scenario.Kind.OFFLINE;
+    SimulatedGenesis funded = isOffline ? genesis.withOfflinePayers() : genesis;
+    SimulatedGenesis sized = has(Fault.FULL_ACCOUNT_MAP) ? genesis.crowded() : funded;
     this.genesis = changes.allowsThawsFromGenesis() ? sized.withEpochs() : sized;
     keys = new SimulatedKeys(genesis.members());
     connections = seededRandom.streamFor("connections");
@@ -122,6 +126,14 @@ public final class SimulatedWorld {
     }
     for (int i = 0; i < Topology.DEVICES && has(Fault.TWO_DEVICES); i++) {
       wallets.add(WalletNode.device(this, i));
+    }
+    if (isOffline) {
+      List<OfflineTill> tills =
+          IntStream.range(0, Topology.TILLS).mapToObj(i -> new OfflineTill(this, i)).toList();
+      offlineDevices.addAll(tills);
+      for (int i = 0; i < SimulatedGenesis.OFFLINE_PAYERS.size(); i++) {
+        offlineDevices.add(new OfflinePayer(this, i, tills));
+      }
     }
     SimulatedGatewayLedger shared = new SimulatedGatewayLedger(this);
     // The gateways that a change may add exist from the start, but do not run.
@@ -229,6 +241,10 @@ public final class SimulatedWorld {
     return wallets;
   }
 
+  List<OfflineDevice> offlineDevices() {
+    return offlineDevices;
+  }
+
   PeerSettings peerSettings() {
     return peerSettings;
   }
@@ -243,6 +259,7 @@ public final class SimulatedWorld {
     topology.hosts().forEach(AuthorityHost::start);
     wallets.forEach(WalletNode::start);
     gateways.forEach(GatewayNode::start);
+    offlineDevices.forEach(OfflineDevice::start);
     faults.forEach(
         (fault, random) -> {
           trace.log("troubles", fault.name());
@@ -278,6 +295,7 @@ public final class SimulatedWorld {
   public boolean isQuiescent() {
     return !isInFaultPhase()
         && wallets.stream().allMatch(wallet -> wallet.owner().hasFinished())
+        && offlineDevices.stream().allMatch(OfflineDevice::hasFinished)
         && changes.areComplete()
         && epoch().isReady()
         && gateways.stream().allMatch(GatewayNode::isIdle)
@@ -335,8 +353,10 @@ public final class SimulatedWorld {
         epoch().members().stream().filter(host -> !host.isReadyIn(epoch())).map(Node.class::cast);
     Stream<Node> busy =
         gateways.stream().filter(gateway -> !gateway.isIdle()).map(Node.class::cast);
+    Stream<Node> offline =
+        offlineDevices.stream().filter(device -> !device.hasFinished()).map(Node.class::cast);
     List<String> names =
-        Stream.of(waiting, away, busy).flatMap(nodes -> nodes).map(Node::name).toList();
+        Stream.of(waiting, offline, away, busy).flatMap(nodes -> nodes).map(Node::name).toList();
     return (names.isEmpty() ? "the authorities still differ " : names + " have not finished ")
         + TimeUnit.MICROSECONDS.toSeconds(microsSinceFaultPhase())
         + " s after the last fault";
@@ -346,6 +366,7 @@ public final class SimulatedWorld {
   public void stop() {
     wallets.forEach(WalletNode::end);
     gateways.forEach(GatewayNode::end);
+    offlineDevices.forEach(OfflineDevice::end);
     changes.stop();
   }
 

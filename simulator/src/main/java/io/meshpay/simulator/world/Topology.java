@@ -23,6 +23,8 @@ final class Topology {
   /** The number of devices that share an account. */
   static final int DEVICES = 2;
 
+  static final int TILLS = 3;
+
   private static final int OPERATORS = 2;
 
   private final SimulatedWorld world;
@@ -54,8 +56,18 @@ final class Topology {
     return operatorId(OPERATORS) + SPARE_MACHINES;
   }
 
+  int tillId(int index) {
+    return attackerId() + 1 + index;
+  }
+
+  int phoneId(int index) {
+    return tillId(TILLS) + index;
+  }
+
   int nodes() {
-    return attackerId() + 1;
+    return world.scenario().kind() == Scenario.Kind.OFFLINE
+        ? phoneId(SimulatedGenesis.OFFLINE_PAYERS.size())
+        : attackerId() + 1;
   }
 
   /** Returns every machine that has ever been set up. */
