@@ -13,6 +13,9 @@ public final class CashFlow {
     CASH_IN,
     BANK_IN,
     VOUCHERS_IN,
+
+    /** Aid from lists. No money came in for it; the organiser funds it. */
+    AID_IN,
     /** Credits that a restore found on the mesh, and whose origin is not known yet. */
     RECOVERED_IN,
     OTHER_IN,
@@ -46,6 +49,7 @@ public final class CashFlow {
           WHEN request_id LIKE 'desk:%' AND request_id NOT LIKE 'desk: %' THEN 'CASH_IN'
           WHEN request_id LIKE 'bank: %' THEN 'BANK_IN'
           WHEN request_id LIKE 'voucher:%' THEN 'VOUCHERS_IN'
+          WHEN request_id LIKE 'aid:%' AND request_id NOT LIKE 'aid: %' THEN 'AID_IN'
           WHEN request_id LIKE 'recovered: %' THEN 'RECOVERED_IN'
           ELSE 'OTHER_IN' END AS item FROM credit
         UNION ALL SELECT token, amount, 'WAITING' FROM credit
@@ -119,7 +123,13 @@ public final class CashFlow {
 
   /** Returns all credits. */
   public long inUnits() {
-    return units(Item.CASH_IN, Item.BANK_IN, Item.VOUCHERS_IN, Item.RECOVERED_IN, Item.OTHER_IN);
+    return units(
+        Item.CASH_IN,
+        Item.BANK_IN,
+        Item.VOUCHERS_IN,
+        Item.AID_IN,
+        Item.RECOVERED_IN,
+        Item.OTHER_IN);
   }
 
   /** Returns all payouts that were made, and what was returned to a gateway. */
