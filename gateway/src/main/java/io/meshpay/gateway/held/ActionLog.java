@@ -132,7 +132,7 @@ public final class ActionLog {
 
   /** Records an action that needs no idempotency key and moves no money. */
   void record(String caller, String action, String stallId, String details) throws LedgerException {
-    record(UUID.randomUUID().toString(), caller, action, stallId, 0, details);
+    record(randomKey(), caller, action, stallId, 0, details);
   }
 
   /** Records an action that creates or changes a stall. */
@@ -143,7 +143,18 @@ public final class ActionLog {
 
   void change(String caller, String action, HeldStall stall, String details)
       throws LedgerException {
-    change(UUID.randomUUID().toString(), caller, action, stall, details);
+    change(randomKey(), caller, action, stall, details);
+  }
+
+  /** Records an action that changes a card. */
+  void change(String key, String caller, String action, HeldCard card, String details)
+      throws LedgerException {
+    append(
+        key, caller, action, card.subject(), 0, details, HeldJson.MAPPER.writeValueAsString(card));
+  }
+
+  static String randomKey() {
+    return UUID.randomUUID().toString();
   }
 
   private synchronized void append(
@@ -172,6 +183,13 @@ public final class ActionLog {
   /** Returns the action with this key, or null. */
   public @Nullable SiteAction find(String key) throws LedgerException {
     List<SiteAction> found = select("request_key = ?", key);
+    return found.isEmpty() ? null : found.getFirst();
+  }
+
+  /** Returns the last action that changed a stall or card, or null. */
+  @Nullable SiteAction lastChange(String subject) throws LedgerException {
+    List<SiteAction> found =
+        select("stall_id = ? AND stall_json <> '' ORDER BY id DESC LIMIT 1", subject);
     return found.isEmpty() ? null : found.getFirst();
   }
 

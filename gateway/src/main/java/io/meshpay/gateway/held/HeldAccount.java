@@ -136,9 +136,15 @@ public final class HeldAccount {
    */
   public Order transfer(String requestId, PublicKey recipient, long units)
       throws SiteRefusal, LedgerException, IOException {
+    return transfer(orderId(requestId), SiteAction.GATEWAY, recipient, units);
+  }
+
+  /** Like {@link #transfer(String, PublicKey, long)}, with the order's id and who asked for it. */
+  public Order transfer(UUID orderId, String caller, PublicKey recipient, long units)
+      throws SiteRefusal, LedgerException, IOException {
     return payOnce(
-        orderId(requestId),
-        SiteAction.GATEWAY,
+        orderId,
+        caller,
         units,
         session -> session.pay(key, recipient, token, units, wallet.nextSequenceNumber()));
   }

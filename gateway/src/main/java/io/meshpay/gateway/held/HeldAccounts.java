@@ -189,12 +189,7 @@ public final class HeldAccounts {
     @Override
     public void intend(UUID orderId, String caller)
         throws SiteRefusal, LedgerException, IOException {
-      if (actions.refresh().isRestoreUnconfirmed()) {
-        throw new SiteRefusal(
-            "RESTORE_UNCONFIRMED",
-            "the gateway was restored from a backup, so revocations, limits and payees may be out"
-                + " of date. An organiser must check them in the console and confirm the restore");
-      }
+      actions.refresh().requireRestoreConfirmed();
       guard.check();
       ledger.update(
           "INSERT INTO held_intent (account, order_id, caller) VALUES (?, ?, ?)",

@@ -16,7 +16,6 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.HexFormat;
-import java.util.Locale;
 import java.util.regex.Pattern;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
@@ -33,12 +32,15 @@ public final class HeldKeys {
   /** What precedes a stall's id in the name of its account. */
   static final String STALL_PREFIX = "stall-";
 
+  /** What precedes a card's serial in the name of its account. */
+  static final String CARD_PREFIX = "card-";
+
   private static final String HEADER = "meshpay-site-secret:1:";
   private static final Pattern FORMAT = Pattern.compile(HEADER + "[0-9a-f]{64}");
   private static final int SECRET_BYTES = 32;
   private static final int CODE_BYTES = 16;
   private static final int FILE_BYTES_MAX = 1_024;
-  private static final BigInteger PINS = BigInteger.valueOf(1_000_000);
+  private static final int PIN_DIGITS = 6;
   private static final String HMAC = "HmacSHA256";
   private static final HexFormat HEX = HexFormat.of();
 
@@ -86,6 +88,11 @@ public final class HeldKeys {
     return HEX.formatHex(derive("fingerprint", ""), 0, CODE_BYTES);
   }
 
+  /** Returns a pseudonym for the recipient of an aid list, in hex. */
+  public String aidRecipient(String identity) {
+    return HEX.formatHex(derive("aid recipient", identity), 0, CODE_BYTES);
+  }
+
   public PublicKey stallAccount(String stallId) {
     return key(STALL_PREFIX + stallId).publicKey();
   }
@@ -129,13 +136,18 @@ public final class HeldKeys {
 
   /** The PIN that belongs to {@link #login}. */
   String pin(String requestKey) {
-    return String.format(
-        Locale.ROOT, "%06d", new BigInteger(1, derive("pin", requestKey)).mod(PINS));
+    return digits("pin", requestKey, PIN_DIGITS);
+  }
+
+  String digits(String purpose, String name, int count) {
+    String digits =
+        new BigInteger(1, derive(purpose, name)).mod(BigInteger.TEN.pow(count)).toString();
+    return "0".repeat(count - digits.length()) + digits;
   }
 
   /** The hash is keyed, because anyone with the ledger could otherwise try every PIN. */
-  String pinHash(String loginHash, String pin) {
-    return HEX.formatHex(derive("pin hash", loginHash + pin));
+  String pinHash(String salt, String pin) {
+    return HEX.formatHex(derive("pin hash", salt + pin));
   }
 
   private byte[] derive(String purpose, String name) {

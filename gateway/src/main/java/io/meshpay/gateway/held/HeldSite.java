@@ -5,6 +5,7 @@ import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.TransactionRunner;
 import io.meshpay.gateway.sales.SalesSite;
 import io.meshpay.gateway.site.SiteOperations;
+import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.committee.Token;
@@ -159,7 +160,16 @@ public final class HeldSite implements AutoCloseable {
     return accounts;
   }
 
-  HeldKeys keys() {
+  public CardRegistry cards() {
+    return new CardRegistry(keys(), actions);
+  }
+
+  /** Returns the till with this login, or refuses if it is unknown or revoked. */
+  public SiteState.Till till(String login) throws SiteRefusal {
+    return new TillLogins(keys(), actions).authenticate(login);
+  }
+
+  public HeldKeys keys() {
     return files.keys();
   }
 

@@ -7,9 +7,9 @@ package io.meshpay.gateway.held;
  * @param key its idempotency key
  * @param caller who did it
  * @param action what they did, such as {@code add-stall}
- * @param stallId empty if it concerns no stall
+ * @param stallId the stall, or {@code card:SERIAL} for a card; empty if it concerns neither
  * @param units the amount that it moved, or 0
- * @param stallJson the whole stall afterwards; empty if the action changed none
+ * @param stallJson the whole stall or card afterwards; empty if the action changed none
  */
 public record SiteAction(
     long id,
@@ -36,6 +36,14 @@ public record SiteAction(
   static final String RESUME_SALES = "resume-sales";
   static final String REFUND = "refund";
   static final String WRONG_PIN = "wrong-pin";
+  static final String BLOCK_CARD = "block-card";
+  static final String UNBLOCK_CARD = "unblock-card";
+  static final String SET_CARD_PIN = "set-card-pin";
+  static final String CLEAR_CARD_PIN = "clear-card-pin";
+  static final String ISSUE_CARD = "issue-card";
+  static final String REPLACE_CARD = "replace-card";
+  static final String WRONG_CARD_PIN = "wrong-card-pin";
+  static final String WRONG_STUB_CODE = "wrong-stub-code";
   static final String RESTORE = "restore";
   static final String CONFIRM_RESTORE = "confirm-restore";
 }

@@ -25,6 +25,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param token the symbol of the site's currency
  * @param organiserIban empty if stalls can only be paid in cash
  * @param secretFingerprint the {@linkplain HeldKeys#fingerprint fingerprint} of the site secret
+ * @param balanceCapUnits the most that a visitor's account is topped up to; 0 for no cap
  */
 public record SitePlan(
     String event,
@@ -34,7 +35,9 @@ public record SitePlan(
     String organiserName,
     String organiserIban,
     String secretFingerprint,
-    List<PlannedStall> stalls) {
+    List<PlannedStall> stalls,
+    CardLimits cardLimits,
+    long balanceCapUnits) {
   public static final int PRODUCTS_MAX = 200;
 
   private static final int VERSION = 1;
@@ -105,6 +108,7 @@ public record SitePlan(
   public SitePlan {
     organiserIban = StallSettings.normalizeIban(organiserIban);
     stalls = copy(stalls);
+    require(balanceCapUnits >= 0, "invalid balance cap: it must not be negative");
     require(
         stalls.size() <= StallName.STALLS_MAX,
         "a site has at most " + StallName.STALLS_MAX + " stalls");
@@ -113,6 +117,29 @@ public record SitePlan(
     requireDistinct(
         "login",
         stalls.stream().flatMap(each -> each.terminals().stream()).map(PlannedTerminal::loginHash));
+  }
+
+  /** Creates a plan without a balance cap, with the default card limits for two decimals. */
+  public SitePlan(
+      String event,
+      String token,
+      ZoneId timeZone,
+      LocalTime businessDayStart,
+      String organiserName,
+      String organiserIban,
+      String secretFingerprint,
+      List<PlannedStall> stalls) {
+    this(
+        event,
+        token,
+        timeZone,
+        businessDayStart,
+        organiserName,
+        organiserIban,
+        secretFingerprint,
+        stalls,
+        CardLimits.defaults(2),
+        0);
   }
 
   /**

@@ -30,9 +30,9 @@ public record SiteState(
   static final SiteState EMPTY = new SiteState(List.of(), false, false, 0);
 
   /** A terminal together with its stall. */
-  record Till(HeldStall stall, Terminal terminal) {
+  public record Till(HeldStall stall, Terminal terminal) {
     /** Returns its name in the action log. */
-    String caller() {
+    public String caller() {
       return stall.name() + ", " + terminal.name();
     }
   }
@@ -47,7 +47,7 @@ public record SiteState(
     boolean unconfirmed = isRestoreUnconfirmed;
     int lastNumber = lastAddedNumber;
     for (SiteAction each : actions) {
-      if (!each.stallJson().isEmpty()) {
+      if (!each.stallJson().isEmpty() && !each.stallId().startsWith(HeldCard.SUBJECT_PREFIX)) {
         byId.put(each.stallId(), HeldJson.MAPPER.readValue(each.stallJson(), HeldStall.class));
         lastNumber = Math.max(lastNumber, HeldStall.addedNumber(each.stallId()));
       }
@@ -63,6 +63,17 @@ public record SiteState(
       }
     }
     return new SiteState(List.copyOf(byId.values()), ended, unconfirmed, lastNumber);
+  }
+
+  /** Refuses with {@code RESTORE_UNCONFIRMED} until an organiser has confirmed the last restore. */
+  public void requireRestoreConfirmed() throws SiteRefusal {
+    if (isRestoreUnconfirmed) {
+      throw new SiteRefusal(
+          "RESTORE_UNCONFIRMED",
+          "the gateway was restored from a backup, so revocations, blocked cards, limits and payees"
+              + " may be out of date. An organiser must check them in the console and confirm the"
+              + " restore");
+    }
   }
 
   /** Returns the stall with this id, or null. */

@@ -17,6 +17,12 @@ public final class SiteRefusal extends Exception {
     this.code = code;
   }
 
+  /** Refuses an idempotency key that another request has used. */
+  public static SiteRefusal keyReused() {
+    return new SiteRefusal(
+        "KEY_REUSED", "idempotency key reused with a different request; use a new key");
+  }
+
   public String code() {
     return code;
   }
