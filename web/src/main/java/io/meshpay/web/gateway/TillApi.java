@@ -5,15 +5,12 @@ import io.meshpay.web.api.ApiRefusal;
 import io.meshpay.web.api.ApiServer;
 import io.meshpay.web.api.ApiServer.Call;
 import io.meshpay.web.api.LoginCodes;
-import io.meshpay.web.gateway.GatewayConnection.Reply;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.http.HttpServerRequest;
 import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.SequencedSet;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 
@@ -25,27 +22,30 @@ import tools.jackson.databind.JsonNode;
  * at a few slots, so they crowd out working tills neither here nor at the gateway.
  */
 public final class TillApi implements AutoCloseable {
-  private static final int UNCONFIRMED_AT_GATEWAY_MAX = 4;
-  private static final List<String> OPERATIONS = List.of("login", "refund");
+  private static final List<String> OPERATIONS =
+      List.of("login", "refund", "basket", "return", "card", "card-pay", "card-sale");
   private static final Pattern LOGIN_CODE = Pattern.compile("[0-9a-f]{32}");
-  private static final int BODY_BYTES_MAX = 1_024;
+
+  /** A basket of 50 lines fits. The gateway has the same limit. */
+  private static final int BODY_BYTES_MAX = 16 << 10;
+
   private static final int CONFIRMED_LOGINS_MAX = 10_000;
 
-  private final GatewayConnection gateway;
+  private final Forwarder forwarder;
   private final ApiServer confirmed;
   private final ApiServer unconfirmed;
-  private final Semaphore turns = new Semaphore(UNCONFIRMED_AT_GATEWAY_MAX, /* fair= */ true);
 
   /** The hashes of the logins that the gateway has accepted, least recently used first. */
   private final SequencedSet<String> confirmedLogins = new LinkedHashSet<>();
 
   public TillApi(GatewayConnection gateway, MeterRegistry registry) {
-    this.gateway = gateway;
+    forwarder = new Forwarder(gateway);
     confirmed =
         new ApiServer(
             "till", OPERATIONS, BODY_BYTES_MAX, LoginCodes::hash, this::forward, registry);
     unconfirmed =
-        new ApiServer("till", OPERATIONS, BODY_BYTES_MAX, _ -> null, this::forwardInTurn, registry);
+        new ApiServer(
+            "till", OPERATIONS, BODY_BYTES_MAX, _ -> null, this::forwardUnconfirmed, registry);
   }
 
   /** Serves a request. Call it on the event loop, before the body is read. */
@@ -58,34 +58,24 @@ public final class TillApi implements AutoCloseable {
     }
   }
 
-  private JsonNode forwardInTurn(Call call) throws ApiRefusal, IOException, InterruptedException {
-    if (!turns.tryAcquire(GatewayConnection.TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
-      throw new ApiRefusal(429, "OVERLOADED", "too many logins are waiting; repeat this one later");
-    }
-    try {
-      return forward(call);
-    } finally {
-      turns.release();
-    }
+  private JsonNode forwardUnconfirmed(Call call)
+      throws ApiRefusal, IOException, InterruptedException {
+    JsonNode result = forwarder.forwardInTurn(call.operation(), call.loginCode(), call.body());
+    confirm(call.loginCode());
+    return result;
   }
 
   private JsonNode forward(Call call) throws ApiRefusal, IOException {
-    Reply reply = gateway.call("/till/" + call.operation(), call.loginCode(), call.body());
-    JsonNode body = reply.json();
-    return switch (reply.status()) {
-      case 200 -> {
-        confirm(call.loginCode());
-        yield body;
-      }
-      case 401 -> {
+    try {
+      JsonNode result = forwarder.forward(call.operation(), call.loginCode(), call.body());
+      confirm(call.loginCode());
+      return result;
+    } catch (ApiRefusal e) {
+      if (e.status() == 401) {
         forget(call.loginCode());
-        throw ApiRefusal.unauthorized();
       }
-      case 400, 409 ->
-          throw new ApiRefusal(
-              reply.status(), body.path("code").asString(""), body.path("message").asString(""));
-      default -> throw gateway.unexpected(reply);
-    };
+      throw e;
+    }
   }
 
   private synchronized boolean isConfirmed(String code) {

@@ -1,4 +1,7 @@
-/** The web node's link to the gateway of its site: the connection, the till API and stall names. */
+/**
+ * The web node's link to the gateway of its site: the connection, the APIs that it forwards, and
+ * stall names.
+ */
 @NullMarked
 package io.meshpay.web.gateway;
 

@@ -22,6 +22,7 @@ import io.meshpay.web.config.WebConfig;
 import io.meshpay.web.console.ConsoleApi;
 import io.meshpay.web.console.ConsoleOperation;
 import io.meshpay.web.desk.DeskApi;
+import io.meshpay.web.gateway.CardHolderApi;
 import io.meshpay.web.gateway.GatewayConnection;
 import io.meshpay.web.gateway.HeldStalls;
 import io.meshpay.web.gateway.StallFollower;
@@ -136,6 +137,9 @@ public final class RunningWebNode implements AutoCloseable {
       TillApi tills = new TillApi(gateway, registry);
       shutdown.add("tills", _ -> tills.close());
       routes.addApi(site, "/api/till/", Outcome.TILL, tills::serve);
+      CardHolderApi holders = new CardHolderApi(gateway, registry);
+      shutdown.add("card holders", _ -> holders.close());
+      routes.addApi(site, "/api/card/", Outcome.CARD, holders::serve);
     }
     metrics.watchNode(config.isDemo(), telemetry::state, site);
     relay.watchCommittee(

@@ -23,6 +23,7 @@ public final class WebMetrics {
     RELAY,
     DESK,
     TILL,
+    CARD,
     CONSOLE,
     FOREIGN_ORIGIN,
     NOT_FOUND,

@@ -20,6 +20,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -44,7 +45,7 @@ final class TillForwardingTest {
       """
       {"stalls":[{"address":"a","name":"Held"}],"withdrawn":["b"],"salesEnded":true}""";
 
-  /** A wrong login gets its response only for a permit. */
+  /** A wrong login or card gets its response only for a permit. */
   private final Semaphore wrongLogins = new Semaphore(0);
 
   private final List<String> calls = new CopyOnWriteArrayList<>();
@@ -81,6 +82,10 @@ final class TillForwardingTest {
       respond(exchange, 401, "{\"error\":\"invalid API token\"}");
     } else if (path.equals("/till/stall-names")) {
       respond(exchange, 200, NAMES);
+    } else if (path.equals("/till/card-history")) {
+      calls.add(path + " as " + exchange.getRequestHeaders().getFirst("X-Caller"));
+      wrongLogins.acquireUninterruptibly();
+      respond(exchange, 409, "{\"code\":\"UNKNOWN_CARD\"}");
     } else if (LOGIN.equals(exchange.getRequestHeaders().getFirst("X-Caller"))) {
       calls.add(path);
       respond(exchange, body.contains("code") ? 409 : 200, body);
@@ -100,7 +105,7 @@ final class TillForwardingTest {
   private static CompletableFuture<HttpResponse<String>> post(
       TestSite site, String operation, String login, String body) {
     HttpRequest request =
-        HttpRequest.newBuilder(URI.create(site.origin() + "/api/till/" + operation))
+        HttpRequest.newBuilder(URI.create(site.origin() + "/api/" + operation))
             .header("Authorization", "Bearer " + login)
             .POST(HttpRequest.BodyPublishers.ofString(body))
             .build();
@@ -108,7 +113,7 @@ final class TillForwardingTest {
   }
 
   private static int logIn(TestSite site, String login) {
-    return post(site, "login", login, "{}").join().statusCode();
+    return post(site, "till/login", login, "{}").join().statusCode();
   }
 
   @Test
@@ -116,15 +121,16 @@ final class TillForwardingTest {
     try (TestSite site = TestSite.start(folder, settings)) {
       String[] foreign = {"Authorization", "Bearer " + LOGIN, "Origin", "https://other.example"};
       assertEquals(403, site.send("POST", "/api/till/login", foreign).statusCode());
-      assertEquals(404, post(site, "../console/stalls", LOGIN, "{}").join().statusCode());
-      assertEquals(413, post(site, "refund", LOGIN, " ".repeat(1_025)).join().statusCode());
+      assertEquals(404, post(site, "till/../console/stalls", LOGIN, "{}").join().statusCode());
+      assertEquals(413, post(site, "till/refund", LOGIN, " ".repeat(16_385)).join().statusCode());
       assertEquals(401, logIn(site, "not a code"));
       assertEquals(List.of(), calls);
 
       assertEquals(
-          "{\"units\":\"5\"}\n", post(site, "refund", LOGIN, "{\"units\":\"5\"}").join().body());
+          "{\"units\":\"5\"}\n",
+          post(site, "till/refund", LOGIN, "{\"units\":\"5\"}").join().body());
       String refusal = "{\"code\":\"WRONG_PIN\",\"message\":\"wrong\"}\n";
-      HttpResponse<String> refused = post(site, "refund", LOGIN, refusal).join();
+      HttpResponse<String> refused = post(site, "till/refund", LOGIN, refusal).join();
       assertEquals(409, refused.statusCode());
       assertEquals(refusal, refused.body());
     }
@@ -136,7 +142,7 @@ final class TillForwardingTest {
       assertEquals(200, logIn(site, LOGIN));
       int admitted = ApiServer.IN_FLIGHT_PER_CALLER_MAX;
       List<CompletableFuture<HttpResponse<String>>> flood =
-          Stream.generate(() -> post(site, "login", LoginCodes.newCode(), "{}"))
+          Stream.generate(() -> post(site, "till/login", LoginCodes.newCode(), "{}"))
               .limit(admitted + 1)
               .toList();
       try {
@@ -150,6 +156,25 @@ final class TillForwardingTest {
       List<Integer> statuses =
           flood.stream().map(each -> each.join().statusCode()).sorted().toList();
       assertEquals(List.of(401, 429), statuses.subList(admitted - 1, admitted + 1));
+    }
+  }
+
+  @Test
+  void cardHoldersAreRateLimitedAndDelayNoTill() throws Exception {
+    try (TestSite site = TestSite.start(folder, settings)) {
+      assertEquals(404, post(site, "card/pay", LOGIN, "{}").join().statusCode());
+      List<CompletableFuture<HttpResponse<String>>> flood =
+          Stream.generate(() -> post(site, "card/history", LOGIN, "{}")).limit(8).toList();
+      try {
+        Await.until(() -> wrongLogins.getQueueLength() >= 4);
+        assertEquals(Collections.nCopies(4, "/till/card-history as "), calls);
+        assertEquals(200, logIn(site, LOGIN));
+      } finally {
+        wrongLogins.release(Integer.MAX_VALUE);
+      }
+      flood.forEach(each -> assertEquals(409, each.join().statusCode()));
+      Await.until(() -> post(site, "card/history", "", "{}").join().statusCode() == 429);
+      assertEquals(200, logIn(site, LOGIN));
     }
   }
 

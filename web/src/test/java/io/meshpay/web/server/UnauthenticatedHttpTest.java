@@ -48,6 +48,7 @@ final class UnauthenticatedHttpTest {
         String path =
             route
                 .getKey()
+                .replace("/api/card/*", "/api/card/history")
                 .replaceFirst("^(/api/.*)\\*", "$1login")
                 .replace("*", "wallet-1a2b.js")
                 .replaceFirst("^/(desk|console)$", "/till");

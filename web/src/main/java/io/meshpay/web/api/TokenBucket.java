@@ -1,9 +1,9 @@
-package io.meshpay.web.relay;
+package io.meshpay.web.api;
 
 /**
  * A rate limit that starts full. It counts in thousandths of a token, to refill without rounding.
  */
-final class TokenBucket {
+public final class TokenBucket {
   private static final long TOKEN = 1_000;
 
   private final long perSecond;
@@ -11,14 +11,14 @@ final class TokenBucket {
   private long level;
   private long refilledAtMillis;
 
-  TokenBucket(long perSecond, long burst, long nowMillis) {
+  public TokenBucket(long perSecond, long burst, long nowMillis) {
     this.perSecond = perSecond;
     capacity = burst * TOKEN;
     level = capacity;
     refilledAtMillis = nowMillis;
   }
 
-  boolean tryTake(long nowMillis) {
+  public boolean tryTake(long nowMillis) {
     level = Math.min(capacity, level + (nowMillis - refilledAtMillis) * perSecond);
     refilledAtMillis = nowMillis;
     if (level < TOKEN) {
