@@ -2,6 +2,7 @@ import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { Button, Notice, Screen, useFormat } from '../common/index.js';
 import { Loaded, useLive } from './live.js';
+import { usePriceChanges } from './price-list.js';
 import { lookUp, useFigures, useSession } from './session.js';
 import { useText as useCashierText } from './text/cashiers.js';
 import { useActionName, useText } from './text/frame.js';
@@ -15,6 +16,7 @@ function useDetails(): (action: string, details: string) => string {
   const { float, toSafe, fromSafe } = useCashierText();
   const { fee, refundLimit, name, payeeName, iban } = useStallText();
   const { money, percent } = useFigures();
+  const describePrices = usePriceChanges();
 
   function describeChange(change: string): string {
     const [, field = '', ...values] = /^(\w+): (.*) -> (.*)$/.exec(change) ?? [];
@@ -29,10 +31,18 @@ function useDetails(): (action: string, details: string) => string {
     return label ? words(label, (value) => value || '–') : change;
   }
 
-  return (action, details) =>
-    action === 'edit-stall'
-      ? details.split('; ').map(describeChange).join('; ')
-      : (action === 'move-cash' && lookUp({ float, toSafe, fromSafe }, details)) || details;
+  return (action, details) => {
+    switch (action) {
+      case 'edit-stall':
+        return details.split('; ').map(describeChange).join('; ');
+      case 'edit-prices':
+        return describePrices(details);
+      case 'move-cash':
+        return lookUp({ float, toSafe, fromSafe }, details) ?? details;
+      default:
+        return details;
+    }
+  };
 }
 
 /** The log of who did what, one page at a time. */

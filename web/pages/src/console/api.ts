@@ -19,6 +19,8 @@ function revive(name: string, value: unknown): unknown {
   return name.endsWith('Millis') ? Number(value) : value;
 }
 
+export const fromJson = (text: string): unknown => JSON.parse(text, revive);
+
 export const toJson = (body: object): string =>
   JSON.stringify(body, (_, value: unknown) => (typeof value === 'bigint' ? String(value) : value));
 
@@ -52,7 +54,7 @@ export class ConsoleApi {
         body: toJson(body),
         signal: abort.signal,
       });
-      const json = JSON.parse(await response.text(), revive) as Record<string, unknown>;
+      const json = fromJson(await response.text()) as Record<string, unknown>;
       if (response.status === 200) return { kind: 'ok', value: json as T };
       const { code, message } = json;
       if (code === 'UNAUTHORIZED') this.isRevoked.set(true);

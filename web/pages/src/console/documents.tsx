@@ -2,6 +2,7 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { Button, Facts, Notice, Screen, useFormat } from '../common/index.js';
 import { Loaded, useLive } from './live.js';
+import { StatementExtras } from './product-sales.js';
 import type { Period, Takings } from './responses.js';
 import { save } from './results.js';
 import { lookUp, sum, useFigures, useSession } from './session.js';
@@ -85,7 +86,7 @@ export function StatementScreen({ stall }: { stall: string }): VNode {
               <Facts
                 rows={[
                   [t.sales, money(statement.salesUnits)],
-                  [t.refunds, money(-statement.refundsUnits)],
+                  [t.refundsAndDeposits, money(-statement.refundsUnits)],
                   [t.feesCharged(percent(statement.feeBasisPoints)), money(-statement.feeUnits)],
                   [t.settledPayouts, money(-statement.payoutUnits)],
                   [t.balance, <strong class="emphasis">{money(statement.balanceUnits)}</strong>],
@@ -102,6 +103,7 @@ export function StatementScreen({ stall }: { stall: string }): VNode {
                   <PeriodStatus period={period} />,
                 ])}
               />
+              <StatementExtras totals={statement.items} />
             </Document>
           </>
         )}

@@ -4,7 +4,7 @@ import { Button, download, Notice, Screen, useLanguage } from '../common/index.j
 import { useSession } from './session.js';
 import { useText } from './text/sales.js';
 
-const KINDS = ['totals', 'sales', 'top-ups', 'withdrawals'] as const;
+const KINDS = ['totals', 'products', 'sales', 'top-ups', 'withdrawals'] as const;
 
 /** Offers the CSV files of one business day, or of the whole event. */
 export function ExportScreen({ day, label }: { day: string; label: string }): VNode {

@@ -6,6 +6,7 @@ import { ExportScreen } from './export.js';
 import { HealthSummary } from './health.js';
 import { Loaded, useLive } from './live.js';
 import { MoneyVerdict, OwedPanel, useMoney } from './money.js';
+import { ProductSalesScreen } from './product-sales.js';
 import type { Sales, SalesFigures } from './responses.js';
 import { useFigures, useSession } from './session.js';
 import { useText } from './text/sales.js';
@@ -98,6 +99,7 @@ function DayPicker({ sales }: { sales: Sales }): VNode {
         ))}
         <option value="all">{t.wholeEvent}</option>
       </select>
+      <Opens label={t.byProduct} screen={<ProductSalesScreen day={sales.day} label={label} />} />
       <Opens label={t.export} screen={<ExportScreen day={sales.day} label={label} />} />
     </div>
   );

@@ -17,6 +17,12 @@ export interface Stall extends StallSettings {
   terminals: { id: string; name: string; revoked: boolean }[];
 }
 
+export interface Product {
+  name: string;
+  priceUnits: bigint;
+  depositUnits: bigint;
+}
+
 export type NewTerminal = Record<'stallId' | 'terminalName' | 'login' | 'pin', string>;
 
 export interface Action {
@@ -51,6 +57,25 @@ export interface Sales {
 export const CREDITORS = ['visitors', 'stalls', 'vouchers', 'fees', 'withdrawals'] as const;
 export const SOURCES = ['cash', 'bank', 'vouchers', 'other', 'returned'] as const;
 type Amounts<Name extends string> = Record<`${Name}Units`, bigint>;
+
+export const ITEM_KINDS = [
+  'product',
+  'keypad',
+  'unitemised',
+  'tip',
+  'deposit',
+  'returned',
+  'refund',
+] as const;
+
+/** Returned deposits and refunds are negative, so the kinds add up to `netUnits`. */
+export type ItemTotals = Amounts<(typeof ITEM_KINDS)[number] | 'net'>;
+
+export interface ProductSales {
+  total: ItemTotals;
+  products: { name: string; priceUnits: bigint; quantity: number; units: bigint }[];
+  stalls: (ItemTotals & { id: string; name: string })[];
+}
 
 export interface Money {
   status: 'balanced' | 'checking' | 'unbalanced' | 'unknown';
@@ -180,14 +205,16 @@ export interface Queries {
   login: { organiser: string };
   stalls: { token: string; stalls: Stall[]; salesEnded: boolean; restoreUnconfirmed: boolean };
   actions: { actions: Action[]; complete: boolean; next?: string };
+  'price-list': { products: Product[] };
   sales: Sales;
+  products: ProductSales;
   money: Money;
   export: TextFile & { next: string | null };
   cashiers: { cashiers: Cashier[] };
   drawers: { drawers: Drawer[] } & Amounts<'taken' | 'inDrawers' | 'inSafe' | 'difference'>;
   health: Health;
   payouts: Payouts;
-  statement: Statement & { event: string; organiser: string; atMillis: number };
+  statement: Statement & { event: string; organiser: string; atMillis: number; items: ItemTotals };
   'final-report': FinalReport;
 }
 
@@ -211,6 +238,7 @@ export type CommandName =
   | keyof Results
   | `${'edit' | 'revoke'}-stall`
   | `${'limit' | 'revoke'}-cashier`
+  | 'edit-product'
   | 'revoke-terminal'
   | 'end-sales'
   | 'confirm-restore'

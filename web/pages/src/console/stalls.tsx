@@ -4,6 +4,7 @@ import { Button, Facts, Notice, pageUrl, QrCode, Screen, useSite } from '../comm
 import { CommandForm } from './command.js';
 import { StatementScreen } from './documents.js';
 import { Loaded } from './live.js';
+import { PriceListPanel } from './price-list.js';
 import type { NewTerminal, Stall } from './responses.js';
 import { useFigures, useSession } from './session.js';
 import { StallForm } from './stall-form.js';
@@ -54,10 +55,13 @@ function StallScreen({ id }: { id: string }): VNode {
     <Screen title={stall?.name ?? t.stall} onBack={back}>
       <Loaded live={{ ...stalls, value: stall }}>
         {(stall) => (
-          <div class="columns">
-            <Terms stall={stall} />
-            <Tills stall={stall} />
-          </div>
+          <>
+            <div class="columns">
+              <Terms stall={stall} />
+              <Tills stall={stall} />
+            </div>
+            <PriceListPanel stall={stall} />
+          </>
         )}
       </Loaded>
     </Screen>

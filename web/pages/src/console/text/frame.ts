@@ -139,7 +139,10 @@ export const useActionName = defineText(
     'recover-stall': 'Recover a stall',
     'add-terminal': 'Add a till',
     'revoke-terminal': 'Revoke a till',
+    'edit-product': 'Change a product',
+    'edit-prices': 'Change the price list',
     refund: 'Refund',
+    'return-deposit': 'Pay out deposits',
     'wrong-pin': 'Wrong PIN',
     'add-cashier': 'Add a cashier',
     'limit-cashier': 'Change a limit',
@@ -168,7 +171,10 @@ export const useActionName = defineText(
     'recover-stall': 'Stand wiederherstellen',
     'add-terminal': 'Kasse hinzufügen',
     'revoke-terminal': 'Kasse sperren',
+    'edit-product': 'Artikel ändern',
+    'edit-prices': 'Preisliste ändern',
     refund: 'Erstattung',
+    'return-deposit': 'Pfand auszahlen',
     'wrong-pin': 'Falsche PIN',
     'add-cashier': 'Kassenkraft anlegen',
     'limit-cashier': 'Limit ändern',
@@ -196,6 +202,9 @@ export const useRefusalReason = defineText(
   {
     NAME_TAKEN: 'Another stall has this name.',
     EXISTS: 'This cashier has a working login. For a lost phone, revoke it first.',
+    PRODUCT_EXISTS: 'This stall has another product of that name.',
+    PRODUCT_CHANGED:
+      'Someone else has just changed this product. Go back to the price list and open it again.',
     TOO_MANY: 'The site cannot have more of these.',
     SALES_ENDED: 'Sales have ended. Resume them under Payouts first.',
     STALL_CLOSED: 'This stall is closed.',
@@ -214,6 +223,9 @@ export const useRefusalReason = defineText(
     NAME_TAKEN: 'Ein anderer Stand hat diesen Namen.',
     EXISTS:
       'Diese Kassenkraft hat eine gültige Anmeldung. Sperren Sie diese zuerst, wenn das Handy verloren ist.',
+    PRODUCT_EXISTS: 'Dieser Stand hat schon einen Artikel mit diesem Namen.',
+    PRODUCT_CHANGED:
+      'Jemand hat diesen Artikel gerade geändert. Gehen Sie zur Preisliste zurück und öffnen Sie ihn erneut.',
     TOO_MANY: 'Mehr davon sind nicht möglich.',
     SALES_ENDED: 'Der Verkauf ist beendet. Setzen Sie ihn zuerst unter Auszahlung fort.',
     STALL_CLOSED: 'Dieser Stand ist geschlossen.',

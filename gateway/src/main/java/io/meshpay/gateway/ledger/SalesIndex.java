@@ -61,6 +61,10 @@ public final class SalesIndex {
           for (StallPayment payment : payments) {
             if (insert(connection, payment)) {
               addToHour(connection, payment);
+              TransferOrder transfer = payment.transfer();
+              if (transfer != null) {
+                BasketIndex.match(connection, payment.stall(), transfer.orderId());
+              }
               added++;
             }
           }
@@ -74,8 +78,8 @@ public final class SalesIndex {
             connection,
             """
             INSERT INTO stall_payment (stall, payment_id, kind, units, number, transfer, at_millis,
-              business_day, hour_millis)
-            VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING""",
+              business_day, hour_millis, order_id)
+            VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING""",
             payment.stall(),
             payment.id(),
             payment.kind().name(),
@@ -84,7 +88,8 @@ public final class SalesIndex {
             transfer == null ? null : Base64.getEncoder().encodeToString(transfer.toBytes()),
             payment.dated().atMillis(),
             payment.dated().day().toString(),
-            payment.dated().hourMillis())
+            payment.dated().hourMillis(),
+            transfer == null ? null : transfer.orderId().toString())
         == 1;
   }
 

@@ -26,8 +26,10 @@ public record StallPayment(
   public enum Kind {
     /** Any payment to the stall. */
     SALE(1),
-    /** A transfer to any account but the fee account. */
+    /** A transfer to any account but the fee account, unless it pays out deposits. */
     REFUND(-1),
+    /** A transfer with a {@link DepositReturnId}. The totals count it as a refund. */
+    DEPOSIT_RETURN(-1),
     FEE(-1),
     /** A withdrawal. */
     PAYOUT(-1),

@@ -3,6 +3,7 @@ package io.meshpay.gateway.ledger;
 /**
  * The sums of some {@link StallPayment}s.
  *
+ * @param refunds including the payouts of returned deposits
  * @param payoutUnits the withdrawals, less those that were voided
  * @param ordersSent the number of refunds, fees, withdrawals and placeholders
  */
@@ -19,7 +20,7 @@ public record StallTotals(
   static StallTotals of(StallPayment.Kind kind, long payments, long units) {
     return switch (kind) {
       case SALE -> new StallTotals(payments, units, 0, 0, 0, 0, 0);
-      case REFUND -> new StallTotals(0, 0, payments, units, 0, 0, payments);
+      case REFUND, DEPOSIT_RETURN -> new StallTotals(0, 0, payments, units, 0, 0, payments);
       case FEE -> new StallTotals(0, 0, 0, 0, units, 0, payments);
       case PAYOUT -> new StallTotals(0, 0, 0, 0, 0, units, payments);
       case VOIDED_PAYOUT -> new StallTotals(0, 0, 0, 0, 0, -units, 0);

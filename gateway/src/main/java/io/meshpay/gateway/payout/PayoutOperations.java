@@ -5,10 +5,13 @@ import io.meshpay.gateway.held.HeldAccounts.SigningGuard;
 import io.meshpay.gateway.held.HeldSite;
 import io.meshpay.gateway.held.HeldStall;
 import io.meshpay.gateway.ledger.BankOrderRepository.BankOrder;
+import io.meshpay.gateway.ledger.BasketIndex;
 import io.meshpay.gateway.ledger.BookedWithdrawal;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.RollbackMarker;
+import io.meshpay.gateway.ledger.SaleItem;
+import io.meshpay.gateway.sales.ProductSales;
 import io.meshpay.gateway.sales.SalesSubsystem;
 import io.meshpay.gateway.site.SiteOperations;
 import io.meshpay.gateway.site.SiteRefusal;
@@ -91,7 +94,9 @@ public final class PayoutOperations {
 
   private ObjectNode statement(SiteRequest request)
       throws SiteRefusal, LedgerException, IOException {
-    return heading().setAll(settler.statement(request.text("stall")).toJson());
+    StallStatement statement = settler.statement(request.text("stall"));
+    List<SaleItem> items = new BasketIndex(ledger.transactions()).of(statement.stall().id(), null);
+    return heading().setAll(statement.toJson()).set("items", ProductSales.totals(items));
   }
 
   private ObjectNode settle(SiteRequest request) throws SiteRefusal, LedgerException, IOException {

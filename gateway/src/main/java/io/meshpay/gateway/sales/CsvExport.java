@@ -1,11 +1,13 @@
 package io.meshpay.gateway.sales;
 
 import io.meshpay.gateway.document.CsvFormulaEscaper;
+import io.meshpay.gateway.ledger.BasketIndex;
 import io.meshpay.gateway.ledger.BookedCredit;
 import io.meshpay.gateway.ledger.BookedWithdrawal;
 import io.meshpay.gateway.ledger.Credit;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
+import io.meshpay.gateway.ledger.SaleItem;
 import io.meshpay.gateway.ledger.SalesIndex;
 import io.meshpay.gateway.ledger.StallPayment;
 import io.meshpay.gateway.ledger.StallTotals;
@@ -46,6 +48,11 @@ record CsvExport(SalesSite site, PrimaryLedger ledger) {
   /** A number in the token's smallest unit. Unlike text, it may start with a minus sign. */
   private record Units(long units) {}
 
+  @FunctionalInterface
+  private interface DayWriter {
+    void write(StallAccount stall, LocalDate day, StallTotals totals) throws LedgerException;
+  }
+
   ObjectNode part(SiteRequest request) throws LedgerException {
     String kind = request.text("kind");
     String language = request.has("language") ? request.text("language") : "en";
@@ -59,11 +66,12 @@ record CsvExport(SalesSite site, PrimaryLedger ledger) {
         switch (kind) {
           case "sales" -> part.sales();
           case "totals" -> part.totals();
+          case "products" -> part.products();
           case "top-ups" -> part.topUps();
           case "withdrawals" -> part.withdrawals();
           default ->
               throw new IllegalArgumentException(
-                  "kind must be sales, totals, top-ups or withdrawals");
+                  "kind must be sales, totals, products, top-ups or withdrawals");
         };
     return JsonNodeFactory.instance
         .objectNode()
@@ -78,6 +86,7 @@ record CsvExport(SalesSite site, PrimaryLedger ledger) {
     final StringBuilder text = new StringBuilder();
     private final @Nullable LocalDate day;
     private final long after;
+    private int rows;
 
     /** German spreadsheets expect semicolons, and read an amount such as 3.05 as a date. */
     private final boolean isGerman;
@@ -102,7 +111,7 @@ record CsvExport(SalesSite site, PrimaryLedger ledger) {
               time(payment.dated().atMillis()),
               payment.stall(),
               names.getOrDefault(payment.stall(), ""),
-              payment.kind().name().toLowerCase(Locale.ROOT).replace('_', ' '),
+              words(payment.kind()),
               new Units(payment.kind().sign() * payment.units()),
               otherAccount(payment),
               payment.id());
@@ -111,30 +120,56 @@ record CsvExport(SalesSite site, PrimaryLedger ledger) {
       return entries.size() < PART_ROWS_MAX ? END : entries.getLast().position();
     }
 
-    /** The cursor counts stalls, whose list only grows. */
     long totals() throws LedgerException {
       header("day,stall,name,sales,sales_amount,refunds,refunds_amount,net,fees,payouts");
+      return byStallAndDay(
+          (stall, rowDay, totals) ->
+              row(
+                  rowDay,
+                  stall.id(),
+                  stall.name(),
+                  totals.sales(),
+                  new Units(totals.saleUnits()),
+                  totals.refunds(),
+                  new Units(totals.refundUnits()),
+                  new Units(totals.netUnits()),
+                  new Units(totals.feeUnits()),
+                  new Units(totals.payoutUnits())));
+    }
+
+    /** The amounts of a stall and day add up to its net takings. */
+    long products() throws LedgerException {
+      header("day,stall,name,kind,product,price,quantity,amount");
+      BasketIndex baskets = new BasketIndex(ledger.transactions());
+      return byStallAndDay(
+          (stall, rowDay, _) -> {
+            for (SaleItem item : baskets.of(stall.id(), rowDay)) {
+              boolean hasPrice = item.priceUnits() > 0 || item.kind() == SaleItem.Kind.PRODUCT;
+              row(
+                  rowDay,
+                  stall.id(),
+                  stall.name(),
+                  words(item.kind()),
+                  item.name(),
+                  hasPrice ? new Units(item.priceUnits()) : "",
+                  item.quantity(),
+                  new Units(item.units()));
+            }
+          });
+    }
+
+    /** The cursor counts stalls, whose list only grows. */
+    private long byStallAndDay(DayWriter writer) throws LedgerException {
       List<StallAccount> stalls = site.stalls().list();
-      int rows = 0;
       for (long i = after; i < stalls.size(); i++) {
         if (rows >= PART_ROWS_MAX) {
           return i;
         }
         StallAccount stall = stalls.get((int) i);
         for (var each : new SalesIndex(ledger).days(stall.id()).entrySet()) {
-          StallTotals totals = each.getValue();
-          rows++;
-          row(
-              each.getKey(),
-              stall.id(),
-              stall.name(),
-              totals.sales(),
-              new Units(totals.saleUnits()),
-              totals.refunds(),
-              new Units(totals.refundUnits()),
-              new Units(totals.netUnits()),
-              new Units(totals.feeUnits()),
-              new Units(totals.payoutUnits()));
+          if (day == null || day.equals(each.getKey())) {
+            writer.write(stall, each.getKey(), each.getValue());
+          }
         }
       }
       return END;
@@ -198,6 +233,7 @@ record CsvExport(SalesSite site, PrimaryLedger ledger) {
           line.add(format(cell));
         }
         text.append(line);
+        rows++;
       }
     }
 
@@ -214,6 +250,10 @@ record CsvExport(SalesSite site, PrimaryLedger ledger) {
     private String time(long epochMillis) {
       return TIME.format(site.days().local(epochMillis));
     }
+  }
+
+  private static String words(Enum<?> kind) {
+    return kind.name().toLowerCase(Locale.ROOT).replace('_', ' ');
   }
 
   private static String otherAccount(StallPayment payment) {

@@ -4,6 +4,7 @@ import io.meshpay.client.flow.FlowSettings;
 import io.meshpay.client.net.CommitteeFlows;
 import io.meshpay.client.session.ClientCalls;
 import io.meshpay.client.session.Waiting;
+import io.meshpay.gateway.ledger.BasketIndex;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.gateway.ledger.SalesIndex;
@@ -90,11 +91,12 @@ public final class SalesSubsystem implements AutoCloseable {
     return sales;
   }
 
-  /** Serves the console's {@code sales}, {@code money}, {@code export} and {@code balance}. */
+  /** Serves the console's operations that {@code docs/site-sales.md} describes. */
   public void register(SiteOperations operations) {
     SalesOperations own = new SalesOperations(this, site, ledger, calls, clockMillis);
     operations
         .console("sales", own::sales)
+        .console("products", new ProductSales(site, new BasketIndex(ledger.transactions()))::report)
         .console("money", _ -> own.money())
         .console("export", new CsvExport(site, ledger)::part)
         .console("balance", own::balance);

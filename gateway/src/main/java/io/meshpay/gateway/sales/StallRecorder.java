@@ -1,5 +1,6 @@
 package io.meshpay.gateway.sales;
 
+import io.meshpay.gateway.ledger.DepositReturnId;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.SalesIndex;
 import io.meshpay.gateway.ledger.StallPayment;
@@ -107,8 +108,10 @@ final class StallRecorder {
     return switch (order) {
       case TransferOrder transfer when transfer.recipient().equals(stall.key()) ->
           isSent ? Kind.PLACEHOLDER : Kind.SALE;
-      case TransferOrder transfer when isSent ->
-          transfer.recipient().equals(site.feeAccount()) ? Kind.FEE : Kind.REFUND;
+      case TransferOrder transfer when isSent && transfer.recipient().equals(site.feeAccount()) ->
+          Kind.FEE;
+      case TransferOrder _ when isSent ->
+          DepositReturnId.marks(order) ? Kind.DEPOSIT_RETURN : Kind.REFUND;
       case DepositOrder _ -> Kind.SALE;
       case WithdrawalOrder _ -> Kind.PAYOUT;
       case TransferOrder _, ThawOrder _ -> null;

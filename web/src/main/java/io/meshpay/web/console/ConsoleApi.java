@@ -38,6 +38,7 @@ public final class ConsoleApi implements AutoCloseable {
           "end-sales",
           "confirm-restore",
           "sales",
+          "products",
           "money",
           "balance");
 
