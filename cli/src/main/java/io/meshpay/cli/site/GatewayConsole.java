@@ -33,6 +33,12 @@ final class GatewayConsole {
       description = "An unpacked bundle (default: " + LinuxHost.DATA + ", which needs root).")
   private Path directory = Path.of(LinuxHost.DATA);
 
+  GatewayConsole() {}
+
+  GatewayConsole(Path directory) {
+    this.directory = directory;
+  }
+
   static String newKey() {
     UUID random = UUID.randomUUID();
     return HexFormat.of().toHexDigits(random.getMostSignificantBits())

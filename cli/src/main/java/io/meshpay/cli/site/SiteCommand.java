@@ -12,6 +12,7 @@ import picocli.CommandLine.Command;
       SiteBuildCommand.class,
       SiteInstallCommand.class,
       SiteCheckCommand.class,
+      SiteCardsCommand.class,
       SiteSettleCommand.class,
       SiteCloseCommand.class,
       SiteReportCommand.class,

@@ -74,15 +74,18 @@ public record CreditList(List<CreditLine> lines, List<String> problems) {
    * @throws IllegalArgumentException if the text is not a valid list; the message says why
    */
   public static CreditList read(String text, Token token) throws IOException {
-    return read(TABLE.read(text), token);
+    return read(TABLE.read(text), token, "an address");
   }
 
   /** Parses a list from an XLSX workbook. */
   public static CreditList read(XlsxWorkbook workbook, Token token) throws IOException {
-    return read(TABLE.read(workbook), token);
+    return read(TABLE.read(workbook), token, "an address");
   }
 
-  private static CreditList read(List<Row> rows, Token token) {
+  /**
+   * @param proof what tells a person from a total, for messages
+   */
+  static CreditList read(List<Row> rows, Token token, String proof) {
     if (!rows.isEmpty()) {
       Header header = rows.getFirst().header();
       int amount = Objects.requireNonNull(header.columns().get(ListColumn.AMOUNT));
@@ -91,7 +94,7 @@ public record CreditList(List<CreditLine> lines, List<String> problems) {
           "the column " + header.title(amount),
           token);
     }
-    RowParser parser = new RowParser(token, !rows.isEmpty() && canHideSplitAmounts(rows));
+    RowParser parser = new RowParser(token, proof, !rows.isEmpty() && canHideSplitAmounts(rows));
     rows.forEach(parser::add);
     return parser.finish();
   }
@@ -129,6 +132,7 @@ public record CreditList(List<CreditLine> lines, List<String> problems) {
 
   private static final class RowParser {
     private final Token token;
+    private final String proof;
     private final List<CreditLine> lines = new ArrayList<>();
     private final List<String> problems = new ArrayList<>();
     private final Map<String, Integer> seen = new HashMap<>();
@@ -138,7 +142,8 @@ public record CreditList(List<CreditLine> lines, List<String> problems) {
     /** The lines that identify their recipient only by name. */
     private final Set<CreditLine> namedOnly = new HashSet<>();
 
-    RowParser(Token token, boolean canHideSplitAmounts) {
+    RowParser(Token token, String proof, boolean canHideSplitAmounts) {
+      this.proof = proof;
       this.token = token;
       this.canHideSplitAmounts = canHideSplitAmounts;
     }
@@ -161,8 +166,8 @@ public record CreditList(List<CreditLine> lines, List<String> problems) {
       }
       if (address.isEmpty() && isTotal(name, given)) {
         throw new IllegalArgumentException(
-            "\"%s\" looks like a total; if it is a person, give the line an address"
-                .formatted(name));
+            "\"%s\" looks like a total; if it is a person, give the line %s"
+                .formatted(name, proof));
       }
       AmountParser.requireOwnUnit(row.cell(ListColumn.CURRENCY), "the line", token);
       requireNoUnreadCurrency(row);

@@ -32,7 +32,11 @@ enum ListColumn {
   TILLS("tills,terminals,number of tills,kassen,anzahl kassen"),
   REFUND_LIMIT("refund limit,refundlimit,erstattungslimit,stornolimit"),
   PRODUCT("product,product name,item,article,produkt,produktname,artikel,bezeichnung"),
-  PRICE("price,unit price,preis,einzelpreis,verkaufspreis");
+  PRICE("price,unit price,preis,einzelpreis,verkaufspreis"),
+  DEPOSIT("deposit,cup deposit,pfand,becherpfand"),
+
+  // A column of a RecipientList.
+  GIVEN_NAME("first name,given name,vorname,prenom");
 
   /** A title with a unit: "Amount (EUR)", "Betrag in €", "Importo EUR". */
   private static final Pattern WITH_UNIT =

@@ -1,16 +1,21 @@
 package io.meshpay.gateway.desk;
 
+import io.meshpay.gateway.document.FileKind;
 import io.meshpay.gateway.document.XlsxWorkbook;
+import io.meshpay.gateway.document.ZipExtractor;
 import io.meshpay.protocol.file.FailureText;
 import io.meshpay.protocol.text.SavedText;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -189,6 +194,32 @@ final class SpreadsheetTableReader {
     RowCollector collector = new RowCollector(false);
     workbook.forEachRow(collector::add);
     return collector.finish(" of the first sheet");
+  }
+
+  /** Reads a table from a CSV or XLSX file, and reports to {@code warnings} what it assumes. */
+  List<Row> read(byte[] file, Consumer<String> warnings) throws IOException {
+    FileKind kind = FileKind.of(file);
+    if (kind == FileKind.TEXT) {
+      return read(text(file, warnings));
+    }
+    Map<String, byte[]> parts = kind == FileKind.ARCHIVE ? ZipExtractor.unpack(file) : Map.of();
+    if (!XlsxWorkbook.isWorkbook(parts)) {
+      throw new IllegalArgumentException(
+          "its format is not supported; save it as an Excel workbook (.xlsx) without a password,"
+              + " or as CSV");
+    }
+    return read(new XlsxWorkbook(parts));
+  }
+
+  /** Excel's plain "CSV" has the system's code page. */
+  private static String text(byte[] file, Consumer<String> warnings) {
+    try {
+      return SavedText.decode(file);
+    } catch (CharacterCodingException e) {
+      warnings.accept(
+          "it was read as Western European text; if names look wrong, save it as \"CSV UTF-8\"");
+      return new String(file, Charset.forName("windows-1252"));
+    }
   }
 
   /** Detects the field separator from the header row. */

@@ -2,14 +2,9 @@ package io.meshpay.gateway.desk;
 
 import io.meshpay.gateway.desk.SpreadsheetTableReader.Header;
 import io.meshpay.gateway.desk.SpreadsheetTableReader.Row;
-import io.meshpay.gateway.document.FileKind;
-import io.meshpay.gateway.document.XlsxWorkbook;
-import io.meshpay.gateway.document.ZipExtractor;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.text.SavedText;
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
 import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -41,7 +36,15 @@ public final class StallList {
 
   public static final StallList PRODUCTS =
       new StallList(
-          Map.of(ListColumn.STALL, "stall", ListColumn.PRODUCT, "name", ListColumn.PRICE, "price"),
+          Map.of(
+              ListColumn.STALL,
+              "stall",
+              ListColumn.PRODUCT,
+              "name",
+              ListColumn.PRICE,
+              "price",
+              ListColumn.DEPOSIT,
+              "deposit"),
           ListColumn.PRODUCT,
           Set.of(ListColumn.STALL, ListColumn.PRODUCT, ListColumn.PRICE),
           "stall,product,price");
@@ -52,7 +55,8 @@ public final class StallList {
           "(?:\\h+in)?\\h*(?:[(\\[](?:in )?([^)\\]]*+)[)\\]]|([%\\p{Sc}]|(?<= )([A-Z]{3}|Euro)))\\h*$");
 
   private static final int TITLE_CHARS_MAX = 100;
-  private static final Set<ListColumn> AMOUNTS = Set.of(ListColumn.PRICE, ListColumn.REFUND_LIMIT);
+  private static final Set<ListColumn> AMOUNTS =
+      Set.of(ListColumn.PRICE, ListColumn.DEPOSIT, ListColumn.REFUND_LIMIT);
 
   /**
    * A row of the list.
@@ -88,7 +92,7 @@ public final class StallList {
    * @throws IllegalArgumentException if the file is not such a list; the message says why
    */
   public List<Line> read(byte[] file, Token token, Consumer<String> warnings) throws IOException {
-    List<Row> rows = rows(file, warnings);
+    List<Row> rows = table.read(file, warnings);
     if (rows.isEmpty()) {
       throw new IllegalArgumentException("it has no rows below its column titles; fill it in");
     }
@@ -112,31 +116,6 @@ public final class StallList {
     return rows.stream().map(this::line).toList();
   }
 
-  private List<Row> rows(byte[] file, Consumer<String> warnings) throws IOException {
-    FileKind kind = FileKind.of(file);
-    if (kind == FileKind.TEXT) {
-      return table.read(text(file, warnings));
-    }
-    Map<String, byte[]> parts = kind == FileKind.ARCHIVE ? ZipExtractor.unpack(file) : Map.of();
-    if (!XlsxWorkbook.isWorkbook(parts)) {
-      throw new IllegalArgumentException(
-          "its format is not supported; save it as an Excel workbook (.xlsx) without a password,"
-              + " or as CSV");
-    }
-    return table.read(new XlsxWorkbook(parts));
-  }
-
-  /** Excel's plain "CSV" has the system's code page. A wrong guess can only garble a name. */
-  private static String text(byte[] file, Consumer<String> warnings) {
-    try {
-      return SavedText.decode(file);
-    } catch (CharacterCodingException e) {
-      warnings.accept(
-          "it was read as Western European text; if names look wrong, save it as \"CSV UTF-8\"");
-      return new String(file, Charset.forName("windows-1252"));
-    }
-  }
-
   private Line line(Row row) {
     Map<String, String> settings = new HashMap<>();
     settingNames.forEach((column, name) -> settings.put(name, row.cell(column)));
@@ -148,6 +127,7 @@ public final class StallList {
         throw new IllegalArgumentException("it looks like a total; delete it, or rename the stall");
       }
       requireUnsplit(row, ListColumn.PRICE);
+      requireUnsplit(row, ListColumn.DEPOSIT);
       requireUnsplit(row, ListColumn.FEE);
       requireUnsplit(row, ListColumn.REFUND_LIMIT);
       return new Line(row.number(), settings, null);

@@ -8,6 +8,7 @@ import io.meshpay.client.net.ClientOptions;
 import io.meshpay.client.net.CommitteeClient;
 import io.meshpay.client.net.NoTransportException;
 import io.meshpay.client.session.ClientCalls;
+import io.meshpay.gateway.aid.AidOperations;
 import io.meshpay.gateway.config.GatewayConfig.Http;
 import io.meshpay.gateway.deposit.DepositProcessor;
 import io.meshpay.gateway.deposit.IssuerAccount;
@@ -255,6 +256,9 @@ public final class RunningGateway implements AutoCloseable {
             dependencies.marker(),
             () -> requireVerifiedLedger(worker),
             System::currentTimeMillis)
+        .register(operations);
+    new AidOperations(
+            held, ledger, calls(client), () -> requireVerifiedLedger(worker), worker::booked)
         .register(operations);
     return operations;
   }

@@ -68,6 +68,11 @@ public final class SigningKey implements Signer {
             SecretBytes.copyFrom(pair.getPrivateKey(), InsecureSecretKeyAccess.get())));
   }
 
+  /** Returns the secret from which {@link #fromSeed} derives this key, for a backup. */
+  public byte[] exportSeed() {
+    return privateKey.getPrivateKeyBytes().toByteArray(InsecureSecretKeyAccess.get());
+  }
+
   Ed25519PrivateKey privateKey() {
     return privateKey;
   }

@@ -1,6 +1,7 @@
 package io.meshpay.web.command;
 
 import io.meshpay.web.desk.CashierCommand;
+import io.meshpay.web.print.RecoveryCardsCommand;
 import io.meshpay.web.stall.StallCommand;
 import io.meshpay.web.voucher.VouchersCommand;
 import picocli.CommandLine.Command;
@@ -17,7 +18,8 @@ import picocli.CommandLine.Command;
       WebPoster.class,
       StallCommand.class,
       CashierCommand.class,
-      VouchersCommand.class
+      VouchersCommand.class,
+      RecoveryCardsCommand.class
     },
     footer = {
       "",

@@ -13,11 +13,15 @@ import io.meshpay.web.desk.DeskSubcommand;
 import io.meshpay.web.desk.EditLock;
 import io.meshpay.web.desk.GatewayClient;
 import io.meshpay.web.desk.GatewayException;
+import io.meshpay.web.print.CardSheet;
+import io.meshpay.web.print.LanguageOption;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -50,6 +54,7 @@ public final class VouchersCommand extends DeskSubcommand {
   String amount;
 
   @Mixin TokenOption tokenOption;
+  @Mixin LanguageOption languages;
 
   @Option(
       names = "--out",
@@ -69,6 +74,7 @@ public final class VouchersCommand extends DeskSubcommand {
     if (count < 1 || count > VOUCHERS_MAX) {
       throw CommandFailure.usage("invalid --count: expected 1 to " + VOUCHERS_MAX);
     }
+    CardSheet cards = languages.sheet(config.name());
     Path keys = directory.resolve("vouchers.json");
     Path sheet = directory.resolve("vouchers.html");
     DurableFiles.createFolders(directory);
@@ -78,7 +84,7 @@ public final class VouchersCommand extends DeskSubcommand {
       // Also on a repeat: the fsync of an interrupted run may have failed.
       writeSecret(keys, batch.toJson());
       int credited = fund(gateway, batch, token, units);
-      writeSecret(sheet, VoucherSheet.html(config.name(), config.origin(), batch));
+      writeSecret(sheet, page(cards, config.origin(), batch));
 
       String total = token.format(BigInteger.valueOf(units).multiply(BigInteger.valueOf(count)));
       output.result(
@@ -127,6 +133,15 @@ public final class VouchersCommand extends DeskSubcommand {
               .formatted(keys, saved.vouchers().size(), saved.amount(), saved.token()));
     }
     return saved;
+  }
+
+  private static String page(CardSheet sheet, String origin, VoucherBatch batch) {
+    List<String> cards = new ArrayList<>();
+    for (Voucher each : batch.vouchers()) {
+      String label = "#%d · %s…".formatted(cards.size() + 1, each.address().substring(0, 11));
+      cards.add(sheet.voucher(each.link(origin), batch.amount() + " " + batch.token(), label));
+    }
+    return CardSheet.page(cards);
   }
 
   /** Returns how many credits are new. */

@@ -147,7 +147,9 @@ final class BundleAssembler {
         site.organiser().name(),
         site.organiser().iban(),
         HeldKeys.parse(key(KeyDirectory.SITE_SECRET)).fingerprint(),
-        site.stalls().stream().map(this::planned).toList());
+        site.stalls().stream().map(this::planned).toList(),
+        site.cards(),
+        site.event().balanceCapUnits());
   }
 
   private PlannedStall planned(StallEntry stall) {

@@ -1,6 +1,7 @@
 package io.meshpay.tools.site.plan;
 
 import io.meshpay.command.CommandFailure;
+import io.meshpay.gateway.held.CardLimits;
 import io.meshpay.gateway.held.SitePlan;
 import io.meshpay.gateway.held.StallSettings;
 import io.meshpay.protocol.committee.Token;
@@ -31,6 +32,7 @@ public record SiteFile(
     Organisation organiser,
     Connection network,
     Backup backup,
+    CardLimits cards,
     List<MachineEntry> machines,
     List<CashierEntry> cashiers,
     List<StallEntry> stalls,

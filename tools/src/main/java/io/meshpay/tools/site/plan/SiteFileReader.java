@@ -1,6 +1,7 @@
 package io.meshpay.tools.site.plan;
 
 import io.meshpay.command.CommandFailure;
+import io.meshpay.gateway.held.CardLimits;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.protocol.file.FailureText;
@@ -71,6 +72,7 @@ final class SiteFileReader {
             organiser,
             machines.network(),
             backup(root.table("backup")),
+            cards(root.table("cards"), event.token()),
             machines.machines(),
             cashiers(root, event.token()),
             stalls.read(root, !organiser.iban().isEmpty()),
@@ -199,6 +201,23 @@ final class SiteFileReader {
             SiteTemplate.BACKUP_PLACE),
         fields.optional("everyMinutes", Values.whole(1, MINUTES_PER_DAY), 15),
         fields.optional("keep", Values.whole(1, 10_000), 96));
+  }
+
+  /** A limit that is not given moves with the other one, if its default would contradict that. */
+  private static CardLimits cards(Fields fields, Token token) {
+    CardLimits defaults = CardLimits.defaults(token);
+    Long day = fields.optional("dayLimit", Values.amount(token));
+    long saleUnits =
+        fields.optional(
+            "saleLimit",
+            Values.amount(token),
+            day == null ? defaults.saleUnits() : Math.min(day, defaults.saleUnits()));
+    long dayUnits = day == null ? Math.max(saleUnits, defaults.dayUnits()) : day;
+    if (dayUnits < saleUnits) {
+      fields.reject("dayLimit", "dayLimit is below saleLimit; raise it, or lower saleLimit");
+      return defaults;
+    }
+    return new CardLimits(saleUnits, dayUnits);
   }
 
   private static List<CashierEntry> cashiers(Fields root, Token token) {

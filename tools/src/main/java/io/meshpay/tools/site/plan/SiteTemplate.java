@@ -77,7 +77,7 @@ public enum SiteTemplate {
     country = "DE"               # determines the legal Wi-Fi channels
     timeZone = "Europe/Berlin"
     businessDayStart = "06:00"   # a sale at 02:00 counts for the day before
-    balanceCap = 150             # the desk tops up no wallet beyond this amount
+    balanceCap = 150             # no wallet or card is topped up beyond this amount
 
     [web]
     domain = "pay.your-domain.example"   # can never be changed: phones keep wallets under it
@@ -89,6 +89,11 @@ public enum SiteTemplate {
     name = "Your Association"
     iban = "DE00 0000 0000 0000 0000 00"   # the account that pays the stalls, or "cash"
     logins = ["organiser-1"]               # a console login for each name
+
+    # Printed cards, for visitors without a phone: meshpay site cards --count 100
+    [cards]
+    saleLimit = 50               # the most that a card pays at once
+    dayLimit = 150               # and in a day; this bounds what a copied card can spend
 
     [backup]
     place = "%s"   # a USB disk named MESHPAY, or a directory
@@ -108,13 +113,13 @@ public enum SiteTemplate {
     # payee = "Name"             # the holder of that account, unless it has the stall's name
     tills = 1
     refundLimit = 50             # the most that its tills may refund in a day
-    # Tills do not show products yet, so you can leave them out.
-    # products = [{ name = "Tea", price = 2.50 }, { name = "Cake", price = 3 }]
+    # The buttons on its tills. A deposit is charged on top of the price.
+    # products = [{ name = "Tea", price = 2.50, deposit = 1 }, { name = "Cake", price = 3 }]
 
     # Or list stalls and products in CSV or XLSX files.
     [lists]
     # stalls = "stalls.xlsx"       # columns: stall, fee, iban, payee, tills
-    # products = "products.xlsx"   # columns: stall, product, price
+    # products = "products.xlsx"   # columns: stall, product, price, deposit
     """
         .formatted(BACKUP_PLACE, machines);
   }

@@ -149,7 +149,8 @@ final class StallReader {
   private Product product(Fields fields) {
     String name = fields.required("name", NAME, "");
     long price = fields.required("price", Values.amount(token), 0L);
-    return name.isEmpty() ? new Product("?", 0) : new Product(name, price);
+    long deposit = fields.optional("deposit", Values.amountOrZero(token), 0L);
+    return name.isEmpty() ? new Product("?", 0) : new Product(name, price, deposit);
   }
 
   private void forEachRow(Fields lists, String key, StallList list, Consumer<Fields> action) {
