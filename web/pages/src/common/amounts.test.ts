@@ -8,6 +8,7 @@ import {
 } from './amounts.js';
 
 const MAX = 2n ** 63n - 1n;
+const LOCALES = ['en', 'de', 'fr', 'es', 'uk', 'ar', 'ar-EG', 'ar-MA', 'fa'];
 const seed = BigInt(process.env.MESHPAY_SEED ?? Date.now());
 
 /** A linear congruential generator with Knuth's MMIX constants. */
@@ -27,6 +28,11 @@ describe('formatMoney', () => {
     [-5n, 2, 'en', '−0.05'],
     [1000n, 0, 'de', '1.000'],
     [123456n, 2, 'en-IN', '1,234.56'],
+    [123456n, 2, 'fr', '1\u202f234,56'],
+    [123456n, 2, 'uk', '1\u00a0234,56'],
+    [1234567n, 2, 'es', '12.345,67'],
+    [-123456n, 2, 'ar-EG', '−1,234.56'],
+    [123456n, 2, 'ar-MA', '1.234,56'],
     [MAX, 2, 'en', '92,233,720,368,547,758.07'],
     [MAX, 18, 'de', '9,223372036854775807'],
   ])('writes %s with %i decimals in %s as %s', (amount, decimals, locale, text) => {
@@ -66,7 +72,7 @@ describe(`random input (MESHPAY_SEED=${seed})`, () => {
     for (let i = 0; i < 5000; i++) {
       const amount = (BigInt(next(2 ** 31)) << BigInt(next(32))) / 10n ** BigInt(next(9)) + 1n;
       const decimals = next(19);
-      const text = formatTypedAmount(amount, decimals, next(2) ? 'en' : 'de');
+      const text = formatTypedAmount(amount, decimals, LOCALES[next(LOCALES.length)] ?? '');
       expect(parseTypedAmount(text, decimals), text).toBe(amount);
     }
   });

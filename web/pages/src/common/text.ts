@@ -16,7 +16,8 @@ export const useText = defineText(
     amount: 'Amount',
     deleteDigit: 'Delete',
     decimalSeparator: 'Decimal separator',
-    malformed: (example: string) => `Enter only digits and one separator, such as ${example}.`,
+    malformed: (example: string) =>
+      `Enter only digits and one separator, without spaces, such as ${example}.`,
     ambiguous:
       'This could mean thousands or decimals. Enter thousands without a separator, such as 1000.',
     ambiguousDecimals: 'If you mean decimals, add a 0 at the end.',
@@ -74,7 +75,8 @@ export const useText = defineText(
     amount: 'Betrag',
     deleteDigit: 'Löschen',
     decimalSeparator: 'Dezimaltrennzeichen',
-    malformed: (example) => `Geben Sie nur Ziffern und ein Trennzeichen ein, etwa ${example}.`,
+    malformed: (example) =>
+      `Geben Sie nur Ziffern und ein Trennzeichen ein, ohne Leerzeichen, etwa ${example}.`,
     ambiguous:
       'Das kann Tausender oder Nachkommastellen bedeuten. Geben Sie Tausender ohne Trennzeichen ein, etwa 1000.',
     ambiguousDecimals: 'Wenn Sie Nachkommastellen meinen, hängen Sie eine 0 an.',

@@ -1,5 +1,6 @@
 import type { VNode } from 'preact';
 import { useId } from 'preact/hooks';
+import { toAsciiDigits } from '../amounts.js';
 
 export interface TextFieldProps {
   label: string;
@@ -8,6 +9,7 @@ export interface TextFieldProps {
   hint?: string;
   error?: string;
   type?: 'text' | 'password';
+  /** A numeric field, such as a PIN's, reports the digits of any script as 0 to 9. */
   inputMode?: 'decimal' | 'numeric';
   maxLength?: number;
   multiline?: boolean;
@@ -40,7 +42,8 @@ export function TextField(props: TextFieldProps): VNode {
     placeholder: props.compact ? label : undefined,
     'aria-invalid': Boolean(error),
     'aria-describedby': `${id}-note`,
-    onInput: (event: { currentTarget: { value: string } }) => onInput(event.currentTarget.value),
+    onInput: ({ currentTarget: { value } }: { currentTarget: { value: string } }) =>
+      onInput(inputMode === 'numeric' ? toAsciiDigits(value) : value),
     ...(props.verbatim ? VERBATIM : {}),
   };
   return (
