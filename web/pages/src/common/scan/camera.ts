@@ -1,8 +1,9 @@
 // The page's one camera. It remembers which codes it has reported, across screens, so that a card
 // that stays in the picture does not pay the next sale too.
 import type { OnCode } from './code-inputs.js';
+import { readFrame, startDecoder } from './qr-reader.js';
 
-const FRAME_INTERVAL_MILLIS = 60;
+const FRAME_INTERVAL_MILLIS = 100;
 const HELD_INTERVAL_MILLIS = 2000;
 /** A code has left the picture when the camera has looked for it in vain for this long. */
 const GONE_MILLIS = 1500;
@@ -19,8 +20,6 @@ export interface CameraViewer {
   readonly onGone: OnCode;
   readonly onFailure: () => void;
 }
-
-export const loadReader = (): Promise<typeof import('./qr-reader.js')> => import('./qr-reader.js');
 
 /** The codes that have been reported and have not yet left the picture. */
 const held = new Map<string, { unseenMillis: number; reportedMillis: number }>();
@@ -44,8 +43,7 @@ function observe(text: string | undefined, elapsedMillis: number): void {
 
 async function run(camera: NonNullable<typeof running>): Promise<void> {
   const { facing, video } = camera;
-  const { readFrame } = await loadReader();
-  if (running !== camera) return;
+  startDecoder();
   const constraints = { video: { facingMode: facing, width: { ideal: 1280 } } };
   const stream = (camera.stream = await navigator.mediaDevices.getUserMedia(constraints));
   try {
@@ -55,15 +53,13 @@ async function run(camera: NonNullable<typeof running>): Promise<void> {
     let countedMillis = performance.now() + WARM_UP_MILLIS;
     while (running === camera) {
       if (!stream.active) throw new Error('the camera was unplugged or taken by another app');
-      const startMillis = performance.now();
-      const text = viewer || held.size > 0 ? readFrame(video) : undefined;
+      const text = viewer || held.size > 0 ? await readFrame(video) : undefined;
+      if (running !== camera) return;
       const now = performance.now();
       observe(text, Math.min(Math.max(now - countedMillis, 0), FRAME_MILLIS_MAX));
       countedMillis = Math.max(countedMillis, now);
       video.classList.toggle('has-code', held.size > 0);
-      // A slow phone spends at most a third of its time here, and stays responsive.
-      const pauseMillis = Math.max(FRAME_INTERVAL_MILLIS, 2 * (now - startMillis));
-      await new Promise((resolve) => setTimeout(resolve, pauseMillis));
+      await new Promise((resolve) => setTimeout(resolve, FRAME_INTERVAL_MILLIS));
     }
   } finally {
     stream.getTracks().forEach((track) => track.stop());
@@ -115,3 +111,6 @@ export function viewCamera(
 }
 
 globalThis.document?.addEventListener('visibilitychange', () => document.hidden && stopCamera());
+
+// The service worker keeps the decoder for use offline. Without one, it is loaded while there is a connection.
+globalThis.addEventListener?.('load', () => navigator.serviceWorker ?? startDecoder());

@@ -1,8 +1,8 @@
 import type { VNode } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { loadReader } from '../scan/camera.js';
 import type { OnCode } from '../scan/code-inputs.js';
 import { CodeReader } from '../scan/CodeReader.js';
+import { readPhoto } from '../scan/qr-reader.js';
 import { useText } from '../text.js';
 import { Button } from './Button.js';
 import { Notice } from './feedback.js';
@@ -23,15 +23,14 @@ export function Scanner(props: { onScan: OnCode; pasteLabel?: string }): VNode {
   useLayoutEffect(() => () => void (isShown.current = false), []);
   const onScan: OnCode = (text) => isShown.current && props.onScan(text);
 
-  async function readPhoto(input: HTMLInputElement): Promise<void> {
+  async function scanPhoto(input: HTMLInputElement): Promise<void> {
     const file = input.files?.[0];
     if (!file) return;
     setPhoto('reading');
-    const reader = await loadReader().catch(() => undefined);
-    const text = await reader?.readPhoto(file);
+    const text = await readPhoto(file).catch(() => null);
     // Choosing the same file again must raise another change event.
     input.value = '';
-    setPhoto(text ? undefined : reader ? 'photoUnreadable' : 'readerFailed');
+    setPhoto(text ? undefined : text === null ? 'readerFailed' : 'photoUnreadable');
     if (text) onScan(text);
   }
 
@@ -49,7 +48,7 @@ export function Scanner(props: { onScan: OnCode; pasteLabel?: string }): VNode {
         <input
           type="file"
           accept="image/*"
-          onChange={(event) => void readPhoto(event.currentTarget)}
+          onChange={(event) => void scanPhoto(event.currentTarget)}
         />
       </label>
       {photo && photo !== 'reading' && <Notice kind="error">{t[photo]}</Notice>}
