@@ -202,7 +202,7 @@ test(
       await pay(customers, visitor, bakerySticker, 3000n);
       await page.getByLabel('Business day').selectOption('Whole event');
       await expect(line(page, STALL).getByRole('cell')).toHaveText(['2', '20.00']);
-      await expect(line(page, 'Visitors’ balances')).toContainText('50.00');
+      await expect(line(page, 'Visitors’ wallets and cards')).toContainText('50.00');
       await press(page, 'Export');
       expect((await saved(page, 'Every sale')).trim().split('\n')).toHaveLength(4);
       await inspect(page, 'export');

@@ -11,8 +11,13 @@ import { Table } from './ui.js';
 
 const POLL_MILLIS = 5000;
 
+const concernsCard = (action: string): boolean => /-(card|stub)\b/.test(action);
+/** Writes a card's serial as it is printed. */
+const grouped = (serial: string): string => serial.replace(/\d{4}(?=\d)/g, '$& ');
+
 /** Puts an entry's language-neutral details, such as "feeBasisPoints: 250 -> 300", into words. */
 function useDetails(): (action: string, details: string) => string {
+  const t = useText();
   const { float, toSafe, fromSafe } = useCashierText();
   const { fee, refundLimit, name, payeeName, iban } = useStallText();
   const { money, percent } = useFigures();
@@ -39,6 +44,12 @@ function useDetails(): (action: string, details: string) => string {
         return describePrices(details);
       case 'move-cash':
         return lookUp({ float, toSafe, fromSafe }, details) ?? details;
+      case 'refund':
+        return details === 'deposits' ? t.deposits : details;
+      case 'replace-card':
+        return t.replacedBy(grouped(details));
+      case 'issue-card':
+        return t.replaces(grouped(details));
       default:
         return details;
     }
@@ -66,10 +77,14 @@ export function ActionsTab(): VNode {
                 columns={[t.what, t.concerning, t.who, t.when]}
                 rows={actions.map(({ action, subject, details, units, caller, atMillis }) => [
                   lookUp(names, action) ?? action,
-                  [subject, describe(action, details), units !== 0n && money(units)]
+                  [
+                    concernsCard(action) ? t.card(grouped(subject)) : subject,
+                    describe(action, details),
+                    units !== 0n && money(units),
+                  ]
                     .filter(Boolean)
                     .join(' · '),
-                  caller,
+                  concernsCard(action) && caller === 'holder' ? t.holder : caller,
                   dateTime(atMillis),
                 ])}
               />

@@ -55,7 +55,7 @@ export interface Sales {
 }
 
 export const CREDITORS = ['visitors', 'stalls', 'vouchers', 'fees', 'withdrawals'] as const;
-export const SOURCES = ['cash', 'bank', 'vouchers', 'other', 'returned'] as const;
+export const SOURCES = ['cash', 'bank', 'vouchers', 'aid', 'other', 'returned'] as const;
 type Amounts<Name extends string> = Record<`${Name}Units`, bigint>;
 
 export const ITEM_KINDS = [

@@ -21,7 +21,7 @@ export const useText = defineText(
     balance: 'Balance',
     total: 'Total',
     heldHelp:
-      'Cash is the drawers and the safe, without your own float. Vouchers count at face value, whether sold or not.',
+      'Cash is the drawers and the safe, without your own float. Vouchers count at face value, whether sold or not. No money came in for aid: set it aside from your own funds.',
   },
   {
     money: 'Geld',
@@ -43,20 +43,20 @@ export const useText = defineText(
     balance: 'Bestand',
     total: 'Summe',
     heldHelp:
-      'Bargeld sind Kassenladen und Tresor, ohne Ihr eigenes Wechselgeld. Gutscheine zählen zum Nennwert, ob verkauft oder nicht.',
+      'Bargeld sind Kassenladen und Tresor, ohne Ihr eigenes Wechselgeld. Gutscheine zählen zum Nennwert, ob verkauft oder nicht. Für Hilfe kam kein Geld herein: Legen Sie es aus eigenen Mitteln zurück.',
   },
 );
 
 export const useCreditor = defineText(
   {
-    visitors: 'Visitors’ balances',
+    visitors: 'Visitors’ wallets and cards',
     stalls: 'Stalls',
     vouchers: 'Unused vouchers',
     fees: 'Your fees',
     withdrawals: 'Unpaid withdrawals',
   },
   {
-    visitors: 'Guthaben der Gäste',
+    visitors: 'Wallets und Karten der Gäste',
     stalls: 'Stände',
     vouchers: 'Nicht eingelöste Gutscheine',
     fees: 'Ihre Gebühren',
@@ -69,6 +69,7 @@ export const useSource = defineText(
     cash: 'Cash',
     bank: 'Bank',
     vouchers: 'Vouchers',
+    aid: 'Aid that you fund',
     other: 'Other top-ups',
     returned: 'Paid back to you',
   },
@@ -76,6 +77,7 @@ export const useSource = defineText(
     cash: 'Bargeld',
     bank: 'Bank',
     vouchers: 'Gutscheine',
+    aid: 'Hilfe aus Ihren Mitteln',
     other: 'Andere Aufladungen',
     returned: 'An Sie zurückgezahlt',
   },

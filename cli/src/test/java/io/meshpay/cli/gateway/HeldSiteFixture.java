@@ -62,7 +62,7 @@ final class HeldSiteFixture implements AutoCloseable {
         new PlannedStall(
             STALL,
             new StallSettings("Coffee", 500, "", "", REFUND_LIMIT_UNITS),
-            List.of(new SitePlan.Product("Espresso", 250)),
+            List.of(new SitePlan.Product("Espresso", 250, 200)),
             List.of(new PlannedTerminal("Till 1", HeldKeys.loginHash(LOGIN), PIN)));
     return new SitePlan(
         "Festival",

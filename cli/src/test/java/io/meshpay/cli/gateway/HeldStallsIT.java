@@ -21,6 +21,7 @@ import io.meshpay.client.request.RefundId;
 import io.meshpay.client.session.ClientCalls;
 import io.meshpay.client.wallet.DiskWalletStorage;
 import io.meshpay.client.wallet.Wallet;
+import io.meshpay.gateway.held.CardCode;
 import io.meshpay.gateway.held.HeldAccount;
 import io.meshpay.gateway.held.HeldKeys;
 import io.meshpay.gateway.ledger.LedgerException;
@@ -70,6 +71,7 @@ import tools.jackson.databind.json.JsonMapper;
 @Execution(ExecutionMode.SAME_THREAD)
 final class HeldStallsIT {
   private static final int USD = 1;
+  private static final String RETURN = "/till/return";
   private static final String API_TOKEN = "t".repeat(32);
 
   @TempDir private static Path shared;
@@ -129,6 +131,96 @@ final class HeldStallsIT {
       site.site.accounts().withStall(STALL, a -> a.transfer("all", keys.feeAccount(), 1_599));
       site.assertRefundRefused("INSUFFICIENT_BALANCE", refund(small, 100, 2));
     }
+  }
+
+  @Test
+  void depositsArePaidOutOnceAtListedPricesWithinTheRefundLimit() throws Exception {
+    Order payment = sell(stall, "20");
+    PublicKey wallet = SigningKey.generate().publicKey();
+    Map<String, ?> request = cups(2, 200, "address", Address.format(wallet));
+    Map<String, ?> query = Map.of("orderId", request.get("orderId"));
+    CardCode card = CardCode.random(keys);
+    try (HeldSiteFixture site = open("site")) {
+      site.assertRefused("NOT_PAID", RETURN, LOGIN, query);
+      Map<String, ?> guess = withPin(request, "0000");
+      assertEquals(
+          "WRONG_PIN",
+          assertThrows(SiteRefusal.class, () -> site.call(RETURN, LOGIN, guess)).code());
+      assertFalse(site.call(RETURN, LOGIN, request).path("repeated").asBoolean());
+      assertEquals(site.call(RETURN, LOGIN, query), site.call(RETURN, LOGIN, guess));
+      site.call(RETURN, LOGIN, cups(1, 200, "card", card.digits()));
+
+      Map<String, Object> other = new HashMap<>(cups(1, 200, "address", Address.format(wallet)));
+      other.putAll(query);
+      site.assertRefused("OTHER_RETURN", RETURN, LOGIN, other);
+      site.assertRefused("UNKNOWN_DEPOSIT", RETURN, LOGIN, cups(1, 300, "card", card.digits()));
+      site.assertRefused("REFUND_LIMIT", RETURN, LOGIN, cups(3, 200, "card", card.digits()));
+      site.assertRefundRefused("REFUND_LIMIT", refund(payment, 401, 1));
+      for (PublicKey own : List.of(stall, keys.feeAccount(), calls.committee().issuers().get(0))) {
+        site.assertRefused(
+            "NOT_A_VISITOR", RETURN, LOGIN, cups(1, 200, "address", Address.format(own)));
+      }
+      Map<String, ?> espresso =
+          Map.of("name", "Espresso", "priceUnits", "250", "depositUnits", "200");
+      site.console("edit-product", Map.of("stallId", STALL, "before", espresso));
+      site.assertRefused("UNKNOWN_DEPOSIT", RETURN, LOGIN, cups(1, 200, "card", card.digits()));
+    }
+    try (HeldSiteFixture site = open("restored")) {
+      JsonNode repeat = site.call(RETURN, LOGIN, request);
+      assertTrue(repeat.path("repeated").asBoolean());
+      assertEquals("400", repeat.path("refundRemainingUnits").asString());
+      site.assertRefused(
+          "RESTORE_UNCONFIRMED", RETURN, LOGIN, cups(1, 200, "address", Address.format(wallet)));
+    }
+    assertEquals(
+        List.of(1_400L, 400L, 200L),
+        List.of(balance(stall), balance(wallet), balance(card.account())));
+  }
+
+  @Test
+  void depositsArePaidOutOnceAfterACrashAtEachCommit() throws Exception {
+    sell(stall, "50");
+    PublicKey wallet = SigningKey.generate().publicKey();
+    int round = 0;
+    try (CrashingDriver driver = CrashingDriver.install("jdbc:sqlite:" + folder)) {
+      for (boolean hasCrashed = true; hasCrashed; ) {
+        Map<String, ?> request = cups(1, 200, "address", Address.format(wallet));
+        clockMillis.addAndGet(TimeUnit.DAYS.toMillis(1));
+        try (HeldSiteFixture site = open("site")) {
+          var _ = driver.crashAt(round++);
+          try {
+            site.call(RETURN, LOGIN, request);
+          } catch (LedgerException e) {
+            assertTrue(String.valueOf(e.getMessage()).contains("simulated crash"), e.getMessage());
+          }
+        }
+        hasCrashed = driver.recover();
+        try (HeldSiteFixture site = open("site")) {
+          JsonNode result = site.call(RETURN, LOGIN, request);
+          assertEquals(200L * round, balance(wallet));
+          assertEquals(800, result.path("refundRemainingUnits").asLong());
+        }
+      }
+    }
+    assertTrue(round > 8, "a payout of deposits has four commits");
+  }
+
+  private static Map<String, ?> cups(int quantity, long units, String field, String recipient) {
+    return Map.of(
+        "orderId",
+        UUID.randomUUID().toString(),
+        "lines",
+        List.of(),
+        "returns",
+        List.of(Map.of("depositUnits", Long.toString(units), "quantity", quantity)),
+        "keypadUnits",
+        "0",
+        "tipUnits",
+        "0",
+        "pin",
+        PIN,
+        field,
+        recipient);
   }
 
   @Test

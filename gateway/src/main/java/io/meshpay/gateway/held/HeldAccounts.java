@@ -5,6 +5,7 @@ import io.meshpay.client.session.ClientCalls;
 import io.meshpay.client.wallet.DiskWalletStorage;
 import io.meshpay.client.wallet.Wallet;
 import io.meshpay.client.wallet.WalletException;
+import io.meshpay.gateway.ledger.DepositReturnId;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.TransactionRunner;
 import io.meshpay.gateway.site.SiteRefusal;
@@ -201,7 +202,10 @@ public final class HeldAccounts {
 
     @Override
     public void conclude(List<Order> sent) throws LedgerException {
-      List<Order> refunds = sent.stream().filter(RefundId::isLikely).toList();
+      List<Order> refunds =
+          sent.stream()
+              .filter(each -> RefundId.isLikely(each) || DepositReturnId.marks(each))
+              .toList();
       if (!refunds.isEmpty()) {
         recordNew(refunds);
       }
@@ -234,7 +238,8 @@ public final class HeldAccounts {
             intent != null && intent.orderId().equals(orderId)
                 ? intent.caller()
                 : SiteAction.GATEWAY;
-        actions.record(orderId, caller, SiteAction.REFUND, stallId, refund.amount(), "");
+        String details = DepositReturnId.marks(refund) ? "deposits" : "";
+        actions.record(orderId, caller, SiteAction.REFUND, stallId, refund.amount(), details);
       }
     }
   }

@@ -1,6 +1,7 @@
 package io.meshpay.gateway.held;
 
 import io.meshpay.client.session.ClientCalls;
+import io.meshpay.gateway.ledger.BasketIndex;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.TransactionRunner;
 import io.meshpay.gateway.sales.SalesSite;
@@ -25,9 +26,15 @@ public final class HeldSite implements AutoCloseable {
   private final ActionLog actions;
   private final HeldAccounts accounts;
   private final HeldRecovery recovery;
+  private final BasketIndex baskets;
 
   private HeldSite(
-      SiteFiles files, Token token, ClientCalls calls, ActionLog actions, HeldAccounts accounts) {
+      SiteFiles files,
+      Token token,
+      ClientCalls calls,
+      ActionLog actions,
+      HeldAccounts accounts,
+      TransactionRunner ledger) {
     this.files = files;
     this.token = token;
     this.calls = calls;
@@ -35,6 +42,7 @@ public final class HeldSite implements AutoCloseable {
     this.accounts = accounts;
     feeAccount = files.keys().feeAccount();
     recovery = new HeldRecovery(files.keys(), actions, accounts, calls);
+    baskets = new BasketIndex(ledger);
   }
 
   /**
@@ -73,7 +81,7 @@ public final class HeldSite implements AutoCloseable {
     new PlanImport(plan, files.keys(), actions).run();
     HeldAccounts accounts =
         new HeldAccounts(files.wallets(), files.keys(), calls, token.id(), ledger, actions, guard);
-    return new HeldSite(files, token, calls, actions, accounts);
+    return new HeldSite(files, token, calls, actions, accounts, ledger);
   }
 
   /** The committee file decides who signs, so that gateways agree even without a shared ledger. */
@@ -104,6 +112,7 @@ public final class HeldSite implements AutoCloseable {
         .till("login", till::login)
         .till("stall-names", _ -> till.stallNames())
         .till("refund", new TillRefunds(logins, refundLimit(), accounts, calls, token.id()));
+    new TillBaskets(this, logins, baskets, calls.committee()).register(operations);
     new StallOperations(this).register(operations);
     recovery.start();
   }

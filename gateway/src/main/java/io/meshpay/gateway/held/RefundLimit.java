@@ -2,10 +2,14 @@ package io.meshpay.gateway.held;
 
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.sales.BusinessDays;
+import io.meshpay.gateway.site.SiteRefusal;
 import java.time.LocalDate;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongFunction;
 
-/** Computes how much a stall may still refund in the current business day. */
+/**
+ * Computes how much a stall may still refund, or pay out as deposits, in the current business day.
+ */
 record RefundLimit(BusinessDays days, ActionLog actions) {
   /** No business day is longer, even with a clock change. */
   private static final long DAY_MILLIS_MAX = TimeUnit.DAYS.toMillis(2);
@@ -25,5 +29,28 @@ record RefundLimit(BusinessDays days, ActionLog actions) {
       }
     }
     return remaining;
+  }
+
+  /**
+   * Refuses a refund or a payout of deposits that exceeds the limit or the stall's balance.
+   *
+   * @param amount formats an amount for the message
+   */
+  void requireAffordable(
+      HeldStall stall, HeldAccount account, long units, LongFunction<String> amount)
+      throws SiteRefusal, LedgerException {
+    long remaining = remainingUnits(stall);
+    if (units > remaining) {
+      throw new SiteRefusal(
+          "REFUND_LIMIT",
+          "this stall may refund only %s more today; the organiser can raise its limit"
+              .formatted(amount.apply(remaining)));
+    }
+    if (units > account.balanceUnits()) {
+      throw new SiteRefusal(
+          "INSUFFICIENT_BALANCE",
+          "the stall has only %s left in its account. Pay this after its next sales, or in cash"
+              .formatted(amount.apply(account.balanceUnits())));
+    }
   }
 }

@@ -29,10 +29,6 @@ record ReportedBasket(UUID saleId, List<Product> products, List<SaleItem> items)
 
   /** Throws {@link IllegalArgumentException} if the request is malformed. */
   static ReportedBasket of(SiteRequest request) {
-    String saleId = request.text("orderId");
-    if (!SALE_ID.matcher(saleId).matches()) {
-      throw new IllegalArgumentException("orderId must be a UUID in lower case");
-    }
     List<Product> products = new ArrayList<>();
     List<SaleItem> items = new ArrayList<>();
     for (SiteRequest line : request.objects("lines", LINES_MAX)) {
@@ -47,7 +43,15 @@ record ReportedBasket(UUID saleId, List<Product> products, List<SaleItem> items)
     items.add(SaleItem.amount(Kind.KEYPAD, limited(request.units("keypadUnits"), 1)));
     items.add(SaleItem.amount(Kind.TIP, limited(request.units("tipUnits"), 1)));
     items.removeIf(each -> each.units() == 0 && each.kind() != Kind.PRODUCT);
-    return new ReportedBasket(UUID.fromString(saleId), products, items);
+    return new ReportedBasket(saleId(request), products, items);
+  }
+
+  static UUID saleId(SiteRequest request) {
+    String saleId = request.text("orderId");
+    if (!SALE_ID.matcher(saleId).matches()) {
+      throw new IllegalArgumentException("orderId must be a UUID in lower case");
+    }
+    return UUID.fromString(saleId);
   }
 
   private static SaleItem counted(Kind kind, String name, long priceUnits, SiteRequest line) {
@@ -67,11 +71,12 @@ record ReportedBasket(UUID saleId, List<Product> products, List<SaleItem> items)
   }
 
   /** Keeps a till from filling the sums with names and prices of its own. */
-  void requireProductsIn(Collection<Product> listed) throws SiteRefusal {
+  void requireListed(Collection<Product> listed) throws SiteRefusal {
     if (!listed.containsAll(products)) {
       throw new SiteRefusal(
           "UNKNOWN_PRODUCT", "a product or its price is not on this stall's price list; reload it");
     }
+    requireDepositsIn(listed);
   }
 
   void requireDepositsIn(Collection<Product> listed) throws SiteRefusal {

@@ -88,7 +88,6 @@ final class StallOperations {
     ObjectNode json = HeldJson.object();
     ArrayNode list = json.putArray("actions");
     for (SiteAction each : actions.before(endId, (int) limit)) {
-      HeldStall stall = site.state().find(each.stallId());
       ObjectNode entry =
           list.addObject()
               .put("id", each.id())
@@ -96,13 +95,19 @@ final class StallOperations {
               .put("caller", each.caller())
               .put("action", each.action())
               .put("stallId", each.stallId())
-              .put("subject", stall == null ? "" : stall.name())
+              .put("subject", subject(each))
               .put("details", details(each));
       if (each.units() > 0) {
         entry.put("units", Long.toString(each.units()));
       }
     }
     return json;
+  }
+
+  /** Returns the name of the stall, or the serial of the card, that an action concerns. */
+  private String subject(SiteAction action) {
+    HeldStall stall = site.state().find(action.stallId());
+    return stall != null ? stall.name() : action.stallId().replace(HeldCard.SUBJECT_PREFIX, "");
   }
 
   private static String details(SiteAction action) {

@@ -108,19 +108,7 @@ record TillRefunds(
           "only %s of this payment can still be refunded"
               .formatted(amount(Math.max(0, unrefunded))));
     }
-    long remaining = limit.remainingUnits(stall);
-    if (units > remaining) {
-      throw new SiteRefusal(
-          "REFUND_LIMIT",
-          "this stall may refund only %s more today; the organiser can raise its limit"
-              .formatted(amount(remaining)));
-    }
-    if (units > account.balanceUnits()) {
-      throw new SiteRefusal(
-          "INSUFFICIENT_BALANCE",
-          "the stall has only %s left, because its takings have been paid out. Refund after its next sales, or in cash"
-              .formatted(amount(account.balanceUnits())));
-    }
+    limit.requireAffordable(stall, account, units, this::amount);
   }
 
   /** Fetches the payment's verified certificate. An authority can omit it, so all are asked. */

@@ -5,7 +5,7 @@ import java.util.UUID;
 
 /**
  * Derives the order id under which a stall pays out returned deposits. The id carries a mark, so
- * that such a payment is recognized on the mesh after a restore. It is a hash of the sale id,
+ * that such a payment is recognized on the mesh after a restore. It is a hash of stall and sale id,
  * because a till that could choose it could take the id of a fee or a refund.
  */
 public final class DepositReturnId {
@@ -16,8 +16,8 @@ public final class DepositReturnId {
 
   private DepositReturnId() {}
 
-  public static UUID of(UUID saleId) {
-    UUID hash = CreditOrderId.of("deposit return\0" + saleId);
+  public static UUID of(String stallId, UUID saleId) {
+    UUID hash = CreditOrderId.of("deposit return\0" + stallId + "\0" + saleId);
     return new UUID(
         hash.getMostSignificantBits(), (hash.getLeastSignificantBits() & ~MARK_MASK) | MARK);
   }

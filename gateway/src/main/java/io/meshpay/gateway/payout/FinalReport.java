@@ -56,6 +56,7 @@ record FinalReport(
             new Row("cash", "Top-ups in cash", flow.units(Item.CASH_IN)),
             new Row("vouchers", "Vouchers, sold or not", flow.units(Item.VOUCHERS_IN)),
             new Row("bank", "Top-ups by bank", flow.units(Item.BANK_IN)),
+            new Row("aid", "Aid, which you fund yourself", flow.units(Item.AID_IN)),
             new Row("other", "Other top-ups", flow.units(Item.OTHER_IN, Item.RECOVERED_IN))),
         new Section(
             "out",
@@ -70,7 +71,7 @@ record FinalReport(
         new Section(
             "unclaimed",
             "Unclaimed",
-            new Row("visitors", "In visitors' wallets", money.visitorsUnits()),
+            new Row("visitors", "In visitors' wallets and on cards", money.visitorsUnits()),
             new Row("unsoldVouchers", "On unused vouchers", money.vouchersUnits()),
             new Row("stalls", "In stalls' accounts", money.stallsUnits()),
             new Row("unpaidWithdrawals", "Withdrawn but not yet paid", money.withdrawalsUnits())));
@@ -136,7 +137,7 @@ record FinalReport(
     for (StallStatement each : stalls) {
       String section = "Stall " + CsvFormulaEscaper.of(each.stall().name());
       print(csv, section, "Sales", each.saleUnits());
-      print(csv, section, "Refunds", each.refundUnits());
+      print(csv, section, "Refunds and deposits paid out", each.refundUnits());
       print(csv, section, "Fees", each.feeUnits());
       print(csv, section, "Payouts", each.payoutUnits());
       print(csv, section, "Balance", each.balanceUnits());

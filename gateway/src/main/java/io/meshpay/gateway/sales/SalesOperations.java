@@ -124,6 +124,7 @@ record SalesOperations(
     put(held, "cash", flow.units(Item.CASH_IN), flow.units(Item.DESK_OUT, Item.SAFE_OUT));
     put(held, "bank", flow.units(Item.BANK_IN), flow.units(Item.BANK_OUT));
     put(held, "vouchers", flow.units(Item.VOUCHERS_IN), 0);
+    put(held, "aid", flow.units(Item.AID_IN), 0);
     put(held, "other", flow.units(Item.OTHER_IN, Item.RECOVERED_IN), 0);
     put(held, "returned", 0, flow.units(Item.RETURNED));
     ArrayNode reasons = json.putArray("reasons");

@@ -4,9 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.meshpay.gateway.ledger.CashFlow.Item;
 import io.meshpay.gateway.ledger.StallPayment.Kind;
+import io.meshpay.protocol.crypto.SigningKey;
+import io.meshpay.protocol.order.TransferOrder;
+import io.meshpay.testing.TestCommittee;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Contract tests for the sales index and the cash flow, which must be equal on every database. */
@@ -43,6 +49,84 @@ interface SalesContract {
     index.save("bar", new SalesIndex.Checkpoint(3, Map.of("a", 1L, "b", 2L)));
     index.save("bar", new SalesIndex.Checkpoint(4, Map.of("a", 6L)));
     assertEquals(new SalesIndex.Checkpoint(4, Map.of("a", 6L)), index.checkpoint("bar", 9));
+  }
+
+  private static StallPayment transfer(String id, Kind kind, long units, UUID orderId) {
+    SigningKey payer = SigningKey.generate();
+    TransferOrder order =
+        TransferOrder.sign(
+            payer, TestCommittee.of(1).context(), orderId, payer.publicKey(), 1, units, 0, 0);
+    return new StallPayment(
+        "bar", id, kind, units, 0, order, new StallPayment.Dated(7, SALES_DAY, 5));
+  }
+
+  @Test
+  default void aBasketReplacesOnePaymentOfItsTotalInEitherOrder() throws Exception {
+    SalesIndex index = new SalesIndex(ledger());
+    BasketIndex baskets = new BasketIndex(ledger().transactions());
+    SaleItem beer = SaleItem.of(SaleItem.Kind.PRODUCT, "Beer", 400, 1);
+    SaleItem dearer = SaleItem.of(SaleItem.Kind.PRODUCT, "Beer", 450, 1);
+    SaleItem tip = SaleItem.amount(SaleItem.Kind.TIP, 50);
+    SaleItem cups = SaleItem.of(SaleItem.Kind.RETURNED_DEPOSIT, "", 200, 3);
+    List<UUID> ids = Stream.generate(UUID::randomUUID).limit(6).toList();
+
+    baskets.report("bar", "till", ids.get(0), List.of(beer, tip));
+    baskets.report("bar", "till", ids.get(2), List.of(beer));
+    baskets.report("bar", "till", ids.get(3), List.of(beer, cups));
+    baskets.report("bar", "till", ids.get(5), List.of(beer));
+    baskets.report("other", "till", ids.get(2), List.of(tip));
+    index.record(
+        List.of(
+            transfer("paid", Kind.SALE, 450, ids.get(0)),
+            transfer("paid twice", Kind.SALE, 450, ids.get(0)),
+            transfer("reported later", Kind.SALE, 450, ids.get(1)),
+            transfer("another amount", Kind.SALE, 50, ids.get(2)),
+            transfer("paid out", Kind.DEPOSIT_RETURN, 200, ids.get(3)),
+            transfer("basket lost", Kind.DEPOSIT_RETURN, 400, ids.get(4)),
+            transfer("no sale", Kind.REFUND, 400, ids.get(5)),
+            payment("fee", Kind.FEE, 5)));
+    for (int repeat = 0; repeat < 2; repeat++) {
+      baskets.report("bar", "till", ids.get(1), List.of(dearer));
+      baskets.report("bar", "till", ids.get(0), List.of(dearer));
+    }
+
+    List<SaleItem> sums = baskets.of("bar", SALES_DAY);
+    assertEquals(
+        Set.of(
+            SaleItem.of(SaleItem.Kind.PRODUCT, "Beer", 400, 2),
+            dearer,
+            tip,
+            cups,
+            new SaleItem(SaleItem.Kind.RETURNED_DEPOSIT, "", 0, 0, -400),
+            new SaleItem(SaleItem.Kind.UNITEMISED, "", 0, 2, 500),
+            SaleItem.amount(SaleItem.Kind.REFUND, -400)),
+        Set.copyOf(sums));
+    assertEquals(index.totals("bar").netUnits(), SaleItem.totalUnits(sums));
+    assertEquals(Map.of("bar", sums), baskets.sums(null, null));
+    assertEquals(Map.of(), baskets.sums(null, SALES_DAY.plusDays(1)));
+  }
+
+  @Test
+  default void aTillKeepsOnlyItsNewestUnpaidBaskets() throws Exception {
+    TransactionRunner transactions = ledger().transactions();
+    BasketIndex baskets = new BasketIndex(transactions);
+    List<SaleItem> tip = List.of(SaleItem.amount(SaleItem.Kind.TIP, 50));
+    List<UUID> ids = Stream.generate(UUID::randomUUID).limit(3).toList();
+    baskets.report("bar", "good", ids.get(0), tip);
+    baskets.report("bar", "faulty", ids.get(1), tip);
+    transactions.update(
+        """
+        WITH RECURSIVE n(i) AS (SELECT 2 UNION ALL SELECT i + 1 FROM n WHERE i < ?)
+        INSERT INTO basket (stall, order_id, terminal, items) SELECT 'bar', i, 'faulty', '' FROM n""",
+        BasketIndex.UNPAID_PER_TILL_MAX);
+    baskets.report("bar", "faulty", ids.get(2), tip);
+    new SalesIndex(ledger())
+        .record(ids.stream().map(id -> transfer(id.toString(), Kind.SALE, 50, id)).toList());
+    assertEquals(
+        List.of(
+            new SaleItem(SaleItem.Kind.TIP, "", 0, 2, 100),
+            SaleItem.amount(SaleItem.Kind.UNITEMISED, 50)),
+        baskets.of("bar", null));
   }
 
   @Test

@@ -88,12 +88,15 @@ final class CsvExportTest {
         List.of("2027-07-16;\"bar\";\"'=Bar \"\"1\"\"\";0;0,00;1;3,05;-3,05;0,00;0,00"),
         rows("totals", "all", "de"));
     assertEquals(
+        List.of("2027-07-16,\"bar\",\"'=Bar \"\"1\"\"\",\"refund\",\"\",\"\",1,-3.05"),
+        rows("products", "all", "en"));
+    assertEquals(
         List.of(when + "20.00,\"mp1a\",\"x;'@SUM(A1)\",\"desk:1\",\"pending\""),
         rows("top-ups", "2027-07-16", "en"));
     assertEquals(
         List.of(when + "1,0.50,\"mp1a\",\"'+1\",\"pending\",\"\",\"\""),
         rows("withdrawals", "all", "en"));
-    for (String kind : List.of("sales", "totals", "top-ups", "withdrawals")) {
+    for (String kind : List.of("sales", "totals", "products", "top-ups", "withdrawals")) {
       assertEquals(List.of(), rows(kind, "2027-07-17", "en"));
     }
     assertThrows(IllegalArgumentException.class, () -> rows("keys", "all", "en"));
