@@ -21,6 +21,7 @@ import {
   expect,
 } from '@playwright/test';
 import { WebSocket } from 'ws';
+import { SigningKey, formatAddress } from '../client/src/index.js';
 import { ServerProcess, meshpay, until } from './server-process.js';
 
 export { expect, meshpay };
@@ -55,6 +56,19 @@ export interface NewTerminal {
   pin: string;
 }
 
+/** An account whose key the gateway holds. Tests derive the key to ask the authorities about it. */
+export interface HeldAccount {
+  readonly key: SigningKey;
+  readonly address: string;
+}
+
+export interface TestCard extends HeldAccount {
+  readonly serial: string;
+  readonly digits: string;
+  readonly link: string;
+  readonly stubCode: string;
+}
+
 const randomHex = (bytes: number): string => randomBytes(bytes).toString('hex');
 
 /** Four real authorities, a gateway that holds stall accounts, and a web node on loopback. */
@@ -74,6 +88,8 @@ export class Site {
 
   /** The code of the organiser's link, `/console#login=CODE`. */
   readonly organiserLogin = randomHex(16);
+
+  private readonly secret = randomBytes(32);
 
   readonly authorities: ServerProcess[];
   readonly gateway: ServerProcess;
@@ -129,8 +145,6 @@ export class Site {
   private holdStalls([token = '']: string[]): string {
     const write = (name: string, text: string): void =>
       writeFileSync(join(this.directory, name), text, { mode: 0o600 });
-    const secret = randomBytes(32);
-    const fingerprint = createHmac('sha256', secret).update('MeshPay site fingerprint\0');
     const plan = {
       version: 1,
       event: 'Test Festival',
@@ -139,11 +153,13 @@ export class Site {
       businessDayStart: '06:00',
       organiserName: 'Test Festival',
       organiserIban: 'DE89370400440532013000',
-      secretFingerprint: fingerprint.digest('hex').slice(0, 32),
+      secretFingerprint: this.derive('fingerprint', '').toString('hex').slice(0, 32),
       stalls: [],
+      cardLimits: { saleUnits: 5000, dayUnits: 15000 },
+      balanceCapUnits: 0,
     };
     write('gateway-1/site-plan.json', JSON.stringify(plan));
-    write('gateway-1/site.secret', `meshpay-site-secret:1:${secret.toString('hex')}\n`);
+    write('gateway-1/site.secret', `meshpay-site-secret:1:${this.secret.toString('hex')}\n`);
     write('gateway-1/till.token', randomHex(32));
     const codeSha256 = createHash('sha256').update(this.organiserLogin).digest('hex');
     const organisers = [{ name: 'organiser', codeSha256 }];
@@ -260,6 +276,48 @@ ${isDemo ? '' : '[tls]\ncertificate = "certificate.pem"\nkey = "key.pem"'}
     const terminal = await this.gatewayApi<NewTerminal>('/console/add-stall', request);
     await this.untilStallListHas(JSON.stringify(name));
     return terminal;
+  }
+
+  /** Adds products to a stall's price list. A till gets them when it logs in. */
+  async addProducts(
+    stallId: string,
+    products: readonly { name: string; priceUnits: string; depositUnits?: string }[],
+  ): Promise<void> {
+    for (const product of products) {
+      const after = { depositUnits: '0', ...product };
+      await this.gatewayApi('/console/edit-product', { stallId, after });
+    }
+  }
+
+  stallAccount(stallId: string): HeldAccount {
+    return this.heldAccount(`stall-${stallId}`);
+  }
+
+  /** Returns a blank card, as the gateway's CardCode derives it. */
+  newCard(): TestCard {
+    const serial = String(randomInt(100e9, 900e9));
+    const digitsFor = (purpose: string, count: number): string =>
+      String(BigInt(`0x${this.derive(purpose, serial).toString('hex')}`)).slice(-count);
+    const body = serial + digitsFor('card secret', 30);
+    const digits = body + String(98n - (BigInt(`${body}00`) % 97n)).padStart(2, '0');
+    const [link, stubCode] = [`${this.url}/#card=${digits}`, digitsFor('card stub', 10)];
+    return { ...this.heldAccount(`card-${serial}`), serial, digits, link, stubCode };
+  }
+
+  async fundedCard(amount: string): Promise<TestCard> {
+    const card = this.newCard();
+    await this.fund(card.address, amount);
+    return card;
+  }
+
+  private heldAccount(name: string): HeldAccount {
+    const key = SigningKey.fromSeed(new Uint8Array(this.derive('account', name)));
+    return { key, address: formatAddress(key.publicKey) };
+  }
+
+  /** As the gateway's HeldKeys does. */
+  private derive(purpose: string, name: string): Buffer {
+    return createHmac('sha256', this.secret).update(`MeshPay site ${purpose}\0${name}`).digest();
   }
 
   /** Waits until the web node's copy of the gateway's stall list contains a text. */
