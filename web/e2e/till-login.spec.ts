@@ -109,7 +109,7 @@ test(
     await logIn(page, terminal, 'Crêpes');
     await site.gateway.kill();
     await page.reload();
-    await expect(page.getByText('You can take payments, but not refund.')).toBeVisible();
+    await expect(page.getByText('cards and refunds are paused.')).toBeVisible();
     await inspect(page, 'gateway-down');
     await payLink(phone, await charge(page, '4', 'Sugar'));
     await expect(phone.getByRole('main')).toContainText('Crêpes');

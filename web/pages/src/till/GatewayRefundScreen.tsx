@@ -10,17 +10,14 @@ import {
   Notice,
   Outcome,
   Screen,
-  TextField,
   useFormat,
 } from '../common/index.js';
+import { PIN_DIGITS_MIN, PinField } from './PinField.js';
 import type { Payment } from './ledger.js';
 import { useLoginText } from './login-text.js';
 import type { RefundResult, TillSession } from './session.js';
 import { useText } from './text.js';
 import type { TillModel } from './till-model.js';
-
-const PIN_DIGITS_MIN = 4;
-const PIN_DIGITS_MAX = 8;
 
 /** A refund that the gateway signs, after it has checked the PIN and the stall's limit. */
 export function GatewayRefundScreen(props: {
@@ -137,16 +134,7 @@ export function GatewayRefundScreen(props: {
           </Notice>
         </>
       )}
-      <TextField
-        label={t.pin}
-        hint={t.pinHint}
-        type="password"
-        inputMode="numeric"
-        maxLength={PIN_DIGITS_MAX}
-        verbatim
-        value={pin}
-        onInput={setPin}
-      />
+      <PinField label={t.pin} hint={t.pinHint} value={pin} onInput={setPin} />
       <Facts rows={[[t.customer, <Address address={order.sender} short />]]} />
     </Screen>
   );

@@ -1,7 +1,9 @@
 import { formatLink } from '@meshpay/client';
 import type { VNode } from 'preact';
+import { useLayoutEffect } from 'preact/hooks';
 import {
   Button,
+  CodeReader,
   CopyButton,
   List,
   Money,
@@ -14,13 +16,20 @@ import {
   useFormat,
   useSite,
 } from '../common/index.js';
-import type { SaleState } from './ledger.js';
+import { useWording } from './BasketScreen.js';
+import { StepNotice } from './StepNotice.js';
+import { describe } from './basket.js';
+import type { Checkout } from './checkout.js';
+import type { Sale, SaleState } from './ledger.js';
+import { useSaleText } from './sale-text.js';
 import { useText } from './text.js';
 import type { Completeness } from './till-model.js';
 
 interface SaleProps {
   state: SaleState;
+  checkout: Checkout;
   completeness: Completeness;
+  areCardsPaused: boolean;
   onClose: (shown: SaleState) => Promise<void>;
   onPayment: (key: string) => void;
   onKeepOpen: () => void;
@@ -32,12 +41,10 @@ export function SaleScreen(props: SaleProps): VNode {
   const { state, onBack } = props;
   const t = useText();
   const f = useFormat();
-  const { request, createdMillis, closedWith } = state.sale;
+  const { request, createdMillis } = state.sale;
   const close = (): Promise<void> => props.onClose(state);
   const amount = <Money amount={request.amount} token={request.token} size="large" />;
-  const description = request.reference !== '' && (
-    <p class="center till-description">{request.reference}</p>
-  );
+  const description = <Items sale={state.sale} />;
   const surplus = (
     <List>
       {state.surplus.map(({ entry, millis }) => (
@@ -61,11 +68,6 @@ export function SaleScreen(props: SaleProps): VNode {
   switch (state.status) {
     case 'paid': {
       const hasSurplus = state.surplus.length > 0;
-      const wasCancelled =
-        closedWith !== undefined &&
-        !state.payments.some(
-          ({ entry }) => closedWith.includes(entry.key) && request.isPaidBy(entry.order),
-        );
       return (
         <Screen
           title={t.paid}
@@ -75,10 +77,11 @@ export function SaleScreen(props: SaleProps): VNode {
           <Outcome kind="success">
             {amount}
             {description}
+            <CardBalance checkout={props.checkout} sale={state.sale} />
             <p class="muted">{t.saleAt(f.time(createdMillis))}</p>
           </Outcome>
           {hasSurplus && <Notice kind="warning">{t.paidRepeatedlyHelp}</Notice>}
-          {wasCancelled && <Notice kind="warning">{t.paidLate}</Notice>}
+          {isPaidLate(state) && <Notice kind="warning">{t.paidLate}</Notice>}
           {surplus}
         </Screen>
       );
@@ -103,38 +106,99 @@ export function SaleScreen(props: SaleProps): VNode {
           <Notice kind="info">{t.saleRefunded}</Notice>
         </Screen>
       );
-    case 'waiting': {
-      const link = formatLink(location.origin, { kind: 'request', request });
+    case 'waiting':
+      return <WaitingScreen {...props} key={request.orderId} />;
+  }
+}
+
+/** Shows the request to phones, and reads order codes and cards at the same time. */
+function WaitingScreen(props: SaleProps): VNode {
+  const { state, checkout, completeness } = props;
+  const t = { ...useText(), ...useSaleText() };
+  const { request, attempt } = state.sale;
+  const id = request.orderId;
+  useLayoutEffect(() => checkout.show(id), [checkout]);
+  const link = formatLink(location.origin, { kind: 'request', request });
+  const step = checkout.stepOf(id);
+  const isWorking = checkout.isWorking(id);
+  // Money may be on its way. Cancelling the sale, or offering its code, would invite a second payment.
+  const isCommitted = isWorking || attempt !== undefined;
+  const hasCode = !attempt && step?.kind !== 'pin' && step?.kind !== 'sameCard';
+
+  function status(): VNode {
+    if (isWorking) return <Spinner label={t.working} />;
+    if (attempt) {
       return (
-        <Screen
-          title={t.scanToPay}
-          onBack={onBack}
-          actions={
-            <div class="cluster till-sale-actions">
-              <Button kind="quiet" onClick={props.onKeepOpen}>
-                {t.keepOpen}
-              </Button>
-              <Button kind="quiet" onClick={close}>
-                {t.cancelSale}
-              </Button>
-            </div>
-          }
-        >
-          {amount}
-          {description}
-          <QrCode text={link} label={t.paymentCode} />
-          {props.completeness === 'unknown' ? (
-            <Notice kind="warning">
-              <strong>{t.unknown}.</strong> {t.unknownHelp}
-            </Notice>
-          ) : (
-            <Spinner label={props.completeness === 'checking' ? t.checking : t.waiting} />
-          )}
-          <LinkActions link={link} />
-        </Screen>
+        <Outcome kind="unknown">
+          <strong>{attempt.kind === 'card' ? t.cardUnknown : t.orderUnknown}.</strong>
+          <p>{t.attemptHelp}</p>
+        </Outcome>
       );
     }
+    if (step) return <StepNotice step={step} request={request} checkout={checkout} />;
+    if (completeness === 'unknown') {
+      return (
+        <Notice kind="warning">
+          <strong>{t.unknown}.</strong> {t.unknownHelp}
+        </Notice>
+      );
+    }
+    return <Spinner label={completeness === 'checking' ? t.checking : t.waiting} />;
   }
+
+  return (
+    <Screen
+      title={t.scanToPay}
+      onBack={isCommitted ? props.onKeepOpen : props.onBack}
+      actions={
+        <div class="cluster till-sale-actions">
+          <Button kind="quiet" onClick={props.onKeepOpen}>
+            {t.keepOpen}
+          </Button>
+          <Button kind="quiet" disabled={isCommitted} onClick={() => props.onClose(state)}>
+            {t.cancelSale}
+          </Button>
+        </div>
+      }
+    >
+      <Money amount={request.amount} token={request.token} size="large" />
+      <Items sale={state.sale} />
+      {/* A refusal comes first, so that it is in view on a small screen. */}
+      {step && status()}
+      {hasCode && <QrCode text={link} label={t.paymentCode} />}
+      {!step && status()}
+      <CodeReader
+        compact
+        onCode={(text) => checkout.present(id, text)}
+        onHeld={(text) => checkout.present(id, text, true)}
+      />
+      {props.areCardsPaused && !step && !attempt && <Notice kind="warning">{t.cardsPaused}</Notice>}
+      <LinkActions link={link} />
+    </Screen>
+  );
+}
+
+/** All items of a sale, also those for which its request has no room. */
+export function Items({ sale: { request, basket } }: { sale: Sale }): VNode | null {
+  const words = useWording(request.token);
+  const text = basket ? describe(basket, words) : request.reference;
+  return text === '' ? null : <p class="center till-description">{text}</p>;
+}
+
+export function CardBalance(props: { checkout: Checkout; sale: Sale }): VNode | null {
+  const t = useSaleText();
+  const f = useFormat();
+  const { orderId, token } = props.sale.request;
+  const balance = props.checkout.cardBalanceOf(orderId);
+  return balance === undefined ? null : <p>{t.leftOnCard(f.money(balance, token))}</p>;
+}
+
+/** Whether the sale's payment arrived after the sale was closed without it. */
+export function isPaidLate({ sale: { request, closedWith }, payments }: SaleState): boolean {
+  return (
+    closedWith !== undefined &&
+    !payments.some(({ entry }) => closedWith.includes(entry.key) && request.isPaidBy(entry.order))
+  );
 }
 
 /** The content of a QR code as a link, for trying the demo on one computer. */

@@ -15,26 +15,31 @@ import {
   useLocale,
   useSite,
 } from '../common/index.js';
+import { SearchField } from './SearchField.js';
 import { dayOf } from './booking.js';
-import type { Ledger } from './ledger.js';
+import { type Search, searchPayments } from './search.js';
+import type { TillSession } from './session.js';
 import { linesByDay, reconcile, toCsv, totals } from './takings.js';
 import { useText } from './text.js';
-import type { Completeness } from './till-model.js';
+import type { Completeness, TillModel } from './till-model.js';
 
 const ROWS_PER_PAGE = 50;
 
 /** One day's payments and refunds at all terminals of the stall. */
 export function TakingsScreen(props: {
-  ledger: Ledger;
+  model: TillModel;
+  session: TillSession | undefined;
   completeness: Completeness;
   /** Today if absent. */
   day: string | undefined;
+  search: Search | undefined;
   onDay: (day: string) => void;
+  onSearch: (search: Search | undefined) => void;
   onPayment: (key: string) => void;
   onBack: () => void;
 }): VNode {
-  const { completeness } = props;
-  const { payments, others } = props.ledger;
+  const { completeness, search } = props;
+  const { payments, others } = props.model.ledger;
   const t = useText();
   const f = useFormat();
   const locale = useLocale();
@@ -44,6 +49,7 @@ export function TakingsScreen(props: {
   const today = dayOf(Date.now());
   const day = props.day ?? today;
   const lines = byDay.get(day) ?? [];
+  const listed = search ? [...linesByDay(searchPayments(payments, search)).values()].flat() : lines;
   const allLines = [...byDay.values()].flat();
   const backdated = allLines.filter(
     ({ millis, seenMillis }) => dayOf(seenMillis) === day && dayOf(millis) !== day,
@@ -83,57 +89,66 @@ export function TakingsScreen(props: {
           <strong>{t.incomplete}.</strong> {t.incompleteHelp}
         </Notice>
       )}
-      {totals(lines, tokens).map(({ token, payments, received, refunded }) => (
-        <Card key={token.id}>
-          <Money amount={received - refunded} token={token} size="large" />
-          <Facts
-            rows={[
-              [t.paymentCount(payments), <Money amount={received} token={token} />],
-              [t.refunds, <Money amount={-refunded} token={token} />],
-            ]}
-          />
-        </Card>
-      ))}
-      {backdated.length > 0 && <Notice kind="warning">{t.backdated(sumOf(backdated))}</Notice>}
-      {undated.length > 0 && <Notice kind="warning">{t.undated(sumOf(undated))}</Notice>}
-      {tokens.map((token) => {
-        const { otherDays, topUps, spent, balance } = reconcile(byDay, others, day, token);
-        const rows = (
-          [
-            [t.otherDays, otherDays],
-            [t.topUps, topUps],
-            [t.spent, -spent],
-          ] as const
-        ).filter(([, amount]) => amount !== 0n);
-        if (rows.length === 0) return null;
-        return (
-          <Facts
-            key={token.id}
-            rows={[...rows, [t.balance, balance] as const].map(([label, amount]) => [
-              label,
-              <Money amount={amount} token={token} />,
-            ])}
-          />
-        );
-      })}
-      {days.length > 1 && (
-        <div class="cluster">
-          {dayButton(t.earlierDay, earlier)}
-          {dayButton(t.laterDay, later)}
-        </div>
+      <SearchField {...props} />
+      {search ? (
+        listed.length === 0 && <p class="muted">{t.nothingFound}</p>
+      ) : (
+        <>
+          {totals(lines, tokens).map(({ token, payments, received, refunded }) => (
+            <Card key={token.id}>
+              <Money amount={received - refunded} token={token} size="large" />
+              <Facts
+                rows={[
+                  [t.paymentCount(payments), <Money amount={received} token={token} />],
+                  [t.refunds, <Money amount={-refunded} token={token} />],
+                ]}
+              />
+            </Card>
+          ))}
+          {backdated.length > 0 && <Notice kind="warning">{t.backdated(sumOf(backdated))}</Notice>}
+          {undated.length > 0 && <Notice kind="warning">{t.undated(sumOf(undated))}</Notice>}
+          {tokens.map((token) => {
+            const { otherDays, topUps, spent, balance } = reconcile(byDay, others, day, token);
+            const rows = (
+              [
+                [t.otherDays, otherDays],
+                [t.topUps, topUps],
+                [t.spent, -spent],
+              ] as const
+            ).filter(([, amount]) => amount !== 0n);
+            if (rows.length === 0 && balance === 0n && token !== tokens[0]) return null;
+            return (
+              <Facts
+                key={token.id}
+                rows={[...rows, [t.balance, balance] as const].map(([label, amount]) => [
+                  label,
+                  <Money amount={amount} token={token} />,
+                ])}
+              />
+            );
+          })}
+          {days.length > 1 && (
+            <div class="cluster">
+              {dayButton(t.earlierDay, earlier)}
+              {dayButton(t.laterDay, later)}
+            </div>
+          )}
+        </>
       )}
       <List>
-        {lines.slice(0, rowsShown).map(({ kind, millis, amount, entry, payment }) => (
+        {listed.slice(0, rowsShown).map(({ kind, millis, amount, entry, payment }) => (
           <Row
             key={entry.key}
             title={kind === 'refund' ? t.refundNoun : t.payment}
-            detail={[f.time(millis), payment.sale?.request.reference].filter(Boolean).join(' · ')}
+            detail={[(search ? f.dateTime : f.time)(millis), payment.sale?.request.reference]
+              .filter(Boolean)
+              .join(' · ')}
             end={<Money amount={amount} token={entry.token} signed />}
             onClick={() => props.onPayment(payment.entry.key)}
           />
         ))}
       </List>
-      {lines.length > rowsShown && (
+      {listed.length > rowsShown && (
         <Button kind="quiet" onClick={() => setRowsShown(rowsShown + ROWS_PER_PAGE)}>
           {t.showMore}
         </Button>

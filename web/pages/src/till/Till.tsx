@@ -1,10 +1,4 @@
-import {
-  type Account,
-  type PaymentRequest,
-  type SigningKey,
-  Wallet,
-  equalBytes,
-} from '@meshpay/client';
+import { type Account, type SigningKey, Wallet, equalBytes } from '@meshpay/client';
 import type { VNode } from 'preact';
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import {
@@ -24,17 +18,23 @@ import {
   useSite,
   useVisible,
 } from '../common/index.js';
+import { CounterScreen, type Draft, useProducts } from './CounterScreen.js';
 import { FrozenScreen, UnfreezeStall } from './FrozenScreen.js';
-import { KeypadScreen, OpenSalesScreen } from './KeypadScreen.js';
+import { OpenSalesScreen } from './OpenSalesScreen.js';
 import { PaymentScreen } from './PaymentScreen.js';
-import { SaleScreen } from './SaleScreen.js';
+import { ReturnOutcomeScreen } from './ReturnScreen.js';
+import { SaleScreen, isPaidLate } from './SaleScreen.js';
 import { StallScreen } from './StallScreen.js';
 import { TakingsScreen } from './TakingsScreen.js';
 import { stallOf } from './WatchSetup.js';
 import { Arrivals } from './arrivals.js';
+import { EMPTY_BASKET } from './basket.js';
+import { Checkout } from './checkout.js';
 import { enableChime, playChime } from './chime.js';
 import type { SaleState } from './ledger.js';
 import { useLoginText } from './login-text.js';
+import { useSaleText } from './sale-text.js';
+import type { Search } from './search.js';
 import type { TillSession } from './session.js';
 import { useText } from './text.js';
 import { TillModel } from './till-model.js';
@@ -42,11 +42,14 @@ import { useWakeLock } from './wake-lock.js';
 
 /** A shorter backlog loads before anyone could read about it. */
 const BACKLOG_SHOWN_MIN = 20;
+/** How often a payment with an unknown outcome is asked about. */
+const RESUME_INTERVAL_MILLIS = 2000;
 
 type View =
-  | { readonly name: 'sales' | 'takings' | 'stall' | 'sticker'; readonly day?: string }
-  | { readonly name: 'backup' | 'remove' | 'frozen' | 'unfreeze' }
-  | { readonly name: 'keypad'; readonly draft?: PaymentRequest }
+  | { readonly name: 'takings'; readonly day?: string; readonly search?: Search }
+  | { readonly name: 'sales' | 'stall' | 'sticker' }
+  | { readonly name: 'counter' | 'backup' | 'remove' | 'frozen' | 'unfreeze' }
+  | { readonly name: 'return'; readonly orderId: string }
   | { readonly name: 'sale'; readonly orderId: string; readonly isNew: boolean }
   | { readonly name: 'payment'; readonly key: string; readonly from: View };
 
@@ -65,13 +68,20 @@ export function Till(props: TillProps): VNode {
   const t = useText();
   const { committee } = useSite();
   const [, setRevision] = useState(0);
-  const model = useMemo(
-    () => new TillModel(props.account, () => setRevision((old) => old + 1)),
-    [props.account],
+  const redraw = (): void => setRevision((old) => old + 1);
+  const model = useMemo(() => new TillModel(props.account, redraw), [props.account]);
+  const checkout = useMemo(
+    () => new Checkout(model, props.session, redraw),
+    [model, props.session],
   );
   const isActive = [useVisible(), useOnline()].every(Boolean);
   useResume(() => void model.load());
   useEffect(() => (isActive ? model.watch() : undefined), [model, isActive]);
+  useEffect(() => {
+    if (!isActive) return undefined;
+    const timer = setInterval(() => void checkout.resume(), RESUME_INTERVAL_MILLIS);
+    return () => clearInterval(timer);
+  }, [checkout, isActive]);
   useWakeLock();
   useEffect(() => {
     // Safari on iOS sends no click for a tap beside a control (MDN, "Element: click event").
@@ -105,7 +115,7 @@ export function Till(props: TillProps): VNode {
           <Notice kind="error">{t.storageFailed}</Notice>
         </div>
       )}
-      <Screens {...props} model={model} />
+      <Screens {...props} model={model} checkout={checkout} />
     </>
   );
 }
@@ -120,23 +130,42 @@ export function LoadingScreen(props: { hasFailed: boolean; onRetry: () => Promis
   );
 }
 
-function Screens(props: TillProps & { model: TillModel }): VNode {
-  const { model, signingKey, session, onStopWatching } = props;
-  const t = { ...useText(), ...useLoginText() };
+function Screens(props: TillProps & { model: TillModel; checkout: Checkout }): VNode {
+  const { model, checkout, signingKey, session, onStopWatching } = props;
+  const t = { ...useText(), ...useLoginText(), ...useSaleText() };
   const { sales, payments } = model.ledger;
   const open = sales.filter(({ isOpen }) => isOpen);
-  const [view, show] = useState<View>(open.length > 0 ? { name: 'sales' } : { name: 'keypad' });
+  const [view, show] = useState<View>(open.length > 0 ? { name: 'sales' } : { name: 'counter' });
   const announcement = usePaidSignal(open, view.name === 'sale' ? view.orderId : undefined);
   const completeness = useOnline() ? model.completeness : 'unknown';
-  const home = (): void => show({ name: 'keypad' });
+  const home = (): void => show({ name: 'counter' });
   const showStall = (): void => show({ name: 'stall' });
+  const showReturn = (orderId: string): void => show({ name: 'return', orderId });
   const showPayment = (key: string): void => show({ name: 'payment', key, from: view });
   const unconfirmed = session && payments.find((each) => session.unconfirmedRefundOf(each));
+  const unseenReturn = session?.returns[0];
+  const [draft, setDraft] = useState<Draft>({ basket: EMPTY_BASKET });
+  const products = useProducts(model, session);
+  const state = sales.find(
+    ({ sale }) => view.name === 'sale' && sale.request.orderId === view.orderId,
+  );
+  // A payment that needs no attention appears above the product buttons, so that no tap is lost.
+  const isPlainlyPaid =
+    state?.status === 'paid' && state.surplus.length === 0 && !isPaidLate(state);
+  const paid =
+    isPlainlyPaid && products.length > 0 && !session?.login.salesEnded ? state : undefined;
 
   function screen(): VNode | undefined {
     switch (view.name) {
-      case 'keypad':
+      case 'counter':
         return undefined;
+      case 'return': {
+        const intent = session?.returns.find(({ orderId }) => orderId === view.orderId);
+        return (
+          session &&
+          intent && <ReturnOutcomeScreen session={session} intent={intent} onBack={home} />
+        );
+      }
       case 'sales':
         return (
           <OpenSalesScreen
@@ -147,21 +176,28 @@ function Screens(props: TillProps & { model: TillModel }): VNode {
           />
         );
       case 'sale': {
-        const state = sales.find(({ sale }) => sale.request.orderId === view.orderId);
+        if (paid) return undefined;
         const close = (shown: SaleState): Promise<void> => model.closeSale(shown).then(home);
         // Going back from a new code means correcting it. If it is paid after all, the sale reopens.
         const back = (): void => {
           if (!view.isNew) return show({ name: 'sales' });
           if (state?.status !== 'waiting') return home();
-          void model
-            .closeSale(state)
-            .then(() => show({ name: 'keypad', draft: state.sale.request }));
+          const { token, amount, reference } = state.sale.request;
+          const basket = state.sale.basket ?? {
+            ...EMPTY_BASKET,
+            keypad: amount,
+            description: reference,
+          };
+          setDraft({ basket, token, hasKeypad: basket.keypad > 0n });
+          void close(state);
         };
         return (
           state && (
             <SaleScreen
               state={state}
+              checkout={checkout}
               completeness={completeness}
+              areCardsPaused={session?.isGatewayDown === true}
               onClose={close}
               onPayment={showPayment}
               onKeepOpen={home}
@@ -173,10 +209,13 @@ function Screens(props: TillProps & { model: TillModel }): VNode {
       case 'takings':
         return (
           <TakingsScreen
-            ledger={model.ledger}
+            model={model}
+            session={session}
             completeness={completeness}
             day={view.day}
+            search={view.search}
             onDay={(day) => show({ name: 'takings', day })}
+            onSearch={(search) => show({ ...view, search })}
             onPayment={showPayment}
             onBack={home}
           />
@@ -236,7 +275,7 @@ function Screens(props: TillProps & { model: TillModel }): VNode {
             <UnfreezeStall
               signingKey={signingKey}
               onTopUp={leave({ name: 'sticker' })}
-              onClose={leave({ name: 'keypad' })}
+              onClose={leave({ name: 'counter' })}
             />
           )
         );
@@ -245,7 +284,7 @@ function Screens(props: TillProps & { model: TillModel }): VNode {
   }
 
   return (
-    <DefaultBack.Provider value={view.name === 'keypad' ? undefined : home}>
+    <DefaultBack.Provider value={view.name === 'counter' ? undefined : home}>
       {model.isFrozen && view.name !== 'frozen' && view.name !== 'unfreeze' && (
         <Banner action={t.frozenAction} onClick={() => show({ name: 'frozen' })}>
           {t.frozenBanner}
@@ -256,12 +295,22 @@ function Screens(props: TillProps & { model: TillModel }): VNode {
           {t.unconfirmedBanner}
         </Banner>
       )}
+      {unseenReturn && view.name !== 'return' && view.name !== 'sale' && (
+        <Banner action={t.unconfirmedAction} onClick={() => showReturn(unseenReturn.orderId)}>
+          {t.returnBanner}
+        </Banner>
+      )}
       {screen() ?? (
-        <KeypadScreen
+        <CounterScreen
           session={session}
           model={model}
+          checkout={checkout}
+          products={products}
           open={open}
-          draft={view.name === 'keypad' ? view.draft : undefined}
+          paid={paid}
+          draft={draft}
+          onDraft={setDraft}
+          onReturn={showReturn}
           onSale={(orderId) => show({ name: 'sale', orderId, isNew: true })}
           onShow={(name) => show({ name })}
         />

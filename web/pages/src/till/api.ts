@@ -1,4 +1,5 @@
 // The client of the till API, which the web node forwards to the gateway.
+import type { Basket } from './basket.js';
 
 /** Longer than the node's timeouts for the gateway. */
 const TIMEOUT_MILLIS = 20_000;
@@ -11,6 +12,8 @@ export interface LoginResponse {
   readonly token: string;
   readonly refundRemainingUnits: string;
   readonly salesEnded: boolean;
+  /** As the gateway has signed it; see `verifyPriceList`. */
+  readonly priceList?: unknown;
 }
 
 /** The payment and the refund's number are the idempotency key. */
@@ -29,6 +32,54 @@ export interface RefundResponse {
   readonly refundRemainingUnits: string;
 }
 
+export interface CardPaid {
+  readonly status: 'paid';
+  /** In hexadecimal. */
+  readonly certificate: string;
+  readonly balanceUnits: string;
+}
+
+export interface CardDetails {
+  readonly balanceUnits: string;
+  readonly saleLimitUnits: string;
+  /** The card's account, and those of the cards that it has replaced. */
+  readonly addresses: readonly string[];
+}
+
+/** The sale id is the idempotency key. */
+export interface BasketReport {
+  readonly orderId: string;
+  readonly lines: readonly object[];
+  readonly returns: readonly object[];
+  readonly keypadUnits: string;
+  readonly tipUnits: string;
+}
+
+export function basketReport(orderId: string, basket: Basket): BasketReport {
+  return {
+    orderId,
+    lines: basket.lines.map(({ name, price, deposit, quantity }) => ({
+      name,
+      priceUnits: String(price),
+      depositUnits: String(deposit),
+      quantity,
+    })),
+    returns: basket.returns.map(({ deposit, quantity }) => ({
+      depositUnits: String(deposit),
+      quantity,
+    })),
+    keypadUnits: String(basket.keypad),
+    tipUnits: String(basket.tip),
+  };
+}
+
+/** A wallet's address, or a card's digits. */
+export type Recipient = { readonly address: string } | { readonly card: string };
+
+export interface ReturnResponse {
+  readonly refundRemainingUnits: string;
+}
+
 export type Reply<T> = Readonly<
   | { kind: 'ok'; value: T }
   | { kind: 'refused'; code: string; message: string }
@@ -44,6 +95,30 @@ export const requestRefund = (
   code: string,
   refund: RefundRequest,
 ): Promise<Reply<RefundResponse>> => post('refund', code, refund);
+
+export const requestCardPayment = (
+  code: string,
+  payment: { card: string; orderId: string; units: string; pin: string | undefined },
+): Promise<Reply<CardPaid>> => post('card-pay', code, payment);
+
+/** Finds out whether a card has paid the sale. It never starts a payment. */
+export const requestCardSale = (
+  code: string,
+  orderId: string,
+  serial: string | undefined,
+): Promise<Reply<CardPaid | { status: 'none' }>> => post('card-sale', code, { orderId, serial });
+
+export const requestCard = (code: string, card: string): Promise<Reply<CardDetails>> =>
+  post('card', code, { card });
+
+export const reportBasket = (code: string, basket: BasketReport): Promise<Reply<unknown>> =>
+  post('basket', code, basket);
+
+/** With only an `orderId`, it finds out whether that return was paid, and never starts one. */
+export const requestReturn = (
+  code: string,
+  request: { orderId: string } | (BasketReport & Recipient & { pin: string }),
+): Promise<Reply<ReturnResponse>> => post('return', code, request);
 
 /** Never rejects: whatever is not a recognized response leaves the outcome unknown. */
 async function post<T>(operation: string, loginCode: string, body: object): Promise<Reply<T>> {

@@ -6,6 +6,7 @@ import {
   equalBytes,
   refundNumber,
 } from '@meshpay/client';
+import type { Basket } from './basket.js';
 import { type Booking, type WatchedDay, book } from './booking.js';
 
 /** A payment request that this terminal has shown to a customer. */
@@ -14,6 +15,12 @@ export interface Sale {
   readonly createdMillis: number;
   /** Absent while the sale is open; else the keys of the payments known when it was closed. */
   readonly closedWith?: readonly string[];
+  /** Absent if the sale is only a keypad amount. */
+  readonly basket?: Basket;
+  /** The number of the last card that was sent for it. A card's secret and PIN are never stored. */
+  readonly cardSerial?: string;
+  /** A payment that this terminal has sent without learning the outcome. */
+  readonly attempt?: Readonly<{ kind: 'order'; code: string } | { kind: 'card' }>;
 }
 
 export interface Refund extends Booking {

@@ -25,7 +25,8 @@ export const useLoginText = defineText(
     logOut: 'Log out',
     logOutHelp:
       'This device stops taking payments for the stall. The stall’s money is not affected. To log in again, you need the login code.',
-    gatewayDown: 'The organiser’s server cannot be reached. You can take payments, but not refund.',
+    gatewayDown:
+      'The organiser’s server cannot be reached. Phones still pay; cards and refunds are paused.',
     salesEnded: 'Sales have ended',
     salesEndedHelp: 'This till starts no new sales. You can still see the takings and refund.',
     frozenHeld: 'The organiser holds this stall’s key. Tell the organiser.',
@@ -73,7 +74,7 @@ export const useLoginText = defineText(
     logOutHelp:
       'Dieses Gerät kassiert dann nicht mehr für den Stand. Das Guthaben bleibt unberührt. Für eine neue Anmeldung brauchen Sie den Anmeldecode.',
     gatewayDown:
-      'Der Server des Veranstalters ist nicht erreichbar. Sie können kassieren, aber nicht erstatten.',
+      'Der Server des Veranstalters ist nicht erreichbar. Handys zahlen weiter; Karten und Erstattungen ruhen.',
     salesEnded: 'Der Verkauf ist beendet',
     salesEndedHelp:
       'Diese Kasse kassiert nicht mehr. Sie können weiter die Einnahmen sehen und erstatten.',

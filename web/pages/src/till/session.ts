@@ -2,11 +2,17 @@ import { type HistoryEntry, formatAddress, refundNumber } from '@meshpay/client'
 import { keyValues } from '../common/index.js';
 import {
   type LoginResponse,
+  type Recipient,
   type RefundResponse,
   type Reply,
   requestLogin,
+  type ReturnResponse,
+  basketReport,
   requestRefund,
+  requestReturn,
 } from './api.js';
+import { BasketOutbox } from './basket-outbox.js';
+import { type Basket, totalOf } from './basket.js';
 import type { Payment } from './ledger.js';
 
 const LOGIN_KEY = 'till/login';
@@ -32,7 +38,13 @@ export interface Login extends LoginResponse {
 export function loginOf(code: string, response: LoginResponse): Login {
   const { terminal, stall, readKey, token, refundRemainingUnits, salesEnded } = response;
   const known = { terminal, stall, readKey, token, refundRemainingUnits, salesEnded };
-  return { version: LOGIN_VERSION, code, isRevoked: false, ...known };
+  return {
+    version: LOGIN_VERSION,
+    code,
+    isRevoked: false,
+    ...known,
+    priceList: response.priceList,
+  };
 }
 
 /** The login has a record of its own, so it replaces neither a stall's key nor a watched address. */
@@ -54,19 +66,37 @@ export interface RefundIntent {
 
 export type RefundResult = Reply<RefundResponse> | { readonly kind: 'notSent' };
 
-/** A till's dealings with the gateway that holds its stall's key. Sales need none of them. */
+/** What is stored before returned deposits are paid out. The PIN and the recipient are not. */
+export interface ReturnIntent {
+  readonly orderId: string;
+  readonly amount: bigint;
+  /** Absent while it is unknown. */
+  readonly outcome?: 'paid' | 'notPaid';
+}
+
+export type ReturnResult = Reply<ReturnResponse> | { readonly kind: 'notSent' };
+
+/** A till's dealings with the gateway that holds its stall's key. Phones pay without them. */
 export class TillSession {
   isGatewayDown = false;
+  /** The payouts that were sent. Each stays until the user has seen its outcome. */
+  returns: readonly ReturnIntent[] = [];
 
   /** The refunds whose outcome this till has not learned, by the key of their payment. */
   private intents = new Map<string, RefundIntent>();
   private readonly prefix: string;
+  private readonly returnPrefix: string;
+  private readonly outbox: BasketOutbox;
+  /** The id of the payout that this tab is sending. */
+  private sendingReturn: string | undefined;
 
   constructor(
     public login: Login,
     private readonly onChange: () => void,
   ) {
     this.prefix = `till/refunds/${login.stall.address}/`;
+    this.returnPrefix = `till/returns/${login.stall.address}/`;
+    this.outbox = new BasketOutbox(login.stall.address);
   }
 
   /** Reads the storage, which another tab may have changed. */
@@ -75,7 +105,7 @@ export class TillSession {
     this.intents = new Map(
       records.map(([key, intent]) => [key.slice(this.prefix.length), intent as RefundIntent]),
     );
-    this.onChange();
+    await Promise.all([this.loadReturns(), this.outbox.load()]);
   }
 
   /** Asks the gateway about the login. A revoked one can return, when a restore is repaired. */
@@ -85,6 +115,40 @@ export class TillSession {
     if (reply.kind === 'ok') await this.update(loginOf(this.login.code, reply.value));
     if (reply.kind === 'unauthorized') await this.update({ ...this.login, isRevoked: true });
     this.onChange();
+    if (reply.kind === 'ok')
+      void Promise.all([this.outbox.send(this.login.code), this.settleReturns()]);
+  }
+
+  /** Resolves once the report is durable. The sale does not wait for the gateway. */
+  async report(orderId: string, basket: Basket): Promise<void> {
+    await this.outbox.add(basketReport(orderId, basket));
+    if (!this.isGatewayDown) void this.outbox.send(this.login.code);
+  }
+
+  /** Pays out a basket with a negative total. Repeating the call with the same id never pays twice. */
+  async payOut(orderId: string, basket: Basket, to: Recipient, pin: string): Promise<ReturnResult> {
+    await this.check();
+    if (this.login.isRevoked) return { kind: 'unauthorized' };
+    if (this.isGatewayDown) return { kind: 'notSent' };
+
+    this.sendingReturn = orderId;
+    try {
+      const intent: ReturnIntent = { orderId, amount: -totalOf(basket) };
+      await this.saveReturn(intent);
+      const request = { ...basketReport(orderId, basket), ...to, pin };
+      const reply = await requestReturn(this.login.code, request);
+      if (reply.kind === 'ok') await this.saveReturn({ ...intent, outcome: 'paid' });
+      else if (reply.kind !== 'unknown') await keyValues.delete(this.returnPrefix + orderId);
+      return reply;
+    } finally {
+      this.sendingReturn = undefined;
+      await this.loadReturns();
+    }
+  }
+
+  async dismissReturn({ orderId }: ReturnIntent): Promise<void> {
+    await keyValues.delete(this.returnPrefix + orderId);
+    await this.loadReturns();
   }
 
   /** Returns a refund that was sent, but that neither the gateway nor the history has confirmed. */
@@ -124,6 +188,28 @@ export class TillSession {
     }
     await this.load();
     return reply;
+  }
+
+  private async settleReturns(): Promise<void> {
+    for (const intent of this.returns.filter(({ outcome }) => !outcome)) {
+      const reply = await requestReturn(this.login.code, { orderId: intent.orderId });
+      const isUnpaid = reply.kind === 'refused' && reply.code === 'NOT_PAID';
+      const isOpen = this.returns.some((each) => each.orderId === intent.orderId && !each.outcome);
+      if (!isOpen || (reply.kind !== 'ok' && !isUnpaid)) continue;
+      await this.saveReturn({ ...intent, outcome: isUnpaid ? 'notPaid' : 'paid' });
+      await this.loadReturns();
+    }
+  }
+
+  private saveReturn(intent: ReturnIntent): Promise<void> {
+    return keyValues.put(this.returnPrefix + intent.orderId, intent);
+  }
+
+  private async loadReturns(): Promise<void> {
+    this.returns = (await keyValues.entries(this.returnPrefix))
+      .map(([, intent]) => intent as ReturnIntent)
+      .filter(({ orderId }) => orderId !== this.sendingReturn);
+    this.onChange();
   }
 
   private async update(login: Login): Promise<void> {

@@ -8,6 +8,7 @@ import {
   type Token,
   Wallet,
 } from '@meshpay/client';
+import type { Basket } from './basket.js';
 import { type WatchedDay, dayOf } from './booking.js';
 import { type Ledger, type Payment, type Sale, type SaleState, buildLedger } from './ledger.js';
 import { SaleStore } from './sale-store.js';
@@ -40,6 +41,7 @@ export class TillModel {
   private readonly entries = new Map<string, HistoryEntry>();
   private cachedLedger: Ledger | undefined;
   private isResuming = false;
+  private lastTurn = Promise.resolve();
   private watched: WatchedDay[] = [];
   private recordedCheckMillis = 0;
   /** When the history was first complete since the page opened. Later payments are news. */
@@ -80,9 +82,10 @@ export class TillModel {
     try {
       // The history comes first: it loads the stored committee, which has the tokens of all sales.
       const history = await this.account.history();
-      const sales = await this.saleStore.list();
+      await this.inTurn(async () => {
+        for (const sale of await this.saleStore.list()) this.sales.set(sale.request.orderId, sale);
+      });
       this.watched = await this.saleStore.watchedDays();
-      for (const sale of sales) this.sales.set(sale.request.orderId, sale);
       for (const entry of history) this.entries.set(entry.key, entry);
       await this.readPendingOrder();
       this.isLoaded = true;
@@ -132,15 +135,38 @@ export class TillModel {
   }
 
   /** Resolves with the order id once the sale is durable, so that no shown code is forgotten. */
-  async openSale(token: Token, amount: bigint, reference: string): Promise<string> {
+  async openSale(
+    token: Token,
+    amount: bigint,
+    reference: string,
+    basket?: Basket,
+  ): Promise<string> {
     const request = new PaymentRequest({ payee: this.account.publicKey, token, amount, reference });
-    await this.save({ request, createdMillis: Date.now() });
+    await this.inTurn(() => this.save({ request, createdMillis: Date.now(), basket }));
     return request.orderId;
   }
 
   /** Takes the state on display, so that a payment that nobody has seen reopens the sale. */
   closeSale({ sale, payments }: SaleState): Promise<void> {
-    return this.save({ ...sale, closedWith: payments.map(({ entry }) => entry.key) });
+    const closedWith = payments.map(({ entry }) => entry.key);
+    return this.updateSale(sale.request.orderId, { closedWith, attempt: undefined });
+  }
+
+  saleOf(orderId: string): Sale {
+    const sale = this.sales.get(orderId);
+    if (!sale) throw new Error(`this till has no sale ${orderId}`);
+    return sale;
+  }
+
+  /** Resolves once the change is durable. */
+  updateSale(orderId: string, change: Partial<Sale>): Promise<void> {
+    return this.inTurn(() => this.save({ ...this.saleOf(orderId), ...change }));
+  }
+
+  /** Adds a payment that the account has verified, in case no watch is running. */
+  record(entry: HistoryEntry): void {
+    this.entries.set(entry.key, entry);
+    this.changed();
   }
 
   /** `number` is the idempotency key: repeating the call with it never pays twice. */
@@ -155,6 +181,13 @@ export class TillModel {
       await this.readPendingOrder();
       this.changed();
     }
+  }
+
+  /** Keeps a read or a write of the sales from undoing one that overlaps it. */
+  private inTurn(task: () => Promise<void>): Promise<void> {
+    const result = this.lastTurn.then(task);
+    this.lastTurn = result.catch(() => undefined);
+    return result;
   }
 
   private async save(sale: Sale): Promise<void> {

@@ -1,0 +1,143 @@
+import type { Token } from '@meshpay/client';
+import type { ComponentChildren, VNode } from 'preact';
+import { useState } from 'preact/hooks';
+import { formatNumber } from '../common/amounts.js';
+import {
+  AmountField,
+  Button,
+  List,
+  Money,
+  Row,
+  Screen,
+  useFormat,
+  useLocale,
+} from '../common/index.js';
+import {
+  type Basket,
+  EMPTY_BASKET,
+  type Wording,
+  addProduct,
+  addReturn,
+  totalOf,
+} from './basket.js';
+import { useSaleText } from './sale-text.js';
+
+const TIP_PERCENT = 10n;
+
+export type EditBasket = (edit: (basket: Basket) => Basket) => void;
+
+export function useWording(token: Token): Wording {
+  const locale = useLocale();
+  return { ...useSaleText(), number: (amount) => formatNumber(amount, token.decimals, locale) };
+}
+
+/** Corrects the lines of the next sale, and adds a tip. */
+export function BasketScreen(props: {
+  basket: Basket;
+  token: Token;
+  onEdit: EditBasket;
+  onBack: () => void;
+  /** The button that ends the basket. */
+  children: ComponentChildren;
+}): VNode {
+  const { basket, token, onEdit, onBack } = props;
+  const t = useSaleText();
+  const f = useFormat();
+  // The field keeps its own text, so a suggestion replaces the field.
+  const [suggestionCount, setSuggestionCount] = useState(0);
+  const setTip = (tip = 0n): void => onEdit((old) => ({ ...old, tip }));
+  const due = totalOf(basket) - basket.tip;
+  const whole = 10n ** BigInt(token.decimals);
+  const suggestions = [
+    [t.roundUp, whole - (due % whole)],
+    [`${TIP_PERCENT}\u00a0%`, (due * TIP_PERCENT) / 100n],
+    [t.noTip, 0n],
+  ] as const;
+
+  function empty(): void {
+    onEdit(() => EMPTY_BASKET);
+    onBack();
+  }
+
+  return (
+    <Screen title={t.basket} onBack={onBack} actions={props.children}>
+      <List>
+        {basket.lines.map((line) => (
+          <LineRow
+            key={`${line.name} ${line.price} ${line.deposit}`}
+            name={line.name}
+            detail={
+              f.money(line.price, token) +
+              (line.deposit > 0n ? ` + ${t.deposit} ${f.money(line.deposit, token)}` : '')
+            }
+            quantity={line.quantity}
+            onAdd={(count) => onEdit((old) => addProduct(old, line, count))}
+          />
+        ))}
+        {basket.returns.map(({ deposit, quantity }) => (
+          <LineRow
+            key={String(deposit)}
+            name={t.depositBack}
+            detail={f.money(-deposit, token)}
+            quantity={quantity}
+            onAdd={(count) => onEdit((old) => addReturn(old, deposit, count))}
+          />
+        ))}
+        {basket.keypad > 0n && (
+          <Row
+            title={basket.description || t.otherAmount}
+            end={<Money amount={basket.keypad} token={token} />}
+          />
+        )}
+      </List>
+      <AmountField
+        key={suggestionCount}
+        label={t.tip}
+        token={token}
+        initial={basket.tip}
+        onChange={setTip}
+      />
+      {due > 0n && (
+        <div class="till-tools">
+          {suggestions.map(([label, tip]) => (
+            <button
+              key={label}
+              type="button"
+              onClick={() => {
+                setTip(tip);
+                setSuggestionCount(suggestionCount + 1);
+              }}
+            >
+              {label}
+            </button>
+          ))}
+        </div>
+      )}
+      <Button kind="quiet" onClick={empty}>
+        {t.emptyBasket}
+      </Button>
+    </Screen>
+  );
+}
+
+function LineRow(props: {
+  name: string;
+  detail: string;
+  quantity: number;
+  onAdd: (count: number) => void;
+}): VNode {
+  const { name, onAdd } = props;
+  const t = useSaleText();
+  const stepper = (
+    <span class="till-stepper">
+      <button type="button" aria-label={t.oneLess(name)} onClick={() => onAdd(-1)}>
+        −
+      </button>
+      <output>{props.quantity}</output>
+      <button type="button" aria-label={t.oneMore(name)} onClick={() => onAdd(1)}>
+        +
+      </button>
+    </span>
+  );
+  return <Row title={name} detail={props.detail} end={stepper} />;
+}

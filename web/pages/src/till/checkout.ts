@@ -1,0 +1,260 @@
+import {
+  type CardLink,
+  type Code,
+  InputError,
+  type SubmitResult,
+  type TransferOrder,
+  decodeCertificate,
+  formatOrderCode,
+  fromHex,
+  parseCode,
+  toHex,
+} from '@meshpay/client';
+import { type CardPaid, requestCard, requestCardPayment, requestCardSale } from './api.js';
+import type { TillSession } from './session.js';
+import type { TillModel } from './till-model.js';
+
+/** Why the last code that was presented for a sale has not paid it. */
+export type Step = Readonly<
+  | { kind: 'notACode' | 'otherSale' | 'alreadyUsed' | 'earlierMissing' | 'earlierDelivered' }
+  | { kind: 'orderRefused'; code: Extract<SubmitResult, { status: 'refused' }>['code'] }
+  | { kind: 'noLogin' | 'cardsPaused' | 'cardNotCharged' }
+  | { kind: 'sameCard'; card: CardLink }
+  | { kind: 'pin'; card: CardLink; isWrong: boolean }
+  | { kind: 'cardRefused'; code: string; message: string; available?: bigint }
+>;
+
+/** Returns undefined for text that is not a MeshPay code. */
+export function readCode(text: string, { account }: TillModel): Code | undefined {
+  try {
+    return parseCode(text, account.committee);
+  } catch (error) {
+    if (error instanceof InputError) return undefined;
+    throw error;
+  }
+}
+
+/**
+ * Takes payment for a sale from an order code or a card. It never marks a sale as paid: it hands
+ * certificates to the account, which verifies them. Each attempt is stored in its sale before it is
+ * sent, and stays there until its outcome is known.
+ */
+export class Checkout {
+  /** By sale id. A card's secret is kept only here, and only while its sale is on screen. */
+  private readonly steps = new Map<string, Step>();
+  private readonly cardBalances = new Map<string, bigint>();
+  /** The number of presented codes that are being processed, by sale id. */
+  private readonly running = new Map<string, number>();
+  private shown: { readonly id: string; serial?: string } | undefined;
+  private isResuming = false;
+
+  constructor(
+    private readonly model: TillModel,
+    private readonly session: TillSession | undefined,
+    private readonly onChange: () => void,
+  ) {}
+
+  stepOf(id: string): Step | undefined {
+    return this.steps.get(id);
+  }
+
+  isWorking(id: string): boolean {
+    return this.running.has(id);
+  }
+
+  /** What the gateway says is left on the card that has paid the sale. */
+  cardBalanceOf(id: string): bigint | undefined {
+    return this.cardBalances.get(id);
+  }
+
+  /** Call this while a sale is on screen. Returns the function that forgets its card. */
+  show(id: string): () => void {
+    this.shown = { id };
+    return () => {
+      this.shown = undefined;
+      this.steps.delete(id);
+    };
+  }
+
+  /** `isHeld`: the code has been in front of the camera since it was last presented. */
+  async present(id: string, text: string, isHeld = false): Promise<void> {
+    const code = readCode(text, this.model);
+    if (code?.kind === 'card') return this.presentCard(id, code, isHeld);
+    if (isHeld) return;
+    if (code?.kind !== 'order') return this.report(id, { kind: 'notACode' });
+    await this.run(id, () => this.takeOrder(id, code.order));
+  }
+
+  /** The sale id is the idempotency key, so the card pays the sale at most once. */
+  async chargeCard(id: string, card: CardLink, pin?: string): Promise<void> {
+    if (!this.isWorking(id)) await this.run(id, () => this.takeCard(id, card, pin));
+  }
+
+  dismiss(id: string): void {
+    this.report(id, undefined);
+  }
+
+  /** Asks again about the attempts whose outcome is unknown. It never starts a card payment. */
+  async resume(): Promise<void> {
+    if (this.isResuming) return;
+    this.isResuming = true;
+    try {
+      for (const { sale, status } of this.model.ledger.sales) {
+        const id = sale.request.orderId;
+        if (status !== 'waiting' || !sale.attempt || this.isWorking(id)) continue;
+        const step = await this.settle(id);
+        if (step) this.report(id, step);
+      }
+    } finally {
+      this.isResuming = false;
+    }
+  }
+
+  private async presentCard(id: string, card: CardLink, isHeld: boolean): Promise<void> {
+    const { shown } = this;
+    if (shown?.id !== id || this.isWorking(id) || this.model.saleOf(id).attempt) return;
+    const step = this.steps.get(id);
+    const isKnown = shown.serial === card.serial;
+    if (isKnown && (isHeld || (step && 'card' in step))) return;
+    shown.serial = card.serial;
+    // A passing hand or a reload makes a card that lies in front of the camera look new.
+    const previous = this.model.ledger.sales
+      .filter(({ sale }) => sale.cardSerial && sale.request.orderId !== id)
+      .at(-1);
+    if (isHeld || previous?.sale.cardSerial === card.serial) {
+      return this.report(id, { kind: 'sameCard', card });
+    }
+    await this.chargeCard(id, card);
+  }
+
+  private async takeOrder(id: string, order: TransferOrder): Promise<Step | undefined> {
+    const { model } = this;
+    const { request, attempt } = model.saleOf(id);
+    if (request.isPaidBy(order)) {
+      // A signed order will be paid in any case, so it is delivered even beside another attempt.
+      if (!attempt) {
+        await model.updateSale(id, { attempt: { kind: 'order', code: formatOrderCode(order) } });
+      }
+      return this.submit(id, order);
+    }
+    const key = toHex(order.digest);
+    if (model.ledger.payments.some(({ entry }) => entry.key === key)) {
+      // Authorities that missed its certificate would refuse the payer's next order.
+      void model.account.submitOrder(order);
+      return { kind: 'alreadyUsed' };
+    }
+    const wasMissing = ['earlierMissing', 'earlierDelivered'].includes(this.stepOf(id)?.kind ?? '');
+    const { status } = await model.account.submitOrder(order);
+    if (!wasMissing) return { kind: 'otherSale' };
+    return { kind: status === 'otherSale' ? 'earlierDelivered' : 'earlierMissing' };
+  }
+
+  private async submit(id: string, order: TransferOrder): Promise<Step | undefined> {
+    const { model } = this;
+    const result = await model.account.submitOrder(order, model.saleOf(id).request);
+    if (result.status === 'unknown') return undefined;
+    if (result.status === 'paid') model.record(result.payment);
+    const { attempt } = model.saleOf(id);
+    if (attempt?.kind === 'order' && attempt.code === formatOrderCode(order)) {
+      await model.updateSale(id, { attempt: undefined });
+    }
+    if (result.status === 'earlierOrderMissing') return { kind: 'earlierMissing' };
+    return result.status === 'refused' ? { kind: 'orderRefused', code: result.code } : undefined;
+  }
+
+  private async takeCard(id: string, card: CardLink, pin?: string): Promise<Step | undefined> {
+    const { model, session } = this;
+    if (!session) return { kind: 'noLogin' };
+    // Asking first keeps a payment from becoming uncertain merely because the gateway is down.
+    if (session.isGatewayDown) await session.check();
+    if (session.isGatewayDown) return { kind: 'cardsPaused' };
+    if (!this.isPayable(id)) return undefined;
+
+    await model.updateSale(id, { attempt: { kind: 'card' }, cardSerial: card.serial });
+    const units = String(model.saleOf(id).request.amount);
+    const payment = { card: card.digits, orderId: id, units, pin };
+    const reply = await requestCardPayment(session.login.code, payment);
+    if (reply.kind === 'ok') return this.accept(id, reply.value);
+    if (reply.kind !== 'refused') void session.check();
+    if (reply.kind === 'unknown') return undefined;
+    // Another card's payment is found by asking about the sale.
+    if (reply.kind === 'refused' && reply.code === 'SALE_PAID') return this.settle(id);
+    await model.updateSale(id, { attempt: undefined });
+    if (reply.kind === 'unauthorized') return { kind: 'cardsPaused' };
+    const { code, message } = reply;
+    if (code === 'PIN_REQUIRED' || code === 'WRONG_PIN') {
+      return { kind: 'pin', card, isWrong: code === 'WRONG_PIN' };
+    }
+    return { kind: 'cardRefused', code, message, available: await available(session, card, code) };
+  }
+
+  private isPayable(id: string): boolean {
+    const state = this.model.ledger.sales.find(({ sale }) => sale.request.orderId === id);
+    return state?.status === 'waiting' && !state.sale.attempt;
+  }
+
+  private async settle(id: string): Promise<Step | undefined> {
+    const sale = this.model.saleOf(id);
+    if (sale.attempt?.kind === 'order') {
+      const code = readCode(sale.attempt.code, this.model);
+      return code?.kind === 'order' ? this.submit(id, code.order) : undefined;
+    }
+    if (!this.session || !sale.attempt) return undefined;
+    const reply = await requestCardSale(this.session.login.code, id, sale.cardSerial);
+    if (reply.kind !== 'ok') return undefined;
+    if (reply.value.status === 'paid') return this.accept(id, reply.value);
+    await this.model.updateSale(id, { attempt: undefined });
+    return { kind: 'cardNotCharged' };
+  }
+
+  /** A certificate that does not prove the payment leaves the outcome unknown. */
+  private async accept(id: string, paid: CardPaid): Promise<undefined> {
+    const { model } = this;
+    let certificate;
+    try {
+      certificate = decodeCertificate(fromHex(paid.certificate));
+      this.cardBalances.set(id, BigInt(paid.balanceUnits));
+    } catch {
+      return undefined;
+    }
+    this.onChange();
+    const entry = await model.account.acceptCertificate(certificate);
+    if (!entry || !model.saleOf(id).request.isPaidBy(entry.order)) return undefined;
+    model.record(entry);
+    await model.updateSale(id, { attempt: undefined });
+    return undefined;
+  }
+
+  private async run(id: string, task: () => Promise<Step | undefined>): Promise<void> {
+    const count = (change: number): void => {
+      const total = (this.running.get(id) ?? 0) + change;
+      if (total > 0) this.running.set(id, total);
+      else this.running.delete(id);
+      this.onChange();
+    };
+    count(1);
+    try {
+      this.report(id, await task());
+    } finally {
+      count(-1);
+    }
+  }
+
+  private report(id: string, step: Step | undefined): void {
+    if (step && (this.shown?.id === id || !('card' in step))) this.steps.set(id, step);
+    else this.steps.delete(id);
+    this.onChange();
+  }
+}
+
+/** The most that the card could pay, if that explains the refusal. */
+async function available(
+  session: TillSession,
+  card: CardLink,
+  code: string,
+): Promise<bigint | undefined> {
+  if (code !== 'INSUFFICIENT_BALANCE' && code !== 'SALE_LIMIT') return undefined;
+  const reply = await requestCard(session.login.code, card.digits);
+  if (reply.kind !== 'ok') return undefined;
+  return BigInt(code === 'SALE_LIMIT' ? reply.value.saleLimitUnits : reply.value.balanceUnits);
+}

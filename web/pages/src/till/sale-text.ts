@@ -1,0 +1,176 @@
+import { defineText } from '../common/index.js';
+
+/** The texts of baskets, order codes and cards. */
+export const useSaleText = defineText(
+  {
+    products: 'Products',
+    keypad: 'Keypad',
+    chooseProducts: 'Choose products',
+    basket: 'Basket',
+    basketFull: 'The basket is full. Charge it, and start another sale.',
+    emptyBasket: 'Empty the basket',
+    oneMore: (name: string) => `One more ${name}`,
+    oneLess: (name: string) => `One less ${name}`,
+    otherAmount: 'Other',
+    deposit: 'Deposit',
+    depositBack: 'Deposit back',
+    tip: 'Tip',
+    roundUp: 'Round up',
+    noTip: 'No tip',
+    nothingToPay: 'Nothing to pay',
+
+    working: 'Taking the payment…',
+    notConfirmed: 'Not confirmed yet',
+    orderUnknown: 'Payment not confirmed yet',
+    cardUnknown: 'Card payment not confirmed yet',
+    attemptHelp:
+      'The money may already be on its way, so do not charge again. The till keeps checking. Choose “Keep open” to serve the next customer.',
+    notACode: 'This is not a payment code or a card. The customer scans your code first.',
+    otherSale:
+      'This code is for another sale and does not pay this one. The customer must scan your code.',
+    alreadyUsed:
+      'This code was already used for another sale. The customer must scan your code for this one.',
+    earlierMissing:
+      'An earlier payment is missing. Ask the customer to tap “Show earlier codes”, and scan each code. Do not take another payment.',
+    earlierDelivered: 'Earlier payment delivered. Scan the customer’s next code.',
+    badSignature: 'This code is damaged, or is not from this site. Scan it again.',
+    insufficientFunds:
+      'There is not enough money in the wallet. If the payment arrives after a top-up, the sale reopens.',
+    superseded:
+      'This code is no longer valid, because the wallet has paid something else. Start a new sale once the wallet has been online.',
+    frozen:
+      'The customer’s wallet is frozen and must go online. If the payment arrives later, the sale reopens.',
+    rejected:
+      'The payment was refused. The customer’s wallet must go online. If the payment arrives later, the sale reopens.',
+
+    leftOnCard: (amount: string) => `Left on the card: ${amount}`,
+    sameCard: (digits: string) => `Same card as before (…${digits}). Should it pay this sale too?`,
+    chargeCard: 'Charge this card',
+    payOtherwise: 'Pay another way',
+    cardPin: 'Card PIN',
+    cardPinHint: 'Let the customer enter it.',
+    pay: 'Pay',
+    wrongCardPin: 'The PIN is wrong. The card was not charged.',
+    cardPinLocked: 'Too many wrong PINs. The customer must wait, or get a new PIN at the desk.',
+    cardMisread: 'The card was not read correctly. Show it again.',
+    unknownCard: 'This card is not valid here.',
+    cardBlocked: 'This card is blocked. Send the customer to the desk.',
+    lowBalance: 'Not enough money on the card.',
+    saleLimit: 'This is more than a card may pay at once.',
+    limitIs: (amount: string) => `The limit is ${amount}.`,
+    dayLimit: 'This sale would exceed the card’s limit for today.',
+    cardSalesEnded: 'Sales have ended, so the card was not charged.',
+    cardsAwaitRestore:
+      'Cards are paused. Phones still pay. Tell the organiser, who must confirm a restored backup.',
+    cardsPaused: 'Cards are paused. Phones still pay.',
+    cardNotCharged: 'The card was not charged. Show it again, or take another payment.',
+    cardRefused: (reason: string) => `The card was not charged: ${reason}`,
+    noLogin: 'This till cannot take cards. That needs a login from the organiser.',
+
+    payOut: (amount: string) => `Pay out ${amount}`,
+    payOutNow: 'Pay out',
+    toCard: 'To card',
+    toWallet: 'To wallet',
+    scanOther: 'Scan another',
+    returnLimit: 'Nothing was sent. It would exceed the stall’s refund limit. Ask the organiser.',
+    returnNoFunds: 'Nothing was sent, because the stall’s balance is too low. Ask the organiser.',
+    pricesChanged: 'Nothing was sent, because the price list has changed. Fill the basket again.',
+    notAVisitor: 'Nothing was sent. This is not a visitor’s card or wallet.',
+    returnBanner: 'Check a deposit payout.',
+    returnPaid: 'Deposit paid out',
+    returnPaidHelp: 'The money is on the customer’s card or in their wallet.',
+    returnNotPaid: 'Deposit not paid out',
+    returnNotPaidHelp: 'Nothing was sent. Enter the return again.',
+    returnUnknown: 'Payout not confirmed',
+    returnUnknownHelp:
+      'The deposit may already have been paid out. Do not enter it again, and do not pay cash. The till keeps checking.',
+  },
+  {
+    products: 'Artikel',
+    keypad: 'Betrag',
+    chooseProducts: 'Artikel wählen',
+    basket: 'Warenkorb',
+    basketFull: 'Der Warenkorb ist voll. Kassieren Sie ihn und beginnen Sie einen neuen Verkauf.',
+    emptyBasket: 'Warenkorb leeren',
+    oneMore: (name) => `Einmal mehr: ${name}`,
+    oneLess: (name) => `Einmal weniger: ${name}`,
+    otherAmount: 'Sonstiges',
+    deposit: 'Pfand',
+    depositBack: 'Pfand zurück',
+    tip: 'Trinkgeld',
+    roundUp: 'Aufrunden',
+    noTip: 'Keines',
+    nothingToPay: 'Nichts zu zahlen',
+
+    working: 'Zahlung läuft…',
+    notConfirmed: 'Noch nicht bestätigt',
+    orderUnknown: 'Zahlung noch nicht bestätigt',
+    cardUnknown: 'Kartenzahlung noch nicht bestätigt',
+    attemptHelp:
+      'Das Geld ist womöglich schon unterwegs, kassieren Sie also nicht erneut. Die Kasse prüft weiter. Mit „Offen lassen“ bedienen Sie den nächsten Gast.',
+    notACode: 'Das ist kein Zahlungscode und keine Karte. Der Gast scannt zuerst Ihren Code.',
+    otherSale:
+      'Dieser Code gehört zu einem anderen Verkauf und bezahlt diesen nicht. Der Gast muss Ihren Code scannen.',
+    alreadyUsed:
+      'Dieser Code wurde schon für einen anderen Verkauf benutzt. Der Gast muss Ihren Code scannen.',
+    earlierMissing:
+      'Eine frühere Zahlung fehlt. Lassen Sie den Gast auf „Frühere Codes zeigen“ tippen und scannen Sie jeden Code. Kassieren Sie nicht auf anderem Weg.',
+    earlierDelivered: 'Frühere Zahlung übermittelt. Scannen Sie den nächsten Code des Gasts.',
+    badSignature: 'Dieser Code ist beschädigt oder gilt hier nicht. Scannen Sie ihn erneut.',
+    insufficientFunds:
+      'Im Wallet ist nicht genug Geld. Kommt die Zahlung nach einer Aufladung an, öffnet sich der Verkauf wieder.',
+    superseded:
+      'Dieser Code gilt nicht mehr, weil das Wallet etwas anderes bezahlt hat. Kassieren Sie neu, sobald das Wallet online war.',
+    frozen:
+      'Das Wallet des Gasts ist gesperrt und muss online gehen. Kommt die Zahlung später an, öffnet sich der Verkauf wieder.',
+    rejected:
+      'Die Zahlung wurde abgelehnt. Das Wallet des Gasts muss online gehen. Kommt die Zahlung später an, öffnet sich der Verkauf wieder.',
+
+    leftOnCard: (amount) => `Rest auf der Karte: ${amount}`,
+    sameCard: (digits) => `Dieselbe Karte wie zuvor (…${digits}). Soll sie auch das bezahlen?`,
+    chargeCard: 'Diese Karte belasten',
+    payOtherwise: 'Anders bezahlen',
+    cardPin: 'Karten-PIN',
+    cardPinHint: 'Lassen Sie den Gast die PIN eingeben.',
+    pay: 'Bezahlen',
+    wrongCardPin: 'Die PIN ist falsch. Die Karte wurde nicht belastet.',
+    cardPinLocked: 'Zu viele falsche PINs. Der Gast muss warten oder am Schalter eine neue holen.',
+    cardMisread: 'Die Karte wurde nicht richtig gelesen. Zeigen Sie sie erneut.',
+    unknownCard: 'Diese Karte gilt hier nicht.',
+    cardBlocked: 'Diese Karte ist gesperrt. Schicken Sie den Gast zum Schalter.',
+    lowBalance: 'Auf der Karte ist nicht genug Geld.',
+    saleLimit: 'Das ist mehr, als eine Karte auf einmal zahlen darf.',
+    limitIs: (amount) => `Das Limit ist ${amount}.`,
+    dayLimit: 'Dieser Verkauf würde das Tageslimit der Karte überschreiten.',
+    cardSalesEnded: 'Der Verkauf ist beendet, daher wurde die Karte nicht belastet.',
+    cardsAwaitRestore:
+      'Karten ruhen. Handys zahlen weiter. Der Veranstalter muss eine wiederhergestellte Sicherung bestätigen; sagen Sie ihm Bescheid.',
+    cardsPaused: 'Karten ruhen. Handys zahlen weiter.',
+    cardNotCharged:
+      'Die Karte wurde nicht belastet. Zeigen Sie sie erneut oder kassieren Sie anders.',
+    cardRefused: (reason) => `Die Karte wurde nicht belastet. Grund (auf Englisch): ${reason}`,
+    noLogin:
+      'Diese Kasse nimmt keine Karten. Dafür braucht sie einen Anmeldecode des Veranstalters.',
+
+    payOut: (amount) => `${amount} auszahlen`,
+    payOutNow: 'Auszahlen',
+    toCard: 'Auf die Karte',
+    toWallet: 'In das Wallet',
+    scanOther: 'Anderen Code scannen',
+    returnLimit:
+      'Nichts wurde gesendet. Das Limit des Stands für Erstattungen reicht nicht. Fragen Sie den Veranstalter.',
+    returnNoFunds:
+      'Nichts wurde gesendet, weil das Guthaben des Stands nicht reicht. Fragen Sie den Veranstalter.',
+    pricesChanged:
+      'Nichts wurde gesendet, weil sich die Preisliste geändert hat. Füllen Sie den Warenkorb neu.',
+    notAVisitor: 'Nichts wurde gesendet. Das ist nicht die Karte oder das Wallet eines Gasts.',
+    returnBanner: 'Prüfen Sie eine Pfandauszahlung.',
+    returnPaid: 'Pfand ausgezahlt',
+    returnPaidHelp: 'Das Geld ist auf der Karte oder im Wallet des Gasts.',
+    returnNotPaid: 'Pfand nicht ausgezahlt',
+    returnNotPaidHelp: 'Nichts wurde gesendet. Geben Sie die Rückgabe erneut ein.',
+    returnUnknown: 'Auszahlung nicht bestätigt',
+    returnUnknownHelp:
+      'Das Pfand wurde womöglich schon ausgezahlt. Geben Sie es nicht erneut ein und zahlen Sie nicht bar. Die Kasse prüft weiter.',
+  },
+);
