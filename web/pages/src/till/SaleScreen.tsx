@@ -123,7 +123,7 @@ function WaitingScreen(props: SaleProps): VNode {
   const isWorking = checkout.isWorking(id);
   // Money may be on its way. Cancelling the sale, or offering its code, would invite a second payment.
   const isCommitted = isWorking || attempt !== undefined;
-  const hasCode = !attempt && step?.kind !== 'pin' && step?.kind !== 'sameCard';
+  const hasCode = !attempt && step?.kind !== 'pin';
 
   function status(): VNode {
     if (isWorking) return <Spinner label={t.working} />;
@@ -171,6 +171,7 @@ function WaitingScreen(props: SaleProps): VNode {
         compact
         onCode={(text) => checkout.present(id, text)}
         onHeld={(text) => checkout.present(id, text, true)}
+        onGone={(text) => checkout.withdraw(id, text)}
       />
       {props.areCardsPaused && !step && !attempt && <Notice kind="warning">{t.cardsPaused}</Notice>}
       <LinkActions link={link} />

@@ -23,11 +23,6 @@ export function StepNotice(props: {
   const { orderId, token } = props.request;
   const t = useSaleText();
   const f = useFormat();
-  const otherWay = (
-    <Button kind="quiet" onClick={() => checkout.dismiss(orderId)}>
-      {t.payOtherwise}
-    </Button>
-  );
 
   function explain({ code, message, available }: Step & { kind: 'cardRefused' }): string {
     const withAmount = (text: string, detail: (amount: string) => string): string =>
@@ -56,7 +51,6 @@ export function StepNotice(props: {
         <div class="stack">
           <Notice kind="warning">{t.sameCard(step.card.serial.slice(-4))}</Notice>
           <Button onClick={() => checkout.chargeCard(orderId, step.card)}>{t.chargeCard}</Button>
-          {otherWay}
         </div>
       );
     case 'pin':
@@ -64,7 +58,9 @@ export function StepNotice(props: {
         <div class="stack">
           {step.isWrong && <Notice kind="error">{t.wrongCardPin}</Notice>}
           <PinForm onPin={(pin) => void checkout.chargeCard(orderId, step.card, pin)} />
-          {otherWay}
+          <Button kind="quiet" onClick={() => checkout.dismiss(orderId)}>
+            {t.payOtherwise}
+          </Button>
         </div>
       );
     case 'cardRefused':

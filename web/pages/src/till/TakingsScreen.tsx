@@ -108,11 +108,17 @@ export function TakingsScreen(props: {
           {backdated.length > 0 && <Notice kind="warning">{t.backdated(sumOf(backdated))}</Notice>}
           {undated.length > 0 && <Notice kind="warning">{t.undated(sumOf(undated))}</Notice>}
           {tokens.map((token) => {
-            const { otherDays, topUps, spent, balance } = reconcile(byDay, others, day, token);
+            const { otherDays, topUps, deposits, spent, balance } = reconcile(
+              byDay,
+              others,
+              day,
+              token,
+            );
             const rows = (
               [
                 [t.otherDays, otherDays],
                 [t.topUps, topUps],
+                [t.depositsPaidOut, -deposits],
                 [t.spent, -spent],
               ] as const
             ).filter(([, amount]) => amount !== 0n);

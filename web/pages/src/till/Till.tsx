@@ -47,8 +47,8 @@ const RESUME_INTERVAL_MILLIS = 2000;
 
 type View =
   | { readonly name: 'takings'; readonly day?: string; readonly search?: Search }
-  | { readonly name: 'sales' | 'stall' | 'sticker' }
-  | { readonly name: 'counter' | 'backup' | 'remove' | 'frozen' | 'unfreeze' }
+  | { readonly name: 'counter' | 'sales' | 'stall' | 'sticker' }
+  | { readonly name: 'backup' | 'remove' | 'frozen' | 'unfreeze' }
   | { readonly name: 'return'; readonly orderId: string }
   | { readonly name: 'sale'; readonly orderId: string; readonly isNew: boolean }
   | { readonly name: 'payment'; readonly key: string; readonly from: View };

@@ -7,7 +7,7 @@ export const LINES_MAX = 50;
 const RETURNS_MAX = 10;
 const QUANTITY_MAX = 999;
 
-/** Keeps the request's QR code at about 73 modules, which a phone reads from another phone. */
+/** Keeps the request's link below 425 bytes, or 69 modules, which a poor camera still reads. */
 const REFERENCE_ENCODED_BYTES_MAX = 190;
 /** The wallet shows what this separates on lines of their own. */
 const SEPARATOR = ' · ';
@@ -116,15 +116,19 @@ export function referenceOf(basket: Basket, words: Wording): string {
   const description = basket.description.replace(/\p{Cs}/gu, '').trim();
   if (!isItemised(basket)) return description;
   const [goods, extras] = itemsOf({ ...basket, description }, words);
-  const withGoods = (count: number): string => {
-    const rest = count < goods.length ? [`… +${goods.length - count}`] : [];
-    return [...goods.slice(0, count), ...rest, ...extras].join(SEPARATOR);
+  const fits = (text: string): boolean =>
+    text.length <= REFERENCE_CHARACTERS_MAX &&
+    encodeURIComponent(text).length <= REFERENCE_ENCODED_BYTES_MAX;
+  const textOf = (named: readonly string[]): string => {
+    const rest = named.length < goods.length ? [`… +${goods.length - named.length}`] : [];
+    return [...named, ...rest, ...extras].join(SEPARATOR);
   };
-  // One item is always named, even if its script takes many bytes.
-  for (let count = goods.length; count > 0; count--) {
-    const text = withGoods(count);
-    const isCompact = count === 1 || encodeURIComponent(text).length <= REFERENCE_ENCODED_BYTES_MAX;
-    if (isCompact && text.length <= REFERENCE_CHARACTERS_MAX) return text;
-  }
-  return withGoods(0).slice(0, REFERENCE_CHARACTERS_MAX);
+  // A letter outside ASCII takes six bytes or more, so even the first name can be too long.
+  const first = [...(goods[0] ?? '')];
+  const candidates = [
+    ...goods.map((_, dropped) => goods.slice(0, goods.length - dropped)),
+    ...first.map((_, dropped) => [`${first.slice(0, -dropped - 1).join('')}…`]),
+    [],
+  ];
+  return candidates.map(textOf).find(fits) ?? '';
 }

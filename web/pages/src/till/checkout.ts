@@ -19,7 +19,7 @@ export type Step = Readonly<
   | { kind: 'notACode' | 'otherSale' | 'alreadyUsed' | 'earlierMissing' | 'earlierDelivered' }
   | { kind: 'orderRefused'; code: Extract<SubmitResult, { status: 'refused' }>['code'] }
   | { kind: 'noLogin' | 'cardsPaused' | 'cardNotCharged' }
-  | { kind: 'sameCard'; card: CardLink }
+  | { kind: 'sameCard'; card: CardLink; isHeld: boolean }
   | { kind: 'pin'; card: CardLink; isWrong: boolean }
   | { kind: 'cardRefused'; code: string; message: string; available?: bigint }
 >;
@@ -45,8 +45,8 @@ export class Checkout {
   private readonly cardBalances = new Map<string, bigint>();
   /** The number of presented codes that are being processed, by sale id. */
   private readonly running = new Map<string, number>();
-  private shown: { readonly id: string; serial?: string } | undefined;
-  private isResuming = false;
+  private shown: { readonly id: string; hasCard?: boolean } | undefined;
+  private readonly resuming = new Set<string>();
 
   constructor(
     private readonly model: TillModel,
@@ -94,35 +94,42 @@ export class Checkout {
     this.report(id, undefined);
   }
 
+  /** A held card that is taken away was not meant for this sale. */
+  withdraw(id: string, text: string): void {
+    const [step, code] = [this.stepOf(id), readCode(text, this.model)];
+    if (step?.kind !== 'sameCard' || !step.isHeld || code?.kind !== 'card') return;
+    if (code.serial === step.card.serial) this.dismiss(id);
+  }
+
   /** Asks again about the attempts whose outcome is unknown. It never starts a card payment. */
   async resume(): Promise<void> {
-    if (this.isResuming) return;
-    this.isResuming = true;
-    try {
-      for (const { sale, status } of this.model.ledger.sales) {
-        const id = sale.request.orderId;
-        if (status !== 'waiting' || !sale.attempt || this.isWorking(id)) continue;
-        const step = await this.settle(id);
+    const due = this.model.ledger.sales
+      .filter(({ sale }) => sale.attempt)
+      .map(({ sale }) => sale.request.orderId)
+      .filter((id) => !this.isWorking(id) && !this.resuming.has(id));
+    await Promise.all(
+      due.map(async (id) => {
+        this.resuming.add(id);
+        const step = await this.settle(id).finally(() => this.resuming.delete(id));
         if (step) this.report(id, step);
-      }
-    } finally {
-      this.isResuming = false;
-    }
+      }),
+    );
   }
 
   private async presentCard(id: string, card: CardLink, isHeld: boolean): Promise<void> {
     const { shown } = this;
-    if (shown?.id !== id || this.isWorking(id) || this.model.saleOf(id).attempt) return;
-    const step = this.steps.get(id);
-    const isKnown = shown.serial === card.serial;
-    if (isKnown && (isHeld || (step && 'card' in step))) return;
-    shown.serial = card.serial;
+    if (shown?.id !== id || this.isWorking(id) || !this.isPayable(id)) return;
+    const step = this.stepOf(id);
+    if (isHeld && (step || shown.hasCard)) return;
+    if (step?.kind === 'pin' && step.card.digits === card.digits) return;
+    shown.hasCard = true;
     // A passing hand or a reload makes a card that lies in front of the camera look new.
     const previous = this.model.ledger.sales
       .filter(({ sale }) => sale.cardSerial && sale.request.orderId !== id)
       .at(-1);
-    if (isHeld || previous?.sale.cardSerial === card.serial) {
-      return this.report(id, { kind: 'sameCard', card });
+    const isDoubtful = step?.kind === 'sameCard' && step.card.serial === card.serial;
+    if (isHeld || isDoubtful || previous?.sale.cardSerial === card.serial) {
+      return this.report(id, { kind: 'sameCard', card, isHeld });
     }
     await this.chargeCard(id, card);
   }
@@ -189,8 +196,12 @@ export class Checkout {
   }
 
   private isPayable(id: string): boolean {
-    const state = this.model.ledger.sales.find(({ sale }) => sale.request.orderId === id);
-    return state?.status === 'waiting' && !state.sale.attempt;
+    return this.isWaiting(id) && !this.model.saleOf(id).attempt;
+  }
+
+  private isWaiting(id: string): boolean {
+    const { sales } = this.model.ledger;
+    return sales.find(({ sale }) => sale.request.orderId === id)?.status === 'waiting';
   }
 
   private async settle(id: string): Promise<Step | undefined> {
@@ -219,9 +230,9 @@ export class Checkout {
     }
     this.onChange();
     const entry = await model.account.acceptCertificate(certificate);
-    if (!entry || !model.saleOf(id).request.isPaidBy(entry.order)) return undefined;
-    model.record(entry);
-    await model.updateSale(id, { attempt: undefined });
+    if (entry) model.record(entry);
+    // The watch may have found a payment that this certificate cannot prove, such as a thaw's.
+    if (!this.isWaiting(id)) await model.updateSale(id, { attempt: undefined });
     return undefined;
   }
 

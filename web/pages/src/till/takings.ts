@@ -1,5 +1,6 @@
 // A day's totals and their CSV export. Pure functions without I/O.
 import { type HistoryEntry, type Token, equalBytes, formatAmount } from '@meshpay/client';
+import { isDepositReturn } from '../common/price-list.js';
 import { type Booking, dayOf, localTime } from './booking.js';
 import { type Ledger, type Payment, groupBy } from './ledger.js';
 
@@ -23,7 +24,9 @@ export interface Total {
 export interface Reconciliation {
   readonly otherDays: bigint;
   readonly topUps: bigint;
-  /** Withdrawals, and payments other than refunds. */
+  /** Returned deposits that were paid out, and not set off against goods. */
+  readonly deposits: bigint;
+  /** Withdrawals, and all other payments that are not refunds. */
   readonly spent: bigint;
   readonly balance: bigint;
 }
@@ -83,9 +86,10 @@ export function reconcile(
   );
   const takings = net([...byDay.values()].flat());
   const topUps = sum(moved.filter(({ kind }) => kind === 'received'));
-  const spent = sum(moved) - topUps;
+  const deposits = sum(moved.filter(({ kind, id }) => kind === 'sent' && isDepositReturn(id)));
+  const spent = sum(moved) - topUps - deposits;
   const otherDays = takings - net(byDay.get(day) ?? []);
-  return { otherDays, topUps, spent, balance: takings + topUps - spent };
+  return { otherDays, topUps, deposits, spent, balance: takings + topUps - deposits - spent };
 }
 
 /** Returns RFC 4180 text, oldest line first. The byte-order mark makes Excel read it as UTF-8. */

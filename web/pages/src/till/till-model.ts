@@ -149,7 +149,7 @@ export class TillModel {
   /** Takes the state on display, so that a payment that nobody has seen reopens the sale. */
   closeSale({ sale, payments }: SaleState): Promise<void> {
     const closedWith = payments.map(({ entry }) => entry.key);
-    return this.updateSale(sale.request.orderId, { closedWith, attempt: undefined });
+    return this.updateSale(sale.request.orderId, { closedWith });
   }
 
   saleOf(orderId: string): Sale {
