@@ -46,8 +46,11 @@ const BACKLOG_SHOWN_MIN = 20;
 const RESUME_INTERVAL_MILLIS = 2000;
 
 type View =
-  | { readonly name: 'takings'; readonly day?: string; readonly search?: Search }
-  | { readonly name: 'counter' | 'sales' | 'stall' | 'sticker' }
+  | {
+      readonly name: 'counter' | 'sales' | 'takings' | 'stall' | 'sticker';
+      readonly day?: string;
+      readonly search?: Search;
+    }
   | { readonly name: 'backup' | 'remove' | 'frozen' | 'unfreeze' }
   | { readonly name: 'return'; readonly orderId: string }
   | { readonly name: 'sale'; readonly orderId: string; readonly isNew: boolean }

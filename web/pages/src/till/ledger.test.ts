@@ -223,6 +223,7 @@ describe('takings', () => {
     expect(reconcile(days, others, '2026-08-14', usd)).toEqual({
       otherDays: 70n,
       topUps: 5000n,
+      deposits: 0n,
       spent: 50n,
       balance: 5420n,
     });
