@@ -5,11 +5,21 @@ import { randomBytes, toHex } from '@meshpay/client';
 const TIMEOUT_MILLIS = 20_000;
 const KEY_BYTES = 16;
 
+/** A visitor's account. That of a card has a serial. */
+export interface Account {
+  readonly address: string;
+  readonly serial?: string;
+}
+
+/** What a visitor has shown to name a card, and to prove that it is theirs. */
+export type Holder = Readonly<
+  Partial<Record<'card' | 'serial' | 'recipient' | 'pin' | 'stubCode', string>>
+>;
+
 /** A top-up, cash-out or correction. Repeating it with the same key moves no more money. */
-export interface Transaction {
+export interface Transaction extends Account {
   readonly kind: 'TOP_UP' | 'CASH_OUT' | 'CORRECTION';
   readonly key: string;
-  readonly address: string;
   readonly units: bigint;
   /** Identifies the withdrawal of a cash-out or correction; 0 for a top-up. */
   readonly sequenceNumber: bigint;
@@ -17,11 +27,30 @@ export interface Transaction {
   readonly secret?: string;
   /** The key of the top-up that a correction reduces. */
   readonly topUp?: string;
+  /** For money that leaves a card. Like the secret, only the first request needs it. */
+  readonly holder?: Holder;
+}
+
+/** An operation on a card that moves no cash. */
+export interface CardChange {
+  readonly kind: 'CARD_PIN' | 'CARD_BLOCK' | 'CARD_UNBLOCK' | 'CARD_REPLACE' | 'CARD_MOVE';
+  readonly key: string;
+  readonly serial: string;
+  readonly holder?: Holder;
+  /** Empty to remove the PIN. */
+  readonly newPin?: string;
+  readonly newCard?: string;
+  /** The wallet that the money moves to. */
+  readonly address?: string;
 }
 
 export type Operation =
   | Transaction
+  | CardChange
   | { readonly kind: 'CLOSE_SHIFT'; readonly key: string; readonly countedUnits?: bigint };
+
+export const isCardChange = (operation: Operation): operation is CardChange =>
+  operation.kind.startsWith('CARD_');
 
 export interface Totals {
   readonly topUps: number;
@@ -98,6 +127,19 @@ export interface Visitor {
   readonly topUps?: readonly PastTopUp[];
 }
 
+export interface CardFacts {
+  readonly serial: string;
+  readonly address: string;
+  readonly state: 'active' | 'blocked' | 'replaced';
+  readonly hasPin: boolean;
+  readonly replacedBy?: string;
+  /** Absent without a quorum, like the sequence number of the card's next order. */
+  readonly balanceUnits?: bigint;
+  readonly sequenceNumber?: bigint;
+  /** Interrupted cash-outs, which no cashier has paid. */
+  readonly withdrawals: readonly Withdrawal[];
+}
+
 const REFUSALS = [
   'LIMIT_EXCEEDED',
   'CAP_EXCEEDED',
@@ -109,6 +151,22 @@ const REFUSALS = [
   'SHIFT_UNRESOLVED',
   'JOURNAL_FULL',
   'INVALID_REQUEST',
+  'HOLDER_UNPROVEN',
+  'OTHER_CURRENCY',
+  'CARD_REFUSED',
+  'CARD_MISREAD',
+  'UNKNOWN_CARD',
+  'CARD_BLOCKED',
+  'CARD_REPLACED',
+  'CARD_IN_USE',
+  'CARD_EMPTY',
+  'WRONG_PIN',
+  'PIN_LOCKED',
+  'WRONG_STUB_CODE',
+  'STUB_CODE_LOCKED',
+  'INSUFFICIENT_BALANCE',
+  'NOT_A_VISITOR',
+  'RESTORE_UNCONFIRMED',
 ] as const;
 
 export type Refusal = (typeof REFUSALS)[number];
@@ -150,8 +208,16 @@ export class DeskApi {
     return this.post('top-ups', { address });
   }
 
+  /** Refuses a wrong PIN or stub code, and counts it as a guess. */
+  card(holder: Holder): Promise<Reply<CardFacts>> {
+    return this.post('card', holder);
+  }
+
   async perform(operation: Operation): Promise<Reply<Completed>> {
-    const reply = await this.post<Completed>(PATHS[operation.kind], { secret: '', ...operation });
+    const path = isCardChange(operation) ? 'change-card' : PATHS[operation.kind];
+    const holder = 'holder' in operation ? operation.holder : undefined;
+    const body = { secret: '', ...holder, ...operation, holder: undefined };
+    const reply = await this.post<Completed>(path, body);
     return reply.kind === 'ok' && reply.value.key !== operation.key ? { kind: 'unknown' } : reply;
   }
 

@@ -3,7 +3,8 @@ import type { VNode } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { type Correction, correctionLink } from '../common/correction.js';
 import { Button, Keypad, List, Money, Notice, QrCode, Screen, useFormat } from '../common/index.js';
-import { newKey, type PastTopUp } from './api.js';
+import { newKey, type PastTopUp, type Transaction } from './api.js';
+import { ConfirmScreen } from './confirm.js';
 import { QueryScreen, useQuery } from './query.js';
 import type { Session, Start } from './session.js';
 import { EntryRow } from './shift.js';
@@ -26,10 +27,12 @@ export function CorrectionScreen(props: {
   address: string;
   /** The key of the top-up; without it, the cashier chooses one. */
   topUp?: string;
+  /** If the account is a card whose holder is here, the gateway signs for them. */
+  card?: { serial: string; sequenceNumber: bigint };
   start: Start;
   onBack: () => void;
 }): VNode {
-  const { session, address, start, onBack } = props;
+  const { session, address, card, start, onBack } = props;
   const { token } = session;
   const t = useText();
   const format = useFormat();
@@ -37,6 +40,8 @@ export function CorrectionScreen(props: {
   const [chosen, setChosen] = useState(props.topUp);
   const [rightUnits, setRightUnits] = useState<bigint>();
   const [shown, setShown] = useState<Correction>();
+
+  const [draft, setDraft] = useState<Transaction>();
 
   const own =
     query.reply?.kind === 'ok'
@@ -54,11 +59,16 @@ export function CorrectionScreen(props: {
   const confirmed = topUp?.confirmed;
   useEffect(() => {
     if (!topUp || !confirmed) return;
-    start({ kind: 'CORRECTION', key, address, topUp: topUp.key, ...confirmed }, true).catch(
-      console.error,
-    );
+    start(
+      { kind: 'CORRECTION', key, address, topUp: topUp.key, ...card, ...confirmed },
+      true,
+    ).catch(console.error);
   }, [confirmed]);
 
+  if (draft) {
+    const cancel = (): void => setDraft(undefined);
+    return <ConfirmScreen draft={draft} token={token} start={start} onBack={cancel} />;
+  }
   if (shown) {
     return (
       <Screen title={t.awaitVisitor} onBack={() => setShown(undefined)}>
@@ -99,13 +109,22 @@ export function CorrectionScreen(props: {
 
   const units = correctableUnits(topUp, session.cashier);
   const takeBack = (amount: bigint): void =>
-    setShown({
-      address: parseAddress(address),
-      to: topUp.correctionRecipient,
-      token,
-      amount,
-      id: randomOrderId(),
-    });
+    card
+      ? setDraft({
+          kind: 'CORRECTION',
+          key: newKey(),
+          address,
+          topUp: topUp.key,
+          units: amount,
+          ...card,
+        })
+      : setShown({
+          address: parseAddress(address),
+          to: topUp.correctionRecipient,
+          token,
+          amount,
+          id: randomOrderId(),
+        });
   const isTooHigh = rightUnits !== undefined && rightUnits >= units;
   const actions = (
     <>

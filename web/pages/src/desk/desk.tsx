@@ -12,11 +12,15 @@ import {
   Notice,
   Screen,
   Spinner,
+  useCodeInputs,
   useLink,
   useSite,
 } from '../common/index.js';
-import type { Entry, Operation } from './api.js';
-import { CodeScanner, linkOf } from './code-scanner.js';
+import type { Entry, Holder, Operation } from './api.js';
+import { FindCardScreen } from './card-holder.js';
+import { useCardText } from './card-text.js';
+import { CardScreen } from './card.js';
+import { cardOf, CodeScanner, walletOf } from './code-scanner.js';
 import { CorrectionScreen } from './correction.js';
 import { OperationScreen } from './operation.js';
 import { QueryScreen, useQuery } from './query.js';
@@ -27,26 +31,40 @@ import { useText } from './text.js';
 import { VisitorScreen, type VisitorCode } from './visitor.js';
 
 type View = Readonly<
-  | { name: 'loading' | 'storageFailed' | 'home' | 'scan' | 'shift' }
+  | { name: 'loading' | 'storageFailed' | 'home' | 'find' | 'shift' }
+  | { name: 'scan'; topUp?: string }
+  | { name: 'card'; holder: Holder; topUp?: string }
   | { name: 'visitor'; code: VisitorCode }
   | { name: 'correction'; address: string; topUp?: string }
   | { name: 'operation'; operation: Operation; isNew: boolean; isEarlier: boolean }
 >;
 
 /** A new code replaces these screens, so that none of them passes for the new visitor's. */
-const INTERRUPTIBLE: readonly View['name'][] = ['home', 'scan', 'shift', 'visitor', 'correction'];
+const INTERRUPTIBLE: readonly View['name'][] = [
+  'home',
+  'scan',
+  'find',
+  'card',
+  'shift',
+  'visitor',
+  'correction',
+];
 
 const stay = (): void => undefined;
 
-function visitorOf(text: string, committee: Committee): VisitorCode | undefined {
-  const link = linkOf(text, committee);
-  if (link?.kind === 'request') return { address: link.request.payee };
-  return link?.kind === 'address' ? { address: link.address } : parsePickup(text);
+/** @param topUp the key of a top-up that the cashier wants to correct on the card */
+function viewOfCode(text: string, committee: Committee, topUp?: string): View | undefined {
+  const card = cardOf(text, committee);
+  if (card) return { name: 'card', holder: { card: card.digits }, topUp };
+  const address = walletOf(text, committee);
+  const code = address ? { address } : parsePickup(text);
+  return code && { name: 'visitor', code };
 }
 
 /** The screens of a logged-in cashier. An unfinished operation comes before anything else. */
 export function Desk({ session }: { session: Session }): VNode {
   const t = useText();
+  const { scanToCorrect } = useCardText();
   const { committee } = useSite();
   const [view, setView] = useState<View>({ name: 'loading' });
 
@@ -85,8 +103,8 @@ export function Desk({ session }: { session: Session }): VNode {
     setView({ name: 'operation', operation, isNew, isEarlier: false });
   };
 
-  const correct = ({ address, key }: Entry): void =>
-    setView({ name: 'correction', address, topUp: key });
+  const correct = ({ address, serial, key: topUp }: Entry): void =>
+    setView(serial ? { name: 'scan', topUp } : { name: 'correction', address, topUp });
 
   switch (view.name) {
     case 'loading':
@@ -102,16 +120,38 @@ export function Desk({ session }: { session: Session }): VNode {
         </Screen>
       );
     case 'home':
-      return <Home session={session} onOpen={(name) => setView({ name })} onCorrect={correct} />;
+      return (
+        <Home
+          session={session}
+          onOpen={setView}
+          onCode={(text) => setView(viewOfCode(text, committee) ?? { name: 'scan' })}
+          onCorrect={correct}
+        />
+      );
     case 'scan':
       return (
         <Screen title={t.scanTitle} onBack={goHome}>
+          {view.topUp && <Notice>{scanToCorrect}</Notice>}
           <CodeScanner
-            pick={(text) => visitorOf(text, committee)}
-            onPick={(code) => setView({ name: 'visitor', code })}
+            pick={(text) => viewOfCode(text, committee, view.topUp)}
+            onPick={setView}
             wrongCode={t.notAVisitor}
           />
         </Screen>
+      );
+    case 'find':
+      return (
+        <FindCardScreen onFind={(holder) => setView({ name: 'card', holder })} onBack={goHome} />
+      );
+    case 'card':
+      return (
+        <CardScreen
+          session={session}
+          holder={view.holder}
+          topUp={view.topUp}
+          start={start}
+          onBack={goHome}
+        />
       );
     case 'visitor':
       return (
@@ -157,13 +197,17 @@ export function Desk({ session }: { session: Session }): VNode {
 function Home({
   session,
   onOpen,
+  onCode,
   onCorrect,
 }: {
   session: Session;
-  onOpen: (view: 'scan' | 'shift') => void;
+  onOpen: (view: View) => void;
+  onCode: (text: string) => void;
   onCorrect: (topUp: Entry) => void;
 }): VNode {
   const t = useText();
+  const { find } = useCardText();
+  useCodeInputs(onCode);
   const query = useQuery(() => session.api.shift());
   if (query.reply?.kind !== 'ok')
     return <QueryScreen title={t.desk} query={query} onLogOut={session.logOut} />;
@@ -171,11 +215,14 @@ function Home({
   const [latest] = shift.recent;
   const actions = (
     <>
-      <Button icon="scan" onClick={() => onOpen('scan')}>
+      <Button icon="scan" onClick={() => onOpen({ name: 'scan' })}>
         {t.scan}
       </Button>
-      <Button kind="secondary" icon="history" onClick={() => onOpen('shift')}>
+      <Button kind="secondary" icon="history" onClick={() => onOpen({ name: 'shift' })}>
         {t.shift}
+      </Button>
+      <Button kind="quiet" onClick={() => onOpen({ name: 'find' })}>
+        {find}
       </Button>
     </>
   );

@@ -1,10 +1,10 @@
-import { toHex, type Link } from '@meshpay/client';
+import { type Code, toHex } from '@meshpay/client';
 import type { VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { parsePickup } from '../common/cash-pickup.js';
 import { keyValues, Notice, Screen, Spinner, useLink, useSite } from '../common/index.js';
 import { DeskApi } from './api.js';
-import { CodeScanner, linkOf } from './code-scanner.js';
+import { codeOf, CodeScanner } from './code-scanner.js';
 import { Desk } from './desk.js';
 import { Outbox } from './outbox.js';
 import { QueryScreen, useQuery } from './query.js';
@@ -17,7 +17,7 @@ interface Login {
   readonly token: string;
 }
 
-const loginCode = (link?: Link): string | undefined =>
+const loginCode = (link?: Code): string | undefined =>
   link?.kind === 'login' ? link.code : undefined;
 
 /** Shows the desk once this browser has a login. A new link replaces it only if the node accepts it. */
@@ -39,7 +39,7 @@ export function LoginGate(): VNode {
   useEffect(() => {
     // The desk itself handles pickup links.
     if (link === undefined || parsePickup(link)) return;
-    setOffered(loginCode(linkOf(link, committee)));
+    setOffered(loginCode(codeOf(link, committee)));
     clearLink();
   }, [link]);
 
@@ -87,7 +87,7 @@ export function LoginGate(): VNode {
       <Screen title={t.desk}>
         <p>{t.logInHint}</p>
         <CodeScanner
-          pick={(text) => loginCode(linkOf(text, committee))}
+          pick={(text) => loginCode(codeOf(text, committee))}
           onPick={setOffered}
           wrongCode={t.notALogin}
         />

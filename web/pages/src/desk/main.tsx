@@ -1,4 +1,5 @@
-import { startPage } from '../common/index.js';
+import { startCodeInputs, startPage } from '../common/index.js';
 import { LoginGate } from './login.js';
 
+startCodeInputs();
 startPage(<LoginGate />, { relay: false });

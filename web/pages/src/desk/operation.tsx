@@ -1,9 +1,7 @@
-import { parseAddress } from '@meshpay/client';
 import type { VNode } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { Pickup } from '../common/cash-pickup.js';
 import {
-  Address,
   Button,
   Card,
   Facts,
@@ -15,11 +13,13 @@ import {
   useFormat,
   useResume,
 } from '../common/index.js';
-import type { Completed, Operation, Transaction } from './api.js';
+import { type Completed, isCardChange, type Operation, type Transaction } from './api.js';
+import { useChangedTitle } from './card-text.js';
+import { AccountName, CardName } from './confirm.js';
 import type { Result } from './outbox.js';
 import type { Session } from './session.js';
 import { ShiftTotals } from './shift.js';
-import { useRefusalReason, useRefusedTitle, useText, useUnknownHint } from './text.js';
+import { useRefusalReason, useRefusedTitle, useText, useTextFor, useUnknownHint } from './text.js';
 
 const RETRY_MILLIS = 3000;
 
@@ -64,9 +64,11 @@ export function OperationScreen(props: {
   onDone: () => void;
 }): VNode {
   const { session, operation, isNew, isEarlier, onDone } = props;
-  const t = useText();
-  const unknownHint = useUnknownHint()[operation.kind];
-  const refusedTitle = useRefusedTitle()[operation.kind];
+  const t = useTextFor('serial' in operation ? operation.serial : undefined);
+  const group = isCardChange(operation) ? 'CARD' : operation.kind;
+  const unknownHint = useUnknownHint()[group];
+  const refusedTitle = useRefusedTitle()[group];
+  const changedTitles = useChangedTitle();
   const reasons = useRefusalReason();
   const format = useFormat();
   const result = useResult(session, operation, isNew);
@@ -84,15 +86,19 @@ export function OperationScreen(props: {
     onDone();
   }
 
-  const subject = operation.kind !== 'CLOSE_SHIFT' && (
-    <>
-      <Money
-        amount={operation.kind === 'CORRECTION' ? -operation.units : operation.units}
-        token={session.token}
-        size="large"
-      />
-      <Address address={parseAddress(operation.address)} short />
-    </>
+  const subject = isCardChange(operation) ? (
+    <CardName serial={operation.serial} />
+  ) : (
+    operation.kind !== 'CLOSE_SHIFT' && (
+      <>
+        <Money
+          amount={operation.kind === 'CORRECTION' ? -operation.units : operation.units}
+          token={session.token}
+          size="large"
+        />
+        <AccountName account={operation} />
+      </>
+    )
   );
 
   const earlier = isEarlier && <Notice kind="warning">{t.earlierEntry}</Notice>;
@@ -155,6 +161,21 @@ export function OperationScreen(props: {
         <Card>
           <ShiftTotals totals={totals} token={session.token} />
         </Card>
+      </Screen>
+    );
+  }
+  if (isCardChange(operation)) {
+    return (
+      <Screen
+        title={changedTitles[operation.kind]}
+        actions={<Button onClick={acknowledge}>{t.done}</Button>}
+      >
+        {earlier}
+        <Outcome kind="success">
+          <CardName
+            serial={operation.newCard?.slice(0, operation.serial.length) ?? operation.serial}
+          />
+        </Outcome>
       </Screen>
     );
   }
@@ -235,7 +256,7 @@ function EarlierCashOut(props: {
       <Facts
         rows={[
           [t.amount, <Money amount={operation.units} token={session.token} />],
-          [t.visitor, <Address address={parseAddress(operation.address)} short />],
+          [t.visitor, <AccountName account={operation} />],
           [t.recorded, format.dateTime(completed.atMillis)],
           [t.cashier, <bdi>{session.cashier}</bdi>],
         ]}

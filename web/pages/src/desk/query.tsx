@@ -2,7 +2,7 @@ import type { VNode } from 'preact';
 import { useRef, useState } from 'preact/hooks';
 import { Button, Notice, Screen, Spinner, useResume } from '../common/index.js';
 import type { Reply } from './api.js';
-import { useText } from './text.js';
+import { useRefusalReason, useText } from './text.js';
 
 export interface Query<T> {
   /** Undefined until the first response. */
@@ -32,7 +32,9 @@ export function QueryScreen(props: {
 }): VNode {
   const { title, query, onBack, onLogOut } = props;
   const t = useText();
+  const reasons = useRefusalReason();
   const isUnauthorized = query.reply?.kind === 'unauthorized';
+  const refusal = query.reply?.kind === 'refused' ? reasons[query.reply.code] : undefined;
   const actions = query.reply && (
     <>
       <Button onClick={query.reload}>{t.retry}</Button>
@@ -46,7 +48,7 @@ export function QueryScreen(props: {
   return (
     <Screen title={title} onBack={onBack} actions={actions}>
       {query.reply ? (
-        <Notice kind="error">{isUnauthorized ? t.unauthorized : t.unavailable}</Notice>
+        <Notice kind="error">{isUnauthorized ? t.unauthorized : (refusal ?? t.unavailable)}</Notice>
       ) : (
         <Spinner />
       )}

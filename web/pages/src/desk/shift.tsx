@@ -1,8 +1,7 @@
-import { parseAddress, type Token } from '@meshpay/client';
+import { type Token } from '@meshpay/client';
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import {
-  Address,
   AmountField,
   Button,
   Card,
@@ -16,6 +15,7 @@ import {
   useFormat,
 } from '../common/index.js';
 import { newKey, type Entry, type Shift, type Totals, type Transaction } from './api.js';
+import { AccountName } from './confirm.js';
 import { QueryScreen, useQuery } from './query.js';
 import type { Session, Start } from './session.js';
 import { useText } from './text.js';
@@ -72,7 +72,7 @@ export function EntryRow(props: {
           {format.time(entry.atMillis)}
           {onCorrect && ` · ${t.tapToCorrect}`}
           <br />
-          <Address address={parseAddress(entry.address)} short />
+          <AccountName account={entry} />
         </>
       }
       end={<Cash transaction={entry} token={token} />}

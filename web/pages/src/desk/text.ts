@@ -1,4 +1,5 @@
 import { defineText } from '../common/index.js';
+import { useOnCardText } from './card-text.js';
 
 export const useText = defineText(
   {
@@ -18,7 +19,7 @@ export const useText = defineText(
     scan: 'Scan a visitor’s code',
     scanTitle: 'Visitor’s code',
     notAVisitor:
-      'This is not a wallet’s code. Ask the visitor to open “Top up or receive”, or their cash withdrawal.',
+      'This is neither a card nor a wallet’s code. Ask the visitor to open “Top up or receive”, or their cash withdrawal.',
     visitor: 'Visitor',
     topUp: 'Top-up',
     cashOut: 'Cash-out',
@@ -66,6 +67,9 @@ export const useText = defineText(
     confirmCashOut: 'Check the withdrawal',
     confirmCashOutHint: 'Hand out the cash only when the next screen says so.',
     confirmCashOutButton: 'Confirm cash-out',
+    confirmCorrection: 'Check the correction',
+    confirmCorrectionHint: 'Show this to the visitor before you confirm. Give back no cash yet.',
+    confirmCorrectionButton: 'Confirm correction',
     sending: 'Please wait',
     toppedUp: 'Topped up',
     toppedUpHint: 'The money is in the visitor’s wallet.',
@@ -73,7 +77,7 @@ export const useText = defineText(
     notArrivedHint:
       'The top-up is booked, but has not reached the wallet. Keep the cash and do not enter it again. If this lasts, tell the operator.',
     notArrivedList:
-      'These top-ups are booked, but have not reached their wallets. Do not enter them again. If this lasts, tell the operator.',
+      'These top-ups are booked, but have not reached their wallets or cards. Do not enter them again. If this lasts, tell the operator.',
     nextVisitor: 'Next visitor',
     earlierEntry:
       'This is an earlier entry that was not closed. Close it before you serve the next visitor.',
@@ -141,7 +145,7 @@ export const useText = defineText(
     scan: 'Code scannen',
     scanTitle: 'Code des Gasts',
     notAVisitor:
-      'Das ist kein Wallet-Code. Bitten Sie den Gast, „Aufladen, empfangen“ oder die Barauszahlung zu öffnen.',
+      'Das ist weder eine Karte noch ein Wallet-Code. Bitten Sie den Gast, „Aufladen, empfangen“ oder die Barauszahlung zu öffnen.',
     visitor: 'Gast',
     topUp: 'Aufladung',
     cashOut: 'Auszahlung',
@@ -191,6 +195,10 @@ export const useText = defineText(
     confirmCashOutHint:
       'Geben Sie das Geld erst heraus, wenn der nächste Bildschirm Sie dazu auffordert.',
     confirmCashOutButton: 'Auszahlung bestätigen',
+    confirmCorrection: 'Korrektur prüfen',
+    confirmCorrectionHint:
+      'Zeigen Sie das dem Gast, bevor Sie bestätigen. Geben Sie noch kein Geld zurück.',
+    confirmCorrectionButton: 'Korrektur bestätigen',
     sending: 'Bitte warten',
     toppedUp: 'Aufgeladen',
     toppedUpHint: 'Das Geld ist im Wallet des Gasts.',
@@ -198,7 +206,7 @@ export const useText = defineText(
     notArrivedHint:
       'Die Aufladung ist gebucht, aber noch nicht im Wallet. Behalten Sie das Geld und geben Sie sie nicht erneut ein. Bleibt das so, informieren Sie den Veranstalter.',
     notArrivedList:
-      'Diese Aufladungen sind gebucht, aber noch nicht im Wallet. Geben Sie sie nicht erneut ein. Bleibt das so, informieren Sie den Veranstalter.',
+      'Diese Aufladungen sind gebucht, aber noch nicht angekommen. Geben Sie sie nicht erneut ein. Bleibt das so, informieren Sie den Veranstalter.',
     nextVisitor: 'Nächster Gast',
     earlierEntry:
       'Das ist eine frühere Buchung, die noch offen ist. Schließen Sie sie, bevor Sie den nächsten Gast bedienen.',
@@ -252,6 +260,12 @@ export const useText = defineText(
   },
 );
 
+/** The texts for a card with this serial, or for a wallet. */
+export function useTextFor(serial: string | undefined): ReturnType<typeof useText> {
+  const [text, onCard] = [useText(), useOnCardText()];
+  return serial === undefined ? text : { ...text, ...onCard };
+}
+
 /** What to do while the outcome is unknown, by kind of operation. */
 export const useUnknownHint = defineText(
   {
@@ -259,12 +273,14 @@ export const useUnknownHint = defineText(
     CASH_OUT: 'Do not hand out the cash yet.',
     CORRECTION: 'Do not give back any cash yet.',
     CLOSE_SHIFT: 'The shift may not be closed yet.',
+    CARD: 'Ask the visitor to wait.',
   },
   {
     TOP_UP: 'Behalten Sie das Geld und geben Sie diese Aufladung nicht erneut ein.',
     CASH_OUT: 'Geben Sie das Geld noch nicht heraus.',
     CORRECTION: 'Geben Sie noch kein Geld zurück.',
     CLOSE_SHIFT: 'Die Schicht ist möglicherweise noch nicht abgeschlossen.',
+    CARD: 'Bitten Sie den Gast zu warten.',
   },
 );
 
@@ -275,12 +291,14 @@ export const useRefusedTitle = defineText(
     CASH_OUT: 'Do not hand out cash',
     CORRECTION: 'Give back no cash',
     CLOSE_SHIFT: 'Shift not closed',
+    CARD: 'Not done',
   },
   {
     TOP_UP: 'Nicht aufgeladen',
     CASH_OUT: 'Nicht auszahlen',
     CORRECTION: 'Nichts zurückgeben',
     CLOSE_SHIFT: 'Schicht noch offen',
+    CARD: 'Nicht ausgeführt',
   },
 );
 
@@ -288,27 +306,68 @@ export const useRefusedTitle = defineText(
 export const useRefusalReason = defineText(
   {
     LIMIT_EXCEEDED: 'This would exceed your limit for 24 hours.',
-    CAP_EXCEEDED: 'The wallet would hold more than this event allows.',
+    CAP_EXCEEDED: 'The visitor would have more than this event allows.',
     SALES_ENDED: 'Sales have ended.',
     NOT_CORRECTABLE: 'This top-up is not yours, or has already been corrected.',
     CREDIT_REJECTED: 'The gateway refused this address or amount.',
-    NOT_PAYABLE: 'This withdrawal has already been paid, or is on hold.',
+    NOT_PAYABLE:
+      'This withdrawal has already been paid, is on hold, or is out of date. Scan again.',
     KEY_REUSED: 'The reference was already used for something else. Tell the operator.',
     SHIFT_UNRESOLVED: 'First check the entries whose outcome is unknown.',
     JOURNAL_FULL: 'The desk’s journal is full. Tell the operator.',
+    HOLDER_UNPROVEN: 'This needs the card’s PIN or the code on its stub. Open the card again.',
+    OTHER_CURRENCY: 'Cards are in another currency. Send the visitor to another cashier.',
+    CARD_REFUSED: 'This is not possible with this card. If it happens again, tell the operator.',
+    CARD_MISREAD: 'The card was not read correctly. Scan it again.',
+    UNKNOWN_CARD: 'There is no such card here. If you typed something, check it.',
+    CARD_BLOCKED: 'This card is blocked.',
+    CARD_REPLACED: 'This card has already been replaced.',
+    CARD_IN_USE: 'The new card has been used before. Take a blank one.',
+    CARD_EMPTY: 'There is no money on this card.',
+    WRONG_PIN: 'The PIN is wrong.',
+    PIN_LOCKED: 'Too many wrong PINs. Use the code on the stub, or try again later.',
+    WRONG_STUB_CODE: 'This is not the code on this card’s stub.',
+    STUB_CODE_LOCKED: 'Too many wrong codes. Block the card if it is lost, or try again later.',
+    INSUFFICIENT_BALANCE: 'There is not enough money on the card.',
+    NOT_A_VISITOR: 'This is not a visitor’s wallet.',
+    RESTORE_UNCONFIRMED:
+      'Cards are paused. Tell the operator to confirm the restore in the console.',
     INVALID_REQUEST: 'The desk did not understand the request. Reload the page.',
     UNAUTHORIZED: 'This login is revoked or unknown here. Ask the operator for a new one.',
   },
   {
     LIMIT_EXCEEDED: 'Das würde Ihr Limit für 24 Stunden überschreiten.',
-    CAP_EXCEEDED: 'Das Wallet hätte dann mehr Guthaben, als hier erlaubt ist.',
+    CAP_EXCEEDED: 'Der Gast hätte dann mehr Guthaben, als hier erlaubt ist.',
     SALES_ENDED: 'Der Verkauf ist beendet.',
     NOT_CORRECTABLE: 'Diese Aufladung ist nicht von Ihnen oder wurde schon korrigiert.',
     CREDIT_REJECTED: 'Das Gateway hat diese Adresse oder diesen Betrag abgelehnt.',
-    NOT_PAYABLE: 'Diese Auszahlung ist bereits erfolgt oder gesperrt.',
+    NOT_PAYABLE:
+      'Diese Auszahlung ist bereits erfolgt, gesperrt oder überholt. Scannen Sie noch einmal.',
     KEY_REUSED: 'Die Referenz wurde bereits anders verwendet. Informieren Sie den Veranstalter.',
     SHIFT_UNRESOLVED: 'Prüfen Sie zuerst die Buchungen mit unbekanntem Ergebnis.',
     JOURNAL_FULL: 'Das Journal des Schalters ist voll. Informieren Sie den Veranstalter.',
+    HOLDER_UNPROVEN:
+      'Dafür ist die PIN oder der Code auf dem Abschnitt nötig. Öffnen Sie die Karte erneut.',
+    OTHER_CURRENCY:
+      'Karten haben eine andere Währung. Schicken Sie den Gast zu einem anderen Schalter.',
+    CARD_REFUSED:
+      'Das geht mit dieser Karte nicht. Passiert es wieder, informieren Sie den Veranstalter.',
+    CARD_MISREAD: 'Die Karte wurde nicht richtig gelesen. Scannen Sie sie noch einmal.',
+    UNKNOWN_CARD: 'Diese Karte gibt es hier nicht. Prüfen Sie Ihre Eingabe.',
+    CARD_BLOCKED: 'Diese Karte ist gesperrt.',
+    CARD_REPLACED: 'Diese Karte wurde schon ersetzt.',
+    CARD_IN_USE: 'Die neue Karte wurde schon benutzt. Nehmen Sie eine unbenutzte.',
+    CARD_EMPTY: 'Auf dieser Karte ist kein Geld.',
+    WRONG_PIN: 'Die PIN ist falsch.',
+    PIN_LOCKED:
+      'Zu viele falsche PINs. Verwenden Sie den Code auf dem Abschnitt oder versuchen Sie es später.',
+    WRONG_STUB_CODE: 'Das ist nicht der Code vom Abschnitt dieser Karte.',
+    STUB_CODE_LOCKED:
+      'Zu viele falsche Codes. Sperren Sie die Karte, wenn sie weg ist, oder versuchen Sie es später.',
+    INSUFFICIENT_BALANCE: 'Auf der Karte ist nicht genug Geld.',
+    NOT_A_VISITOR: 'Das ist nicht das Wallet eines Gasts.',
+    RESTORE_UNCONFIRMED:
+      'Karten sind angehalten. Der Veranstalter muss die Wiederherstellung in der Konsole bestätigen.',
     INVALID_REQUEST: 'Der Schalter hat die Anfrage nicht verstanden. Laden Sie die Seite neu.',
     UNAUTHORIZED:
       'Diese Anmeldung ist gesperrt oder hier unbekannt. Bitten Sie den Veranstalter um eine neue.',

@@ -1,35 +1,56 @@
-import { formatAddress } from '@meshpay/client';
+import { formatAddress, type Token } from '@meshpay/client';
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
-import {
-  Address,
-  Button,
-  Card,
-  Keypad,
-  List,
-  Money,
-  Notice,
-  Party,
-  Row,
-  Screen,
-  useFormat,
-} from '../common/index.js';
+import { Button, Keypad, List, Money, Notice, Row, Screen, useFormat } from '../common/index.js';
 import { newKey, type Transaction, type Withdrawal } from './api.js';
+import { AccountName, ConfirmScreen } from './confirm.js';
 import { correctableUnits } from './correction.js';
 import { QueryScreen, useQuery } from './query.js';
 import type { Session, Start } from './session.js';
-import { useText } from './text.js';
+import { useText, useTextFor } from './text.js';
 
-/** A scanned code: an address, or a pickup code with its secret. */
+/** A scanned code: an address, a pickup code with its secret, or a card with its serial. */
 export interface VisitorCode {
   readonly address: Uint8Array;
   readonly secret?: string;
+  readonly serial?: string;
 }
 
 /** Within this time, a second top-up of a wallet may be the first one entered again. */
 const REPEAT_MILLIS = 10n * 60_000n;
 
 const STATUSES = ['payable', 'pending', 'paid', 'voided'] as const;
+
+/** Lists cash withdrawals. A tap on a payable one pays it. */
+export function WithdrawalList(props: {
+  withdrawals: readonly Withdrawal[];
+  token: Token;
+  onPay: (units: bigint, sequenceNumber: bigint) => void;
+}): VNode {
+  const t = useText();
+  const format = useFormat();
+  function describe({ status, paidBy, paidAtMillis }: Withdrawal): string {
+    const time = paidAtMillis === undefined ? undefined : format.dateTime(paidAtMillis);
+    const text = t[STATUSES.find((each) => each === status) ?? 'blocked'];
+    return [text, time, paidBy && t.paidBy(paidBy)].filter(Boolean).join(' · ');
+  }
+  return (
+    <List>
+      {props.withdrawals.map((withdrawal) => {
+        const { sequenceNumber, units, status } = withdrawal;
+        return (
+          <Row
+            key={String(sequenceNumber)}
+            icon={status === 'payable' ? 'bank' : status === 'pending' ? 'clock' : 'alert'}
+            title={<Money amount={units} token={props.token} />}
+            detail={describe(withdrawal)}
+            onClick={status === 'payable' ? () => props.onPay(units, sequenceNumber) : undefined}
+          />
+        );
+      })}
+    </List>
+  );
+}
 
 /** Offers a cash-out for a pickup code, and a top-up for an address. */
 export function VisitorScreen(props: {
@@ -40,9 +61,9 @@ export function VisitorScreen(props: {
   onBack: () => void;
 }): VNode {
   const { session, start, onBack } = props;
-  const { address, secret } = props.code;
+  const { address, secret, serial } = props.code;
   const { token } = session;
-  const t = useText();
+  const t = useTextFor(serial);
   const format = useFormat();
   const query = useQuery(() => session.api.visitor(formatAddress(address), secret));
 
@@ -50,44 +71,20 @@ export function VisitorScreen(props: {
   const [draft, setDraft] = useState<Transaction>();
   const [isAsking, setAsking] = useState(false);
 
-  // The key exists before the confirmation, so every tap on it names the same transaction.
+  const account = { address: formatAddress(address), serial };
   const prepare = (kind: Transaction['kind'], units: bigint, sequenceNumber = 0n): void =>
     setDraft({
       kind,
       key: newKey(),
-      address: formatAddress(address),
+      ...account,
       units,
       sequenceNumber,
       secret,
     });
 
-  function describe({ status, paidBy, paidAtMillis }: Withdrawal): string {
-    const time = paidAtMillis === undefined ? undefined : format.dateTime(paidAtMillis);
-    const text = t[STATUSES.find((each) => each === status) ?? 'blocked'];
-    return [text, time, paidBy && t.paidBy(paidBy)].filter(Boolean).join(' · ');
-  }
-
   if (draft) {
-    const isTopUp = draft.kind === 'TOP_UP';
-    return (
-      <Screen
-        title={isTopUp ? t.confirmTopUp : t.confirmCashOut}
-        onBack={() => setDraft(undefined)}
-        actions={
-          <Button onClick={() => start(draft, true)}>
-            {isTopUp ? t.confirmTopUpButton : t.confirmCashOutButton}
-          </Button>
-        }
-      >
-        <p class="center">
-          <Money amount={draft.units} token={token} size="large" />
-        </p>
-        <Card>
-          <Party address={address} plain />
-        </Card>
-        <Notice>{isTopUp ? t.confirmTopUpHint : t.confirmCashOutHint}</Notice>
-      </Screen>
-    );
+    const cancel = (): void => setDraft(undefined);
+    return <ConfirmScreen draft={draft} token={token} start={start} onBack={cancel} />;
   }
   if (query.reply?.kind !== 'ok')
     return <QueryScreen title={t.visitor} query={query} onBack={onBack} />;
@@ -101,7 +98,7 @@ export function VisitorScreen(props: {
   } = query.reply.value;
   const visitor = (
     <p class="center muted">
-      {t.visitor} <Address address={address} short />
+      {serial === undefined && t.visitor} <AccountName account={account} />
     </p>
   );
 
@@ -115,24 +112,11 @@ export function VisitorScreen(props: {
       <Screen title={t.cashOut} onBack={onBack} actions={actions}>
         {visitor}
         {withdrawals.length === 0 && <Notice kind="warning">{t.noWithdrawal}</Notice>}
-        <List>
-          {withdrawals.map((withdrawal) => {
-            const { sequenceNumber, units, status } = withdrawal;
-            return (
-              <Row
-                key={String(sequenceNumber)}
-                icon={status === 'payable' ? 'bank' : status === 'pending' ? 'clock' : 'alert'}
-                title={<Money amount={units} token={token} />}
-                detail={describe(withdrawal)}
-                onClick={
-                  status === 'payable'
-                    ? () => prepare('CASH_OUT', units, sequenceNumber)
-                    : undefined
-                }
-              />
-            );
-          })}
-        </List>
+        <WithdrawalList
+          withdrawals={withdrawals}
+          token={token}
+          onPay={(units, sequenceNumber) => prepare('CASH_OUT', units, sequenceNumber)}
+        />
       </Screen>
     );
   }

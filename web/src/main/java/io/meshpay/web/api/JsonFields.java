@@ -67,6 +67,11 @@ public final class JsonFields {
     return Objects.requireNonNull(values.get(name), name);
   }
 
+  /** Returns an optional field, or an empty string if the object lacks it. */
+  public String textOrEmpty(String name) {
+    return values.getOrDefault(name, "");
+  }
+
   /** Returns the token that the field {@code token} names. */
   public Token token(Committee committee) {
     Token token = committee.tokenBySymbol(text("token"));

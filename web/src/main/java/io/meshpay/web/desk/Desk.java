@@ -80,6 +80,7 @@ final class Desk implements AutoCloseable {
 
   private final DeskJournal journal;
   private final GatewayClient gateway;
+  private final CardClient cards;
   private final TopUpPolicy policy;
   private final LedgerFollower ledger;
   private final LongSupplier clockMillis;
@@ -95,6 +96,7 @@ final class Desk implements AutoCloseable {
     this.gateway = gateway;
     this.policy = policy;
     this.clockMillis = clockMillis;
+    cards = new CardClient(gateway);
     ledger = new LedgerFollower(gateway, committee);
   }
 
@@ -156,7 +158,7 @@ final class Desk implements AutoCloseable {
       if (refusal != null && gateway.findCredit(topUp.ledgerId()) == null) {
         throw refusal;
       }
-      start(topUp);
+      var _ = start(topUp);
     } else if (known.state() != State.STARTED) {
       return repeat(known, Code.CREDIT_REJECTED);
     }
@@ -168,6 +170,13 @@ final class Desk implements AutoCloseable {
     Token token = topUp.token();
     if (policy.hasSalesEnded()) {
       return new DeskRefusal(Code.SALES_ENDED, "sales have ended, so the desk only pays out");
+    }
+    if (!topUp.serial().isEmpty()) {
+      try {
+        cards.checkTopUp(topUp);
+      } catch (DeskRefusal e) {
+        return e;
+      }
     }
     ledger.catchUp(clockMillis.getAsLong());
     long remaining = remaining(cashier);
@@ -182,7 +191,7 @@ final class Desk implements AutoCloseable {
         ? null
         : new DeskRefusal(
             Code.CAP_EXCEEDED,
-            "the top-up exceeds the balance cap: this wallet can take %s %s more"
+            "the top-up exceeds the balance cap: this account can take %s %s more"
                 .formatted(token.format(room), token.symbol()));
   }
 
@@ -253,8 +262,10 @@ final class Desk implements AutoCloseable {
    *
    * <p>Only the cashier of the top-up may correct it, because a mistyped amount moves no cash and
    * would otherwise leave two drawers wrong.
+   *
+   * @param holder confirms the correction of a card's top-up, as for {@link #cashOutCard}
    */
-  synchronized Completed correct(Operation correction)
+  synchronized Completed correct(Operation correction, CardHolder holder)
       throws DeskRefusal, GatewayException, IOException {
     if (known(correction) == null) {
       JournalEntry entry = journal.find(correction.topUp());
@@ -268,7 +279,10 @@ final class Desk implements AutoCloseable {
             "you can correct only your own completed top-ups, by at most what is left of them");
       }
     }
-    return cashOut(correction, Secrets.correctionRecipient(correction.topUp()));
+    String recipient = Secrets.correctionRecipient(correction.topUp());
+    return correction.serial().isEmpty()
+        ? cashOut(correction, recipient)
+        : cashOutCard(correction, holder, recipient);
   }
 
   /** Returns the visitor's withdrawals to a recipient in the cashier's currency, oldest first. */
@@ -318,9 +332,9 @@ final class Desk implements AutoCloseable {
   /**
    * Records a payout. The cashier hands out the cash only after this has succeeded.
    *
-   * @param recipient the {@link Secrets#cashRecipient} of the visitor's pickup secret. Only the
-   *     first request is checked against it, so that a cashier can finish the operation on another
-   *     phone.
+   * @param recipient the {@link Secrets#cashRecipient} of the visitor's pickup secret. For a
+   *     wallet, only the first request is checked against it, so that a cashier can finish the
+   *     operation on another phone.
    */
   synchronized Completed cashOut(Operation cashOut, String recipient)
       throws DeskRefusal, GatewayException, IOException {
@@ -329,7 +343,8 @@ final class Desk implements AutoCloseable {
       return repeat(known, Code.NOT_PAYABLE);
     }
     Withdrawal withdrawal = claimable(cashOut);
-    if (withdrawal == null || (known == null && !withdrawal.to().equals(recipient))) {
+    boolean isMatched = known != null && cashOut.serial().isEmpty();
+    if (withdrawal == null || !(isMatched || withdrawal.to().equals(recipient))) {
       if (known != null) {
         var _ = append(cashOut, State.REFUSED);
       }
@@ -338,9 +353,61 @@ final class Desk implements AutoCloseable {
           "do not hand out cash: no payable cash withdrawal matches this request");
     }
     if (known == null) {
-      start(cashOut);
+      var _ = start(cashOut);
     }
     return finish(cashOut, gateway.claim(withdrawal, cashOut.ledgerReference()), Code.NOT_PAYABLE);
+  }
+
+  /**
+   * Has the gateway withdraw from a card, and records the payout as for a wallet. Cashiers who have
+   * scanned a card at the same time name the same sequence number, so there is one withdrawal, and
+   * one of them claims it. One that nobody has claimed is paid by naming its number again.
+   */
+  synchronized Completed cashOutCard(Operation cashOut, CardHolder holder, String recipient)
+      throws DeskRefusal, GatewayException, IOException {
+    if (startOnCard(cashOut, holder).state() == State.STARTED) {
+      try {
+        cards.withdraw(cashOut, recipient);
+      } catch (DeskRefusal e) {
+        var _ = append(cashOut, State.REFUSED);
+        throw e;
+      }
+    }
+    return cashOut(cashOut, recipient);
+  }
+
+  /**
+   * Carries out an operation on a card that moves no cash.
+   *
+   * @param secret the new PIN, or the code of the new card
+   */
+  synchronized Completed changeCard(Operation change, CardHolder holder, String secret)
+      throws DeskRefusal, GatewayException, IOException {
+    JournalEntry entry = startOnCard(change, holder);
+    if (entry.state() != State.STARTED) {
+      return repeat(entry, Code.CARD_REFUSED);
+    }
+    try {
+      cards.change(change, secret);
+    } catch (DeskRefusal e) {
+      var _ = append(change, State.REFUSED);
+      throw e;
+    }
+    return new Completed(append(change, State.DONE), false);
+  }
+
+  /**
+   * Returns the operation's entry. Only the first request must prove the holder: the operation
+   * itself may change the PIN, and a cashier may finish it on another phone.
+   */
+  private JournalEntry startOnCard(Operation operation, CardHolder holder)
+      throws DeskRefusal, GatewayException, IOException {
+    JournalEntry known = known(operation);
+    if (known != null) {
+      return known;
+    }
+    cards.authorize(operation, holder);
+    return start(operation);
   }
 
   /** Returns the withdrawal if it is payable or this same operation has claimed it. */
@@ -442,9 +509,9 @@ final class Desk implements AutoCloseable {
     return new Completed(known, true);
   }
 
-  private void start(Operation operation) throws DeskRefusal, IOException {
+  private JournalEntry start(Operation operation) throws DeskRefusal, IOException {
     requireRoom(OPERATIONS_MAX);
-    var _ = append(operation, State.STARTED);
+    return append(operation, State.STARTED);
   }
 
   private void requireRoom(int operationsMax) throws DeskRefusal {

@@ -186,7 +186,8 @@ final class DeskConsole {
         isCount ? DeskEndpoints.number(fields, "shift", 1) : 0,
         "",
         request.organiser(),
-        isCount ? DeskEndpoints.number(fields, "countedUnits", 0) : null);
+        isCount ? DeskEndpoints.number(fields, "countedUnits", 0) : null,
+        "");
   }
 
   private void perform(ConsoleRequest request, Operation operation, Desk.LocalStep step)

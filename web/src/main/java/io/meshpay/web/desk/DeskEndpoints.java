@@ -10,12 +10,13 @@ import io.meshpay.web.api.JsonFields;
 import io.meshpay.web.desk.Operation.Kind;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -27,8 +28,6 @@ final class DeskEndpoints {
   /** Bounds the lists in a response. */
   private static final int LISTED_MAX = 20;
 
-  private static final Duration ARRIVAL_WAIT = Duration.ofSeconds(2);
-  private static final Duration ARRIVAL_POLL = Duration.ofMillis(50);
   private static final Pattern NUMBER = Pattern.compile("0|[1-9][0-9]{0,18}");
 
   /** Every endpoint takes a POST with a JSON object. */
@@ -40,6 +39,8 @@ final class DeskEndpoints {
     CASH_OUT,
     TOP_UPS,
     CORRECT,
+    CARD,
+    CHANGE_CARD,
     CLOSE_SHIFT;
 
     /** The last segment of the path, and the label in metrics. */
@@ -84,7 +85,8 @@ final class DeskEndpoints {
   /** Authenticates a request only when its turn has come, so a revocation stops waiting ones. */
   ObjectNode call(Endpoint endpoint, Login login, String body)
       throws UnknownLogin, InvalidRequest, DeskRefusal, GatewayException, IOException {
-    if (endpoint == Endpoint.LOGIN) {
+    // These change nothing at the desk, and reading a card may wait for a quorum.
+    if (endpoint == Endpoint.LOGIN || endpoint == Endpoint.CARD) {
       return run(endpoint, login.authenticate(), body);
     }
     ObjectNode result;
@@ -101,19 +103,9 @@ final class DeskEndpoints {
 
   /** The top-up is booked, so a failure here must not make its outcome look unknown. */
   private boolean awaitArrival(String key) {
-    long endNanos = System.nanoTime() + ARRIVAL_WAIT.toNanos();
     try {
-      while (!gateway.hasArrived(Operation.LEDGER_ID_PREFIX + key)) {
-        if (System.nanoTime() - endNanos >= 0) {
-          return false;
-        }
-        Thread.sleep(ARRIVAL_POLL);
-      }
-      return true;
+      return GatewayClient.await(() -> gateway.hasArrived(Operation.LEDGER_ID_PREFIX + key));
     } catch (GatewayException _) {
-      return false;
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
       return false;
     }
   }
@@ -134,15 +126,25 @@ final class DeskEndpoints {
             parse(
                 () ->
                     JsonFields.parse(body, "key", "address", "units", "sequenceNumber", "secret"));
+        CardHolder holder = holder(body);
+        Operation cashOut = parse(() -> cashOut(cashier, fields).onCard(holder.serial()));
         yield completed(
-            desk.cashOut(parse(() -> cashOut(cashier, fields)), parse(() -> recipient(fields))));
+            holder.serial().isEmpty()
+                ? desk.cashOut(cashOut, parse(() -> recipient(fields)))
+                : desk.cashOutCard(cashOut, holder, Secrets.CARD_RECIPIENT));
       }
       case TOP_UPS ->
           Output.object()
               .set(
                   "topUps",
                   topUps(cashier, parse(() -> address(JsonFields.parse(body, "address")))));
-      case CORRECT -> completed(desk.correct(parse(() -> correction(cashier, body))));
+      case CORRECT -> completed(desk.correct(parse(() -> correction(cashier, body)), holder(body)));
+      case CARD -> card(cashier, holder(body));
+      case CHANGE_CARD -> {
+        Operation change = parse(() -> cardChange(cashier, body));
+        String secret = parse(() -> newSecret(change.kind(), body));
+        yield completed(desk.changeCard(change, holder(body), secret));
+      }
       case CLOSE_SHIFT -> {
         Operation closing = parse(() -> closing(cashier, body));
         yield completed(desk.closeShift(cashier, closing))
@@ -160,15 +162,17 @@ final class DeskEndpoints {
   }
 
   private static Operation topUp(Cashier cashier, String body) {
-    JsonFields fields = JsonFields.parse(body, "key", "address", "units");
+    JsonFields fields =
+        JsonFields.parse(body, List.of("key", "address", "units"), List.of("serial"));
     return new Operation(
-        Kind.TOP_UP,
-        fields.text("key"),
-        cashier.name(),
-        address(fields),
-        cashier.token(),
-        number(fields, "units", 1),
-        0);
+            Kind.TOP_UP,
+            fields.text("key"),
+            cashier.name(),
+            address(fields),
+            cashier.token(),
+            number(fields, "units", 1),
+            0)
+        .onCard(fields.textOrEmpty("serial"));
   }
 
   private static Operation cashOut(Cashier cashier, JsonFields fields) {
@@ -184,7 +188,8 @@ final class DeskEndpoints {
 
   private static Operation correction(Cashier cashier, String body) {
     JsonFields fields =
-        JsonFields.parse(body, "key", "topUp", "address", "units", "sequenceNumber");
+        JsonFields.parse(
+            body, List.of("key", "topUp", "address", "units", "sequenceNumber"), List.of("serial"));
     return new Operation(
         Kind.CORRECTION,
         fields.text("key"),
@@ -195,7 +200,45 @@ final class DeskEndpoints {
         number(fields, "sequenceNumber", 0),
         fields.text("topUp"),
         "",
-        null);
+        null,
+        fields.textOrEmpty("serial"));
+  }
+
+  private static CardHolder holder(String body) throws InvalidRequest {
+    return parse(() -> CardHolder.parse(body));
+  }
+
+  private static Operation cardChange(Cashier cashier, String body) {
+    JsonFields fields = JsonFields.parse(body, "key", "kind", "serial");
+    Kind kind =
+        Arrays.stream(Kind.values())
+            .filter(each -> each.changesCard() && each.name().equals(fields.text("kind")))
+            .findAny()
+            .orElseThrow(
+                () ->
+                    new IllegalArgumentException(
+                        "invalid kind: expected a change of a card, such as CARD_BLOCK"));
+    String wallet = kind == Kind.CARD_MOVE ? address(JsonFields.parse(body, "address")) : "";
+    return new Operation(
+        kind,
+        fields.text("key"),
+        cashier.name(),
+        wallet,
+        cashier.token(),
+        0,
+        0,
+        "",
+        "",
+        null,
+        fields.text("serial"));
+  }
+
+  private static String newSecret(Kind kind, String body) {
+    return switch (kind) {
+      case CARD_PIN -> JsonFields.parse(body, "newPin").text("newPin");
+      case CARD_REPLACE -> JsonFields.parse(body, "newCard").text("newCard");
+      default -> "";
+    };
   }
 
   private static Operation closing(Cashier cashier, String body) {
@@ -211,7 +254,8 @@ final class DeskEndpoints {
         0,
         "",
         "",
-        counted);
+        counted,
+        "");
   }
 
   /** Without a secret, returns the empty string, which is no withdrawal's recipient. */
@@ -307,9 +351,23 @@ final class DeskEndpoints {
     if (recipient.isEmpty()) {
       addTopUpFacts(json, cashier, address);
     }
+    return withWithdrawals(json, desk.cashWithdrawals(cashier, address, recipient).stream());
+  }
+
+  /** Lists the cash-outs that have left the card and that no cashier has paid. */
+  private ObjectNode card(Cashier cashier, CardHolder holder) throws DeskRefusal, GatewayException {
+    ObjectNode card = new CardClient(gateway).find(cashier, holder);
+    return withWithdrawals(
+        card,
+        desk
+            .cashWithdrawals(cashier, card.required("address").asString(), Secrets.CARD_RECIPIENT)
+            .stream()
+            .filter(each -> !each.status().equals("paid") && !each.status().equals("voided")));
+  }
+
+  private static ObjectNode withWithdrawals(ObjectNode json, Stream<Desk.CashWithdrawal> listed) {
     ArrayNode withdrawals = json.putArray("withdrawals");
-    for (Desk.CashWithdrawal each :
-        desk.cashWithdrawals(cashier, address, recipient).stream().limit(LISTED_MAX).toList()) {
+    for (Desk.CashWithdrawal each : listed.limit(LISTED_MAX).toList()) {
       ObjectNode withdrawal =
           withdrawals
               .addObject()

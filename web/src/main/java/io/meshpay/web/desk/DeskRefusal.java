@@ -1,6 +1,7 @@
 package io.meshpay.web.desk;
 
 import io.meshpay.command.CommandFailure;
+import java.util.Arrays;
 
 /** The desk refused an operation, and this request moved no money. */
 final class DeskRefusal extends Exception {
@@ -21,7 +22,24 @@ final class DeskRefusal extends Exception {
     EXISTS,
     TOO_MANY,
     EXCEEDS_DRAWER,
-    UNKNOWN_SHIFT
+    UNKNOWN_SHIFT,
+    HOLDER_UNPROVEN,
+    OTHER_CURRENCY,
+    /** Stands for any refusal of a card operation by the gateway that is not listed below. */
+    CARD_REFUSED,
+    CARD_MISREAD,
+    UNKNOWN_CARD,
+    CARD_BLOCKED,
+    CARD_REPLACED,
+    CARD_IN_USE,
+    CARD_EMPTY,
+    WRONG_PIN,
+    PIN_LOCKED,
+    WRONG_STUB_CODE,
+    STUB_CODE_LOCKED,
+    INSUFFICIENT_BALANCE,
+    NOT_A_VISITOR,
+    RESTORE_UNCONFIRMED
   }
 
   private final Code code;
@@ -35,6 +53,16 @@ final class DeskRefusal extends Exception {
     return new DeskRefusal(
         Code.UNKNOWN_CASHIER,
         "there is no cashier " + name + "; see the console or \"meshpay web cashier list\"");
+  }
+
+  /** Passes on the gateway's refusal of a card operation. */
+  static DeskRefusal ofCard(String code, String message) {
+    return new DeskRefusal(
+        Arrays.stream(Code.values())
+            .filter(each -> each.name().equals(code))
+            .findAny()
+            .orElse(Code.CARD_REFUSED),
+        message);
   }
 
   CommandFailure toFailure() {

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +27,8 @@ public final class GatewayClient implements AutoCloseable {
   /** The longest page that the gateway returns. */
   static final int PAGE_ENTRIES_MAX = 1_000;
 
+  private static final Duration AWAIT_TIMEOUT = Duration.ofSeconds(2);
+  private static final Duration AWAIT_POLL = Duration.ofMillis(50);
   private static final JsonMapper JSON = JsonMapper.shared();
 
   /** The gateway's final decision on an idempotent request. */
@@ -78,6 +81,12 @@ public final class GatewayClient implements AutoCloseable {
       String reference,
       long paidMillis) {}
 
+  /** Something that the gateway's ledger is about to show. */
+  @FunctionalInterface
+  interface Condition {
+    boolean holds() throws GatewayException;
+  }
+
   private record Response(int status, JsonNode body) {}
 
   @FunctionalInterface
@@ -94,6 +103,23 @@ public final class GatewayClient implements AutoCloseable {
   /** Reads the API token and the certificate. Does not contact the gateway. */
   public static GatewayClient open(WebConfig.Gateway settings) throws OperatorException {
     return new GatewayClient(GatewayConnection.open(settings));
+  }
+
+  /** Polls for a short time, and returns whether the condition has come to hold. */
+  static boolean await(Condition condition) throws GatewayException {
+    long endNanos = System.nanoTime() + AWAIT_TIMEOUT.toNanos();
+    try {
+      while (!condition.holds()) {
+        if (System.nanoTime() - endNanos >= 0) {
+          return false;
+        }
+        Thread.sleep(AWAIT_POLL);
+      }
+      return true;
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
   }
 
   /** Returns the connection, for site operations. It closes with this client. */

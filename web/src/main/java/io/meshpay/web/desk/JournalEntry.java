@@ -47,6 +47,9 @@ record JournalEntry(Operation operation, State state, long atMillis) {
     if (!operation.organiser().isEmpty()) {
       json.put("organiser", operation.organiser());
     }
+    if (!operation.serial().isEmpty()) {
+      json.put("serial", operation.serial());
+    }
     if (operation.counted() != null) {
       json.put("countedUnits", operation.counted().toString());
     }
@@ -70,7 +73,7 @@ record JournalEntry(Operation operation, State state, long atMillis) {
                 "sequenceNumber",
                 "state",
                 "atMillis"),
-            List.of("topUp", "organiser", "countedUnits"));
+            List.of("topUp", "organiser", "countedUnits", "serial"));
     Operation operation =
         new Operation(
             Operation.Kind.valueOf(fields.text("kind")),
@@ -80,9 +83,10 @@ record JournalEntry(Operation operation, State state, long atMillis) {
             fields.token(committee),
             Long.parseLong(fields.text("units")),
             Long.parseLong(fields.text("sequenceNumber")),
-            fields.has("topUp") ? fields.text("topUp") : "",
-            fields.has("organiser") ? fields.text("organiser") : "",
-            fields.has("countedUnits") ? Long.valueOf(fields.text("countedUnits")) : null);
+            fields.textOrEmpty("topUp"),
+            fields.textOrEmpty("organiser"),
+            fields.has("countedUnits") ? Long.valueOf(fields.text("countedUnits")) : null,
+            fields.textOrEmpty("serial"));
     return new JournalEntry(
         operation, State.valueOf(fields.text("state")), Long.parseLong(fields.text("atMillis")));
   }

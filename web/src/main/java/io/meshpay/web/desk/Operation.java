@@ -10,13 +10,14 @@ import org.jspecify.annotations.Nullable;
  * are the same if their operations are equal.
  *
  * @param key the idempotency key, which the page generates
- * @param address the visitor's address; empty if no visitor is involved
+ * @param address the visitor's account that money enters or leaves; otherwise empty
  * @param amount the cash that moves, or a cashier's limit, in smallest units; otherwise 0
  * @param sequenceNumber identifies the withdrawal of a cash-out or a correction, or the shift of a
  *     count; otherwise 0
  * @param topUp the key of the top-up that a correction reduces; otherwise empty
  * @param organiser who did it in the console; empty for the cashier's own operations
  * @param counted the cash that was counted in the drawer, if it was
+ * @param serial the number of the visitor's card; empty if no card is involved
  */
 record Operation(
     Kind kind,
@@ -28,7 +29,8 @@ record Operation(
     long sequenceNumber,
     String topUp,
     String organiser,
-    @Nullable Long counted) {
+    @Nullable Long counted,
+    String serial) {
   /** Starts the id of every credit that a desk books. */
   static final String LEDGER_ID_PREFIX = "desk:";
 
@@ -36,6 +38,7 @@ record Operation(
   static final String LEDGER_NAME_PREFIX = "cashier ";
 
   private static final Pattern KEY = Pattern.compile("[0-9a-f]{32}");
+  private static final Pattern SERIAL = Pattern.compile("[0-9]{12}");
   private static final Pattern REFERENCE =
       Pattern.compile(LEDGER_ID_PREFIX + KEY.pattern() + " " + LEDGER_NAME_PREFIX + "(.+)");
 
@@ -53,7 +56,13 @@ record Operation(
     COUNT(0),
     ADD_CASHIER(0),
     LIMIT_CASHIER(0),
-    REVOKE_CASHIER(0);
+    REVOKE_CASHIER(0),
+    CARD_PIN(0),
+    CARD_BLOCK(0),
+    CARD_UNBLOCK(0),
+    CARD_REPLACE(0),
+    /** Moves a card's whole balance to the wallet with the operation's address. */
+    CARD_MOVE(0);
 
     /** 1 if the amount enters the drawer, -1 if it leaves, and 0 if no cash moves. */
     final int drawerSign;
@@ -61,11 +70,18 @@ record Operation(
     Kind(int drawerSign) {
       this.drawerSign = drawerSign;
     }
+
+    boolean changesCard() {
+      return name().startsWith("CARD_");
+    }
   }
 
   Operation {
     if (!KEY.matcher(key).matches() || (kind == Kind.CORRECTION && !KEY.matcher(topUp).matches())) {
       throw new IllegalArgumentException("invalid key: expected 32 lower-case hexadecimal digits");
+    }
+    if ((kind.changesCard() || !serial.isEmpty()) && !SERIAL.matcher(serial).matches()) {
+      throw new IllegalArgumentException("invalid serial: expected 12 digits");
     }
     if (kind == Kind.COUNT && sequenceNumber < 1) {
       throw new IllegalArgumentException("invalid shift: expected a number of at least 1");
@@ -81,7 +97,23 @@ record Operation(
       Token token,
       long amount,
       long sequenceNumber) {
-    this(kind, key, cashier, address, token, amount, sequenceNumber, "", "", null);
+    this(kind, key, cashier, address, token, amount, sequenceNumber, "", "", null, "");
+  }
+
+  /** Returns this operation for the card with a serial, or for a wallet if that is empty. */
+  Operation onCard(String serial) {
+    return new Operation(
+        kind,
+        key,
+        cashier,
+        address,
+        token,
+        amount,
+        sequenceNumber,
+        topUp,
+        organiser,
+        counted,
+        serial);
   }
 
   /** Records a top-up's credit in the ledger, once. */

@@ -11,6 +11,9 @@ final class Secrets {
   /** Starts the external recipient of a withdrawal that the desk pays. */
   static final String CASH_PREFIX = "cash:";
 
+  /** The recipient of a card's cash-outs. No known secret has this hash. */
+  static final String CARD_RECIPIENT = CASH_PREFIX + "f".repeat(32);
+
   private static final int PICKUP_HASH_BYTES = 16;
   private static final int CORRECTION_ZEROS = 12;
 

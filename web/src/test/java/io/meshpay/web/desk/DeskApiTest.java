@@ -50,6 +50,9 @@ final class DeskApiTest {
   private static final String TOP_UP =
       "{\"key\":\"%s\",\"address\":\"%s\",\"units\":\"1250\"}"
           .formatted("a".repeat(32), TestNode.address(1));
+  private static final String BLOCK_CARD =
+      "{\"key\":\"%s\",\"kind\":\"CARD_BLOCK\",\"serial\":\"%s\"}"
+          .formatted("a".repeat(32), FakeCard.SERIAL);
 
   private final Vertx vertx = Vertx.vertx();
   private final HttpClient http =
@@ -164,10 +167,12 @@ final class DeskApiTest {
     }
     SplittableRandom random = Seed.splittable();
     for (int round = 0; round < 200; round++) {
-      StringBuilder body = new StringBuilder(TOP_UP);
+      boolean isTopUp = random.nextBoolean();
+      StringBuilder body = new StringBuilder(isTopUp ? TOP_UP : BLOCK_CARD);
       body.setCharAt(random.nextInt(body.length()), "#[-%ä\0".charAt(random.nextInt(6)));
       body.setLength(random.nextBoolean() ? body.length() : random.nextInt(body.length()));
-      assertEquals(400, post("top-up", code, body.toString()).statusCode(), body::toString);
+      String operation = isTopUp ? "top-up" : "change-card";
+      assertEquals(400, post(operation, code, body.toString()).statusCode(), body::toString);
     }
     assertEquals(List.of(), node.gateway.credits);
     assertEquals(List.of(), DeskJournal.read(directory, TestNode.COMMITTEE));

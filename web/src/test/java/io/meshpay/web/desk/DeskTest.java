@@ -26,6 +26,8 @@ import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -38,6 +40,7 @@ final class DeskTest {
   private static final String CASH = Secrets.cashRecipient("00".repeat(16));
   private static final Cashier ANNA = new Cashier("anna", TestNode.USD, 10_000, "a");
   private static final Cashier BEN = new Cashier("ben", TestNode.USD, 10_000, "b");
+  private static final CardHolder SCANNED = holder(FakeCard.CODE, "", "");
 
   @TempDir private Path directory;
   private TestNode node;
@@ -359,36 +362,45 @@ final class DeskTest {
     Operation other = topUp(ANNA, 1_000);
     desk.topUp(ANNA, topUp);
     desk.topUp(ANNA, other);
-    assertRefused(Code.NOT_PAYABLE, () -> desk.correct(correction(ANNA, topUp, 0)));
+    assertRefused(
+        Code.NOT_PAYABLE, () -> desk.correct(correction(ANNA, topUp, 0), CardHolder.NONE));
     String recipient = Secrets.correctionRecipient(topUp.key());
     for (int number = 0; number < 3; number++) {
       gateway.withdraw(VISITOR, number, recipient, "payable");
     }
     gateway.withdraw(VISITOR, 3, CASH, "payable");
     gateway.withdraw(VISITOR, 4, recipient, "pending");
-    assertRefused(Code.NOT_PAYABLE, () -> desk.correct(correction(ANNA, topUp, 3)));
-    assertRefused(Code.NOT_PAYABLE, () -> desk.correct(correction(ANNA, topUp, 4)));
-    assertRefused(Code.NOT_PAYABLE, () -> desk.correct(correction(ANNA, other, 0)));
+    assertRefused(
+        Code.NOT_PAYABLE, () -> desk.correct(correction(ANNA, topUp, 3), CardHolder.NONE));
+    assertRefused(
+        Code.NOT_PAYABLE, () -> desk.correct(correction(ANNA, topUp, 4), CardHolder.NONE));
+    assertRefused(
+        Code.NOT_PAYABLE, () -> desk.correct(correction(ANNA, other, 0), CardHolder.NONE));
     assertRefused(Code.NOT_PAYABLE, () -> desk.cashOut(cashOut(ANNA, 0), ""));
-    assertRefused(Code.NOT_CORRECTABLE, () -> desk.correct(correction(BEN, topUp, 0)));
-    assertRefused(Code.NOT_CORRECTABLE, () -> desk.correct(correction(ANNA, topUp(ANNA, 500), 0)));
+    assertRefused(
+        Code.NOT_CORRECTABLE, () -> desk.correct(correction(BEN, topUp, 0), CardHolder.NONE));
+    assertRefused(
+        Code.NOT_CORRECTABLE,
+        () -> desk.correct(correction(ANNA, topUp(ANNA, 500), 0), CardHolder.NONE));
 
     Operation correction = correction(ANNA, topUp, 0);
     gateway.losesResponse = () -> true;
-    assertThrows(GatewayException.class, () -> desk.correct(correction));
+    assertThrows(GatewayException.class, () -> desk.correct(correction, CardHolder.NONE));
     gateway.losesResponse = () -> false;
     restart(journal());
     assertRefused(Code.SHIFT_UNRESOLVED, () -> desk.closeShift(ANNA, closing(ANNA)));
-    assertTrue(desk.correct(correction).isRepeat());
-    assertTrue(desk.correct(correction).isRepeat());
-    assertRefused(Code.NOT_PAYABLE, () -> desk.correct(correction(ANNA, topUp, 0)));
+    assertTrue(desk.correct(correction, CardHolder.NONE).isRepeat());
+    assertTrue(desk.correct(correction, CardHolder.NONE).isRepeat());
+    assertRefused(
+        Code.NOT_PAYABLE, () -> desk.correct(correction(ANNA, topUp, 0), CardHolder.NONE));
     assertEquals(
         correction.ledgerReference(), gateway.withdrawals.getFirst().path("reference").asString());
     assertEquals(BigInteger.valueOf(1_700), desk.standing(ANNA).shift().expected());
     assertEquals(8_300, desk.standing(ANNA).remaining());
 
-    desk.correct(correction(ANNA, topUp, 1));
-    assertRefused(Code.NOT_CORRECTABLE, () -> desk.correct(correction(ANNA, topUp, 2)));
+    desk.correct(correction(ANNA, topUp, 1), CardHolder.NONE);
+    assertRefused(
+        Code.NOT_CORRECTABLE, () -> desk.correct(correction(ANNA, topUp, 2), CardHolder.NONE));
     assertEquals(
         new Desk.PastTopUp(desk.entries().getFirst(), 0, 1_000, null),
         desk.topUpsOf(VISITOR, TestNode.USD, 20).getLast());
@@ -401,7 +413,7 @@ final class DeskTest {
     node.clockMillis.addAndGet(LedgerFollower.WINDOW_MILLIS);
     desk.topUp(ANNA, topUp(ANNA, 1_000));
     gateway.withdraw(VISITOR, 0, Secrets.correctionRecipient(old.key()), "payable");
-    desk.correct(correction(ANNA, old, 0));
+    desk.correct(correction(ANNA, old, 0), CardHolder.NONE);
     assertEquals(9_000, desk.standing(ANNA).remaining());
   }
 
@@ -475,12 +487,146 @@ final class DeskTest {
   }
 
   /** Also asserts that the journal and the ledger are unchanged. */
+  @Test
+  void aCardIsCashedOutOnceWhicheverResponseIsLostAndAfterARestore() throws Exception {
+    // The three requests are the check of the holder, the withdrawal and the claim.
+    for (int lost = 0; lost < 3; lost++) {
+      Operation cashOut = cardCashOut(ANNA, lost);
+      AtomicInteger requestsLeft = new AtomicInteger(lost);
+      gateway.losesResponse = () -> requestsLeft.getAndDecrement() == 0;
+      assertThrows(GatewayException.class, () -> payOut(desk, cashOut, SCANNED));
+      restart(journal());
+      payOut(desk, cashOut, lost == 0 ? SCANNED : CardHolder.NONE);
+      assertTrue(payOut(desk, cashOut, CardHolder.NONE).isRepeat());
+    }
+    assertEquals(3, gateway.withdrawals.size());
+    assertEquals(BigInteger.valueOf(-1_500), desk.standing(ANNA).shift().expected());
+
+    gateway.withdrawals.forEach(each -> each.put("status", "payable").remove("reference"));
+    assertEquals(Code.NOT_PAYABLE, refusal(() -> payOut(desk, cardCashOut(BEN, 1), SCANNED)));
+    assertEquals(3, node.run(new CashierCommand(), "replay").json().path("cashOuts").asInt());
+  }
+
+  @Test
+  void ofTwoCashiersWhoHaveScannedACardOnePaysEvenIfItIsBlockedMeanwhile() throws Exception {
+    Operation slower = cardCashOut(ANNA, 0);
+    gateway.card.withdrawalStatus = "pending";
+    assertThrows(GatewayException.class, () -> payOut(desk, slower, SCANNED));
+    gateway.withdrawals.getFirst().put("status", "payable");
+    gateway.card.isBlocked = true;
+    try (Desk other = deskIn(Files.createDirectory(directory.resolve("other")))) {
+      payOut(other, cardCashOut(BEN, 0), holder("", "", FakeCard.STUB_CODE));
+    }
+    assertEquals(Code.NOT_PAYABLE, refusal(() -> payOut(desk, slower, SCANNED)));
+    assertEquals(1, gateway.withdrawals.size());
+    assertEquals(List.of(), desk.standing(ANNA).shift().entries());
+  }
+
+  @Test
+  void aSaleSinceTheScanRefusesACardsCashOut() throws Exception {
+    gateway.card.nextSequenceNumber.set(1);
+    assertEquals(Code.NOT_PAYABLE, refusal(() -> payOut(desk, cardCashOut(ANNA, 0), SCANNED)));
+    assertEquals(List.of(), gateway.withdrawals);
+    assertEquals(List.of(), desk.standing(ANNA).shift().entries());
+  }
+
+  @Test
+  void anyoneCanBlockACardButOnlyItsHolderCanDoMore() throws Exception {
+    gateway.card.pin = "2468";
+    CardHolder serialOnly = holder("", "2468", "");
+    CardHolder withPin = holder(FakeCard.CODE, "2468", "");
+    Operation cashOut = cardCashOut(ANNA, 0);
+    assertRefused(Code.HOLDER_UNPROVEN, () -> payOut(desk, cashOut, SCANNED));
+    assertRefused(Code.HOLDER_UNPROVEN, () -> payOut(desk, cashOut, serialOnly));
+    assertRefused(Code.WRONG_PIN, () -> payOut(desk, cashOut, holder(FakeCard.CODE, "1", "")));
+    assertRefused(Code.WRONG_STUB_CODE, () -> payOut(desk, cashOut, holder("", "", "1")));
+    assertRefused(
+        Code.HOLDER_UNPROVEN, () -> payOut(desk, cashOut.onCard("9".repeat(12)), withPin));
+    assertRefused(
+        Code.UNKNOWN_CARD, () -> payOut(desk, cashOut(ANNA, 0).onCard(FakeCard.SERIAL), withPin));
+    assertEquals(List.of(), gateway.withdrawals);
+
+    desk.changeCard(onCard(Kind.CARD_BLOCK, ANNA, 0, 0), serialOnly, "");
+    Operation unblock = onCard(Kind.CARD_UNBLOCK, ANNA, 0, 0);
+    assertRefused(Code.HOLDER_UNPROVEN, () -> desk.changeCard(unblock, withPin, ""));
+    assertRefused(Code.CARD_BLOCKED, () -> desk.topUp(ANNA, onCard(Kind.TOP_UP, ANNA, 100, 0)));
+    desk.changeCard(unblock, holder("", "", FakeCard.STUB_CODE), "");
+    assertFalse(gateway.card.isBlocked);
+  }
+
+  @Test
+  void aChangeOfThePinIsRepeatedWithTheOldOneAndLeavesNoSecretInTheJournal() throws Exception {
+    gateway.card.pin = "24682468";
+    CardHolder holder = holder(FakeCard.CODE, "24682468", "");
+    Operation change = onCard(Kind.CARD_PIN, ANNA, 0, 0);
+    gateway.losesResponse = () -> gateway.card.pin.equals("13571357");
+    assertThrows(GatewayException.class, () -> desk.changeCard(change, holder, "13571357"));
+    gateway.losesResponse = () -> false;
+    restart(journal());
+    assertFalse(desk.changeCard(change, holder, "13571357").isRepeat());
+    assertTrue(desk.changeCard(change, holder, "13571357").isRepeat());
+    String journal = Files.readString(directory.resolve(DeskJournal.FILE));
+    assertFalse(Stream.of(FakeCard.CODE, "24682468", "13571357").anyMatch(journal::contains));
+  }
+
+  @Test
+  void anInterruptedCorrectionOfACardIsNotPaidOutAsCash() throws Exception {
+    Operation topUp = onCard(Kind.TOP_UP, ANNA, 800, 0);
+    desk.topUp(ANNA, topUp);
+    Operation correction = cardCorrection(topUp, 0);
+    gateway.refusesPosts = true;
+    assertThrows(GatewayException.class, () -> desk.correct(correction, SCANNED));
+    gateway.refusesPosts = false;
+    assertEquals(Code.NOT_PAYABLE, refusal(() -> payOut(desk, cardCashOut(BEN, 0), SCANNED)));
+    desk.correct(correction, CardHolder.NONE);
+    assertRefused(Code.NOT_CORRECTABLE, () -> desk.correct(cardCorrection(topUp, 1), SCANNED));
+    assertEquals(1, gateway.withdrawals.size());
+    assertEquals(BigInteger.valueOf(300), desk.standing(ANNA).shift().expected());
+  }
+
   private void assertRefused(Code code, Executable request) throws IOException {
     byte[] journal = journal();
     String ledger = gateway.credits + " " + gateway.withdrawals;
     assertEquals(code, assertThrows(DeskRefusal.class, request).code());
     assertArrayEquals(journal, journal());
     assertEquals(ledger, gateway.credits + " " + gateway.withdrawals);
+  }
+
+  private static CardHolder holder(String code, String pin, String stubCode) {
+    return new CardHolder(code, FakeCard.SERIAL, "", pin, stubCode);
+  }
+
+  private static Desk.Completed payOut(Desk at, Operation cashOut, CardHolder holder)
+      throws Exception {
+    return at.cashOutCard(cashOut, holder, Secrets.CARD_RECIPIENT);
+  }
+
+  /** For a refusal that the journal records. */
+  private static Code refusal(Executable operation) {
+    return assertThrows(DeskRefusal.class, operation).code();
+  }
+
+  private Operation onCard(Kind kind, Cashier cashier, long amount, long sequenceNumber) {
+    return new Operation(
+        kind,
+        newKey(),
+        cashier.name(),
+        FakeCard.ADDRESS,
+        TestNode.USD,
+        amount,
+        sequenceNumber,
+        "",
+        "",
+        null,
+        FakeCard.SERIAL);
+  }
+
+  private Operation cardCashOut(Cashier cashier, long sequenceNumber) {
+    return onCard(Kind.CASH_OUT, cashier, 500, sequenceNumber);
+  }
+
+  private Operation cardCorrection(Operation topUp, long sequenceNumber) {
+    return correction(ANNA, topUp, sequenceNumber).onCard(FakeCard.SERIAL);
   }
 
   private Desk deskIn(Path nodeDirectory) throws Exception {
@@ -516,13 +662,14 @@ final class DeskTest {
         Kind.CORRECTION,
         newKey(),
         cashier.name(),
-        VISITOR,
+        topUp.address(),
         TestNode.USD,
         500,
         sequenceNumber,
         topUp.key(),
         "",
-        null);
+        null,
+        "");
   }
 
   private void capBalancesAt(String amount) throws Exception {

@@ -18,6 +18,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -30,6 +31,7 @@ public final class FakeGateway implements AutoCloseable {
 
   public final List<ObjectNode> credits = new CopyOnWriteArrayList<>();
   final List<ObjectNode> withdrawals = new CopyOnWriteArrayList<>();
+  final FakeCard card = new FakeCard();
 
   /** Runs after each POST has taken effect; the response is lost if it returns true. */
   public volatile BooleanSupplier losesResponse = () -> false;
@@ -89,6 +91,9 @@ public final class FakeGateway implements AutoCloseable {
           .put("units", credited(address, "paid_out"))
           .put("lockedUnits", "0")
           .put("pendingUnits", credited(address, "booked"));
+    } else if (path.startsWith("/desk/")) {
+      JsonNode request = JsonMapper.shared().readTree(exchange.getRequestBody().readAllBytes());
+      status = card.serve(this, path.substring("/desk/".length()), request, body);
     } else if (isPost) {
       status =
           refusesPosts

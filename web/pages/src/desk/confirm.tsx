@@ -1,0 +1,65 @@
+import { parseAddress, type Token } from '@meshpay/client';
+import type { VNode } from 'preact';
+import { Address, Button, Card, Money, Notice, Party, Screen } from '../common/index.js';
+import type { Account, Transaction } from './api.js';
+import { useCardText } from './card-text.js';
+import type { Start } from './session.js';
+import { useText } from './text.js';
+
+/** Groups a serial as it is printed on the card. */
+export const formatSerial = (serial: string): string => serial.replace(/\d{4}(?=\d)/g, '$& ');
+
+export function CardName({ serial }: { serial: string }): VNode {
+  return (
+    <span>
+      {useCardText().card} <span class="mono">{formatSerial(serial)}</span>
+    </span>
+  );
+}
+
+/** Names a card by its serial, and a wallet by its address. */
+export function AccountName({ account }: { account: Account }): VNode {
+  return account.serial === undefined ? (
+    <Address address={parseAddress(account.address)} short />
+  ) : (
+    <CardName serial={account.serial} />
+  );
+}
+
+/** The last step of a transaction. Its key exists already, so every tap names the same one. */
+export function ConfirmScreen(props: {
+  draft: Transaction;
+  token: Token;
+  start: Start;
+  onBack: () => void;
+}): VNode {
+  const { draft } = props;
+  const t = useText();
+  const [title, hint, button] = {
+    TOP_UP: [t.confirmTopUp, t.confirmTopUpHint, t.confirmTopUpButton] as const,
+    CASH_OUT: [t.confirmCashOut, t.confirmCashOutHint, t.confirmCashOutButton] as const,
+    CORRECTION: [t.confirmCorrection, t.confirmCorrectionHint, t.confirmCorrectionButton] as const,
+  }[draft.kind];
+  const amount = draft.kind === 'CORRECTION' ? -draft.units : draft.units;
+  return (
+    <Screen
+      title={title}
+      onBack={props.onBack}
+      actions={<Button onClick={() => props.start(draft, true)}>{button}</Button>}
+    >
+      <p class="center">
+        <Money amount={amount} token={props.token} size="large" />
+      </p>
+      <Card>
+        {draft.serial === undefined ? (
+          <Party address={parseAddress(draft.address)} plain />
+        ) : (
+          <p class="center">
+            <CardName serial={draft.serial} />
+          </p>
+        )}
+      </Card>
+      <Notice>{hint}</Notice>
+    </Screen>
+  );
+}
