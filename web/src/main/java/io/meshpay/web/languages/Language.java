@@ -34,17 +34,19 @@ public final class Language {
   }
 
   /**
-   * Returns the language with a BCP 47 tag, such as "ar".
+   * Returns the language with a BCP 47 tag, such as "ar", in any case.
    *
    * @throws IllegalArgumentException if it has no file
    */
   public static Language of(String tag) {
     List<String> known = tags();
-    if (!known.contains(tag)) {
-      throw new IllegalArgumentException(
-          "unknown language \"" + tag + "\": use one of " + String.join(", ", known));
+    for (String each : known) {
+      if (each.equalsIgnoreCase(tag)) {
+        return new Language(each);
+      }
     }
-    return new Language(tag);
+    throw new IllegalArgumentException(
+        "unknown language \"" + tag + "\": use one of " + String.join(", ", known));
   }
 
   /** Returns the tags of all language files, sorted. */

@@ -13,7 +13,7 @@ class LanguageTest {
   @Test
   void findsTheFilesWithoutAListOfThem() {
     assertTrue(Language.tags().containsAll(List.of("ar", "de", "en", "es", "fr", "uk")));
-    Language arabic = Language.of("ar");
+    Language arabic = Language.of("AR");
     assertEquals("العربية", arabic.name());
     assertEquals("rtl", arabic.direction());
     assertEquals("ترجمة آلية", arabic.text("machineTranslated"));
