@@ -10,6 +10,10 @@ describe('bankRecipient', () => {
     });
   });
 
+  it('reads the digits of an Arabic keyboard', () => {
+    expect(bankRecipient('DE٠٢١٢٠٣٠٠٠٠٠٠٠٠٢٠٢٠٥١', 'Café')).toEqual({ to: `${IBAN}, Café` });
+  });
+
   it('refuses an IBAN with a wrong digit', () => {
     expect(bankRecipient(IBAN.replace('51', '52'), 'Café Nord')).toEqual({ invalid: 'iban' });
   });

@@ -5,6 +5,7 @@ import {
   parseIban,
   utf8ToBytes,
 } from '@meshpay/client';
+import { toAsciiDigits } from '../common/amounts.js';
 
 /** The longest name in a SEPA credit transfer; the gateway's BankRecipient has the same limit. */
 export const HOLDER_CHARACTERS_MAX = 70;
@@ -17,7 +18,7 @@ export type BankRecipient = Readonly<
 export function bankRecipient(ibanText: string, holderText: string): BankRecipient {
   let iban: string;
   try {
-    iban = formatIban(parseIban(ibanText));
+    iban = formatIban(parseIban(toAsciiDigits(ibanText)));
   } catch (error) {
     if (error instanceof InputError) return { invalid: 'iban' };
     throw error;

@@ -21,14 +21,17 @@ export function drawCard(card: RecoveryCard): Promise<Blob | null> {
   if (!context) return Promise.resolve(null);
   const write = (text: string, font: string, x: number, y: number): void => {
     context.font = `${font} system-ui, sans-serif`;
-    context.fillText(text, x, y, WIDTH - x - MARGIN);
+    context.fillText(text, context.direction === 'rtl' ? WIDTH - x : x, y, WIDTH - x - MARGIN);
   };
   context.fillStyle = '#fff';
   context.fillRect(0, 0, WIDTH, HEIGHT);
   context.fillStyle = '#000';
+  context.direction = document.dir === 'rtl' ? 'rtl' : 'ltr';
   write(card.title, 'bold 48px', MARGIN, 90);
   write(card.site, '30px', MARGIN, 140);
   write(card.warning, 'bold 30px', MARGIN, 1240);
+  // The words are English in every language.
+  context.direction = 'ltr';
   card.words.forEach((word, index) => {
     const x = MARGIN + Math.floor(index / WORDS_PER_COLUMN) * 270;
     write(`${index + 1}. ${word}`, '34px', x, 800 + (index % WORDS_PER_COLUMN) * 52);
