@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.meshpay.client.session.ClientCalls;
+import io.meshpay.gateway.card.CardOperations;
 import io.meshpay.gateway.held.HeldKeys;
 import io.meshpay.gateway.held.HeldSite;
 import io.meshpay.gateway.held.SiteFiles;
@@ -55,6 +56,7 @@ final class HeldSiteFixture implements AutoCloseable {
         HeldSite.open(
             files, ledger.transactions(), calls, gateway.publicKey(), () -> {}, clockMillis);
     site.serve(operations, gateway);
+    CardOperations.register(operations, site, ledger.transactions(), calls, clockMillis);
   }
 
   static SitePlan plan(HeldKeys keys) {

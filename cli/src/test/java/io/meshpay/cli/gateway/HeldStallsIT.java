@@ -38,15 +38,10 @@ import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.testing.Await;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -65,14 +60,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Tests held stall accounts against real authorities. Each test has its own site secret. */
 @Execution(ExecutionMode.SAME_THREAD)
 final class HeldStallsIT {
   private static final int USD = 1;
   private static final String RETURN = "/till/return";
-  private static final String API_TOKEN = "t".repeat(32);
 
   @TempDir private static Path shared;
   private static CommitteeFixture fixture;
@@ -438,22 +431,8 @@ final class HeldStallsIT {
 
   @Test
   void aGatewayKeepsItsSiteThroughABackupAndARestore() throws Exception {
-    Path config = fixture.files().gatewayConfig(1);
-    Path secretFile = writePrivately(config.resolveSibling("site.secret"), secret);
-    writePrivately(config.resolveSibling("token"), API_TOKEN);
-    Files.writeString(config.resolveSibling("plan.json"), HeldSiteFixture.plan(keys).toJson());
-    Files.writeString(
-        config,
-        """
-        wallet = "gateway.wallet"
-        committee = "%s"
-        [http]
-        tokenFile = "token"
-        [site]
-        plan = "plan.json"
-        secretFile = "site.secret"
-        """
-            .formatted(fixture.files().committee()));
+    Path config = SiteApiClient.configure(fixture, secret);
+    Path secretFile = config.resolveSibling("site.secret");
     Path backup = folder.resolve("backup");
     Map<String, ?> refund = refund(sell(stall, "20"), 700, 1);
     JsonNode added;
@@ -508,29 +487,12 @@ final class HeldStallsIT {
     }
   }
 
-  /** Repeats a request while its outcome is unknown, as a till does. */
   private static JsonNode post(
       GatewayOperator.Service gateway, String path, String caller, Map<String, ?> body)
       throws Exception {
-    HttpRequest request =
-        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + gateway.httpPort() + path))
-            .headers("Authorization", "Bearer " + API_TOKEN, "X-Caller", caller)
-            .POST(HttpRequest.BodyPublishers.ofString(JsonMapper.shared().writeValueAsString(body)))
-            .build();
-    List<HttpResponse<String>> responses = new ArrayList<>();
-    try (HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
-      Await.until(
-          () ->
-              responses.add(http.send(request, HttpResponse.BodyHandlers.ofString()))
-                  && responses.getLast().statusCode() != 503,
-          () -> responses.getLast().body());
+    try (SiteApiClient api = new SiteApiClient(gateway.httpPort())) {
+      return api.post(path, caller, body);
     }
-    return JsonMapper.shared().readTree(responses.getLast().body());
-  }
-
-  private static Path writePrivately(Path file, String text) throws IOException {
-    return Files.setPosixFilePermissions(
-        Files.writeString(file, text), PosixFilePermissions.fromString("rw-------"));
   }
 
   private HeldSiteFixture open(String directory) throws Exception {

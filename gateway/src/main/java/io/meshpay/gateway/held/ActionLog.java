@@ -10,9 +10,9 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.UUID;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ActionLog {
   private static final int CALLER_CHARACTERS_MAX = 200;
+  private static final int PAGE_ACTIONS_MAX = 1_000;
 
   private final TransactionRunner ledger;
   private final ActionLogCopy copy;
@@ -52,45 +53,64 @@ public final class ActionLog {
       TransactionRunner ledger, ActionLogCopy copy, String site, LongSupplier clockMillis)
       throws LedgerException, IOException {
     ActionLog log = new ActionLog(ledger, copy, clockMillis);
-    List<SiteAction> copied = copy.read();
-    List<SiteAction> booked = log.after(0);
-    requireSite(site, booked, "the ledger");
-    requireSite(site, copied, copy.file().toString());
-    var _ = ledger.commit(connection -> restore(connection, booked, copied));
-    copy.append(lacking(copied, booked));
-    log.apply(log.after(0));
+    requireSite(site, log.find(SiteAction.OPEN_SITE), "the ledger");
+    log.reconcile(site);
+    log.replay();
     log.record(SiteAction.OPEN_SITE, SiteAction.GATEWAY, SiteAction.OPEN_SITE, "", 0, site);
     return log;
   }
 
-  private static void requireSite(String site, List<SiteAction> actions, String source) {
-    for (SiteAction each : actions) {
-      if (each.action().equals(SiteAction.OPEN_SITE) && !each.details().equals(site)) {
-        throw new IllegalArgumentException(
-            source + " belongs to a site with another secret or currency");
+  private static void requireSite(String site, @Nullable SiteAction action, String source) {
+    if (action != null
+        && action.action().equals(SiteAction.OPEN_SITE)
+        && !action.details().equals(site)) {
+      throw new IllegalArgumentException(
+          source + " belongs to a site with another secret or currency");
+    }
+  }
+
+  /** A site with many cards has a long log, so only its keys and the lost actions are in memory. */
+  private void reconcile(String site) throws LedgerException, IOException {
+    Map<String, Boolean> isCopied = new HashMap<>();
+    ledger
+        .query("SELECT request_key FROM site_action", row -> row.getString(1))
+        .forEach(key -> isCopied.put(key, false));
+    List<SiteAction> lost = new ArrayList<>();
+    copy.read(
+        each -> {
+          requireSite(site, each, copy.file().toString());
+          if (isCopied.put(each.key(), true) == null) {
+            lost.add(each);
+          }
+        });
+    var _ = ledger.commit(connection -> restore(connection, lost));
+    if (isCopied.containsValue(false)) {
+      for (List<SiteAction> page = after(0); !page.isEmpty(); page = after(page.getLast().id())) {
+        copy.append(
+            page.stream().filter(each -> !isCopied.getOrDefault(each.key(), true)).toList());
       }
     }
   }
 
-  private static int restore(
-      Connection connection, List<SiteAction> booked, List<SiteAction> copied) throws SQLException {
-    Set<Long> ids = new HashSet<>(booked.stream().map(SiteAction::id).toList());
-    long highest = booked.isEmpty() ? 0 : booked.getLast().id();
+  private static int restore(Connection connection, List<SiteAction> lost) throws SQLException {
     int restored = 0;
-    for (SiteAction lost : lacking(booked, copied)) {
+    for (SiteAction each : lost) {
       // An id is taken if the backup predates an earlier restore. The copy is then the newer one.
-      long id = ids.contains(lost.id()) ? highest + 1 : lost.id();
-      ids.add(id);
-      highest = Math.max(highest, id);
-      restored += insert(connection, id, lost);
+      List<Long> next =
+          Sql.query(
+              connection,
+              "SELECT (SELECT MAX(id) FROM site_action) + 1 FROM site_action WHERE id = ?",
+              row -> row.getLong(1),
+              each.id());
+      restored += insert(connection, next.isEmpty() ? each.id() : next.getFirst(), each);
     }
     return restored;
   }
 
-  /** Returns those of {@code others} that are not in {@code known}, each once. */
-  private static List<SiteAction> lacking(List<SiteAction> known, List<SiteAction> others) {
-    Set<String> keys = new HashSet<>(known.stream().map(SiteAction::key).toList());
-    return others.stream().filter(each -> keys.add(each.key())).toList();
+  private synchronized void replay() throws LedgerException {
+    for (List<SiteAction> page = after(0); !page.isEmpty(); page = after(lastId)) {
+      apply(page);
+    }
   }
 
   /** Returns the state after the last action that this process has seen. It never blocks. */
@@ -133,6 +153,13 @@ public final class ActionLog {
   /** Records an action that needs no idempotency key and moves no money. */
   void record(String caller, String action, String stallId, String details) throws LedgerException {
     record(randomKey(), caller, action, stallId, 0, details);
+  }
+
+  /** Records a restore that nobody has announced, unless one is waiting for confirmation. */
+  synchronized void suspectRollback() throws LedgerException {
+    if (!refresh().isRestoreUnconfirmed()) {
+      record(SiteAction.GATEWAY, SiteAction.RESTORE, "", "");
+    }
   }
 
   /** Records an action that creates or changes a stall. */
@@ -210,7 +237,7 @@ public final class ActionLog {
   }
 
   private List<SiteAction> after(long id) throws LedgerException {
-    return select("id > ? ORDER BY id", id);
+    return select("id > ? ORDER BY id LIMIT ?", id, PAGE_ACTIONS_MAX);
   }
 
   private List<SiteAction> select(String condition, Object... parameters) throws LedgerException {

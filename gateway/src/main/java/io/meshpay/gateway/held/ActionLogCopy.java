@@ -1,7 +1,9 @@
 package io.meshpay.gateway.held;
 
 import io.meshpay.protocol.file.DurableFiles;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
@@ -9,38 +11,42 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 
 /**
  * A second copy of the action log, in an append-only file beside the gateway's wallet. A ledger
- * that is restored from a backup gets its later stalls, revocations and refunds from here.
+ * that is restored from a backup gets its later stalls, revocations, refunds and card blocks from
+ * here.
  *
  * <p>Each line is a checksum, the format's version and an action in JSON, separated by spaces.
  */
 record ActionLogCopy(Path file) {
   private static final String VERSION = "1 ";
 
-  /** Returns the actions in the file. Damaged lines are skipped; the ledger supplies them again. */
-  List<SiteAction> read() throws IOException {
-    List<SiteAction> actions = new ArrayList<>();
+  /** Reads the actions in the file. Damaged lines are skipped; the ledger supplies them again. */
+  void read(Consumer<SiteAction> reader) throws IOException {
     if (!Files.exists(file)) {
-      return actions;
+      return;
     }
-    for (String line :
-        new String(Files.readAllBytes(file), StandardCharsets.UTF_8).split("\n", -1)) {
-      String content = line.substring(line.indexOf(' ') + 1);
-      if (!line.equals(withChecksum(content)) || content.isEmpty()) {
-        continue;
+    // Unlike Files.newBufferedReader, this replaces malformed bytes instead of failing.
+    try (BufferedReader lines =
+        new BufferedReader(
+            new InputStreamReader(Files.newInputStream(file), StandardCharsets.UTF_8))) {
+      for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+        String content = line.substring(line.indexOf(' ') + 1);
+        if (!line.equals(withChecksum(content)) || content.isEmpty()) {
+          continue;
+        }
+        if (!content.startsWith(VERSION)) {
+          throw new IOException(file + " was written by a newer version; upgrade MeshPay");
+        }
+        reader.accept(
+            HeldJson.MAPPER.readValue(content.substring(VERSION.length()), SiteAction.class));
       }
-      if (!content.startsWith(VERSION)) {
-        throw new IOException(file + " was written by a newer version; upgrade MeshPay");
-      }
-      actions.add(HeldJson.MAPPER.readValue(content.substring(VERSION.length()), SiteAction.class));
     }
-    return actions;
   }
 
   /** Durably appends actions. */

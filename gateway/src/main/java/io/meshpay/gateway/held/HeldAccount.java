@@ -1,6 +1,5 @@
 package io.meshpay.gateway.held;
 
-import io.meshpay.client.flow.QueryOutcome;
 import io.meshpay.client.flow.ReceiptLookup;
 import io.meshpay.client.session.ClientCalls;
 import io.meshpay.client.session.PaymentResult;
@@ -16,12 +15,15 @@ import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.protocol.certificate.Certificate;
 import io.meshpay.protocol.crypto.Signer;
 import io.meshpay.protocol.order.Order;
+import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.protocol.sbe.Outcome;
 import io.meshpay.protocol.value.PublicKey;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -69,6 +71,7 @@ public final class HeldAccount {
 
   private long balanceUnits;
   private List<Order> sent = List.of();
+  private Map<Order, Certificate> certificates = Map.of();
 
   /** False from the start of a payment until its outcome is known. */
   private boolean isInSync;
@@ -91,10 +94,14 @@ public final class HeldAccount {
   }
 
   void synchronize() throws IOException, WalletException, LedgerException {
-    QueryOutcome.Answered state = synchronizer.run();
-    balanceUnits = state.balance(token).longValueExact();
+    conclude(synchronizer.run().balance(token).longValueExact());
+  }
+
+  private void conclude(long balance) throws IOException, WalletException, LedgerException {
+    balanceUnits = balance;
+    certificates = ThawedPayments.sent(wallet.view().history(), _ -> true);
     sent =
-        ThawedPayments.sent(wallet.view().history(), _ -> true).keySet().stream()
+        certificates.keySet().stream()
             .sorted(Comparator.comparingLong(Order::sequenceNumber))
             .toList();
     bookkeeper.conclude(sent);
@@ -105,7 +112,7 @@ public final class HeldAccount {
     return wallet.account();
   }
 
-  /** Returns the balance that a quorum reported after exactly the {@link #sent} orders. */
+  /** Returns the balance after exactly the {@link #sent} orders. More may have arrived since. */
   public long balanceUnits() {
     return balanceUnits;
   }
@@ -117,6 +124,15 @@ public final class HeldAccount {
    */
   public List<Order> sent() {
     return sent;
+  }
+
+  /** Returns the certificate of a {@link #sent} order, or that of the thaw which paid it. */
+  public Certificate certificate(Order order) {
+    return Objects.requireNonNull(certificates.get(order));
+  }
+
+  public long nextSequenceNumber() {
+    return wallet.nextSequenceNumber();
   }
 
   /** Returns the id of the order that pays a request. */
@@ -164,6 +180,16 @@ public final class HeldAccount {
         units,
         session ->
             session.withdrawPrivately(key, recipient, token, units, WITHDRAWAL_VALID_MICROS));
+  }
+
+  /** Like {@link #withdraw}, for a recipient that may enter the replicated ledger as it is. */
+  public Order withdrawInClear(String requestId, long units, String recipient)
+      throws SiteRefusal, LedgerException, IOException {
+    return payOnce(
+        orderId(requestId),
+        SiteAction.GATEWAY,
+        units,
+        session -> session.withdraw(key, recipient, token, units, WITHDRAWAL_VALID_MICROS));
   }
 
   /** Pays a refund, whose order id must be the one that {@link Refunds} derives. */
@@ -215,11 +241,21 @@ public final class HeldAccount {
       throws SiteRefusal, LedgerException, IOException, WalletException {
     bookkeeper.intend(orderId, caller);
     isInSync = false;
+    long number = wallet.nextSequenceNumber();
     PaymentResult result = signing.run(synchronizer.session(() -> orderId));
     if (result instanceof PaymentResult.NoQuorum) {
       throw WalletSynchronizer.noQuorum();
     }
-    synchronize();
+    if (result instanceof PaymentResult.Confirmed(Certificate made, _)
+        && made.order() instanceof TransferOrder transfer
+        && transfer.amount() <= balanceUnits
+        && wallet.nextSequenceNumber() == number + 1
+        && synchronizer.hasNothingToFinish()) {
+      // A quorum has executed exactly this transfer, so no query is needed.
+      conclude(balanceUnits - transfer.amount());
+    } else {
+      synchronize();
+    }
     Order paid = find(orderId);
     if (paid != null) {
       return paid;

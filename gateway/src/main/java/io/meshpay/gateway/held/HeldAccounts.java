@@ -1,5 +1,6 @@
 package io.meshpay.gateway.held;
 
+import io.meshpay.client.flow.QueryOutcome;
 import io.meshpay.client.request.RefundId;
 import io.meshpay.client.session.ClientCalls;
 import io.meshpay.client.wallet.DiskWalletStorage;
@@ -12,6 +13,7 @@ import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.protocol.file.DurableFiles;
 import io.meshpay.protocol.order.Order;
+import io.meshpay.protocol.value.PublicKey;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Path;
@@ -20,11 +22,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives one thread at a time the use of a held account. Each account has an ordinary wallet file,
- * which is open only while it is used, and all share one client. Thread-safe.
+ * Gives one thread at a time the use of a held account. Each account has an ordinary wallet, which
+ * is open only while it is used: a file for a stall, and a row of the ledger for a card. All share
+ * one client. Thread-safe.
  */
 public final class HeldAccounts {
   /** How long a request waits for an account that another one is using. */
@@ -34,6 +38,12 @@ public final class HeldAccounts {
   @FunctionalInterface
   public interface Work<T> {
     T run(HeldAccount account) throws SiteRefusal, LedgerException, IOException;
+  }
+
+  /** What is done about a sale, given the serials of the cards that have signed an order for it. */
+  @FunctionalInterface
+  public interface SaleWork<T> {
+    T run(List<String> signers) throws SiteRefusal, LedgerException, IOException;
   }
 
   /** Decides whether the gateway's ledger is complete enough to sign a new order. */
@@ -52,8 +62,9 @@ public final class HeldAccounts {
   private final TransactionRunner ledger;
   private final ActionLog actions;
   private final SigningGuard guard;
+  private final CardWalletStorage.Table cardWallets;
 
-  /** The names of the accounts in use. Guarded by itself. */
+  /** The names of the accounts and sales in use. Guarded by itself. */
   private final Set<String> busy = new HashSet<>();
 
   HeldAccounts(
@@ -71,6 +82,7 @@ public final class HeldAccounts {
     this.ledger = ledger;
     this.actions = actions;
     this.guard = guard;
+    cardWallets = new CardWalletStorage.Table(ledger, new GroupCommit(ledger), actions, guard);
   }
 
   /**
@@ -87,9 +99,38 @@ public final class HeldAccounts {
     return with(HeldKeys.FEES, work);
   }
 
+  /** Like {@link #withStall}, for the card with this {@linkplain CardCode#serial serial}. */
+  public <T> T withCard(String serial, Work<T> work)
+      throws SiteRefusal, LedgerException, IOException {
+    return with(HeldKeys.CARD_PREFIX + serial, work);
+  }
+
+  /** Runs the work while no other runs for this sale. It may use one account after another. */
+  public <T> T withSale(UUID sale, SaleWork<T> work)
+      throws SiteRefusal, LedgerException, IOException {
+    String name = "sale-" + sale;
+    acquire(name);
+    try {
+      return work.run(cardWallets.signersOf(sale));
+    } finally {
+      release(name);
+    }
+  }
+
+  /** Reads any account from a quorum, without opening a wallet. */
+  public QueryOutcome.Answered query(PublicKey account) throws IOException {
+    if (calls.query(account) instanceof QueryOutcome.Answered state) {
+      return state;
+    }
+    throw WalletSynchronizer.noQuorum();
+  }
+
   /** Returns the names of the accounts that may have an unfinished order. */
   List<String> unfinished() throws LedgerException {
-    return ledger.query("SELECT account FROM held_intent", row -> row.getString(1));
+    return Stream.concat(
+            ledger.query("SELECT account FROM held_intent", row -> row.getString(1)).stream(),
+            cardWallets.unfinished().stream().map(serial -> HeldKeys.CARD_PREFIX + serial))
+        .toList();
   }
 
   /** Has an account checked for orders that its wallet and the ledger have lost. */
@@ -104,20 +145,36 @@ public final class HeldAccounts {
     acquire(name);
     try {
       SigningKey key = keys.key(name);
-      AccountBookkeeper bookkeeper = new AccountBookkeeper(name, intent(name));
-      try (Wallet wallet = open(name, key)) {
-        WalletSynchronizer synchronizer =
-            new WalletSynchronizer(
-                wallet, key, calls, actions::nowMillis, bookkeeper.intent != null);
-        HeldAccount account =
-            new HeldAccount(name, key, wallet, calls, token, synchronizer, bookkeeper);
-        account.synchronize();
-        return work.run(account);
+      if (name.startsWith(HeldKeys.CARD_PREFIX)) {
+        CardWalletStorage card =
+            cardWallets.load(name.substring(HeldKeys.CARD_PREFIX.length()), key.publicKey());
+        return run(name, key, Wallet.open(card), card, card.mayHaveLostOrder(), work);
       }
+      AccountBookkeeper bookkeeper = new AccountBookkeeper(name, intent(name));
+      return run(name, key, open(name, key), bookkeeper, bookkeeper.intent != null, work);
     } catch (WalletException e) {
       throw unusable(e);
     } finally {
       release(name);
+    }
+  }
+
+  /** Closes the wallet afterwards. */
+  private <T> T run(
+      String name,
+      SigningKey key,
+      Wallet wallet,
+      HeldAccount.Bookkeeper bookkeeper,
+      boolean mayHaveLostOrder,
+      Work<T> work)
+      throws SiteRefusal, LedgerException, IOException, WalletException {
+    try (wallet) {
+      WalletSynchronizer synchronizer =
+          new WalletSynchronizer(wallet, key, calls, actions::nowMillis, mayHaveLostOrder);
+      HeldAccount account =
+          new HeldAccount(name, key, wallet, calls, token, synchronizer, bookkeeper);
+      account.synchronize();
+      return work.run(account);
     }
   }
 
@@ -141,7 +198,7 @@ public final class HeldAccounts {
             + (cause.reason() == WalletException.Reason.BUSY
                 ? ""
                 : ". If the wallet of a held account is damaged, move it and its .history file"
-                    + " elsewhere; the gateway rebuilds both from the authorities"));
+                    + " elsewhere, or delete a card's row; the gateway rebuilds it from the authorities"));
   }
 
   private @Nullable Intent intent(String name) throws LedgerException {

@@ -1,7 +1,6 @@
 package io.meshpay.gateway.held;
 
 import io.meshpay.client.flow.QueryOutcome;
-import io.meshpay.client.session.ClientCalls;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.protocol.file.FailureText;
@@ -29,15 +28,13 @@ final class HeldRecovery implements AutoCloseable {
   private final HeldKeys keys;
   private final ActionLog actions;
   private final HeldAccounts accounts;
-  private final ClientCalls calls;
   private final CountDownLatch closed = new CountDownLatch(1);
   private final Thread thread = Thread.ofPlatform().daemon().name("held").unstarted(this::run);
 
-  HeldRecovery(HeldKeys keys, ActionLog actions, HeldAccounts accounts, ClientCalls calls) {
+  HeldRecovery(HeldKeys keys, ActionLog actions, HeldAccounts accounts) {
     this.keys = keys;
     this.actions = actions;
     this.accounts = accounts;
-    this.calls = calls;
   }
 
   void restore() throws LedgerException, IOException {
@@ -71,9 +68,7 @@ final class HeldRecovery implements AutoCloseable {
   }
 
   private boolean isInUse(String stallId) throws IOException {
-    if (!(calls.query(keys.stallAccount(stallId)) instanceof QueryOutcome.Answered state)) {
-      throw WalletSynchronizer.noQuorum();
-    }
+    QueryOutcome.Answered state = accounts.query(keys.stallAccount(stallId));
     return state.nextSequenceNumber() > 0 || !state.balances().isEmpty();
   }
 

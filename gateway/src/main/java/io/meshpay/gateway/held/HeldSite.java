@@ -41,8 +41,8 @@ public final class HeldSite implements AutoCloseable {
     this.actions = actions;
     this.accounts = accounts;
     feeAccount = files.keys().feeAccount();
-    recovery = new HeldRecovery(files.keys(), actions, accounts, calls);
     baskets = new BasketIndex(ledger);
+    recovery = new HeldRecovery(files.keys(), actions, accounts);
   }
 
   /**

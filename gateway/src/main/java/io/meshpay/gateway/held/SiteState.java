@@ -15,19 +15,21 @@ import org.jspecify.annotations.Nullable;
  * @param isRestoreUnconfirmed whether changes may have been lost in a restore, and no organiser has
  *     checked the tills and payees since
  * @param lastAddedNumber the highest {@linkplain HeldStall#addedId number} that a stall may have
+ * @param restores how often the ledger has been restored, or found to be rolled back
  */
 public record SiteState(
     List<HeldStall> stalls,
     boolean hasSalesEnded,
     boolean isRestoreUnconfirmed,
-    int lastAddedNumber) {
+    int lastAddedNumber,
+    int restores) {
   /**
    * A restore skips this many numbers. A lost stall that has not sold yet leaves no trace on the
    * mesh, but its sticker exists, so no other stall may get its account.
    */
   static final int NUMBERS_SKIPPED = 25;
 
-  static final SiteState EMPTY = new SiteState(List.of(), false, false, 0);
+  static final SiteState EMPTY = new SiteState(List.of(), false, false, 0, 0);
 
   /** A terminal together with its stall. */
   public record Till(HeldStall stall, Terminal terminal) {
@@ -46,6 +48,7 @@ public record SiteState(
     boolean ended = hasSalesEnded;
     boolean unconfirmed = isRestoreUnconfirmed;
     int lastNumber = lastAddedNumber;
+    int restored = restores;
     for (SiteAction each : actions) {
       if (!each.stallJson().isEmpty() && !each.stallId().startsWith(HeldCard.SUBJECT_PREFIX)) {
         byId.put(each.stallId(), HeldJson.MAPPER.readValue(each.stallJson(), HeldStall.class));
@@ -57,12 +60,13 @@ public record SiteState(
         case SiteAction.CONFIRM_RESTORE -> unconfirmed = false;
         case SiteAction.RESTORE -> {
           unconfirmed = true;
+          restored++;
           lastNumber += NUMBERS_SKIPPED;
         }
         default -> {}
       }
     }
-    return new SiteState(List.copyOf(byId.values()), ended, unconfirmed, lastNumber);
+    return new SiteState(List.copyOf(byId.values()), ended, unconfirmed, lastNumber, restored);
   }
 
   /** Refuses with {@code RESTORE_UNCONFIRMED} until an organiser has confirmed the last restore. */

@@ -55,6 +55,16 @@ record WalletSynchronizer(
    */
   QueryOutcome.Answered run() throws IOException, WalletException {
     WalletSession session = session(UUID::randomUUID);
+    if (hasNothingToFinish()) {
+      // The usual case takes one query.
+      wallet.checkLedger(calls.committee());
+      if (!(session.query() instanceof QueryOutcome.Answered state)) {
+        throw noQuorum();
+      }
+      if (state.pendingOrders().isEmpty() && !state.isFrozen() && isComplete(session, state)) {
+        return state;
+      }
+    }
     String obstacle = "the authorities disagree about it, or no longer have its history";
     for (int step = 0; step < STEPS_MAX; step++) {
       switch (session.resume()) {
@@ -65,16 +75,32 @@ record WalletSynchronizer(
           if (session.isUnchecked() || !(session.query() instanceof QueryOutcome.Answered state)) {
             throw noQuorum();
           }
-          if (state.nextSequenceNumber() == wallet.nextSequenceNumber()
-              && !endWithdrawal(session)
-              && !adoptLostOrder()) {
-            requireWholeHistory(session);
+          if (isComplete(session, state)) {
             return state;
           }
         }
       }
     }
     throw new IOException("the held account cannot pay at the moment: " + obstacle);
+  }
+
+  boolean hasNothingToFinish() {
+    return wallet.pendingOrder() == null
+        && wallet.unconfirmedFrom() == null
+        && wallet.openWithdrawal() == null
+        && wallet.view().thaw() == null;
+  }
+
+  /** Returns false if the wallet differs from the state, or had something left to do. */
+  private boolean isComplete(WalletSession session, QueryOutcome.Answered state)
+      throws IOException, WalletException {
+    if (state.nextSequenceNumber() != wallet.nextSequenceNumber()
+        || endWithdrawal(session)
+        || adoptLostOrder()) {
+      return false;
+    }
+    requireWholeHistory(session);
+    return true;
   }
 
   /** Tries to remove the cause of a refusal, and returns its description. */

@@ -96,6 +96,7 @@ public final class HttpApi implements AutoCloseable {
   private final Bulkhead reads = Bulkhead.ofLedger();
   private final Bulkhead writes = Bulkhead.ofLedger();
   private final Bulkhead tills;
+  private final Bulkhead desk;
   private final Bulkhead console;
 
   /**
@@ -120,6 +121,7 @@ public final class HttpApi implements AutoCloseable {
             "withdrawals", new WithdrawalResource(ledger.withdrawals(), committee, worker));
     this.tokens = tokens;
     tills = Bulkhead.ofSite(vertx, "tills");
+    desk = Bulkhead.ofSite(vertx, "desk");
     console = Bulkhead.ofSite(vertx, "console");
   }
 
@@ -207,7 +209,7 @@ public final class HttpApi implements AutoCloseable {
           ApiResponse.error(
               ApiResponse.NOT_FOUND,
               "unknown path: expected /credits, /withdrawals, /status, /metrics, /ready"
-                  + " or /health, or with [site] in gateway.toml, POST /till/NAME or /console/NAME"));
+                  + " or /health, or with [site] in gateway.toml, POST /till/NAME, /desk/NAME or /console/NAME"));
     } else if (isPost) {
       readBody(request, body -> resource.post(rest, body));
     } else if (rest.isEmpty()) {
@@ -322,6 +324,9 @@ public final class HttpApi implements AutoCloseable {
   private Bulkhead bulkheadOf(HttpServerRequest request) {
     if (request.path().startsWith(TILL_PATHS)) {
       return tills;
+    }
+    if (request.path().startsWith("/desk/")) {
+      return desk;
     }
     // The desk reads a balance before each top-up, so that must not wait for a report.
     if (scopeNeededFor(request.path()) == ApiScope.CONSOLE) {

@@ -9,6 +9,7 @@ import io.meshpay.client.net.CommitteeClient;
 import io.meshpay.client.net.NoTransportException;
 import io.meshpay.client.session.ClientCalls;
 import io.meshpay.gateway.aid.AidOperations;
+import io.meshpay.gateway.card.CardOperations;
 import io.meshpay.gateway.config.GatewayConfig.Http;
 import io.meshpay.gateway.deposit.DepositProcessor;
 import io.meshpay.gateway.deposit.IssuerAccount;
@@ -245,6 +246,8 @@ public final class RunningGateway implements AutoCloseable {
             System::currentTimeMillis);
     shutdown.add("held accounts", _ -> held.close());
     held.serve(operations, dependencies.key());
+    CardOperations.register(
+        operations, held, ledger.transactions(), calls(client), System::currentTimeMillis);
     SalesSubsystem sales =
         SalesSubsystem.start(held.forSales(), ledger, client, System::currentTimeMillis);
     shutdown.add("sales", _ -> sales.close());

@@ -13,6 +13,11 @@ public final class SiteOperations {
     return add("/till/" + name, operation);
   }
 
+  /** Serves an operation at {@code /desk/NAME}. The web node has authenticated the cashier. */
+  public SiteOperations desk(String name, SiteOperation operation) {
+    return add("/desk/" + name, operation);
+  }
+
   /** Serves an operation at {@code /console/NAME}. The web node has authenticated the caller. */
   public SiteOperations console(String name, SiteOperation operation) {
     return add("/console/" + name, operation);

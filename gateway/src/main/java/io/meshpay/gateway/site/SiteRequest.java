@@ -1,6 +1,11 @@
 package io.meshpay.gateway.site;
 
+import io.meshpay.protocol.address.Address;
+import io.meshpay.protocol.address.InvalidAddressException;
+import io.meshpay.protocol.value.PublicKey;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.UUID;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -9,10 +14,13 @@ import tools.jackson.databind.node.ObjectNode;
  * A call of a site operation. The accessors throw {@link IllegalArgumentException} for a field that
  * is missing or malformed.
  *
- * @param caller a till's login code, or the name of the organiser; empty if none was given
+ * @param caller a till's login code, or the name of the organiser or cashier; empty if none was
+ *     given
  */
 public record SiteRequest(String caller, ObjectNode body) {
   private static final Pattern KEY = Pattern.compile("[0-9a-f]{32}");
+  private static final Pattern ORDER_ID =
+      Pattern.compile("[0-9a-f]{8}(-?[0-9a-f]{4}){4}[0-9a-f]{8}");
   private static final Pattern UNITS = Pattern.compile("0|[1-9][0-9]{0,17}");
 
   /** Returns whether the field is present and not null. */
@@ -28,6 +36,25 @@ public record SiteRequest(String caller, ObjectNode body) {
     return value.asString();
   }
 
+  public String textOrEmpty(String field) {
+    return has(field) ? text(field) : "";
+  }
+
+  public PublicKey address(String field) {
+    try {
+      return Address.parse(text(field));
+    } catch (InvalidAddressException e) {
+      throw new IllegalArgumentException(field + " must be an address: " + e.getMessage(), e);
+    }
+  }
+
+  /** Returns the id of an order, which is given with or without hyphens. */
+  public UUID orderId(String field) {
+    String hex = matching(field, ORDER_ID, "a UUID in lower case").replace("-", "");
+    return new UUID(
+        HexFormat.fromHexDigitsToLong(hex, 0, 16), HexFormat.fromHexDigitsToLong(hex, 16, 32));
+  }
+
   /** Returns the idempotency key. */
   public String key() {
     return matching("key", KEY, "32 lower-case hexadecimal digits");
@@ -36,6 +63,15 @@ public record SiteRequest(String caller, ObjectNode body) {
   /** Returns an amount in the token's smallest unit. It may be zero. */
   public long units(String field) {
     return Long.parseLong(matching(field, UNITS, "a decimal string of at most 18 digits"));
+  }
+
+  /** Like {@link #units}, for an amount that is paid. */
+  public long positiveUnits(String field) {
+    long units = units(field);
+    if (units == 0) {
+      throw new IllegalArgumentException(field + " must be greater than zero");
+    }
+    return units;
   }
 
   /** Returns a JSON integer from {@code low} to {@code high}. */
