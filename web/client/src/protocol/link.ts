@@ -26,7 +26,7 @@ export type CardLink = Readonly<{ kind: 'card'; digits: string; serial: string }
 export type Code = Link | CardLink | Readonly<{ kind: 'order'; order: TransferOrder }>;
 
 const CHARACTERS_MAX = 2_300;
-const CARD_DIGITS = 42;
+const CARD_DIGITS = 44;
 const SERIAL_DIGITS = 12;
 const READ_KEY_FIELD = '&read=';
 const LOGIN_CODE = /^[\w.~-]{1,256}$/;

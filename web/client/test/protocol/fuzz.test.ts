@@ -152,9 +152,9 @@ describe(`MESHPAY_SEED=${seed}`, () => {
   });
 
   test('card', () => {
-    const digits = '1234567'.repeat(6);
+    const digits = '12345671234'.repeat(4);
     const link = formatLink('https://pay.example.org', { kind: 'card', digits });
-    const card = { kind: 'card', digits, serial: '123456712345' };
+    const card = { kind: 'card', digits, serial: '123456712341' };
     expect([link, digits].map((text) => parseCode(text, committee))).toEqual([card, card]);
     expect(() => parseLink(link, committee)).toThrow(InputError);
     fuzzText(link, (text) => parseCode(text, committee), formatCode);
