@@ -40,8 +40,8 @@ const REFRESH_DELAY_MILLIS = 150;
 export class Account {
   readonly address: string;
   protected readonly context: Context;
+  protected readonly cache: StateCache;
   private readonly listeners = new Set<(event: AccountEvent) => void>();
-  private readonly cache: StateCache;
   private readonly read: () => Promise<AccountState>;
   private readonly sync: () => Promise<SyncResult>;
 
@@ -64,8 +64,9 @@ export class Account {
     });
     this.sync = coalesced(async () => {
       const result = await history.run();
-      this.emit({ type: 'state', ...result });
+      // First, because a listener may ask what can be spent offline.
       await this.cache.save(result.state);
+      this.emit({ type: 'state', ...result });
       return result;
     });
   }

@@ -30,6 +30,7 @@ import type { HistoryEntry, OrderSummary } from './types.js';
 const TRANSFER_ORDER_BYTES = 172;
 const RECORDED_TIME_BYTES = 8;
 const THAW_KEY = 'thaw';
+const SHOWN_PREFIX = 'shown-';
 
 /** A final order, with its own certificate or that of the thaw that paid it. */
 export interface Payment {
@@ -125,12 +126,52 @@ export class Ledger {
     return decodeOrder(bytes.length === TRANSFER_ORDER_BYTES ? 'transfer' : 'withdrawal', bytes);
   }
 
-  /** Returns the stored order whose sequence number has no certificate yet. */
+  /**
+   * Keeps a copy of a stored order that a payee may have scanned. A store returns only its last
+   * order, so call this before adding a successor to an order without a certificate.
+   */
+  markShown(order: Order): Promise<void> {
+    return this.put('state', SHOWN_PREFIX + String(order.sequenceNumber), order.bytes);
+  }
+
+  async isShown(order: Order): Promise<boolean> {
+    return (await this.get('state', SHOWN_PREFIX + String(order.sequenceNumber))) !== undefined;
+  }
+
+  markCancelled(order: Order): Promise<void> {
+    return this.put('cancellations', toHex(order.digest));
+  }
+
+  async isCancelled(order: Order): Promise<boolean> {
+    return (await this.get('cancellations', toHex(order.digest))) !== undefined;
+  }
+
+  /** Returns the shown orders and the last order, oldest first. */
+  async storedOrders(): Promise<Order[]> {
+    const last = await this.lastOrder();
+    if (last === undefined) return [];
+    const earlier = [...(await this.list('state'))]
+      .filter(([key]) => key.startsWith(SHOWN_PREFIX))
+      .map(([, bytes]) => decodeOrder('transfer', bytes))
+      .filter(({ sequenceNumber }) => sequenceNumber < last.sequenceNumber)
+      .sort((a, b) => Number(a.sequenceNumber - b.sequenceNumber));
+    return [...earlier, last];
+  }
+
+  /**
+   * Returns the stored orders whose sequence numbers have no certificate yet, oldest first. Only
+   * signing without a connection leaves more than one.
+   */
+  async uncertifiedOrders(): Promise<Order[]> {
+    const [orders] = await Promise.all([this.storedOrders(), this.load()]);
+    if ((orders.at(-1)?.sequenceNumber ?? 0n) > this.nextSequenceNumber) await this.reload();
+    const certificates = await Promise.all(orders.map((each) => this.loadSent(each.sequenceNumber)));
+    return orders.filter((_, index) => certificates[index] === undefined);
+  }
+
+  /** Returns the order to complete first. */
   async uncertifiedOrder(): Promise<Order | undefined> {
-    const [order] = await Promise.all([this.lastOrder(), this.load()]);
-    if (order === undefined) return undefined;
-    if (order.sequenceNumber > this.nextSequenceNumber) await this.reload();
-    return (await this.loadSent(order.sequenceNumber)) ? undefined : order;
+    return (await this.uncertifiedOrders())[0];
   }
 
   /** Returns the thaw that the user has agreed to, until all of its steps are done. */

@@ -35,9 +35,10 @@ export function isToSelf(order: Order): boolean {
 /**
  * Gives up an order that authorities do not vote for, unless that could split the votes.
  *
+ * @param mayGiveUp the last check before the placeholder is signed
  * @returns whether its sequence number now has a certificate
  */
-export async function abandon(context: Context, key: SigningKey, order: Order): Promise<boolean> {
+export async function abandon(context: Context, key: SigningKey, order: Order, mayGiveUp = (): Promise<boolean> => Promise.resolve(true)): Promise<boolean> {
   const view = await readAccount(context, GRACE_MILLIS);
   if (view === undefined) return false;
   const free = authoritiesWith(
@@ -49,6 +50,7 @@ export async function abandon(context: Context, key: SigningKey, order: Order): 
   );
   return (
     context.isQuorum(free) &&
+    (await mayGiveUp()) &&
     (await collectVotes(context, signPlaceholder(context, key, order))) === 'decided'
   );
 }

@@ -1,4 +1,4 @@
-import type { RefusalCode, Refused } from './types.js';
+import type { OfflineRefused, RefusalCode, Refused } from './types.js';
 
 const MESSAGES: Readonly<Record<RefusalCode, string>> = {
   invalidAmount: 'invalid amount: expected 1 to 2^63-1 of the smallest unit of the token',
@@ -32,6 +32,17 @@ const MESSAGES: Readonly<Record<RefusalCode, string>> = {
   voucherEmpty: 'the voucher has no money: it has been used, or was never funded',
   busy: 'too many payments of this account are in progress, so nothing was signed: try again',
 };
+
+const OFFLINE_MESSAGES: Readonly<Record<OfflineRefused['code'], string>> = {
+  notSynced:
+    'this device lacks a verified state or an earlier payment, so nothing was signed: connect and sync the history first',
+  tooManyOrders:
+    'too many shown orders have no certificate yet, so nothing was signed: connect and resume them first',
+};
+
+export function refuseOffline(code: OfflineRefused['code']): OfflineRefused {
+  return { status: 'refused', code, message: OFFLINE_MESSAGES[code] };
+}
 
 export function refuse(code: RefusalCode, available?: bigint): Refused {
   const refused = { status: 'refused', code, message: MESSAGES[code] } as const;

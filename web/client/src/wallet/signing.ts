@@ -1,4 +1,4 @@
-// Rules 1, 2 and 5 of docs/protocol.md, section 12. This is the only place that releases an order.
+// Rules 1, 2 and 5 of docs/protocol.md, section 12. Only this file and offline.ts release an order.
 import { equalBytes, type Order } from '../protocol/index.js';
 import type { Context } from './context.js';
 import { confirm, confirmCredits } from './delivery.js';
@@ -53,15 +53,15 @@ export async function submitDraft(context: Context, draft: Draft): Promise<PayRe
 
   /** A refusal is true only if no order of the draft can still be certified. */
   const giveUp = async (refusal: Refused, obstacle?: Obstacle): Promise<PayResult> => {
-    const stored = await ledger.uncertifiedOrder();
+    const stored = await ledger.uncertifiedOrders();
     const undecided = released && !(await ledger.isDecided(released, obstacle === undefined));
-    const order = undecided ? released : stored;
+    const order = undecided ? released : stored.find((each) => draft.names(each));
     const earlier = await earlierResult();
     if (earlier !== undefined) return earlier;
     if (order !== undefined && draft.names(order) && matches(order)) {
       return { status: 'pending', order: ledger.summary(order), reason: 'noQuorum', ...obstacle };
     }
-    return stored && refusal.code === 'noQuorum' ? refuse('earlierOrderPending') : refusal;
+    return stored.length > 0 && refusal.code === 'noQuorum' ? refuse('earlierOrderPending') : refusal;
   };
 
   await ledger.load();
@@ -80,11 +80,7 @@ export async function submitDraft(context: Context, draft: Draft): Promise<PayRe
     const earlier = await earlierResult();
     if (earlier !== undefined) return earlier;
 
-    const { recipient } = draft;
-    const { gateways } = context.committee;
-    if (recipient && gateways.some(({ key, retired }) => retired && equalBytes(key, recipient))) {
-      return giveUp(refuse('payeeRevoked'));
-    }
+    if (isRevoked(context, draft)) return giveUp(refuse('payeeRevoked'));
     const verdict = await draft.check?.(view.state);
     if (verdict === 'reread') continue;
     if (verdict !== undefined) return giveUp(verdict);
@@ -117,6 +113,12 @@ async function paid(
   const confirmed = await confirm(context, certificate);
   if (!context.ledger.has(order)) return refuse('superseded');
   return { status: 'paid', payment: context.ledger.entry(order), confirmed, repeated };
+}
+
+export function isRevoked({ committee }: Context, { recipient }: Draft): boolean {
+  return committee.gateways.some(
+    ({ key, retired }) => retired && recipient !== undefined && equalBytes(key, recipient),
+  );
 }
 
 export function refusalFor({ reason }: Obstacle): Refused {

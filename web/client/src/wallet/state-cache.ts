@@ -17,8 +17,8 @@ interface StoredState {
 }
 
 /**
- * The last state that was read, for display only. Signing never uses it, because another device may
- * have signed since.
+ * The last state that was read, for display and for signing offline. With a connection, signing never
+ * uses it, because another device may have signed since.
  */
 export class StateCache {
   private saved: { content: string; atMicros: bigint } | undefined;
@@ -43,10 +43,15 @@ export class StateCache {
     }
   }
 
+  async clear(): Promise<void> {
+    this.saved = undefined;
+    await this.context.ledger.put('state', KEY);
+  }
+
   async load(): Promise<(KnownState & { readonly readMicros: bigint }) | undefined> {
     await this.context.follower.load();
     const bytes = await this.context.ledger.get('state', KEY);
-    if (bytes === undefined) return undefined;
+    if (!bytes?.length) return undefined;
     const stored = JSON.parse(new TextDecoder().decode(bytes)) as StoredState;
     return {
       status: 'known',

@@ -234,6 +234,36 @@ export type PayResult = Paid | Pending | Refused;
 export type WithdrawResult = Withdrawn | Pending | Refused;
 export type ResumeResult = Paid | Withdrawn | Pending | Refused;
 
+/** The order is signed and stored. It cannot be cancelled, and is not paid until it has a certificate. */
+export interface Shown {
+  readonly status: 'shown';
+  readonly order: OrderSummary;
+  /** The digits to show as a QR code. */
+  readonly code: string;
+}
+
+/** Nothing was signed, and the wallet must connect before it can sign offline. */
+export interface OfflineRefused {
+  readonly status: 'refused';
+  readonly code: 'notSynced' | 'tooManyOrders';
+  readonly message: string;
+}
+
+/** It is `pending` only if the user has tried to give the order up, so that it must not be shown. */
+export type OfflineResult = Shown | PayResult | OfflineRefused;
+
+/** What a wallet can do without a connection, according to the store alone. */
+export interface OfflineState {
+  /** The shown orders that have no certificate yet, oldest first. */
+  readonly shown: readonly OrderSummary[];
+  /** The transfers that a quorum has not been seen to execute, oldest first. A till may ask for them. */
+  readonly undelivered: readonly TransferOrder[];
+  /** By token id: the last verified balance minus everything signed since. */
+  readonly spendable: ReadonlyMap<number, bigint>;
+  /** Whether the store has a verified state and all earlier payments. */
+  readonly isSynced: boolean;
+}
+
 export type SweepResult =
   /**
    * One payment per token. `repeated` means that this wallet had already swept the voucher, and
@@ -275,7 +305,7 @@ export type UnfreezeResult =
 
 /** Unfinished work, according to the store alone. */
 export interface PendingWork {
-  /** The stored order that has no certificate yet. It blocks further payments. */
+  /** The oldest stored order that has no certificate yet. It blocks further payments online. */
   readonly order?: OrderSummary;
   /** The certified withdrawal that has not ended. */
   readonly withdrawal?: HistoryEntry;

@@ -47,9 +47,8 @@ export async function planUnfreeze(context: Context): Promise<UnfreezePlan | Ref
   const reported = [...conflicts.values()].flatMap((each) => each.orders);
   let orders = voted?.orders;
   if (orders === undefined) {
-    const stored = await ledger.uncertifiedOrder();
-
-    const all = distinct([...reported, ...view.pending, stored ?? []].flat().filter(isConflicting));
+    const stored = await ledger.uncertifiedOrders();
+    const all = distinct([...reported, ...view.pending, ...stored].filter(isConflicting));
     if (all.length < 2) return refuse('notFrozen');
     orders = all.filter((order) => order.kind === 'transfer');
     // Withdrawals that a committee change has carried over have no votes, and the thaw cancels them.

@@ -173,7 +173,7 @@ async function completeNext(context: Context): Promise<QuorumView | Obstacle | '
     const certificate = ledger.sent(next);
     return certificate === undefined || (await confirm(context, certificate)) ? 'again' : NO_QUORUM;
   }
-  // A wallet signs an order only after its predecessor is certified.
+  // A later order implies a predecessor, which only the authorities can supply.
   const signed = [stored, ...[...view.answers.values()].map((info) => info.pendingOrder)];
   if (signed.some((each) => each && each.sequenceNumber > next)) return fetchOne(next);
   return view.isSettled ? view : 'again';

@@ -14,6 +14,7 @@ import { Account } from './account.js';
 import { confirm } from './delivery.js';
 import { draftTransfer, draftWithdrawal, unlessInvalid } from './drafts.js';
 import { fetchSent } from './fetch.js';
+import { offlineState, signOffline } from './offline.js';
 import { abandon, isPlaceholder } from './placeholder.js';
 import { refuse } from './refusal.js';
 import { probeWithdrawals, settle } from './settlement.js';
@@ -24,6 +25,8 @@ import { coalesced, TaskQueue } from './task-queue.js';
 import type {
   ClientOptions,
   HistoryEntry,
+  OfflineResult,
+  OfflineState,
   PayResult,
   PendingWork,
   Refused,
@@ -75,6 +78,28 @@ export class Wallet extends Account {
   /** Pays a request at most once. */
   payRequest({ payee, token, amount, orderId, reference }: PaymentRequest): Promise<PayResult> {
     return this.pay({ to: payee, token, amount, id: orderId, reference });
+  }
+
+  /**
+   * Pays without a connection: returns a code, which the payee passes to `submitOrder`. The same id
+   * yields the same order. It does not wait for other calls, so it can overtake a `pay` of that id.
+   */
+  async payOffline(transfer: Transfer): Promise<OfflineResult> {
+    await this.context.follower.load();
+    const draft = draftTransfer(this.context.committee, this.key, transfer);
+    if ('status' in draft) return draft;
+    if (transfer.reference) await this.saveReference(draft.id, transfer.reference);
+    return signOffline(this.context, this.cache, draft);
+  }
+
+  /** Returns the shown orders and what `payOffline` can spend. */
+  offlineState(): Promise<OfflineState> {
+    return offlineState(this.context, this.cache);
+  }
+
+  /** Stops `payOffline` until the account is read again. Call it when a key returns to a store. */
+  forgetLastState(): Promise<void> {
+    return this.cache.clear();
   }
 
   /** Refunds a received payment. Each number pays once, and all together at most the payment. */
@@ -150,7 +175,7 @@ export class Wallet extends Account {
       order = await findOrder();
       if (order === undefined) return obstacle ? refusalFor(obstacle) : refuse('noWithdrawal');
     }
-    await ledger.put('cancellations', toHex(order.digest));
+    await ledger.markCancelled(order);
     // Otherwise a gateway that returns now would still get the request to pay out.
     for (const attempt of [...this.context.gatewayAttempts]) attempt.end();
     const obstacle = ledger.has(order) ? undefined : await this.completeOrders();
@@ -161,13 +186,20 @@ export class Wallet extends Account {
   /**
    * Gives up the pending order if a quorum has not voted for it, and returns whether it can now never
    * be paid. Ask the user first: errors are unsigned, so a relay that holds the order back can use
-   * this to freeze the account.
+   * this to freeze the account. A shown order is never given up.
    */
   async abandon(): Promise<boolean> {
     const { context } = this;
-    const order = await context.ledger.uncertifiedOrder();
-    if (order === undefined || !(await this.queue.run(() => abandon(context, this.key, order))))
-      return false;
+    const { ledger } = context;
+    const order = await ledger.uncertifiedOrder();
+    if (order === undefined || (await ledger.isShown(order))) return false;
+    const mayGiveUp = async (): Promise<boolean> => {
+      if (order.kind !== 'transfer') return true;
+      // Another tab may be about to show it; see `release` in offline.ts.
+      await ledger.markCancelled(order);
+      return !(await ledger.isShown(order));
+    };
+    if (!(await this.queue.run(() => abandon(context, this.key, order, mayGiveUp)))) return false;
     return (await this.outcomeOf(order, await this.completeOrders())).status === 'refused';
   }
 
@@ -193,13 +225,11 @@ export class Wallet extends Account {
     const order = await ledger.uncertifiedOrder();
     const open = ledger.openWithdrawal();
     const withdrawal = order?.kind === 'withdrawal' ? order : open?.order;
-    const cancellation =
-      withdrawal && (await ledger.get('cancellations', toHex(withdrawal.digest)));
     const sweeps = await unfinishedSweeps(this.context);
     return {
       order: order && ledger.summary(order),
       withdrawal: open && ledger.entry(open.order),
-      cancelling: cancellation !== undefined,
+      cancelling: withdrawal !== undefined && (await ledger.isCancelled(withdrawal)),
       sweeps: sweeps.map((sweep) => ledger.summary(sweep.order)),
       unfreezing: (await ledger.unfinishedThaw()) !== undefined,
     };
@@ -213,14 +243,13 @@ export class Wallet extends Account {
   private async resumeAll(): Promise<ResumeResult[]> {
     const { ledger } = this.context;
     await ledger.reload();
-    const stored = await ledger.uncertifiedOrder();
+    const orders = await ledger.uncertifiedOrders();
     const wasUnfreezing = (await ledger.unfinishedThaw()) !== undefined;
     const wasKnown = ledger.snapshot();
     const obstacle = await this.completeOrders();
     const last = await ledger.lastOrder();
-    const orders = stored ? [stored] : [];
     const isAdopted =
-      last && !wasKnown(last) && !(stored && equalBytes(stored.digest, last.digest));
+      last && !wasKnown(last) && !orders.some(({ digest }) => equalBytes(digest, last.digest));
     if (isAdopted) orders.push(last);
 
     const outcomes = await Promise.all(orders.map((order) => this.outcomeOf(order, obstacle)));
@@ -254,7 +283,7 @@ export class Wallet extends Account {
     const { ledger } = this.context;
     const order = reason === 'rejected' ? await ledger.uncertifiedOrder() : undefined;
     if (order?.kind !== 'withdrawal') return false;
-    const isCancelled = (await ledger.get('cancellations', toHex(order.digest))) !== undefined;
+    const isCancelled = await ledger.isCancelled(order);
     return (error === 'ACCOUNTS_FULL' || isCancelled) && abandon(this.context, this.key, order);
   }
 

@@ -36,8 +36,8 @@ export async function acceptFrom(
     return true;
   }
   // Otherwise a pending payment would block its wallet for good once few members have that history.
-  const own = await ledger.lastOrder();
-  if (own !== undefined && equalBytes(own.digest, order.digest)) {
+  const own = ledger.isSent(order) ? await ledger.storedOrders() : [];
+  if (own.some(({ digest }) => equalBytes(digest, order.digest))) {
     await ledger.record(certificate);
     return true;
   }
