@@ -78,6 +78,14 @@ export async function payLink(
   await goHome(page);
 }
 
+/** Confirms a request without a connection, and returns the order code, which stays on the screen. */
+export async function showOrderCode(page: Page, link: string): Promise<string> {
+  await preparePayment(page, link);
+  await payButton(page).click();
+  await expectScreen(page, 'Show this code at the till');
+  return shownCode(page, 'Payment code');
+}
+
 /** Leaves the current screen by its "Done" or "Back" button. */
 export async function goHome(page: Page): Promise<void> {
   await button(page, /^(Done|Back)$/)

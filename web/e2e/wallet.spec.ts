@@ -17,6 +17,8 @@ import {
   payLink,
   prepareCashWithdrawal,
   preparePayment,
+  showOrderCode,
+  shownCode,
   walletCode,
   withdrawCash,
 } from './wallet-page.js';
@@ -143,6 +145,80 @@ test('a link survives onboarding, and the top-up code needs a backup', async ({ 
   await page.reload();
   await button(page, 'Backup').click();
   expect(await recoveryWords(page)).toEqual(words);
+});
+
+test('a new visitor pays after four taps, or five with a voucher @https', async ({
+  newPhone,
+  site,
+}) => {
+  const voucher = newAccount();
+  await site.fund(voucher.address, '5.00');
+  for (const hasVoucher of [false, true]) {
+    const page = await newPhone();
+    await page.goto('/');
+    await Promise.all([page.waitForEvent('download'), button(page, 'Create wallet').click()]);
+    await expect(page.locator('[data-text*="meshpay:"]')).toHaveCount(0);
+    await button(page, 'I have saved it').click();
+    const [, address = ''] = (await shownCode(page, 'Your wallet’s code')).split('#meshpay:');
+    if (hasVoucher) {
+      await button(page, 'Redeem a voucher').click();
+      await openLink(page, formatLink(site.url, { kind: 'voucher', seed: voucher.key.seed }));
+      await expectScreen(page, 'Voucher redeemed');
+    } else {
+      await site.fund(address, '5.00');
+    }
+    await button(page, 'Scan to pay').click();
+    await preparePayment(page, requestFor(site, newAccount(), '2.00'));
+    await payButton(page).click();
+    await expectScreen(page, 'Paid');
+  }
+});
+
+test('the wallet shows codes while the node is silent or away, and catches up @https', async ({
+  page,
+  site,
+}) => {
+  const frames = new FrameLog();
+  await frames.intercept(page.context());
+  const payer = await openFundedWallet(page, site, '20.00');
+  const stall = newAccount();
+  await page.waitForFunction(() => navigator.serviceWorker.controller);
+  frames.loses = () => true;
+  const request = requestFor(site, stall, '4.50', '2× Beer · Cola');
+  const first = await showOrderCode(page, request);
+
+  let isAway = true;
+  await page.context().setOffline(true);
+  await page.context().routeWebSocket(/\/relay$/, (socket) => {
+    if (isAway) void socket.close();
+    else socket.connectToServer();
+  });
+  await page.reload();
+  await expect(page.getByText('Offline', { exact: true })).toBeVisible();
+  await preparePayment(page, requestFor(site, stall, '3.00', '1× Tea · 1× Cake'));
+  await expect(page.getByRole('list', { name: 'Items' }).getByRole('listitem')).toHaveCount(2);
+  await expect(page.getByText('Confirming is final')).toBeVisible();
+  await payButton(page).click();
+  await expectUsableScreen(page, 'Show this code at the till');
+  await button(page, 'Show earlier codes').click();
+  await expectScreen(page, 'Earlier code 1 of 1');
+  expect(await shownCode(page, 'Payment code')).toBe(first);
+  await openLink(page, request);
+  await expectScreen(page, 'Show this code at the till');
+  expect(await shownCode(page, 'Payment code')).toBe(first);
+  await openLink(page, `meshpay:${stall.address}`);
+  await expect(page.getByText('you cannot pay this code')).toBeVisible();
+  await goHome(page);
+  const shown = page.getByRole('region', { name: 'Shown at a till' });
+  await expect(shown.getByRole('listitem')).toHaveCount(2);
+  await expect(page.getByRole('region', { name: /^Last known balance/ })).toContainText('12.50');
+  await expectAccount(site, payer, { balance: '20.00', orders: 0 });
+
+  isAway = false;
+  await page.context().setOffline(false);
+  await expectAccount(site, payer, { balance: '12.50', orders: 2 });
+  await expect(shown).toBeHidden();
+  await expectBalance(page, '12.50');
 });
 
 test('codes that cannot be paid are explained and move no money', async ({ page, site }) => {

@@ -4,6 +4,7 @@ import {
   type Committee,
   equalBytes,
   formatAddress,
+  ordersOf,
   parseOrderId,
   type PaymentRequest,
   type ReadKey,
@@ -155,11 +156,13 @@ export class Account {
    */
   async acceptCertificate(certificate: AnyCertificate): Promise<HistoryEntry | undefined> {
     const { ledger } = this.context;
-    const { epoch, order } = certificate;
     await ledger.load();
-    if (order.kind === 'thaw' || !ledger.isReceived(order)) return undefined;
-    // Only the current authorities can vouch for a certificate of another epoch.
-    if (!(await ledger.accept(certificate)) && epoch !== this.committee.epoch) await this.sync();
+    const order = ordersOf(certificate).find((each) => ledger.isReceived(each));
+    if (order === undefined) return undefined;
+    // Only the current authorities can vouch for a thaw, or for a certificate of another epoch.
+    const needsSync =
+      certificate.order.kind === 'thaw' || certificate.epoch !== this.committee.epoch;
+    if (!(await ledger.accept(certificate)) && needsSync) await this.sync();
     return ledger.has(order) ? ledger.entry(order) : undefined;
   }
 

@@ -165,7 +165,9 @@ export class Ledger {
   async uncertifiedOrders(): Promise<Order[]> {
     const [orders] = await Promise.all([this.storedOrders(), this.load()]);
     if ((orders.at(-1)?.sequenceNumber ?? 0n) > this.nextSequenceNumber) await this.reload();
-    const certificates = await Promise.all(orders.map((each) => this.loadSent(each.sequenceNumber)));
+    const certificates = await Promise.all(
+      orders.map((each) => this.loadSent(each.sequenceNumber)),
+    );
     return orders.filter((_, index) => certificates[index] === undefined);
   }
 

@@ -38,7 +38,12 @@ export function isToSelf(order: Order): boolean {
  * @param mayGiveUp the last check before the placeholder is signed
  * @returns whether its sequence number now has a certificate
  */
-export async function abandon(context: Context, key: SigningKey, order: Order, mayGiveUp = (): Promise<boolean> => Promise.resolve(true)): Promise<boolean> {
+export async function abandon(
+  context: Context,
+  key: SigningKey,
+  order: Order,
+  mayGiveUp = (): Promise<boolean> => Promise.resolve(true),
+): Promise<boolean> {
   const view = await readAccount(context, GRACE_MILLIS);
   if (view === undefined) return false;
   const free = authoritiesWith(

@@ -61,7 +61,9 @@ export async function submitDraft(context: Context, draft: Draft): Promise<PayRe
     if (order !== undefined && draft.names(order) && matches(order)) {
       return { status: 'pending', order: ledger.summary(order), reason: 'noQuorum', ...obstacle };
     }
-    return stored.length > 0 && refusal.code === 'noQuorum' ? refuse('earlierOrderPending') : refusal;
+    return stored.length > 0 && refusal.code === 'noQuorum'
+      ? refuse('earlierOrderPending')
+      : refusal;
   };
 
   await ledger.load();

@@ -35,6 +35,9 @@ export class StateCache {
     const { saved } = this;
     if (saved?.content === content && atMicros - saved.atMicros < REWRITE_INTERVAL_MICROS) return;
     const stored: StoredState = { ...fields, readMicros: String(atMicros) };
+    // A slow read, or one of lagging authorities, must not replace a later state.
+    const previous = await this.load().catch(() => undefined);
+    if (previous && previous.nextSequenceNumber > nextSequenceNumber) return;
     try {
       await this.context.ledger.put('state', KEY, utf8ToBytes(JSON.stringify(stored)));
       this.saved = { content, atMicros };

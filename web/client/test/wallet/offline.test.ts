@@ -160,8 +160,9 @@ test.each(Array.from({ length: RUNS }, (_, run) => FIRST_SEED + run))(
       }
       const transfer = pick(sales.slice(-2));
       const isOnline = world.below(5) === 0;
-      const result = await (isOnline ? tab.wallet.pay(transfer) : tab.wallet.payOffline(transfer))
-        .catch((error: unknown) => void expect(String(error)).toContain('killed'));
+      const result = await (
+        isOnline ? tab.wallet.pay(transfer) : tab.wallet.payOffline(transfer)
+      ).catch((error: unknown) => void expect(String(error)).toContain('killed'));
       if (result?.status === 'shown') shown.push(orderIn(world, result));
       tab.kill();
     };

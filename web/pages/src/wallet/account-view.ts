@@ -23,11 +23,11 @@ export function holdings({ state }: AccountView): Holding[] {
 }
 
 /** Returns how much of a token the wallet can spend, but only if that is current. */
-export function currentBalance(
-  { state, freshness }: AccountView,
-  token: Token,
-): bigint | undefined {
-  if (freshness !== 'current') return undefined;
+export function currentBalance(view: AccountView, token: Token): bigint | undefined {
+  return view.freshness === 'current' ? lastBalance(view, token) : undefined;
+}
+
+export function lastBalance({ state }: AccountView, token: Token): bigint | undefined {
   return state?.balances.find((each) => each.token.id === token.id)?.spendable;
 }
 

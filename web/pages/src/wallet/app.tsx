@@ -60,7 +60,9 @@ function Screens(props: {
     const next = routeOfLink(link, committee, signingKey.publicKey);
     const isBackup =
       next.screen === 'voucher' && backup && equalBytes(backup, next.voucher.publicKey);
-    navigate(isBackup ? { ...next, isBackup } : next);
+    // A user who has chosen to redeem a voucher need not confirm it again.
+    const isConfirmed = route.screen === 'scan' && route.isForVoucher;
+    navigate(next.screen === 'voucher' ? { ...next, isBackup, isConfirmed } : next);
   }, [link]);
 
   return (
@@ -106,9 +108,7 @@ function RoutedScreen(props: ScreenProps & { route: Route; visit: number }): VNo
         />
       );
     case 'voucher':
-      return (
-        <VoucherScreen key={visit} {...common} voucher={route.voucher} isBackup={route.isBackup} />
-      );
+      return <VoucherScreen key={visit} {...common} {...route} />;
     case 'unfreeze':
       return <LazyUnfreezeScreen key={visit} {...common} />;
     case 'remove':

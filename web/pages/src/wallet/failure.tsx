@@ -1,9 +1,9 @@
-import type { RefusalCode } from '@meshpay/client';
+import type { OfflineRefused, RefusalCode } from '@meshpay/client';
 import type { VNode } from 'preact';
 import { Notice, defineText, useSite } from '../common/index.js';
 
 /** A refusal moved no money. After a storage failure, the outcome is unknown. */
-export type Failure = RefusalCode | 'storage';
+export type Failure = RefusalCode | OfflineRefused['code'] | 'storage';
 
 const useText = defineText(
   'failure',
@@ -30,6 +30,10 @@ const useText = defineText(
     dropped:
       'The payment network did not accept this, so it was dropped. You can pay as usual. Ask at the desk before you try it again.',
     voucherEmpty: 'This voucher is empty: it has been redeemed, or was never loaded.',
+    notSynced:
+      'The wallet must be on the site’s Wi-Fi once before it can pay without a connection.',
+    tooManyOrders:
+      'You have paid many times without a connection. Join the site’s Wi-Fi for a moment, and try again.',
     busy: 'The wallet is busy with other payments. Try again.',
   },
   {
@@ -60,6 +64,10 @@ const useText = defineText(
     dropped:
       'Das Zahlungsnetz hat den Vorgang nicht angenommen, daher wurde er verworfen. Sie können wie gewohnt zahlen. Fragen Sie vor einem neuen Versuch am Schalter.',
     voucherEmpty: 'Dieser Gutschein ist leer: Er wurde eingelöst oder nie aufgeladen.',
+    notSynced:
+      'Das Wallet muss einmal im WLAN vor Ort gewesen sein, bevor es ohne Verbindung zahlen kann.',
+    tooManyOrders:
+      'Sie haben oft ohne Verbindung gezahlt. Gehen Sie kurz ins WLAN vor Ort und versuchen Sie es erneut.',
     busy: 'Das Wallet ist mit anderen Zahlungen beschäftigt. Versuchen Sie es erneut.',
   },
 );
@@ -78,6 +86,10 @@ export function FailureNotice({ failure }: { failure: Failure | undefined }): VN
 }
 
 /** Explains a lasting condition of the wallet, rather than the result of an action. */
-export function ConditionNotice({ failure }: { failure: 'frozen' | 'voucherEmpty' }): VNode {
+export function ConditionNotice({
+  failure,
+}: {
+  failure: 'frozen' | 'voucherEmpty' | 'notSynced';
+}): VNode {
   return <Notice kind="error">{useText()[failure]}</Notice>;
 }

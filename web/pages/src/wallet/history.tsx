@@ -32,6 +32,7 @@ const useText = defineText(
     from: (name: string) => `From ${name}`,
     refund: (name: string) => `Refund from ${name}`,
     pending: 'Pending',
+    shown: 'Shown',
     uncollected: 'To collect',
     voided: 'Cancelled',
   },
@@ -47,6 +48,7 @@ const useText = defineText(
     from: (name) => `Von ${name}`,
     refund: (name) => `Erstattung von ${name}`,
     pending: 'Ausstehend',
+    shown: 'Gezeigt',
     uncollected: 'Abzuholen',
     voided: 'Storniert',
   },
@@ -78,12 +80,15 @@ export function HistoryScreen({ view, navigate }: ScreenProps): VNode {
 export function OrderList(props: {
   orders: readonly ListedOrder[];
   uncollected?: readonly ListedOrder[];
+  /** Whether the orders were shown as codes. */
+  isShown?: boolean;
   onOpen: (orderKey: string) => void;
 }): VNode | null {
   const t = useText();
   const format = useFormat();
   const titleOf = useOrderTitle();
   if (props.orders.length === 0) return null;
+  const waiting = props.isShown ? t.shown : t.pending;
   return (
     <List>
       {props.orders.map((order) => {
@@ -95,7 +100,7 @@ export function OrderList(props: {
         const detail = (
           <>
             {order.reference !== '' && <bdi class="row-reference">{order.reference}</bdi>}{' '}
-            {(isPending || isVoided) && <strong>{isPending ? t.pending : t.voided} · </strong>}
+            {(isPending || isVoided) && <strong>{isPending ? waiting : t.voided} · </strong>}
             {isUncollected && <strong>{t.uncollected} · </strong>}
             {isToday ? format.time(millis) : format.dateTime(millis)}
           </>

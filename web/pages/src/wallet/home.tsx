@@ -16,7 +16,9 @@ import { FrozenNotice } from './frozen.js';
 import { OrderList } from './history.js';
 import type { ScreenProps } from './navigation.js';
 import { PrivacyNote } from './privacy.js';
+import { TopUpCode } from './receive.js';
 import { useEnding } from './sales-ended.js';
+import { ShownList } from './shown.js';
 
 const RECENT_ENTRIES = 3;
 
@@ -34,6 +36,8 @@ const useText = defineText(
     pendingHint: 'Do not pay again. The wallet finishes this when the network answers.',
     undelivered: 'Your last payment has not reached the payee yet. Keep this page open.',
     pay: 'Scan to pay',
+    payOffline: 'You can still pay at a till, even without a connection.',
+    voucher: 'Redeem a voucher',
     scan: 'Scan a voucher or code',
     receive: 'Top up or receive',
     recent: 'Latest payments',
@@ -46,7 +50,7 @@ const useText = defineText(
       'If you have not collected this money yet, tap it to show your pickup code at the desk.',
     uncollectedAfterHint:
       'If you did not collect this money, contact the organiser. Tap it for the code that they will ask for.',
-    leaving: 'Withdraw what is left before you leave. The wallet works only on the site’s Wi-Fi.',
+    leaving: 'Withdraw what is left before you leave. That works only on the site’s Wi-Fi.',
   },
   {
     title: 'Wallet',
@@ -61,6 +65,8 @@ const useText = defineText(
       'Zahlen Sie nicht noch einmal. Das Wallet schließt den Vorgang ab, sobald das Netz antwortet.',
     undelivered: 'Ihre letzte Zahlung ist noch nicht beim Empfänger. Lassen Sie die Seite offen.',
     pay: 'Scannen und zahlen',
+    payOffline: 'An einer Kasse können Sie auch ohne Verbindung zahlen.',
+    voucher: 'Gutschein einlösen',
     scan: 'Gutschein oder Code scannen',
     receive: 'Aufladen, empfangen',
     recent: 'Letzte Zahlungen',
@@ -73,8 +79,7 @@ const useText = defineText(
       'Wenn Sie dieses Geld noch nicht abgeholt haben, tippen Sie darauf und zeigen Sie den Abholcode am Schalter.',
     uncollectedAfterHint:
       'Wenn Sie dieses Geld nicht abgeholt haben, wenden Sie sich an den Veranstalter. Tippen Sie darauf, um den Code dafür zu sehen.',
-    leaving:
-      'Lassen Sie sich den Rest auszahlen, bevor Sie gehen. Das Wallet funktioniert nur im WLAN vor Ort.',
+    leaving: 'Lassen Sie sich den Rest auszahlen, bevor Sie gehen. Das geht nur im WLAN vor Ort.',
   },
 );
 
@@ -83,13 +88,17 @@ export function HomeScreen({ view, navigate }: ScreenProps): VNode {
   const { committee, refundsOnly } = useSite();
   const ending = useEnding();
   const hasGateway = committee.gateways.some(({ retired }) => !retired);
-  const { order, withdrawal, sweeps } = view.pending;
+  const { withdrawal, sweeps } = view.pending;
+  const isShown = view.offline.shown.some(({ key }) => key === view.pending.order?.key);
+  const order = isShown ? undefined : view.pending.order;
   const unfinished = [order ?? [], withdrawal ?? [], sweeps].flat();
   const recent = view.entries
     .filter(({ key }) => ![...unfinished, ...view.uncollected].some((each) => each.key === key))
     .slice(0, RECENT_ENTRIES);
   const open = (orderKey: string): void => navigate({ screen: 'order', orderKey, origin: 'home' });
   const isEmpty = view.state !== undefined && holdings(view).length === 0;
+  const needsTopUp = view.isNew && isEmpty && !ending;
+  const canPayOffline = view.freshness === 'stale' && view.offline.isSynced && !isEmpty && !ending;
   return (
     <Screen
       title={t.title}
@@ -102,14 +111,20 @@ export function HomeScreen({ view, navigate }: ScreenProps): VNode {
           <Button
             kind={isEmpty ? 'secondary' : 'primary'}
             icon="scan"
-            onClick={() => navigate({ screen: 'scan' })}
+            onClick={() => navigate({ screen: 'scan', isForVoucher: needsTopUp })}
           >
-            {t.pay}
+            {needsTopUp ? t.voucher : t.pay}
           </Button>
         )
       }
     >
       <Balance view={view} />
+      {canPayOffline && <p class="center">{t.payOffline}</p>}
+      {needsTopUp && (
+        <div class="stack">
+          <TopUpCode view={view} />
+        </div>
+      )}
       {view.storage === 'failed' && <Notice kind="error">{t.storage}</Notice>}
       {ending && (
         <Notice kind="warning">
@@ -124,6 +139,7 @@ export function HomeScreen({ view, navigate }: ScreenProps): VNode {
           <OrderList orders={unfinished} onOpen={open} />
         </section>
       )}
+      <ShownList view={view} onOpen={open} />
       {view.uncollected.length > 0 && (
         <section class="stack" aria-label={t.uncollected}>
           <h2 class="section-title">{t.uncollected}</h2>
@@ -133,7 +149,7 @@ export function HomeScreen({ view, navigate }: ScreenProps): VNode {
       )}
       {!refundsOnly && (
         <Button
-          kind={isEmpty && !ending ? 'primary' : 'secondary'}
+          kind={isEmpty && !ending && !needsTopUp ? 'primary' : 'secondary'}
           icon="plus"
           onClick={() => navigate({ screen: 'receive' })}
         >

@@ -1,10 +1,10 @@
 import {
+  type Code,
   type Committee,
   InputError,
-  type Link,
   SigningKey,
   equalBytes,
-  parseLink,
+  parseCode,
 } from '@meshpay/client';
 import { parseCorrection } from '../common/correction.js';
 import { HOME, type LinkProblem, type Route } from './navigation.js';
@@ -17,9 +17,9 @@ export function routeOfLink(text: string, committee: Committee, ownAccount: Uint
       ? { screen: 'correction', correction }
       : badLink('otherWallet');
   }
-  let link: Link;
+  let link: Code;
   try {
-    link = parseLink(text, committee);
+    link = parseCode(text, committee);
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
     return badLink(error.code === 'unknownToken' ? 'unknownToken' : 'unreadable');
@@ -39,8 +39,11 @@ export function routeOfLink(text: string, committee: Committee, ownAccount: Uint
     case 'watch':
     case 'login':
       return badLink('forStaff');
+    case 'order':
+      return badLink('forTill');
+    case 'card':
     case 'restore':
-      // The wallet gate has taken every recovery card.
+      // The page has taken every card, and the wallet gate every recovery card.
       return HOME;
   }
 }

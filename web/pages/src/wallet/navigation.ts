@@ -16,20 +16,22 @@ export interface Payment {
 }
 
 export type Route = Readonly<
-  | { screen: 'home' | 'scan' | 'receive' | 'history' | 'withdraw' | 'backup' | 'unfreeze' }
+  | { screen: 'home' | 'receive' | 'history' | 'withdraw' | 'backup' | 'unfreeze' }
   | { screen: 'remove' }
+  | { screen: 'scan'; isForVoucher?: boolean }
   | { screen: 'amount'; payee: Uint8Array }
   | { screen: 'confirm'; payment: Payment }
   | { screen: 'correction'; correction: Correction }
   | { screen: 'order'; orderKey: string; origin: OrderOrigin }
-  | { screen: 'voucher'; voucher: SigningKey; isBackup?: boolean }
+  | { screen: 'voucher'; voucher: SigningKey; isBackup?: boolean; isConfirmed?: boolean }
   | { screen: 'badLink'; problem: LinkProblem }
 >;
 
 /** How the user reached an order: by placing it, by placing it again, or from a list. */
 export type OrderOrigin = 'placed' | 'repeated' | 'home' | 'history';
 
-export type LinkProblem = 'unreadable' | 'unknownToken' | 'forStaff' | 'ownAddress' | 'otherWallet';
+export type LinkProblem =
+  'unreadable' | 'unknownToken' | 'forStaff' | 'forTill' | 'ownAddress' | 'otherWallet';
 
 export type Navigate = (route: Route) => void;
 

@@ -20,6 +20,7 @@ import { type Failure, FailureNotice } from './failure.js';
 import { FrozenNotice } from './frozen.js';
 import { type ListedOrder, orderMillis, useOrderTitle } from './history.js';
 import { HOME, type OrderOrigin, type ScreenProps } from './navigation.js';
+import { CodeScreen } from './shown.js';
 
 const useText = defineText(
   'order',
@@ -61,6 +62,9 @@ const useText = defineText(
     number: 'Payment number',
     payoutCode: 'Payout code',
     cancel: 'Cancel withdrawal',
+    showCode: 'Show the code at the till',
+    notShown:
+      'You tried to cancel this payment, so it has no code. Join the site’s Wi-Fi to finish it.',
     giveUp: 'Cancel payment',
     notGivenUp: 'The payment cannot be cancelled at the moment, and may still be made.',
     dropped: 'Cancelled',
@@ -105,6 +109,9 @@ const useText = defineText(
     number: 'Zahlungsnummer',
     payoutCode: 'Auszahlungscode',
     cancel: 'Auszahlung stornieren',
+    showCode: 'Code an der Kasse zeigen',
+    notShown:
+      'Sie wollten diese Zahlung abbrechen, daher hat sie keinen Code. Gehen Sie ins WLAN vor Ort, um sie abzuschließen.',
     giveUp: 'Zahlung abbrechen',
     notGivenUp: 'Die Zahlung lässt sich gerade nicht abbrechen und kann noch ausgeführt werden.',
     dropped: 'Abgebrochen',
@@ -155,14 +162,18 @@ function statusOf(
 export function OrderScreen(props: ScreenProps & { orderKey: string; origin: OrderOrigin }): VNode {
   const { view, navigate, orderKey } = props;
   const t = useText();
-  const { entries, pending } = view;
-  const order: ListedOrder | undefined = [...entries, pending.order, ...pending.sweeps].find(
-    (each) => each?.key === orderKey,
-  );
+  const { entries, pending, offline } = view;
+  const order: ListedOrder | undefined = [
+    ...entries,
+    ...offline.shown,
+    pending.order,
+    ...pending.sweeps,
+  ].find((each) => each?.key === orderKey);
   const [origin] = useState(order?.certificate ? props.origin : 'placed');
   const [wantsCancel, setWantsCancel] = useState(false);
   const [failure, setFailure] = useState<Failure>();
   const [isDropped, setDropped] = useState<boolean>();
+  const [codeRequest, setCodeRequest] = useState<'granted' | 'refused'>();
   const status = isDropped ? 'dropped' : statusOf(order, origin, pending.cancelling || wantsCancel);
   const icon = ICONS[status];
   const hints: Partial<Record<`${Status}Hint`, string>> = t;
@@ -182,10 +193,25 @@ export function OrderScreen(props: ScreenProps & { orderKey: string; origin: Ord
   const giveUp = async (): Promise<void> => {
     setDropped(await view.wallet.abandon().catch(() => false));
   };
+  const showCode = async ({ counterparty: to, token, amount, id }: ListedOrder): Promise<void> => {
+    const result = await view.run(view.wallet.payOffline({ to, token, amount, id }));
+    if (result === undefined) setFailure('storage');
+    else if (result.status === 'refused') setFailure(result.code);
+    else setCodeRequest(result.status === 'pending' ? 'refused' : 'granted');
+  };
   // Without its sign, the amount of a correction would read as the corrected top-up.
   const sign = status === 'corrected' ? -1n : 1n;
   const money = order && <Money amount={sign * order.amount} token={order.token} size="large" />;
   const close = (): void => navigate(props.origin === 'history' ? { screen: 'history' } : HOME);
+  // A certificate that the authorities lack is of no use to the till either.
+  const isUndelivered = view.undelivered?.key === orderKey;
+  const isShown =
+    status === 'pending'
+      ? offline.shown.some(({ key }) => key === orderKey)
+      : isUndelivered && codeRequest === 'granted';
+  if (order && isShown && !isFrozen)
+    return <CodeScreen view={view} order={order} onClose={close} />;
+  const isUnsent = status === 'pending' && order?.kind === 'sent' && !isFrozen;
   return (
     <Screen
       title={t[status]}
@@ -198,7 +224,7 @@ export function OrderScreen(props: ScreenProps & { orderKey: string; origin: Ord
               {t.cancel}
             </Button>
           )}
-          {status === 'pending' && order?.kind === 'sent' && !isFrozen && (
+          {isUnsent && (
             <Button kind="secondary" onClick={giveUp}>
               {t.giveUp}
             </Button>
@@ -222,7 +248,13 @@ export function OrderScreen(props: ScreenProps & { orderKey: string; origin: Ord
       )}
       {isFrozen && <FrozenNotice view={view} navigate={navigate} />}
       {hint && <Notice kind={icon === 'pending' ? 'warning' : 'info'}>{hint}</Notice>}
-      {view.undelivered?.key === orderKey && <Notice kind="warning">{t.undeliveredHint}</Notice>}
+      {isUndelivered && <Notice kind="warning">{t.undeliveredHint}</Notice>}
+      {codeRequest === 'refused' && isUnsent && <Notice kind="warning">{t.notShown}</Notice>}
+      {order && (isUnsent || isUndelivered) && codeRequest !== 'refused' && (
+        <Button kind="secondary" icon="scan" onClick={() => showCode(order)}>
+          {t.showCode}
+        </Button>
+      )}
       {view.uncollected.some(({ key }) => key === orderKey) && (
         <Button kind="secondary" onClick={() => view.markCollected(orderKey).then(close)}>
           {t.collected}

@@ -19,6 +19,7 @@ vi.mock('../common/index.js', () => ({
   useFormat: () => ({ money: String }),
   useStallName: () => () => undefined,
 }));
+vi.mock('../common/connection.js', () => ({ useConnectionState: () => 'online' }));
 vi.mock('./sales-ended.js', () => ({ useIsClosedStall: () => false }));
 
 afterEach(() => void vi.unstubAllGlobals());
@@ -33,6 +34,7 @@ it.each([
   const view = {
     entries: [],
     pending: {},
+    offline: { shown: [] },
     wallet: { pay: () => Promise.resolve({ status: 'paid', payment: { key: 'key' } }) },
     run: (operation: Promise<unknown>) => operation,
   } as unknown as WalletView;

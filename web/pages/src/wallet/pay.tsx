@@ -21,16 +21,21 @@ import {
   useFormat,
   useStallName,
 } from '../common/index.js';
-import { type Failure, FailureNotice } from './failure.js';
+import { useConnectionState } from '../common/connection.js';
+import { ConditionNotice, type Failure, FailureNotice } from './failure.js';
 import { orderMillis } from './history.js';
 import { HOME, type Payment, type ScreenProps, useNavigateWhileShown } from './navigation.js';
 import { OrderScreen } from './order.js';
 import { ClosedStallScreen, useIsClosedStall } from './sales-ended.js';
 import { useTokenChoice } from './token-choice.js';
-import { currentBalance } from './account-view.js';
+import { currentBalance, lastBalance } from './account-view.js';
 
 /** For this long, the same amount to the same payee may be an accidental repetition. */
 const REPETITION_WINDOW_MILLIS = 5 * 60_000;
+/** How long a payment waits for a network that seems to be there, before the till takes it over. */
+const ONLINE_PATIENCE_MILLIS = 3_000;
+/** Tills join the items of a basket with it. */
+const ITEM_SEPARATOR = ' · ';
 
 const useText = defineText(
   'pay',
@@ -47,6 +52,13 @@ const useText = defineText(
     balance: (amount: string) => `Your balance: ${amount}`,
     tooLow: (amount: string) => `Your balance is only ${amount}.`,
     topUp: 'Top up',
+    items: 'Items',
+    final: 'Confirming is final. Only the payee can refund a payment.',
+    offline:
+      'You are offline, so you show a code next. Confirming is final: even if no till scans it, you pay later, and only the stall can refund it.',
+    topUpUnseen: 'If you have just topped up, join the site’s Wi-Fi so that the wallet sees it.',
+    needsSale:
+      'Without a connection, you cannot pay this code, because it has no amount. Ask the stall to enter the sale at its till, or join the site’s Wi-Fi.',
     unverified:
       'The organiser has not verified this payee. At a stall, the code may have been swapped: ask the staff before you pay. You cannot undo a payment.',
     repetition: (time: string) => `You paid this payee the same amount at ${time}.`,
@@ -64,6 +76,14 @@ const useText = defineText(
     balance: (amount) => `Ihr Guthaben: ${amount}`,
     tooLow: (amount) => `Ihr Guthaben beträgt nur ${amount}.`,
     topUp: 'Aufladen',
+    items: 'Artikel',
+    final: 'Die Bestätigung ist endgültig. Nur der Empfänger kann eine Zahlung erstatten.',
+    offline:
+      'Sie sind offline und zeigen gleich einen Code. Die Bestätigung ist endgültig: Auch wenn ihn keine Kasse scannt, zahlen Sie später, und nur der Stand kann erstatten.',
+    topUpUnseen:
+      'Falls Sie gerade aufgeladen haben: Gehen Sie ins WLAN vor Ort, damit das Wallet es sieht.',
+    needsSale:
+      'Ohne Verbindung können Sie diesen Code nicht bezahlen, weil er keinen Betrag enthält. Bitten Sie den Stand, den Kauf an der Kasse einzugeben, oder gehen Sie ins WLAN vor Ort.',
     unverified:
       'Der Veranstalter hat diesen Empfänger nicht geprüft. An einem Stand könnte der Code vertauscht sein: Fragen Sie nach, bevor Sie zahlen. Zahlungen sind endgültig.',
     repetition: (time) => `Sie haben diesem Empfänger um ${time} denselben Betrag gezahlt.`,
@@ -76,6 +96,7 @@ export function AmountScreen(props: ScreenProps & { payee: Uint8Array }): VNode 
   const t = useText();
   const { tokens, token, setToken, amount, setAmount } = useTokenChoice(view);
   const [note, setNote] = useState('');
+  const isOffline = useConnectionState() === 'offline';
   if (useIsClosedStall(payee)) return <ClosedStallScreen navigate={navigate} />;
   const review = (): void => {
     if (amount === undefined) return;
@@ -87,11 +108,12 @@ export function AmountScreen(props: ScreenProps & { payee: Uint8Array }): VNode 
       title={t.amountTitle}
       onBack={() => navigate(HOME)}
       actions={
-        <Button disabled={amount === undefined} onClick={review}>
+        <Button disabled={amount === undefined || isOffline} onClick={review}>
           {t.next}
         </Button>
       }
     >
+      {isOffline && <Notice kind="warning">{t.needsSale}</Notice>}
       <Card>
         <Party address={payee} />
       </Card>
@@ -116,35 +138,49 @@ export function ConfirmScreen(props: ScreenProps & { payment: Payment }): VNode 
   const format = useFormat();
   const isVerified = useStallName()(payee) !== undefined;
   const isClosed = useIsClosedStall(payee);
-  const [step, setStep] = useState<'unconfirmed' | 'paying' | Failure>('unconfirmed');
-  const balance = currentBalance(view, token);
+  const [step, setStep] = useState<'unconfirmed' | 'paying' | 'placed' | Failure>('unconfirmed');
+  const isOffline = useConnectionState() === 'offline';
+  // No till waits for a payment whose id this page has made up.
+  const hasSale = !payment.isLocalId;
+  const balance = (isOffline ? lastBalance : currentBalance)(view, token);
   const isTooLow = step !== 'paying' && balance !== undefined && balance < amount;
   useEffect(() => {
     // A top-up that the page has not noticed yet must not stand in the way.
     if (isTooLow) view.wallet.syncHistory().catch(console.warn);
   }, [isTooLow]);
 
+  const { wallet } = view;
+  const transfer = { to: payee, token, amount, id: orderId, isLocalId: !hasSale, reference };
+  /**
+   * Returns whether the payment has a stored order, which it signs offline if the network has not
+   * answered at all. An order that is already on its way is not shown unasked, and so can be cancelled.
+   */
+  const takeOver = async (): Promise<boolean> => {
+    if ((await wallet.pending()).order?.id !== orderId) {
+      return (await view.run(wallet.payOffline(transfer)))?.status === 'shown';
+    }
+    await view.reload();
+    return true;
+  };
   const pay = async (): Promise<void> => {
     setStep('paying');
-    const result = await view.run(
-      view.wallet.pay({
-        to: payee,
-        token,
-        amount,
-        id: orderId,
-        isLocalId: payment.isLocalId,
-        reference,
-      }),
-    );
+    const attempt = view.run(isOffline ? wallet.payOffline(transfer) : wallet.pay(transfer));
+    const patienceMillis = view.freshness === 'stale' ? 0 : ONLINE_PATIENCE_MILLIS;
+    const isSlow = hasSale && !isOffline && !(await endsWithin(attempt, patienceMillis));
+    // Both ways sign the same order, and the order's screen follows it in the store.
+    const isTakenOver = isSlow && (await takeOver().catch(() => false));
+    if (isTakenOver) setStep('placed');
+    const result = await attempt;
     if (result === undefined) return setStep('storage');
     if (result.status === 'refused') return setStep(result.code);
+    if (isTakenOver) return;
     const orderKey = result.status === 'paid' ? result.payment.key : result.order.key;
     const origin = result.status === 'paid' && result.repeated ? 'repeated' : 'placed';
     navigate({ screen: 'order', orderKey, origin });
   };
 
   const address = formatAddress(payee);
-  const sameTerms = [view.pending.order ?? [], view.entries]
+  const sameTerms = [view.entries, view.offline.shown, view.pending.order ?? []]
     .flat()
     .filter(
       (entry) =>
@@ -161,6 +197,9 @@ export function ConfirmScreen(props: ScreenProps & { payment: Payment }): VNode 
   if (isClosed && step !== 'paying') return <ClosedStallScreen navigate={navigate} />;
 
   const recent = sameTerms.find((entry) => entry.id !== orderId && isRecent(entry));
+  const items = reference.split(ITEM_SEPARATOR);
+  const isUnsynced = isOffline && view.storage === 'ready' && !view.offline.isSynced;
+  const showsCode = isOffline && hasSale && !isUnsynced && !isTooLow;
   const action =
     step === 'paying' ? (
       <Spinner label={t.paying} />
@@ -169,7 +208,9 @@ export function ConfirmScreen(props: ScreenProps & { payment: Payment }): VNode 
         {t.topUp}
       </Button>
     ) : (
-      <Button onClick={pay}>{t.pay(format.money(amount, token))}</Button>
+      <Button disabled={isUnsynced || (isOffline && !hasSale)} onClick={pay}>
+        {t.pay(format.money(amount, token))}
+      </Button>
     );
   return (
     <Screen
@@ -177,8 +218,17 @@ export function ConfirmScreen(props: ScreenProps & { payment: Payment }): VNode 
       onBack={step === 'paying' ? undefined : () => navigate(HOME)}
       actions={action}
     >
-      {step !== 'unconfirmed' && step !== 'paying' && <FailureNotice failure={step} />}
-      {isTooLow && <Notice kind="error">{t.tooLow(format.money(balance, token))}</Notice>}
+      {step !== 'unconfirmed' && step !== 'paying' && step !== 'placed' && (
+        <FailureNotice failure={step} />
+      )}
+      {isTooLow && (
+        <Notice kind="error">
+          {t.tooLow(format.money(balance, token))} {isOffline && t.topUpUnseen}
+        </Notice>
+      )}
+      {isOffline && !hasSale && <Notice kind="warning">{t.needsSale}</Notice>}
+      {isUnsynced && hasSale && <ConditionNotice failure="notSynced" />}
+      {showsCode && <Notice>{t.offline}</Notice>}
       {recent && <Notice kind="warning">{t.repetition(format.time(orderMillis(recent)))}</Notice>}
       <p class="center">
         <Money amount={amount} token={token} size="large" />
@@ -188,12 +238,28 @@ export function ConfirmScreen(props: ScreenProps & { payment: Payment }): VNode 
         <Party address={payee} />
       </Card>
       {!isVerified && <Notice kind="warning">{t.unverified}</Notice>}
-      {reference !== '' && <p class="center user-text">{t.reference(reference)}</p>}
+      {isVerified && !showsCode && <p class="center muted small">{t.final}</p>}
+      {items.length > 1 ? (
+        <ul class="items user-text" aria-label={t.items}>
+          {items.map((item, index) => (
+            <li key={index}>
+              <bdi>{item}</bdi>
+            </li>
+          ))}
+        </ul>
+      ) : (
+        reference !== '' && <p class="center user-text">{t.reference(reference)}</p>
+      )}
       {balance !== undefined && !isTooLow && (
         <p class="center muted">{t.balance(format.money(balance, token))}</p>
       )}
     </Screen>
   );
+}
+
+function endsWithin(operation: Promise<unknown>, millis: number): Promise<boolean> {
+  const timeout = new Promise<boolean>((resolve) => setTimeout(resolve, millis, false));
+  return Promise.race([operation.then(() => true), timeout]);
 }
 
 function isRecent(order: OrderSummary): boolean {

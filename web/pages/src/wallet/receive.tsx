@@ -26,6 +26,7 @@ const useText = defineText(
     code: 'Your wallet’s code',
     received: (amount: string) => `Received ${amount}`,
     voucher: 'Redeem a voucher',
+    pay: 'Scan to pay',
     done: 'Done',
   },
   {
@@ -35,14 +36,41 @@ const useText = defineText(
     code: 'Code Ihres Wallets',
     received: (amount) => `${amount} erhalten`,
     voucher: 'Gutschein einlösen',
+    pay: 'Scannen und zahlen',
     done: 'Fertig',
   },
 );
 
+export function TopUpCode({ view }: Pick<ScreenProps, 'view'>): VNode {
+  const t = useText();
+  const link = formatLink(location.origin, { kind: 'address', address: view.wallet.publicKey });
+  return (
+    <>
+      <QrCode text={link} label={t.code} />
+      <p class="center">{useSite().desk ? t.hint : t.hintWithoutDesk}</p>
+    </>
+  );
+}
+
+/** The actions after a top-up. */
+export function ReadyToPay({ navigate }: Pick<ScreenProps, 'navigate'>): VNode {
+  const t = useText();
+  return (
+    <>
+      <Button icon="scan" onClick={() => navigate({ screen: 'scan' })}>
+        {t.pay}
+      </Button>
+      <Button kind="secondary" onClick={() => navigate(HOME)}>
+        {t.done}
+      </Button>
+    </>
+  );
+}
+
 export function ReceiveScreen({ view, navigate }: ScreenProps): VNode {
   const t = useText();
   const format = useFormat();
-  const { desk, committee } = useSite();
+  const { committee } = useSite();
   // Until the history is in sync, a payment that is new to this phone may be an old one.
   const [known, setKnown] = useState<ReadonlySet<string>>();
   if (known === undefined && view.isInSync) setKnown(new Set(view.entries.map(({ key }) => key)));
@@ -55,9 +83,13 @@ export function ReceiveScreen({ view, navigate }: ScreenProps): VNode {
       onBack={() => navigate(HOME)}
       actions={
         arrivals.length > 0 ? (
-          <Button onClick={() => navigate(HOME)}>{t.done}</Button>
+          <ReadyToPay navigate={navigate} />
         ) : (
-          <Button kind="secondary" icon="scan" onClick={() => navigate({ screen: 'scan' })}>
+          <Button
+            kind="secondary"
+            icon="scan"
+            onClick={() => navigate({ screen: 'scan', isForVoucher: true })}
+          >
             {t.voucher}
           </Button>
         )
@@ -69,11 +101,7 @@ export function ReceiveScreen({ view, navigate }: ScreenProps): VNode {
           <strong>{t.received(format.money(amount, token))}</strong>
         </Notice>
       ))}
-      <QrCode
-        text={formatLink(location.origin, { kind: 'address', address: view.wallet.publicKey })}
-        label={t.code}
-      />
-      <p class="center">{desk ? t.hint : t.hintWithoutDesk}</p>
+      <TopUpCode view={view} />
       <p class="center">
         <Address address={view.wallet.publicKey} />
       </p>

@@ -12,6 +12,7 @@ const useText = defineText(
       'This is not a MeshPay code, or it is damaged. Scan it again, or ask for a new one.',
     unknownToken: 'This code asks for a currency that is not used here. Ask for a new code.',
     forStaff: 'This code sets up a till or a desk. Open it with the phone’s camera app instead.',
+    forTill: 'This is a payment code from another phone. Only a till can scan it.',
     otherWallet: 'This code corrects the top-up of another wallet. Tell the cashier.',
     ownAddress: 'This is your own code. Scan the code of the person or stall you want to pay.',
   },
@@ -25,6 +26,7 @@ const useText = defineText(
       'Dieser Code verlangt eine Währung, die es hier nicht gibt. Bitten Sie um einen neuen Code.',
     forStaff:
       'Dieser Code richtet eine Kasse oder einen Schalter ein. Öffnen Sie ihn mit der Kamera-App.',
+    forTill: 'Das ist ein Zahlungscode eines anderen Handys. Nur eine Kasse kann ihn scannen.',
     otherWallet:
       'Dieser Code korrigiert die Aufladung eines anderen Wallets. Sagen Sie das am Schalter.',
     ownAddress: 'Das ist Ihr eigener Code. Scannen Sie den Code des Empfängers.',

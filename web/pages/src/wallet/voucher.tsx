@@ -7,7 +7,7 @@ import {
   formatAddress,
 } from '@meshpay/client';
 import type { VNode } from 'preact';
-import { useState } from 'preact/hooks';
+import { useEffect, useState } from 'preact/hooks';
 import {
   Button,
   Money,
@@ -23,6 +23,8 @@ import {
 import type { Holding } from './account-view.js';
 import { ConditionNotice, FailureNotice } from './failure.js';
 import { HOME, type ScreenProps } from './navigation.js';
+import { ReadyToPay } from './receive.js';
+import { useEnding } from './sales-ended.js';
 import { useSweepText } from './sweep-text.js';
 
 const useText = defineText(
@@ -69,15 +71,16 @@ const useText = defineText(
   },
 );
 
-/** Shows a voucher's value, and moves it to the wallet when the user confirms. */
+/** Shows a voucher's value, and moves it to the wallet when the user confirms or has asked for that. */
 export function VoucherScreen(
-  props: ScreenProps & { voucher: SigningKey; isBackup?: boolean },
+  props: ScreenProps & { voucher: SigningKey; isBackup?: boolean; isConfirmed?: boolean },
 ): VNode {
   const { view, navigate, voucher } = props;
   const [voucherText, sweepText] = [useText(), useSweepText()];
   const t = props.isBackup ? { ...voucherText, ...sweepText } : voucherText;
   const { committee } = useSite();
   const relay = useRelay();
+  const hasEnded = useEnding() !== undefined;
   const [state, setState] = useState<AccountState>();
   const [result, setResult] = useState<SweepResult | { status: 'running' | 'storageFailed' }>();
   useResume(() => {
@@ -94,6 +97,9 @@ export function VoucherScreen(
     };
     setResult((await view.run(sweep())) ?? { status: 'storageFailed' });
   };
+  useEffect(() => {
+    if (props.isConfirmed) void redeem();
+  }, []);
   const done = (
     <Button key="done" onClick={() => navigate(HOME)}>
       {t.done}
@@ -130,7 +136,10 @@ export function VoucherScreen(
     const isNew = result?.status === 'swept' && !result.repeated;
     const amounts = <Amounts amounts={result?.status === 'swept' ? result.payments : earlier} />;
     return (
-      <Screen title={isNew ? t.redeemed : t.repeated} actions={done}>
+      <Screen
+        title={isNew ? t.redeemed : t.repeated}
+        actions={isNew && !hasEnded ? <ReadyToPay navigate={navigate} /> : done}
+      >
         {isNew ? <Outcome kind="success">{amounts}</Outcome> : amounts}
         {!isNew && <Notice kind="info">{t.repeatedHint}</Notice>}
       </Screen>

@@ -1,6 +1,8 @@
 import {
   type AccountEvent,
   type HistoryEntry,
+  type OfflineResult,
+  type OfflineState,
   type PendingWork,
   type ResumeResult,
   type SigningKey,
@@ -16,13 +18,14 @@ import { type CashPickups, useCashPickups } from './collected-cash.js';
 /** The pause between attempts to finish a payment or withdrawal. */
 const RESUME_INTERVAL_MILLIS = 3_000;
 
-type Outcome = ResumeResult | SweepResult | UnfreezeResult;
+type Outcome = OfflineResult | ResumeResult | SweepResult | UnfreezeResult;
 
 /** What the store holds. It is available offline. */
 interface Stored {
   /** Newest first. */
   readonly entries: readonly HistoryEntry[];
   readonly pending: PendingWork;
+  readonly offline: OfflineState;
   readonly storage: 'loading' | 'ready' | 'failed';
 }
 
@@ -32,8 +35,12 @@ export interface WalletView extends AccountView, Stored, CashPickups {
   readonly signingKey: SigningKey;
   /** Whether `entries` has been complete since the page opened, so that additions are news. */
   readonly isInSync: boolean;
+  /** Whether the wallet has never had a payment, so that a top-up comes next. */
+  readonly isNew: boolean;
   /** A final payment that a quorum may not have executed, so that the payee may not see it. */
   readonly undelivered: HistoryEntry | undefined;
+  /** Reads the store again. */
+  readonly reload: () => Promise<void>;
   /** Runs a wallet operation and then reads the store. Yields undefined if the store failed. */
   readonly run: <R extends Outcome>(operation: Promise<R>) => Promise<R | undefined>;
 }
@@ -90,21 +97,38 @@ export function useWalletView(signingKey: SigningKey, expectsPayment: boolean): 
     return () => clearTimeout(timer);
   }, [isUnfinished, isVisible, resumptions]);
 
+  const isNew = isInSync && stored.entries.length === 0;
+  const isWaiting = expectsPayment || isNew;
   useEffect(() => {
     if (!isVisible) return undefined;
     const onEvent = async (event: AccountEvent): Promise<void> => {
       if (event.type !== 'state') return reload();
       onState(event.state);
-      if (!event.complete) return;
+      if (event.state.status === 'unknown') return;
       await reload();
-      setInSync(true);
+      if (event.complete) setInSync(true);
     };
     return wallet.watch((event) => void onEvent(event), {
-      mode: expectsPayment ? 'active' : 'idle',
+      mode: isWaiting ? 'active' : 'idle',
     });
-  }, [wallet, isVisible, expectsPayment]);
+  }, [wallet, isVisible, isWaiting]);
 
-  return { wallet, signingKey, ...account, ...stored, ...pickups, isInSync, undelivered, run };
+  const state = withoutUndelivered(account.state, stored.offline);
+  const progress = { isInSync, isNew, undelivered };
+  return { wallet, signingKey, ...account, state, ...stored, ...pickups, ...progress, reload, run };
+}
+
+/** Takes the orders that no quorum has reported yet off what can be spent. */
+function withoutUndelivered(
+  state: AccountView['state'],
+  { undelivered, spendable }: OfflineState,
+): AccountView['state'] {
+  if (state === undefined || undelivered.length === 0) return state;
+  const balances = state.balances.map((each) => {
+    const rest = spendable.get(each.token.id) ?? each.spendable;
+    return rest < each.spendable ? { ...each, spendable: rest } : each;
+  });
+  return { ...state, balances };
 }
 
 /** Reads the store. Calls that arrive during a read share the next one. */
@@ -112,6 +136,7 @@ function useStored(wallet: Wallet): [Stored, () => Promise<void>] {
   const [stored, setStored] = useState<Stored>({
     entries: [],
     pending: { cancelling: false, sweeps: [], unfreezing: false },
+    offline: { shown: [], undelivered: [], spendable: new Map(), isSynced: false },
     storage: 'loading',
   });
   const reads = useRef<{ last: Promise<void>; isQueued: boolean }>({
@@ -124,9 +149,10 @@ function useStored(wallet: Wallet): [Stored, () => Promise<void>] {
     reads.last = reads.last.then(async () => {
       reads.isQueued = false;
       try {
-        // In this order, an order that is certified between the two reads appears in the second.
+        // In this order, an order that is certified between the reads appears in the last.
         const pending = await wallet.pending();
-        setStored({ pending, entries: await wallet.history(), storage: 'ready' });
+        const offline = await wallet.offlineState();
+        setStored({ pending, offline, entries: await wallet.history(), storage: 'ready' });
       } catch {
         setStored((previous) => ({ ...previous, storage: 'failed' }));
       }

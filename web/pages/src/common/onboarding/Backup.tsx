@@ -1,6 +1,6 @@
 import { formatLink, type SigningKey } from '@meshpay/client';
 import type { VNode } from 'preact';
-import { useState } from 'preact/hooks';
+import { useEffect, useState } from 'preact/hooks';
 import { download } from '../download.js';
 import { useSite } from '../site.js';
 import type { Role } from '../storage/key-store.js';
@@ -17,37 +17,45 @@ interface BackupProps {
   role: Role;
   signingKey: SigningKey;
   onBack: () => void;
-  /** If given, the user must enter two of the words, and this is called once they match. */
+  /** If given, the user must confirm the backup. Words that were copied by hand are checked. */
   onConfirmed?: () => Promise<void>;
+  /** Whether a saved image needs no check of two words. */
+  trustsDownload?: boolean;
+  savesAtOnce?: boolean;
 }
 
 /** Offers a key's recovery card, whose words and QR code appear only on request. */
 export function BackupScreen(props: BackupProps): VNode {
   const { signingKey, onBack, onConfirmed } = props;
   const t = useOnboardingText();
-  const [checking, setChecking] = useState(false);
+  const [step, setStep] = useState<'new' | 'check' | 'again'>('new');
   return (
     <WithWordList title={t.backupTitle} onBack={onBack}>
       {({ seedToWords }) => {
         const words = seedToWords(signingKey.seed);
-        return checking && onConfirmed ? (
+        return step === 'check' && onConfirmed ? (
           <WordCheck
             signingKey={signingKey}
             action={t.finish}
             words={words}
-            onBack={() => setChecking(false)}
+            onBack={() => setStep('again')}
             onConfirmed={onConfirmed}
           />
         ) : (
-          <CardScreen {...props} words={words} onSaved={onConfirmed && (() => setChecking(true))} />
+          <CardScreen
+            {...props}
+            words={words}
+            savesAtOnce={props.savesAtOnce && step === 'new'}
+            onCheck={() => setStep('check')}
+          />
         );
       }}
     </WithWordList>
   );
 }
 
-function CardScreen(props: BackupProps & { words: string[]; onSaved?: () => void }): VNode {
-  const { role, signingKey, words, onBack, onSaved } = props;
+function CardScreen(props: BackupProps & { words: string[]; onCheck: () => void }): VNode {
+  const { role, signingKey, words, onBack, onConfirmed, onCheck } = props;
   const t = useOnboardingText();
   const [saveFailed, setSaveFailed] = useState(false);
   const [isShown, setShown] = useState(false);
@@ -67,19 +75,32 @@ function CardScreen(props: BackupProps & { words: string[]; onSaved?: () => void
     setDownloaded(Boolean(image));
     if (image) download(`meshpay-${role}-recovery.png`, image, image.type);
   }
+  useEffect(() => {
+    if (props.savesAtOnce) void save();
+  }, []);
 
+  const isImageEnough = props.trustsDownload && isDownloaded && !isShown;
   return (
     <Screen
       title={t.backupTitle}
       onBack={onBack}
       actions={
         !isShown && (
-          <Button icon="key" onClick={() => setShown(true)}>
-            {t.show}
-          </Button>
+          <>
+            {isImageEnough && <Button onClick={onConfirmed}>{t.saved}</Button>}
+            <Button
+              key="show"
+              kind={isImageEnough ? 'secondary' : 'primary'}
+              icon="key"
+              onClick={() => setShown(true)}
+            >
+              {t.show}
+            </Button>
+          </>
         )
       }
     >
+      {isImageEnough && <Notice>{t.checkDownload}</Notice>}
       <p class="no-print">{t.backupWhy}</p>
       <div class="cluster no-print">
         <Button kind="secondary" icon="download" onClick={save}>
@@ -113,9 +134,9 @@ function CardScreen(props: BackupProps & { words: string[]; onSaved?: () => void
         )}
       </section>
       {/* Not pinned, so that the user scrolls past all the words before confirming. */}
-      {onSaved && (isShown || isDownloaded) && (
+      {onConfirmed && (isShown || isDownloaded) && !isImageEnough && (
         <div class="no-print">
-          <Button onClick={onSaved}>{t.saved}</Button>
+          <Button onClick={onCheck}>{t.saved}</Button>
         </div>
       )}
     </Screen>

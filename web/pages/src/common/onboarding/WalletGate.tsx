@@ -1,10 +1,10 @@
-import { equalBytes, type SigningKey } from '@meshpay/client';
+import { equalBytes, type SigningKey, Wallet } from '@meshpay/client';
 import type { ComponentChildren, VNode } from 'preact';
 import { useEffect, useLayoutEffect, useMemo, useState } from 'preact/hooks';
-import { useResume } from '../connection.js';
+import { useRelay, useResume } from '../connection.js';
 import { useLink } from '../links.js';
 import { useSite } from '../site.js';
-import { database } from '../storage/index.js';
+import { database, walletStore } from '../storage/index.js';
 import { KeyStore, type Role } from '../storage/key-store.js';
 import { Spinner } from '../ui/feedback.js';
 import { Screen } from '../ui/Screen.js';
@@ -12,11 +12,12 @@ import { BackupScreen } from './Backup.js';
 import { useReloadOnRemoval } from './removal.js';
 import { keyFromLink, RestoreScreen } from './Restore.js';
 import { ConfirmRestore, DamagedLink, KeyConflict, StorageFailure, Welcome } from './screens.js';
+import { isInAppBrowser } from './web-view.js';
 
 type Stage =
   | { kind: 'loading' | 'welcome' | 'restore' }
   | { kind: 'failed'; reason: string }
-  | { kind: 'backup'; draft: SigningKey }
+  | { kind: 'backup'; draft: SigningKey; isNew?: true }
   | { kind: 'ready'; key: SigningKey };
 
 export interface WalletGateProps {
@@ -31,6 +32,9 @@ export interface WalletGateProps {
 /** Renders its child with the role's key, after the user has backed it up or restored it. */
 export function WalletGate({ role, extra, onSweep, children }: WalletGateProps): VNode {
   const { committee } = useSite();
+  const relay = useRelay();
+  // An app's built-in browser may drop a download without a word, and a till holds far more money.
+  const trustsDownload = role === 'wallet' && !isInAppBrowser();
   const keys = useMemo(() => new KeyStore(database, role), [role]);
   const [stage, setStage] = useState<Stage>({ kind: 'loading' });
   /** A key from a link, a card or words, which is not stored yet. */
@@ -54,7 +58,11 @@ export function WalletGate({ role, extra, onSweep, children }: WalletGateProps):
   const create = (): Promise<void> =>
     guarded(async () => {
       const key = await keys.load();
-      show(key ? { kind: 'ready', key } : { kind: 'backup', draft: await keys.createDraft() });
+      show(
+        key
+          ? { kind: 'ready', key }
+          : { kind: 'backup', draft: await keys.createDraft(), isNew: true },
+      );
     });
 
   const adopt = (key: SigningKey): Promise<void> =>
@@ -62,6 +70,13 @@ export function WalletGate({ role, extra, onSweep, children }: WalletGateProps):
       // If another tab stored a different key first, the user must learn that this backup is not its backup.
       if (!(await keys.adopt(key))) setOffered(key);
       await load();
+    });
+
+  const restore = (key: SigningKey): Promise<void> =>
+    guarded(async () => {
+      // The key may have been here before, and has been used elsewhere since.
+      await new Wallet(committee, relay, walletStore, key).forgetLastState();
+      await adopt(key);
     });
 
   // Another tab may have finished the set-up in the meantime.
@@ -107,7 +122,7 @@ export function WalletGate({ role, extra, onSweep, children }: WalletGateProps):
     return (
       <ConfirmRestore
         address={offered.publicKey}
-        onRestore={() => adopt(offered)}
+        onRestore={() => restore(offered)}
         onCancel={dismiss}
       />
     );
@@ -120,6 +135,8 @@ export function WalletGate({ role, extra, onSweep, children }: WalletGateProps):
         signingKey={draft}
         onBack={welcome}
         onConfirmed={() => adopt(draft)}
+        trustsDownload={trustsDownload}
+        savesAtOnce={trustsDownload && stage.isNew}
       />
     );
   }
@@ -128,6 +145,7 @@ export function WalletGate({ role, extra, onSweep, children }: WalletGateProps):
     <Welcome
       role={role}
       linkWaiting={link !== undefined}
+      savesCard={trustsDownload}
       extra={extra}
       onCreate={create}
       onRestore={() => show({ kind: 'restore' })}

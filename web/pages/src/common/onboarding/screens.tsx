@@ -8,22 +8,20 @@ import { Card } from '../ui/layout.js';
 import { Address } from '../ui/Party.js';
 import { Screen } from '../ui/Screen.js';
 import { useOnboardingText } from './text.js';
-import { isWebView } from './web-view.js';
+import { isInAppBrowser } from './web-view.js';
 
 type Action = () => unknown;
 
 export function Welcome(props: {
   role: Role;
   linkWaiting: boolean;
+  savesCard: boolean;
   extra: ComponentChildren;
   onCreate: Action;
   onRestore: Action;
 }): VNode {
   const t = useOnboardingText();
-  const isInApp = isWebView(
-    navigator.userAgent,
-    'standalone' in navigator && navigator.standalone === true,
-  );
+  const isInApp = isInAppBrowser();
   const actions = (
     <>
       <Button kind={isInApp ? 'secondary' : 'primary'} onClick={props.onCreate}>
@@ -48,6 +46,7 @@ export function Welcome(props: {
         <Icon name={props.role === 'till' ? 'receive' : 'scan'} />
       </span>
       <p class="hero-text">{t[`${props.role}Intro`]}</p>
+      {props.savesCard && <p class="center">{t.savesCard}</p>}
       <p class="center muted small">{t.usedBefore}</p>
     </Screen>
   );

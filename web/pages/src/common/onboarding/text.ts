@@ -15,6 +15,10 @@ export const useOnboardingText = defineText(
       'This page is open inside another app, which may forget your wallet. Open it in your browser, such as Safari or Chrome, before you create one.',
     copyPage: 'Copy the page’s address',
     create: 'Create wallet',
+    savesCard:
+      'A new wallet comes with a secret recovery card, which your browser saves as an image.',
+    checkDownload:
+      'Check that your browser has saved the card with your downloads. If not, choose “Save”, or show the card and write down its words.',
     haveBackup: 'Restore from backup',
     backupTitle: 'Back up your wallet',
     backupWhy:
@@ -83,6 +87,10 @@ export const useOnboardingText = defineText(
       'Diese Seite ist in einer anderen App geöffnet, die Ihr Wallet vergessen kann. Öffnen Sie sie in Ihrem Browser, etwa Safari oder Chrome, bevor Sie eines erstellen.',
     copyPage: 'Adresse der Seite kopieren',
     create: 'Wallet erstellen',
+    savesCard:
+      'Zu einem neuen Wallet gehört eine geheime Sicherungskarte, die Ihr Browser als Bild speichert.',
+    checkDownload:
+      'Prüfen Sie, ob Ihr Browser die Karte bei den Downloads gespeichert hat. Wenn nicht, wählen Sie „Speichern“ oder zeigen Sie die Karte an und notieren Sie die Wörter.',
     haveBackup: 'Sicherung verwenden',
     backupTitle: 'Wallet sichern',
     backupWhy:

@@ -10,3 +10,7 @@ export function isWebView(userAgent: string, isOnHomeScreen: boolean): boolean {
   if (userAgent.includes('; wv)') || APP_TOKENS.test(userAgent)) return true;
   return /iPhone|iPad|iPod/.test(userAgent) && !userAgent.includes('Safari/') && !isOnHomeScreen;
 }
+
+export function isInAppBrowser(): boolean {
+  return isWebView(navigator.userAgent, 'standalone' in navigator && navigator.standalone === true);
+}
