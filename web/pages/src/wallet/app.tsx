@@ -1,6 +1,6 @@
 import { type SigningKey, equalBytes, formatLink } from '@meshpay/client';
 import type { VNode } from 'preact';
-import { useEffect, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
 import {
   BackupScreen,
   DefaultBack,
@@ -9,9 +9,11 @@ import {
   openLink,
   useSite,
 } from '../common/index.js';
+import { useText } from '../common/text.js';
 import { FrozenBanner, LazyUnfreezeScreen } from './frozen.js';
 import { HistoryScreen } from './history.js';
 import { HomeScreen } from './home.js';
+import { Lazy } from './lazy.js';
 import { routeOfLink } from './link-route.js';
 import { HOME, type Route, type ScreenProps, useNavigation } from './navigation.js';
 import { OrderScreen } from './order.js';
@@ -19,7 +21,7 @@ import { AmountScreen, ConfirmScreen } from './pay.js';
 import { ReceiveScreen } from './receive.js';
 import { BadLinkScreen, ScanScreen } from './scan.js';
 import { VoucherScreen } from './voucher.js';
-import { useWaitingLink } from './waiting-link.js';
+import { codeIn, useWaitingLink } from './waiting-link.js';
 import { useWalletView } from './wallet-view.js';
 import { ConfirmWithdrawal, WithdrawScreen } from './withdraw.js';
 
@@ -33,6 +35,25 @@ export function App(): VNode {
     setBackup(publicKey);
     openLink(formatLink('', { kind: 'voucher', seed }));
   };
+
+  // A card's page needs no wallet, and its secret stays out of every storage.
+  const t = useText();
+  const { committee } = useSite();
+  const code = link === undefined ? undefined : codeIn(link, committee);
+  const [openCard, setOpenCard] = useState<string>();
+  const card = link === undefined ? openCard : code?.kind === 'card' ? code.digits : undefined;
+  useLayoutEffect(() => {
+    setOpenCard(card);
+    if (code?.kind === 'card') clearLink();
+  }, [link]);
+  if (card !== undefined) {
+    const close = (): void => setOpenCard(undefined);
+    return (
+      <Lazy load={() => import('./card.js')} title="MeshPay" failure={t.failed} onBack={close}>
+        {({ CardPage }) => <CardPage key={card} code={card} onClose={close} />}
+      </Lazy>
+    );
+  }
   return (
     <WalletGate role="wallet" onSweep={sweep}>
       {(key: SigningKey) => (

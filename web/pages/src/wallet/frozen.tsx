@@ -1,9 +1,8 @@
 import type { VNode } from 'preact';
-import { useEffect, useState } from 'preact/hooks';
-import { Banner, Button, Notice, Screen, Spinner, defineText, useSite } from '../common/index.js';
+import { Banner, Button, Notice, defineText, useSite } from '../common/index.js';
 import { ConditionNotice } from './failure.js';
+import { Lazy } from './lazy.js';
 import { HOME, type ScreenProps } from './navigation.js';
-import type * as Unfreeze from './unfreeze.js';
 
 const useText = defineText(
   'frozen',
@@ -60,17 +59,16 @@ export function FrozenBanner({ view, navigate }: ScreenProps): VNode | null {
   );
 }
 
-/** Few users ever need the screen, so it is not part of the first load. */
 export function LazyUnfreezeScreen(props: ScreenProps): VNode {
   const t = useText();
-  const [loaded, setLoaded] = useState<typeof Unfreeze | 'failed'>();
-  useEffect(() => {
-    import('./unfreeze.js').then(setLoaded, () => setLoaded('failed'));
-  }, []);
-  if (typeof loaded === 'object') return <loaded.UnfreezeScreen {...props} />;
   return (
-    <Screen title={t.unfreeze} onBack={() => props.navigate(HOME)}>
-      {loaded === 'failed' ? <Notice kind="error">{t.loadFailed}</Notice> : <Spinner />}
-    </Screen>
+    <Lazy
+      load={() => import('./unfreeze.js')}
+      title={t.unfreeze}
+      failure={t.loadFailed}
+      onBack={() => props.navigate(HOME)}
+    >
+      {({ UnfreezeScreen }) => <UnfreezeScreen {...props} />}
+    </Lazy>
   );
 }

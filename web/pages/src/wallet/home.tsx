@@ -11,6 +11,7 @@ import {
   useFormat,
   useSite,
 } from '../common/index.js';
+import { useConnectionState } from '../common/connection.js';
 import { type AccountView, holdings } from './account-view.js';
 import { FrozenNotice } from './frozen.js';
 import { OrderList } from './history.js';
@@ -98,7 +99,8 @@ export function HomeScreen({ view, navigate }: ScreenProps): VNode {
   const open = (orderKey: string): void => navigate({ screen: 'order', orderKey, origin: 'home' });
   const isEmpty = view.state !== undefined && holdings(view).length === 0;
   const needsTopUp = view.isNew && isEmpty && !ending;
-  const canPayOffline = view.freshness === 'stale' && view.offline.isSynced && !isEmpty && !ending;
+  const isOffline = useConnectionState() === 'offline' || view.freshness === 'stale';
+  const canPayOffline = isOffline && view.offline.isSynced && !isEmpty && !ending;
   return (
     <Screen
       title={t.title}
@@ -119,7 +121,7 @@ export function HomeScreen({ view, navigate }: ScreenProps): VNode {
       }
     >
       <Balance view={view} />
-      {canPayOffline && <p class="center">{t.payOffline}</p>}
+      {canPayOffline && <p class="center explains-offline">{t.payOffline}</p>}
       {needsTopUp && (
         <div class="stack">
           <TopUpCode view={view} />

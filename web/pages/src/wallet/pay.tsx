@@ -228,7 +228,11 @@ export function ConfirmScreen(props: ScreenProps & { payment: Payment }): VNode 
       )}
       {isOffline && !hasSale && <Notice kind="warning">{t.needsSale}</Notice>}
       {isUnsynced && hasSale && <ConditionNotice failure="notSynced" />}
-      {showsCode && <Notice>{t.offline}</Notice>}
+      {showsCode && (
+        <Notice>
+          <span class="explains-offline">{t.offline}</span>
+        </Notice>
+      )}
       {recent && <Notice kind="warning">{t.repetition(format.time(orderMillis(recent)))}</Notice>}
       <p class="center">
         <Money amount={amount} token={token} size="large" />

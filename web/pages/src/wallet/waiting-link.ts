@@ -1,4 +1,4 @@
-import { type Committee, InputError, parseLink } from '@meshpay/client';
+import { type Code, type Committee, InputError, parseCode } from '@meshpay/client';
 import { useLayoutEffect } from 'preact/hooks';
 import { openLink, useLink, useSite } from '../common/index.js';
 
@@ -16,7 +16,7 @@ export function useWaitingLink(): [link: string | undefined, clear: () => void] 
     const saved = load();
     if (link === undefined) {
       if (saved !== undefined) openLink(saved);
-    } else if (SAVED_KINDS.some((kind) => kind === kindOf(link, committee))) {
+    } else if (SAVED_KINDS.some((kind) => kind === codeIn(link, committee)?.kind)) {
       save(link);
     }
   }, [link]);
@@ -28,9 +28,9 @@ export function useWaitingLink(): [link: string | undefined, clear: () => void] 
   return [link?.startsWith('restore=') ? undefined : link, clear];
 }
 
-function kindOf(text: string, committee: Committee): string | undefined {
+export function codeIn(text: string, committee: Committee): Code | undefined {
   try {
-    return parseLink(text, committee).kind;
+    return parseCode(text, committee);
   } catch (error) {
     if (error instanceof InputError) return undefined;
     throw error;
