@@ -1,22 +1,11 @@
 import type { Page } from '@playwright/test';
 import { SigningKey, formatAddress } from '../client/src/index.js';
-import { type NewTerminal, expect, expectAccessible, meshpay } from './site.js';
-import { charge, expectCents, heading, openTill, row, test } from './till-page.js';
+import { expect, meshpay } from './site.js';
+import { charge, expectCents, heading, inspect, logIn, openTill, row, test } from './till-page.js';
 import { button, expectScreen, openFundedWallet, openLink, payLink } from './wallet-page.js';
 
 // Logins work alike on an insecure origin, so one mode is enough.
 const ONCE = { tag: '@https' };
-
-/** Checks a screen with axe, and keeps a screenshot among the test's results. */
-async function inspect(page: Page, name: string): Promise<void> {
-  await expectAccessible(page);
-  await page.screenshot({ path: test.info().outputPath(`${name}.png`) });
-}
-
-async function logIn(page: Page, terminal: NewTerminal, stall: string): Promise<void> {
-  await page.goto(`/till#login=${terminal.login}`);
-  await expectScreen(page, stall);
-}
 
 async function finishSale(page: Page): Promise<void> {
   await expect(heading(page, 'Paid')).toBeVisible();

@@ -10,8 +10,8 @@ import {
   formatLink,
   parseLink,
 } from '../client/src/index.js';
-import { type Site, expect, test as base } from './site.js';
-import { button } from './wallet-page.js';
+import { type NewTerminal, type Site, expect, expectAccessible, test as base } from './site.js';
+import { button, expectScreen } from './wallet-page.js';
 
 export const heading = (page: Page, name: string): Locator =>
   page.getByRole('heading', { name, exact: true });
@@ -23,6 +23,26 @@ export async function openTill(page: Page, key: SigningKey = SigningKey.generate
   await page.goto(formatLink('', { kind: 'restore', seed: key.seed }, '/till'));
   await button(page, 'Restore wallet').click();
   await expect(button(page, 'Enter an amount')).toBeVisible();
+}
+
+export async function logIn(page: Page, terminal: NewTerminal, stall: string): Promise<void> {
+  await page.goto(`/till#login=${terminal.login}`);
+  await expectScreen(page, stall);
+}
+
+export const product = (page: Page, name: string): Locator =>
+  page.locator('.till-products button').filter({ hasText: name });
+
+/** Starts a sale from product buttons, and returns the link in its QR code. */
+export async function sell(page: Page, ...names: string[]): Promise<string> {
+  for (const name of names) await product(page, name).click();
+  return charge(page, '');
+}
+
+/** Checks a screen with axe, and keeps a screenshot among the test's results. */
+export async function inspect(page: Page, name: string): Promise<void> {
+  await expectAccessible(page);
+  await page.screenshot({ path: test.info().outputPath(`${name}.png`) });
 }
 
 /** Starts a sale on the keypad, and returns the link in its QR code. */

@@ -45,7 +45,7 @@ export class Checkout {
   private readonly cardBalances = new Map<string, bigint>();
   /** The number of presented codes that are being processed, by sale id. */
   private readonly running = new Map<string, number>();
-  private shown: { readonly id: string; hasCard?: boolean } | undefined;
+  private shown: { readonly id: string; hasCard?: boolean; lacksEarlier?: boolean } | undefined;
   private readonly resuming = new Set<string>();
 
   constructor(
@@ -80,8 +80,8 @@ export class Checkout {
   async present(id: string, text: string, isHeld = false): Promise<void> {
     const code = readCode(text, this.model);
     if (code?.kind === 'card') return this.presentCard(id, code, isHeld);
-    if (isHeld) return;
-    if (code?.kind !== 'order') return this.report(id, { kind: 'notACode' });
+    if (code?.kind !== 'order') return isHeld ? undefined : this.report(id, { kind: 'notACode' });
+    if (isHeld && !this.awaits(id, code.order)) return;
     await this.run(id, () => this.takeOrder(id, code.order));
   }
 
@@ -116,6 +116,12 @@ export class Checkout {
     );
   }
 
+  /** A payer who steps through earlier codes is back at the sale's before the camera has missed it. */
+  private awaits(id: string, order: TransferOrder): boolean {
+    const isDue = this.stepOf(id)?.kind === 'earlierDelivered' && !this.isWorking(id);
+    return isDue && this.model.saleOf(id).request.isPaidBy(order);
+  }
+
   private async presentCard(id: string, card: CardLink, isHeld: boolean): Promise<void> {
     const { shown } = this;
     if (shown?.id !== id || this.isWorking(id) || !this.isPayable(id)) return;
@@ -144,16 +150,14 @@ export class Checkout {
       }
       return this.submit(id, order);
     }
-    const key = toHex(order.digest);
-    if (model.ledger.payments.some(({ entry }) => entry.key === key)) {
-      // Authorities that missed its certificate would refuse the payer's next order.
-      void model.account.submitOrder(order);
-      return { kind: 'alreadyUsed' };
+    const delivery = model.account.submitOrder(order);
+    if (this.shown?.id === id && this.shown.lacksEarlier) {
+      return { kind: (await delivery).status === 'otherSale' ? 'earlierDelivered' : 'earlierMissing' };
     }
-    const wasMissing = ['earlierMissing', 'earlierDelivered'].includes(this.stepOf(id)?.kind ?? '');
-    const { status } = await model.account.submitOrder(order);
-    if (!wasMissing) return { kind: 'otherSale' };
-    return { kind: status === 'otherSale' ? 'earlierDelivered' : 'earlierMissing' };
+    const key = toHex(order.digest);
+    const isUsed = model.ledger.payments.some(({ entry }) => entry.key === key);
+    await delivery;
+    return { kind: isUsed ? 'alreadyUsed' : 'otherSale' };
   }
 
   private async submit(id: string, order: TransferOrder): Promise<Step | undefined> {
@@ -252,6 +256,7 @@ export class Checkout {
   }
 
   private report(id: string, step: Step | undefined): void {
+ if (this.shown?.id === id && step?.kind === 'earlierMissing') this.shown.lacksEarlier = true;
     if (step && (this.shown?.id === id || !('card' in step))) this.steps.set(id, step);
     else this.steps.delete(id);
     this.onChange();

@@ -78,7 +78,7 @@ export const useText = defineText(
     search: 'Search',
     searchHint: 'Amount, time (14:30), item or payment number',
     scanPayer: 'Scan card or wallet',
-    scanPayerHelp: 'Scan the card, or the code under “Receive” in the customer’s wallet.',
+    scanPayerHelp: 'Scan the card, or the code under “Top up or receive” in the customer’s wallet.',
     scannedPayer: 'Payments from the scanned card or wallet',
     cardLookupFailed: 'The till cannot look up this card right now. Search by amount or time.',
     showAll: 'Show all',
@@ -226,7 +226,7 @@ export const useText = defineText(
     search: 'Suchen',
     searchHint: 'Betrag, Uhrzeit (14:30), Artikel oder Zahlungsnummer',
     scanPayer: 'Karte oder Wallet scannen',
-    scanPayerHelp: 'Scannen Sie die Karte oder den Code unter „Empfangen“ im Wallet des Gasts.',
+    scanPayerHelp: 'Scannen Sie die Karte oder den Code unter „Aufladen, empfangen“ im Wallet des Gasts.',
     scannedPayer: 'Zahlungen der gescannten Karte oder des Wallets',
     cardLookupFailed:
       'Die Kasse kann diese Karte gerade nicht nachschlagen. Suchen Sie nach Betrag oder Uhrzeit.',

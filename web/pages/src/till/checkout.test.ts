@@ -1,0 +1,163 @@
+import {
+  MemoryStore,
+  SigningKey,
+  type TransferOrder,
+  encodeCertificate,
+  formatOrderCode,
+  toHex,
+} from '@meshpay/client';
+import { afterEach, expect, it, vi } from 'vitest';
+import { USD, World } from '../../../client/test/wallet/world.js';
+import { Checkout } from './checkout.js';
+import { TillModel } from './till-model.js';
+import { type Login, TillSession } from './session.js';
+
+const stored = vi.hoisted(() => new Map<string, unknown>());
+vi.mock('../common/index.js', () => ({
+  keyValues: {
+    get: (key: string) => Promise.resolve(stored.get(key)),
+    put: (key: string, value: unknown) => Promise.resolve(void stored.set(key, value)),
+    entries: (prefix: string) =>
+      Promise.resolve([...stored].filter(([key]) => key.startsWith(prefix))),
+  },
+}));
+afterEach(() => {
+  stored.clear();
+  vi.unstubAllGlobals();
+});
+
+const SECRET = '7'.repeat(32);
+const CARD = `100000000001${SECRET}`;
+const PIN = '86428642';
+
+/** A till that can be reloaded, and a gateway whose answers the test chooses. */
+class Counter {
+  readonly world = new World();
+  readonly stall = SigningKey.generate();
+  readonly calls: string[] = [];
+  /** No answer means that it is lost. */
+  answers: Record<string, object | undefined> = {};
+  model!: TillModel;
+  checkout!: Checkout;
+  private readonly store = new MemoryStore();
+
+  constructor() {
+    vi.stubGlobal('fetch', (url: string) => {
+      const operation = url.replace('/api/till/', '');
+      if (operation !== 'login') this.calls.push(operation);
+      const answer = this.answers[operation];
+      if (!answer) return Promise.reject(new Error('lost'));
+      const status = 'code' in answer ? 409 : 200;
+      return Promise.resolve({ status, json: () => Promise.resolve(answer) });
+    });
+  }
+
+  async reload(): Promise<this> {
+    const ignore = (): void => undefined;
+    this.model = new TillModel(this.world.device(this.stall, this.store).wallet, ignore);
+    const session = new TillSession({ stall: { address: 'stall' } } as Login, ignore);
+    this.checkout = new Checkout(this.model, session, ignore);
+    await this.world.run(this.model.load());
+    return this;
+  }
+
+  async open(): Promise<string> {
+    const id = await this.model.openSale(USD, 10n, '');
+    this.checkout.show(id);
+    return id;
+  }
+
+  order(id: string, payer = this.world.fundedKey(), number = 0n): TransferOrder {
+    return this.world.order(payer, this.stall.publicKey, 10n, number, { id });
+  }
+
+  paid(order: TransferOrder, voters = [0, 1, 2]): object {
+    const certificate = toHex(encodeCertificate(this.world.certify(order, voters)));
+    return { status: 'paid', certificate, balanceUnits: '90' };
+  }
+
+  /** Returns the sale's status, its unconfirmed attempt, and what the till says. */
+  async after(action: Promise<void>, id: string): Promise<unknown[]> {
+    await this.world.run(action);
+    const state = this.model.ledger.sales.find(({ sale }) => sale.request.orderId === id);
+    return [state?.status, state?.sale.attempt?.kind, this.checkout.stepOf(id)?.kind].filter(Boolean);
+  }
+
+  present(id: string, code: string | TransferOrder, isHeld = false): Promise<unknown[]> {
+    const text = typeof code === 'string' ? code : formatOrderCode(code);
+    return this.after(this.checkout.present(id, text, isHeld), id);
+  }
+}
+
+it('repeats an order after a reload, and takes no card meanwhile', async () => {
+  const till = await new Counter().reload();
+  const id = await till.open();
+  till.world.down.add(0).add(1);
+  expect(await till.present(id, till.order(id))).toEqual(['waiting', 'order']);
+  expect(await till.present(id, CARD)).toEqual(['waiting', 'order']);
+  till.world.down.clear();
+  await till.reload();
+  expect(await till.after(till.checkout.resume(), id)).toEqual(['paid']);
+  expect(till.calls).toEqual([]);
+});
+
+it('delivers earlier orders without counting them for the sale', async () => {
+  const till = await new Counter().reload();
+  const payer = till.world.fundedKey();
+  const first = till.order(await till.open(), payer);
+  expect(await till.present(first.id, first)).toEqual(['paid']);
+  const skipped = till.order(await till.open(), payer, 1n);
+  const id = await till.open();
+  const own = till.order(id, payer, 2n);
+  expect(await till.present(id, 'beer')).toEqual(['waiting', 'notACode']);
+  expect(await till.present(id, first)).toEqual(['waiting', 'alreadyUsed']);
+  expect(await till.present(id, own)).toEqual(['waiting', 'earlierMissing']);
+  expect(await till.present(id, first)).toEqual(['waiting', 'earlierDelivered']);
+  expect(await till.present(id, skipped)).toEqual(['waiting', 'earlierDelivered']);
+  expect(await till.present(id, own, true)).toEqual(['paid']);
+});
+
+it('resolves a lost card payment by its sale alone, and stores neither secret nor PIN', async () => {
+  const till = await new Counter().reload();
+  const id = await till.open();
+  const card = { kind: 'card', digits: CARD, serial: CARD.slice(0, 12) } as const;
+  expect(await till.after(till.checkout.chargeCard(id, card, PIN), id)).toEqual(['waiting', 'card']);
+  const records = JSON.stringify([...stored]);
+  expect([card.serial, SECRET, PIN].map((each) => records.includes(each))).toEqual([true, false, false]);
+
+  await till.reload();
+  till.checkout.show(id);
+  expect(await till.present(id, `200000000002${SECRET}`)).toEqual(['waiting', 'card']);
+  till.answers = { 'card-sale': { status: 'none' } };
+  expect(await till.after(till.checkout.resume(), id)).toEqual(['waiting', 'cardNotCharged']);
+  expect(await till.present(id, CARD)).toEqual(['waiting', 'card']);
+  till.answers = { 'card-sale': till.paid(till.order(id)) };
+  expect(await till.after(till.checkout.resume(), id)).toEqual(['paid']);
+  expect(till.calls).toEqual(['card-pay', 'card-sale', 'card-pay', 'card-sale']);
+  expect(till.checkout.cardBalanceOf(id)).toBe(90n);
+});
+
+it('does not believe a gateway that says paid without proving it for this sale', async () => {
+  const till = await new Counter().reload();
+  const [other, id] = [await till.open(), await till.open()];
+  till.answers = { 'card-pay': { status: 'paid', certificate: 'beef', balanceUnits: '1' } };
+  expect(await till.present(id, CARD)).toEqual(['waiting', 'card']);
+  for (const answer of [till.paid(till.order(id), [0, 1]), till.paid(till.order(other))]) {
+    till.answers = { 'card-sale': answer };
+    expect(await till.after(till.checkout.resume(), id)).toEqual(['waiting', 'card']);
+  }
+});
+
+it('asks before the previous sale’s card pays again, also after a reload', async () => {
+  const till = await new Counter().reload();
+  const first = await till.open();
+  till.answers = { 'card-pay': till.paid(till.order(first)) };
+  expect(await till.present(first, CARD)).toEqual(['paid']);
+  await till.reload();
+  const id = await till.open();
+  expect(await till.present(id, CARD)).toEqual(['waiting', 'sameCard']);
+  expect(await till.present(id, CARD)).toEqual(['waiting', 'sameCard']);
+  const third = await till.open();
+  expect(await till.present(third, `200000000002${SECRET}`, true)).toEqual(['waiting', 'sameCard']);
+  expect(till.calls).toEqual(['card-pay']);
+});
