@@ -1,4 +1,4 @@
-import {  formatLink } from '../client/src/index.js';
+import { formatLink } from '../client/src/index.js';
 import { FakeCamera, typeCode } from './fake-camera.js';
 import { expectFits } from './layout.js';
 import { expect } from './site.js';
@@ -26,7 +26,10 @@ test('a bar sells two products in three taps, and takes cups back @https', async
 
   await test.step('the next sale starts from "Paid"', async () => {
     const places = [];
-    for (const [sale, names] of [['Pretzel', 'Fries'], ['Pretzel', 'Pretzel']].entries()) {
+    for (const [sale, names] of [
+      ['Pretzel', 'Fries'],
+      ['Pretzel', 'Pretzel'],
+    ].entries()) {
       places.push(await product(page, 'Fries').boundingBox());
       await customers.pay(customer, await sell(page, ...names));
       await expectScreen(page, 'Paid');
@@ -77,7 +80,7 @@ test('a bar sells two products in three taps, and takes cups back @https', async
     await page.getByLabel('PIN').fill(terminal.pin);
     await button(page, 'Pay out').click();
     await expectScreen(page, 'Payout not confirmed');
-await expectCents(customer, 3000n);
+    await expectCents(customer, 3000n);
     await page.unroute('**/api/till/basket');
     await page.reload();
     await button(page, 'Check').click();
@@ -89,7 +92,13 @@ await expectCents(customer, 3000n);
   await test.step('the stored baskets reach the gateway', async () => {
     await expect
       .poll(() => site.gatewayApi('/console/products', { stall: stallId }))
-      .toMatchObject({ products: [{ name: 'Beer', quantity: 2 }, { name: 'Pretzel', quantity: 3 }, { quantity: 1 }] });
+      .toMatchObject({
+        products: [
+          { name: 'Beer', quantity: 2 },
+          { name: 'Pretzel', quantity: 3 },
+          { quantity: 1 },
+        ],
+      });
   });
 
   await test.step('a payment is found by its item or its payer', async () => {
@@ -116,14 +125,21 @@ await expectCents(customer, 3000n);
   });
 });
 
-test('a card pays after its PIN, and not again by staying in view @https', async ({ page, site }) => {
+test('a card pays after its PIN, and not again by staying in view @https', async ({
+  page,
+  site,
+}) => {
   const [terminal, card, camera] = await Promise.all([
     site.addStall('Cards'),
     site.fundedCard('10.00'),
     FakeCamera.attach(page),
   ]);
   await site.addProducts(terminal.stallId, PRODUCTS);
-  await site.gatewayApi('/desk/card-pin', { key: 'a'.repeat(32), serial: card.serial, pin: '2468' });
+  await site.gatewayApi('/desk/card-pin', {
+    key: 'a'.repeat(32),
+    serial: card.serial,
+    pin: '2468',
+  });
   await logIn(page, terminal, 'Cards');
   const main = page.getByRole('main');
   async function enterPin(pin: string): Promise<void> {

@@ -80,7 +80,9 @@ class Counter {
   async after(action: Promise<void>, id: string): Promise<unknown[]> {
     await this.world.run(action);
     const state = this.model.ledger.sales.find(({ sale }) => sale.request.orderId === id);
-    return [state?.status, state?.sale.attempt?.kind, this.checkout.stepOf(id)?.kind].filter(Boolean);
+    return [state?.status, state?.sale.attempt?.kind, this.checkout.stepOf(id)?.kind].filter(
+      Boolean,
+    );
   }
 
   present(id: string, code: string | TransferOrder, isHeld = false): Promise<unknown[]> {
@@ -121,9 +123,16 @@ it('resolves a lost card payment by its sale alone, and stores neither secret no
   const till = await new Counter().reload();
   const id = await till.open();
   const card = { kind: 'card', digits: CARD, serial: CARD.slice(0, 12) } as const;
-  expect(await till.after(till.checkout.chargeCard(id, card, PIN), id)).toEqual(['waiting', 'card']);
+  expect(await till.after(till.checkout.chargeCard(id, card, PIN), id)).toEqual([
+    'waiting',
+    'card',
+  ]);
   const records = JSON.stringify([...stored]);
-  expect([card.serial, SECRET, PIN].map((each) => records.includes(each))).toEqual([true, false, false]);
+  expect([card.serial, SECRET, PIN].map((each) => records.includes(each))).toEqual([
+    true,
+    false,
+    false,
+  ]);
 
   await till.reload();
   till.checkout.show(id);

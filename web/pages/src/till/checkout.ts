@@ -152,7 +152,9 @@ export class Checkout {
     }
     const delivery = model.account.submitOrder(order);
     if (this.shown?.id === id && this.shown.lacksEarlier) {
-      return { kind: (await delivery).status === 'otherSale' ? 'earlierDelivered' : 'earlierMissing' };
+      return {
+        kind: (await delivery).status === 'otherSale' ? 'earlierDelivered' : 'earlierMissing',
+      };
     }
     const key = toHex(order.digest);
     const isUsed = model.ledger.payments.some(({ entry }) => entry.key === key);
@@ -256,7 +258,7 @@ export class Checkout {
   }
 
   private report(id: string, step: Step | undefined): void {
- if (this.shown?.id === id && step?.kind === 'earlierMissing') this.shown.lacksEarlier = true;
+    if (this.shown?.id === id && step?.kind === 'earlierMissing') this.shown.lacksEarlier = true;
     if (step && (this.shown?.id === id || !('card' in step))) this.steps.set(id, step);
     else this.steps.delete(id);
     this.onChange();

@@ -264,15 +264,30 @@ describe('a CSV cell', () => {
 });
 
 it('finds a payment by amount, time, item, number, card or payer', () => {
-  const request = new PaymentRequest({ payee: stall.publicKey, token: usd, amount: 750n, reference: '2× Crêpe · Tea' });
+  const request = new PaymentRequest({
+    payee: stall.publicKey,
+    token: usd,
+    amount: 750n,
+    reference: '2× Crêpe · Tea',
+  });
   const sale = { request, createdMillis: NOON_MILLIS, cardSerial: '123456789012' };
   const stranger = SigningKey.generate();
-  const evening = { id: 'aaaaaaaa-aaaa-4aaa-8aaa-aaaaaaaaaaaa', millis: NOON_MILLIS + 6 * 3_600_000 };
+  const evening = {
+    id: 'aaaaaaaa-aaaa-4aaa-8aaa-aaaaaaaaaaaa',
+    millis: NOON_MILLIS + 6 * 3_600_000,
+  };
   const history = [pay(750n, { id: request.orderId }), transfer(stranger, stall, 700n, evening)];
   const { payments } = buildLedger(committee, history, [sale]);
   const found = (text: string, payers?: string[]): bigint[] =>
     searchPayments(payments, { text, payers }).map(({ entry }) => entry.amount);
-  for (const text of ['7,5', '٧.٥٠', '11:55', 'CREPE tea', request.orderId.slice(0, 8), '1234 5678 9012']) {
+  for (const text of [
+    '7,5',
+    '٧.٥٠',
+    '11:55',
+    'CREPE tea',
+    request.orderId.slice(0, 8),
+    '1234 5678 9012',
+  ]) {
     expect(found(text), text).toEqual([750n]);
   }
   for (const text of ['7', '18:05', '6:05']) expect(found(text), text).toEqual([700n]);

@@ -226,7 +226,8 @@ export const useText = defineText(
     search: 'Suchen',
     searchHint: 'Betrag, Uhrzeit (14:30), Artikel oder Zahlungsnummer',
     scanPayer: 'Karte oder Wallet scannen',
-    scanPayerHelp: 'Scannen Sie die Karte oder den Code unter „Aufladen, empfangen“ im Wallet des Gasts.',
+    scanPayerHelp:
+      'Scannen Sie die Karte oder den Code unter „Aufladen, empfangen“ im Wallet des Gasts.',
     scannedPayer: 'Zahlungen der gescannten Karte oder des Wallets',
     cardLookupFailed:
       'Die Kasse kann diese Karte gerade nicht nachschlagen. Suchen Sie nach Betrag oder Uhrzeit.',
