@@ -70,19 +70,26 @@ final class EventSite implements AutoCloseable {
    * @param event the part of {@code site.toml} that is not about machines
    */
   EventSite(Path organiser, String event) throws IOException {
+    this(organiser, event, MACHINES);
+  }
+
+  /**
+   * @param machines the authorities, and then "desk"
+   */
+  EventSite(Path organiser, String event, List<String> machines) throws IOException {
     LauncherEnvironment.emulate();
     StringBuilder toml = new StringBuilder(event);
     toml.append("[web]\ndomain = \"localhost\"\n[network]\nlink = \"loopback\"\n");
     toml.append(
-        "firstPort = %d\n".formatted(FreePorts.consecutiveOnLoopback(10 * MACHINES.size())));
-    for (String machine : MACHINES) {
+        "firstPort = %d\n".formatted(FreePorts.consecutiveOnLoopback(10 * machines.size())));
+    for (String machine : machines) {
       String roles = machine.equals("desk") ? "'gateway', 'desk', 'access-point'" : "'authority'";
       toml.append("[[machine]]\nname = '%s'\nroles = [%s]\n".formatted(machine, roles));
     }
     Files.writeString(organiser.resolve("site.toml"), toml);
     CommandRun.runJson(0, "site", "build", "--dir", organiser.toString());
     directory = organiser.resolve("installed");
-    for (String machine : MACHINES) {
+    for (String machine : machines) {
       Bundle.read(organiser.resolve("bundles/" + machine + ".zip")).unpack(directory);
     }
     manifest = MachineManifest.read(directory);

@@ -105,7 +105,7 @@ public record RecipientList(List<Recipient> recipients, List<String> problems) {
     return ListColumn.fold(
         Normalizer.normalize(text, Normalizer.Form.NFKC)
             .replaceAll("[\\p{Cf}'’]", "")
-            .replace(',', ' '));
+            .replaceAll("[,\\p{Cc}]", " "));
   }
 
   private static String identity(Row row) {
@@ -153,7 +153,7 @@ public record RecipientList(List<Recipient> recipients, List<String> problems) {
     String name = (row.cell(ListColumn.GIVEN_NAME) + " " + row.cell(ListColumn.NAME)).strip();
     int index = columns.getOrDefault(ListColumn.NAME, cells.size());
     if (index < cells.size() && !name.isEmpty()) {
-      cells.set(index, name.replaceAll("\\s+", " "));
+      cells.set(index, name.replaceAll("[\\s\\p{Cc}]+", " ").strip());
     } else if (columns.containsKey(ListColumn.ID)) {
       columns.put(ListColumn.NAME, columns.get(ListColumn.ID));
     }

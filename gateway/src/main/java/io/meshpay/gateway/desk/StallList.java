@@ -55,6 +55,8 @@ public final class StallList {
           "(?:\\h+in)?\\h*(?:[(\\[](?:in )?([^)\\]]*+)[)\\]]|([%\\p{Sc}]|(?<= )([A-Z]{3}|Euro)))\\h*$");
 
   private static final int TITLE_CHARS_MAX = 100;
+  private static final List<ListColumn> NUMBERS =
+      List.of(ListColumn.PRICE, ListColumn.DEPOSIT, ListColumn.FEE, ListColumn.REFUND_LIMIT);
   private static final Set<ListColumn> AMOUNTS =
       Set.of(ListColumn.PRICE, ListColumn.DEPOSIT, ListColumn.REFUND_LIMIT);
 
@@ -113,10 +115,10 @@ public final class StallList {
     if (!ignored.isEmpty()) {
       warnings.accept("these columns are ignored: " + String.join(", ", ignored));
     }
-    return rows.stream().map(this::line).toList();
+    return rows.stream().map(row -> line(row, token)).toList();
   }
 
-  private Line line(Row row) {
+  private Line line(Row row, Token token) {
     Map<String, String> settings = new HashMap<>();
     settingNames.forEach((column, name) -> settings.put(name, row.cell(column)));
     settings.values().removeIf(String::isEmpty);
@@ -126,10 +128,9 @@ public final class StallList {
       if (ListColumn.fold(row.cell(ListColumn.STALL)).matches(CreditList.TOTAL)) {
         throw new IllegalArgumentException("it looks like a total; delete it, or rename the stall");
       }
-      requireUnsplit(row, ListColumn.PRICE);
-      requireUnsplit(row, ListColumn.DEPOSIT);
-      requireUnsplit(row, ListColumn.FEE);
-      requireUnsplit(row, ListColumn.REFUND_LIMIT);
+      for (ListColumn column : NUMBERS) {
+        requireUnsplit(row, column, token);
+      }
       return new Line(row.number(), settings, null);
     } catch (IllegalArgumentException e) {
       return new Line(row.number(), settings, e.getMessage());
@@ -151,14 +152,20 @@ public final class StallList {
   }
 
   /** In "Coffee,Espresso,2,50" under "stall,product,price,note", the price is not 2. */
-  private static void requireUnsplit(Row row, ListColumn column) {
+  private static void requireUnsplit(Row row, ListColumn column, Token token) {
     Header header = row.header();
     int next = header.columns().getOrDefault(column, Integer.MAX_VALUE - 1) + 1;
+    // Nor is the 50 a deposit, if that column follows.
+    boolean mayBeCents =
+        token.decimals() > 0
+            && header.columns().getOrDefault(ListColumn.DEPOSIT, -1) == next
+            && row.cell(ListColumn.DEPOSIT).matches("\\d\\d");
     if (header.isCommaSeparated()
         && next < row.cells().size()
         && row.cell(column).matches("\\D*\\d+")
         && row.cells().get(next).matches("\\d{1,3}\\h?[%\\p{Sc}]?")
-        && (row.cells().size() != header.titles().size()
+        && (mayBeCents
+            || row.cells().size() != header.titles().size()
             || !header.columns().containsValue(next))) {
       throw new IllegalArgumentException(
           "%s,%s may be one number or two cells; write the first number with a point, such as 2.50"

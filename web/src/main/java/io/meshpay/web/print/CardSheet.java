@@ -21,13 +21,14 @@ public final class CardSheet {
       @page { margin: 10mm }
       body { margin: 0 auto; width: 172mm; font: 7.5pt/1.2 system-ui, sans-serif; color: #000; background: #fff }
       article { display: inline-flex; vertical-align: top; break-inside: avoid }
-      section { display: flex; align-items: center; box-sizing: border-box; width: 86mm; height: 51mm;
+      section { display: flex; align-items: center; box-sizing: border-box; width: 86mm; min-height: 51mm;
         padding: 1mm 3mm; border: 0.2mm dashed #777 }
       section + section { border-left-style: dotted; padding-left: 5mm }
-      svg { flex: none; width: 38mm; margin-left: -2mm; shape-rendering: crispEdges }
+      figure { flex: none; width: 38mm; margin: 0 0 0 -2mm; text-align: center; overflow-wrap: anywhere }
+      svg { display: block; shape-rendering: crispEdges }
       div { flex: 1; min-width: 0; overflow-wrap: anywhere }
       p { margin: 0.8mm 0 }
-      h1 { margin: 0.8mm 0; font-size: 9pt; max-height: 2.4em; overflow: hidden }
+      h1 { margin: 0.8mm 0; font-size: 9pt }
       code { font: bold 11pt monospace }
       small { font-size: 6pt }
       </style>
@@ -59,26 +60,26 @@ public final class CardSheet {
             + labelled("serial", serial)
             + labelled("stubCode", stubCode);
     return "<article>%s<section><div>%s</div></section></article>"
-        .formatted(front(link, texts("card", "cardHelp", "cardSecret") + code(serial)), stub);
+        .formatted(front(link, code(serial), texts("card", "cardHelp", "cardSecret")), stub);
   }
 
   /** Renders a voucher; {@code label} tells it from the others of its batch. */
   public String voucher(String link, String value, String label) {
-    return single(link, code(value) + texts("voucherHelp") + note(label));
+    return single(link, code(value), texts("voucherHelp") + note(label));
   }
 
   /** Renders the recovery card of a wallet; {@code label} says whose it is. */
   public String recoveryCard(String link, String label) {
-    return single(link, texts("recoveryCard", "recoveryHelp", "recoverySecret") + note(label));
+    return single(link, note(label), texts("recoveryCard", "recoveryHelp", "recoverySecret"));
   }
 
-  private String single(String link, String body) {
-    return "<article>" + front(link, body) + "</article>";
+  private String single(String link, String caption, String body) {
+    return "<article>" + front(link, caption, body) + "</article>";
   }
 
-  private String front(String link, String body) {
-    return "<section>%s\n<div>%s%s</div></section>"
-        .formatted(QrCode.of(link).svg(), heading(site), body);
+  private String front(String link, String caption, String body) {
+    return "<section><figure>%s%s</figure>\n<div>%s%s</div></section>"
+        .formatted(QrCode.of(link).svg(), caption, heading(site), body);
   }
 
   /** Returns a paragraph for each language, with the first text in bold. */

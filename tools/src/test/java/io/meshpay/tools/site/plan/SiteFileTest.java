@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.command.CommandFailure;
+import io.meshpay.gateway.held.CardLimits;
 import io.meshpay.gateway.held.SitePlan.Product;
 import io.meshpay.testing.Seed;
 import io.meshpay.tools.site.plan.SiteFile.StallEntry;
@@ -65,7 +66,7 @@ final class SiteFileTest {
   @Test
   void readsTheTemplateInEveryEncodingThatEditorsSave() throws Exception {
     String text = site.replace("\"Tea\"", "\"Süßes Café\"").text();
-    List<Product> products = List.of(new Product("Tea", 250), new Product("Cake", 300));
+    List<Product> products = List.of(new Product("Tea", 250, 100), new Product("Cake", 300));
     for (byte[] saved :
         List.of(
             text.getBytes(UTF_8),
@@ -168,10 +169,10 @@ final class SiteFileTest {
     }
     Files.writeString(
         directory.resolve("products.csv"),
-        "Preisliste;;\r\nStand;Artikel;Preis in €\r\ncrêpes;Süß;3,5\r\n;;\r\nGrill;Wurst;4,00 €\r\n",
+        "Preisliste;;\r\nStand;Artikel;Preis in €;Pfand\r\ncrêpes;Süß;3,5;0,5\r\n;;\r\nGrill;Wurst;4,00 €\r\n",
         Charset.forName("windows-1252"));
     site.append("stalls = \"stalls.xlsx\"\nproducts = \"products.csv\"");
-    List<Product> sweet = List.of(new Product("Süß", 350));
+    List<Product> sweet = List.of(new Product("Süß", 350, 50));
     String iban = "DE02120300000000202051";
     assertEquals(
         List.of(
@@ -182,8 +183,20 @@ final class SiteFileTest {
   }
 
   @Test
+  void aCardLimitThatIsNotGivenFollowsTheOther() throws Exception {
+    site.replace("saleLimit = 50", "saleLimit = 200");
+    assertOnly(site.lineOf("dayLimit"), "below saleLimit");
+    site.replace("dayLimit =", "# dayLimit =");
+    assertEquals(new CardLimits(20_000, 20_000), read().cards());
+    site.replace("saleLimit = 200", "dayLimit = 20");
+    assertEquals(new CardLimits(2_000, 2_000), read().cards());
+  }
+
+  @Test
   void refusesListsThatCouldBeMisread() throws Exception {
     addLists(STALLS, PRODUCTS.replace("4.50,", "4,50"));
+    assertOnly("products.csv, line 2: ", "one number or two cells");
+    addLists(STALLS, "stall,product,price,deposit,note\nGrill,Beer,4,50,2\n");
     assertOnly("products.csv, line 2: ", "one number or two cells");
     addLists(STALLS, PRODUCTS.replace("price", "price (cents)"));
     assertOnly("products.csv: ", "the currency is EUR");
