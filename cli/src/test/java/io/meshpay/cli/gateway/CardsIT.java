@@ -228,6 +228,11 @@ final class CardsIT {
       assertEquals(third.serial(), found.path("serial").asString());
       assertEquals(List.of(CASHIER, CASHIER), site.callersOf("replace-card"));
     }
+    try (HeldSiteFixture site = open("restored")) {
+      site.site.restore();
+      desk(site, "replace", Map.of("serial", second.serial(), "newCard", third.digits()));
+      assertEquals(third.serial(), site.site.cards().current(second.serial()).serial());
+    }
   }
 
   @Test

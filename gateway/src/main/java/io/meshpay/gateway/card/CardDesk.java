@@ -80,8 +80,8 @@ record CardDesk(HeldSite site, CardRegistry cards, CardFunds funds, TransactionR
   /** The two cards are the idempotency key. Reading the new card moves the balance to it. */
   ObjectNode replace(SiteRequest request) throws SiteRefusal, LedgerException, IOException {
     HeldCard blank = cards.scanned(request.text("newCard"));
-    cards.replace(
-        request.caller(), request.text("serial"), blank.serial(), funds.read(blank).isUnused());
+    HeldCard old = cards.card(request.text("serial"));
+    cards.replace(request.caller(), old.serial(), blank.serial(), funds.classify(blank, old));
     HeldCard issued = cards.card(blank.serial());
     return describe(issued, funds.read(issued));
   }

@@ -1,6 +1,7 @@
 package io.meshpay.gateway.card;
 
 import io.meshpay.client.flow.QueryOutcome;
+import io.meshpay.gateway.held.CardRegistry.Candidate;
 import io.meshpay.gateway.held.HeldAccount;
 import io.meshpay.gateway.held.HeldAccounts;
 import io.meshpay.gateway.held.HeldCard;
@@ -10,6 +11,7 @@ import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.file.FailureText;
+import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.value.PublicKey;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +23,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Reads a card's money, and collects what has reached the cards that it replaced. */
 record CardFunds(HeldSite site) {
   private static final Logger LOG = LoggerFactory.getLogger(CardFunds.class);
+  private static final String FORWARD = "forward:";
 
   /**
    * A card's account as a quorum reports it.
@@ -84,9 +87,26 @@ record CardFunds(HeldSite site) {
     long units = old.balanceUnits();
     if (units > 0) {
       PublicKey recipient = site.cards().account(successor.serial());
-      var _ = old.transfer("forward:" + old.nextSequenceNumber(), recipient, units);
+      var _ = old.transfer(FORWARD + old.nextSequenceNumber(), recipient, units);
     }
     return units;
+  }
+
+  /** Finds out whether a card can replace another. */
+  Candidate classify(HeldCard card, HeldCard old) throws SiteRefusal, LedgerException, IOException {
+    if (query(card.serial()).isUnused()) {
+      return Candidate.UNUSED;
+    }
+    PublicKey account = site.cards().account(card.serial());
+    return site.accounts().withCard(old.serial(), each -> hasForwarded(each, account))
+        ? Candidate.FORMER_SUCCESSOR
+        : Candidate.IN_USE;
+  }
+
+  private static boolean hasForwarded(HeldAccount old, PublicKey successor) {
+    return old.sent().stream()
+        .filter(each -> each.orderId().equals(old.orderId(FORWARD + each.sequenceNumber())))
+        .anyMatch(each -> each instanceof TransferOrder sent && sent.recipient().equals(successor));
   }
 
   /** Returns the stall that has this account, or null. */

@@ -27,6 +27,14 @@ public final class CardRegistry {
     this.actions = actions;
   }
 
+  /** What the mesh shows about the card that is to replace another. */
+  public enum Candidate {
+    UNUSED,
+    /** It has received the other card's balance, in a replacement that a restore has lost. */
+    FORMER_SUCCESSOR,
+    IN_USE
+  }
+
   /** Returns the card with these scanned digits; see {@link CardCode#parse}. */
   public HeldCard scanned(String digits) throws SiteRefusal, LedgerException {
     return card(CardCode.parse(keys, digits).serial());
@@ -138,10 +146,8 @@ public final class CardRegistry {
   /**
    * Blocks a card for good, and gives its PIN and the right to its money to another one. The old
    * card's entry comes last and makes the replacement effective. Repeating it changes nothing.
-   *
-   * @param isUnused whether the new card's account has neither money nor payments
    */
-  public void replace(String caller, String serial, String newSerial, boolean isUnused)
+  public void replace(String caller, String serial, String newSerial, Candidate candidate)
       throws SiteRefusal, LedgerException {
     synchronized (actions) {
       SiteState state = actions.refresh();
@@ -151,8 +157,10 @@ public final class CardRegistry {
         return;
       }
       requireNotReplaced(old);
-      state.requireRestoreConfirmed();
-      if (!isUnused
+      if (candidate != Candidate.FORMER_SUCCESSOR) {
+        state.requireRestoreConfirmed();
+      }
+      if (candidate == Candidate.IN_USE
           || next.blocked()
           || next.serial().equals(old.serial())
           || !predecessors(next).isEmpty()) {
