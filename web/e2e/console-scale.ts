@@ -14,6 +14,7 @@ import { button, goHome, openWallet, payButton } from './wallet-page.js';
 const VISITORS = 50_000;
 const PAYMENTS = 1_000_000;
 const EXAMPLE_SALES = 100;
+const PRODUCTS = 200;
 const BATCH = 50_000;
 const SAMPLES = 5;
 
@@ -25,9 +26,9 @@ function seed(ledger: string): void {
   const batches = Array.from(
     { length: PAYMENTS / BATCH },
     (_, batch) => `${numbers(batch * BATCH, (batch + 1) * BATCH - 1)}
-      INSERT INTO stall_payment (stall, payment_id, kind, units, number, transfer, at_millis, business_day, hour_millis)
+      INSERT INTO stall_payment (stall, payment_id, kind, units, number, transfer, at_millis, business_day, hour_millis, order_id)
       SELECT stall, lower(hex(randomblob(32))), kind, units, i, transfer, at_millis - 86400000 * (i % 3),
-        date(business_day, -(i % 3) || ' days'), hour_millis - 86400000 * (i % 3)
+        date(business_day, -(i % 3) || ' days'), hour_millis - 86400000 * (i % 3), lower(hex(randomblob(18)))
       FROM n JOIN stall_payment ON id = 1 + i % ${EXAMPLE_SALES};`,
   );
   const input = `
@@ -39,6 +40,9 @@ function seed(ledger: string): void {
       FROM n JOIN credit ON id = 1;
     INSERT INTO deposit SELECT id, 'seed', id, (SELECT receipt FROM deposit LIMIT 1), booked_millis
       FROM credit WHERE request_id LIKE 'bank: seed %';
+    ${numbers(0, 3 * PRODUCTS - 1)} INSERT INTO stall_item
+      SELECT stall, date(business_day, -(i % 3) || ' days'), 'PRODUCT', 'Product ' || (i / 3), 0, 1, 0
+      FROM n JOIN (SELECT DISTINCT stall, business_day FROM stall_hour);
     DELETE FROM stall_hour;
     INSERT INTO stall_hour SELECT stall, business_day, hour_millis, kind, COUNT(*), SUM(units)
       FROM stall_payment GROUP BY 1, 2, 3, 4;
@@ -81,9 +85,19 @@ test('a large event', async ({ browser, demo }) => {
     return millis;
   });
 
+  await timed('sales by product, for the whole event', async () => {
+    const start = performance.now();
+    await button(organiser, 'By product').click();
+    await organiser.waitForFunction(() => document.querySelector('.facts'));
+    const millis = performance.now() - start;
+    await button(organiser, 'Back').click();
+    return millis;
+  });
+
   await Promise.all([till.goto(demo.heldTill), openWallet(wallet, demo.wallet)]);
   await timed('"Pay" in the wallet to the sale in the console', async () => {
-    await wallet.goto(await charge(till, '1'));
+    await button(till, /^Pretzel/).click();
+    await wallet.goto(await charge(till, ''));
     await expect(payButton(wallet)).toBeEnabled();
     const before = await sales(organiser);
     const start = performance.now();

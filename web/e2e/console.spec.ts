@@ -1,4 +1,4 @@
-import { randomBytes } from 'node:crypto';
+import { randomBytes, randomUUID } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
 import { formatAddress, parseLink, SigningKey, type Wallet } from '../client/src/index.js';
@@ -90,11 +90,12 @@ async function pay(
   visitor: Wallet,
   sticker: string,
   amount: bigint,
+  orderId?: string,
 ): Promise<void> {
   const link = parseLink(sticker, customers.committee);
   const [token] = customers.committee.tokens;
   if (link.kind !== 'address' || !token) throw new Error(`not a sticker: ${sticker}`);
-  expect(await visitor.pay({ to: link.address, token, amount })).toMatchObject({ status: 'paid' });
+  expect(await visitor.pay({ to: link.address, token, amount, orderId })).toMatchObject({ status: 'paid' });
 }
 
 async function logIn(page: Page, site: Site): Promise<void> {
@@ -140,7 +141,7 @@ test(
 
     const [, bakerySticker] = await addStall(page, 'Bakery', 'DE02 1203 0000 0000 2020 51');
     const [till, teaSticker] = await addStall(page, STALL);
-    await test.step('tills and limits', async () => {
+    const second = await test.step('tills and limits', async () => {
       await press(page, 'Edit');
       await page.getByLabel('Refund limit').fill('15');
       await press(page, 'Continue', 'Confirm', 'Done');
@@ -161,6 +162,29 @@ test(
       await openTab(page, 'Stalls');
       await expect(page.getByRole('row')).toHaveCount(3);
       await inspect(page, 'stalls');
+      return second;
+    });
+
+    const saleId = randomUUID();
+    await test.step('a price list and a basket', async () => {
+      await press(page, STALL, 'Add a product');
+      await page.getByLabel('Name').fill('=Chai');
+      await page.getByLabel('Price').fill('4');
+      await page.getByLabel('Deposit').fill('2');
+      await inspect(page, 'product');
+      await press(page, 'Save', 'Done', 'Edit: =Chai');
+      await page.getByLabel('Price').fill('5');
+      await press(page, 'Save', 'Done');
+      await expect(line(page, '=Chai')).toContainText('5.00');
+      await inspect(page, 'price-list');
+      const basket = {
+        orderId: saleId,
+        lines: [{ name: '=Chai', priceUnits: '500', depositUnits: '200', quantity: 2 }],
+        returns: [{ depositUnits: '200', quantity: 1 }],
+        keypadUnits: '0',
+        tipUnits: '50',
+      };
+      expect(await callAs(page, second, '/api/till/basket', basket)).toBe(200);
     });
 
     const key = SigningKey.generate();
@@ -197,13 +221,21 @@ test(
     await test.step('sales and money', async () => {
       await openTab(page, 'Overview');
       await expect.poll(() => visitor.state()).toMatchObject({ balances: [{ balance: 10_000n }] });
-      await pay(customers, visitor, teaSticker, 1250n);
+      await pay(customers, visitor, teaSticker, 1250n, saleId);
       await pay(customers, visitor, teaSticker, 750n);
       await pay(customers, visitor, bakerySticker, 3000n);
       await page.getByLabel('Business day').selectOption('Whole event');
       await expect(line(page, STALL).getByRole('cell')).toHaveText(['2', '20.00']);
       await expect(line(page, 'Visitors’ wallets and cards')).toContainText('50.00');
-      await press(page, 'Export');
+      await press(page, 'By product');
+      await expect(line(page, 'Unitemised')).toContainText('37.50');
+      await expect(page.getByRole('row', { name: '=Chai' }).getByRole('cell')).toHaveText(['2', '10.00']);
+      await page.getByLabel('Stall').selectOption(STALL);
+      await expect(line(page, 'Takings')).toContainText('20.00');
+      await expect(line(page, STALL).getByRole('cell')).toHaveText(['0.50', '4.00', '−2.00', '2.00']);
+      await inspect(page, 'products');
+      await press(page, 'Back', 'Export');
+      expect(await saved(page, 'Sales by product')).toContain(`"product","'=Chai",5.00,2,10.00`);
       expect((await saved(page, 'Every sale')).trim().split('\n')).toHaveLength(4);
       await inspect(page, 'export');
       await press(page, 'Back');
@@ -258,6 +290,7 @@ test(
         '18.00',
         'Paid in cash',
       ]);
+      await expect(line(page, 'Tips')).toContainText('0.50');
       await inspect(page, 'statement');
       await inspectPrintout(page, 'statement');
       await press(page, 'Back', 'Final report');
@@ -273,6 +306,8 @@ test(
       await expect(line(page, 'Close a stall')).toContainText('organiser');
       await expect(line(page, 'Move cash')).toHaveText([/cashier-1 · Float · 50.00/]);
       await expect(line(page, 'Edit a stall')).toContainText(/50\.00.EUR → 15\.00.EUR/);
+      await expect(line(page, 'Change the price list').first()).toContainText(
+'Before: =Chai 4.00 + 2.00 deposit · New: =Chai 5.00 + 2.00 deposit');
       await inspect(page, 'log');
       await openTab(page, 'Payouts');
       await press(page, 'Resume sales', 'Resume sales', 'Done');

@@ -9,7 +9,7 @@ import { LAUNCHER } from './server-process.js';
 
 /** The links that `meshpay demo --web` prints, and the directory of its services. */
 export type Demo = Readonly<
-  Record<'till' | 'wallet' | 'desk' | 'console' | 'heldTill' | 'directory', string>
+  Record<'till' | 'wallet' | 'desk' | 'console' | 'heldTill' | 'pin' | 'card' | 'directory', string>
 >;
 
 /** Runs `meshpay demo --web` for the tests of a worker. */
@@ -25,15 +25,17 @@ export const test = base.extend<object, { demo: Demo }>({
       const ended = once(demo, 'exit');
       try {
         const links: string[] = [];
+        let pin = '';
         for await (const line of createInterface(demo.stdout)) {
           if (line.startsWith('  http://')) links.push(line.trim());
+          pin = /PIN (\d+)/.exec(line)?.[1] ?? pin;
           if (line.includes('Ctrl-C')) break;
         }
-        expect(links).toHaveLength(5);
-        const [till = '', wallet = '', desk = '', console = '', heldTill = ''] = links;
+        expect(links).toHaveLength(6);
+        const [till = '', wallet = '', desk = '', console = '', heldTill = '', card = ''] = links;
         const folder = readdirSync(temporary).find((name) => name.startsWith('meshpay-demo-'));
         const directory = join(temporary, folder ?? '', 'committee');
-        await use({ till, wallet, desk, console, heldTill, directory });
+        await use({ till, wallet, desk, console, heldTill, pin, card, directory });
       } finally {
         demo.kill('SIGINT');
         await ended;
@@ -46,5 +48,9 @@ export const test = base.extend<object, { demo: Demo }>({
 
 /** The number of sales on the console's overview. */
 export function salesTile(page: Page): Locator {
-  return page.locator('.tiles dt:text-is("Sales") + dd');
+  return figure(page, 'Sales');
+}
+
+export function figure(page: Page, label: string): Locator {
+  return page.locator(`dt:text-is("${label}") + dd`);
 }

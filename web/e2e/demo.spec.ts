@@ -1,5 +1,6 @@
+import { readFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
-import { salesTile, test } from './demo-site.js';
+import { figure, salesTile, test } from './demo-site.js';
 import { charge, heading } from './till-page.js';
 import {
   button,
@@ -9,6 +10,8 @@ import {
   payButton,
   goHome,
 } from './wallet-page.js';
+
+const EXAMPLES_WITHOUT_BASKET = 5;
 
 test('the links of "demo --web" lead to paid tills and the console @demo', async ({
   browser,
@@ -45,9 +48,44 @@ test('the links of "demo --web" lead to paid tills and the console @demo', async
   await expect(salesTile(organiser)).toHaveText('100');
   const bar = await (await browser.newContext()).newPage();
   await bar.goto(demo.heldTill);
-  await wallet.goto(await charge(bar, '4.50'));
+  await button(bar, /^Beer/).click();
+  await wallet.goto(await charge(bar, ''));
   await payButton(wallet).click();
   await expect(heading(bar, 'Paid')).toBeVisible();
   await expect(salesTile(organiser)).toHaveText('101');
+
+  // The same computer shows the card to the till by pasting its link.
+  const pasteCard = (): Promise<boolean> =>
+    bar.evaluate((link) => {
+      const clipboardData = new DataTransfer();
+      clipboardData.setData('text/plain', link);
+      return document.body.dispatchEvent(
+        new ClipboardEvent('paste', { clipboardData, bubbles: true }),
+      );
+    }, demo.card);
+  await button(bar, 'Next sale').click();
+  await button(bar, /^Deposit back/).click();
+  await button(bar, /^Pay out /).click();
+  await expect(heading(bar, 'Deposit back')).toBeVisible();
+  await pasteCard();
+  await bar.getByLabel('PIN').fill(demo.pin);
+  await button(bar, 'Pay out').click();
+  await expect(heading(bar, 'Deposit paid out')).toBeVisible();
+  await expect(figure(organiser, 'Refunds')).toHaveText(/^2\.00/);
+
+  // Both the till's basket and the payout are itemised, and the items add up to the takings.
+  const takings = (await figure(organiser, 'Takings').textContent()) ?? '';
+  await button(organiser, 'By product').click();
+  await expect(figure(organiser, 'Refunds')).toHaveText(/^0\.00/);
+  await expect(figure(organiser, 'Takings')).toHaveText(takings);
+  await organiser.screenshot({ path: test.info().outputPath('products.png'), fullPage: true });
+  await button(organiser, 'Back').click();
+  await button(organiser, 'Export').click();
+  const download = organiser.waitForEvent('download');
+  await button(organiser, 'Sales by product').click();
+  const csv = readFileSync(await (await download).path(), 'utf8');
+  const unitemised = [...csv.matchAll(/"unitemised","","",(\d+)/g)].map(([, count]) => Number(count));
+  expect(unitemised.reduce((a, b) => a + b)).toBe(EXAMPLES_WITHOUT_BASKET);
+  expect(csv).not.toContain('"returned deposit","","",');
   await bar.context().close();
 });

@@ -134,7 +134,9 @@ final class HeldStallsIT {
     Map<String, ?> query = Map.of("orderId", request.get("orderId"));
     CardCode card = CardCode.random(keys);
     try (HeldSiteFixture site = open("site")) {
-      site.assertRefused("NOT_PAID", RETURN, LOGIN, query);
+      Map<String, ?> delayed = cups(1, 200, "card", card.digits());
+      site.assertRefused("NOT_PAID", RETURN, LOGIN, Map.of("orderId", delayed.get("orderId")));
+      site.assertRefused("NOT_PAID", RETURN, LOGIN, delayed);
       Map<String, ?> guess = withPin(request, "0000");
       assertEquals(
           "WRONG_PIN",

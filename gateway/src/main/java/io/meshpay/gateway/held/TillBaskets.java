@@ -15,6 +15,7 @@ import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.value.PublicKey;
 import java.io.IOException;
+import java.util.List;
 import java.util.UUID;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -71,8 +72,10 @@ final class TillBaskets {
     Order earlier = account.find(orderId);
     boolean isQuery = request.body().size() == 1;
     if (earlier == null) {
-      if (isQuery) {
-        throw new SiteRefusal("NOT_PAID", "these deposits have not been paid out");
+      if (isQuery || baskets.isEmpty(till.stall().id(), orderId)) {
+        // The cashier will enter the return again, so a request that is still under way must fail.
+        baskets.report(till.stall().id(), till.terminal().id(), orderId, List.of());
+        throw new SiteRefusal("NOT_PAID", "nothing was paid out for this sale; start a new one");
       }
       return response(till, pay(account, till, orderId, request), /* isRepeat= */ false);
     }

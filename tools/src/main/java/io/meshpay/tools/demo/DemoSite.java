@@ -23,6 +23,8 @@ import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import io.meshpay.gateway.held.SitePlan.Product;
 
 /** Builds the demo's site as an organiser would, and starts its authorities on this machine. */
 final class DemoSite {
@@ -30,20 +32,28 @@ final class DemoSite {
   static final String ORGANISER = "organiser-1";
   static final String CASHIER = "demo";
 
-  /**
-   * A held stall.
-   *
-   * @param priceUnits the price of its cheapest product
-   */
-  record ExampleStall(String id, String name, long priceUnits) {}
+  /** A held stall. */
+  record ExampleStall(String id, String name, List<Product> products) {
+    ExampleStall(String id, String name, Product... products) {
+      this(id, name, List.of(products));
+    }
+  }
 
   static final List<ExampleStall> STALLS =
       List.of(
-          new ExampleStall("bar", "Bar", 450),
-          new ExampleStall("pizza", "Pizza Oven", 600),
-          new ExampleStall("falafel", "Falafel", 500),
-          new ExampleStall("ice-cream", "Ice Cream", 250),
-          new ExampleStall("records", "Records", 300));
+          new ExampleStall(
+              "bar",
+              "Bar",
+              new Product("Beer", 450, 200),
+              new Product("Wine", 500, 200),
+              new Product("Lemonade", 300, 200),
+              new Product("Pretzel", 250)),
+          new ExampleStall(
+              "pizza", "Pizza Oven", new Product("Margherita", 600), new Product("Funghi", 700)),
+          new ExampleStall(
+              "falafel", "Falafel", new Product("Wrap", 500), new Product("Mint tea", 200, 200)),
+          new ExampleStall("ice-cream", "Ice Cream", new Product("Scoop", 250)),
+          new ExampleStall("records", "Records", new Product("Single", 300)));
 
   private static final long READY_MILLIS = 120_000;
 
@@ -154,9 +164,21 @@ final class DemoSite {
           name = "%s"
           feePercent = 5
           iban = "cash"
+          products = [%s]
           """
-              .formatted(stall.id(), stall.name()));
+              .formatted(
+                  stall.id(),
+                  stall.name(),
+                  stall.products().stream().map(DemoSite::toml).collect(Collectors.joining(", "))));
     }
     return toml.toString();
+  }
+
+  private static String toml(Product product) {
+    return "{ name = \"%s\", price = %s, deposit = %s }"
+        .formatted(
+            product.name(),
+            LocalCommittee.TOKEN.format(product.priceUnits()),
+            LocalCommittee.TOKEN.format(product.depositUnits()));
   }
 }

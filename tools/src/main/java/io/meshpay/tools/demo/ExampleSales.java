@@ -23,6 +23,12 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.ArrayList;
+import java.util.stream.Stream;
+import io.meshpay.gateway.held.SitePlan.Product;
+import io.meshpay.gateway.ledger.BasketIndex;
+import io.meshpay.gateway.ledger.SaleItem;
+import io.meshpay.gateway.ledger.SaleItem.Kind;
 import java.util.Objects;
 import java.util.Random;
 import java.util.UUID;
@@ -39,23 +45,58 @@ final class ExampleSales {
   static final Duration PERIOD = Duration.ofHours(8);
 
   private static final int SALES = 100;
+  private static final int SALES_PER_UNITEMISED = 20;
+  private static final long TIP_UNITS = 50;
   private static final long TOP_UP_UNITS = 120_000;
   private static final FlowSettings PATIENT =
       FlowSettings.DEFAULT.withDeadlineMicros(TimeUnit.MINUTES.toMicros(1));
 
+  private record Sale(UUID id, ExampleStall stall, List<SaleItem> items) {}
+
   private final LocalCommittee site;
+  private final List<Sale> sales;
   private final long startMillis = Instant.now().minus(PERIOD).toEpochMilli();
   private final SigningKey visitor = SigningKey.generate();
 
   ExampleSales(LocalCommittee site) {
     this.site = site;
+    Random random = new Random(1);
+    sales = Stream.generate(() -> sale(random)).limit(SALES).toList();
   }
 
-  /** Books the visitor's top-up. The gateway pays it together with its next credit. */
-  void bookTopUp() throws IOException {
+  private static Sale sale(Random random) {
+    ExampleStall stall = DemoSite.STALLS.get(random.nextInt(DemoSite.STALLS.size()));
+    Product product = stall.products().get(random.nextInt(stall.products().size()));
+    int quantity = 1 + random.nextInt(2);
+    List<SaleItem> items = new ArrayList<>();
+    items.add(SaleItem.of(Kind.PRODUCT, product.name(), product.priceUnits(), quantity));
+    if (product.depositUnits() > 0) {
+      items.add(SaleItem.of(Kind.DEPOSIT, "", product.depositUnits(), quantity));
+      if (random.nextBoolean()) {
+        items.add(SaleItem.of(Kind.RETURNED_DEPOSIT, "", product.depositUnits(), 1));
+      }
+    }
+    if (random.nextInt(4) == 0) {
+      items.add(SaleItem.amount(Kind.TIP, TIP_UNITS));
+    }
+    return new Sale(UUID.randomUUID(), stall, items);
+  }
+
+  /**
+   * Books the visitor's top-up, which the gateway pays together with its next credit, and the
+   * baskets that the tills would report.
+   */
+  void book() throws IOException {
     try (PrimaryLedger ledger =
         LedgerDatabase.openFile(site.files().gatewayLedger(1), () -> startMillis)) {
       var _ = ledger.book(List.of(topUp()));
+      BasketIndex baskets = new BasketIndex(ledger.transactions());
+      for (int i = 0; i < SALES; i++) {
+        Sale sale = sales.get(i);
+        if (i % SALES_PER_UNITEMISED != 0) {
+          baskets.report(sale.stall().id(), "example", sale.id(), sale.items());
+        }
+      }
     } catch (LedgerException e) {
       throw new IOException(e.getMessage(), e);
     }
@@ -68,25 +109,22 @@ final class ExampleSales {
   }
 
   /** Lets the visitor buy, more often as the day goes on. */
-  void pay() throws IOException, OperatorException, InterruptedException {
-    GatewayConfig gateway = GatewayConfig.read(site.files().gatewayConfig(1));
-    HeldKeys keys = HeldKeys.read(Objects.requireNonNull(gateway.site()).secretFile());
+  void pay(HeldKeys keys) throws IOException, OperatorException, InterruptedException {
     ClientOptions options =
         ClientOptions.ofThisMachine().withMeshKeys(MeshKeyFile.read(site.files().meshKey()));
-    Random random = new Random(1);
     try (CommitteeClient client = CommitteeClient.open(site.committee(), options)) {
       for (int i = 0; i < SALES; i++) {
-        ExampleStall stall = DemoSite.STALLS.get(random.nextInt(DemoSite.STALLS.size()));
+        Sale sale = sales.get(i);
         long atMillis = startMillis + (long) (PERIOD.toMillis() * Math.sqrt((i + 1.0) / SALES));
         pay(
             client,
             TransferOrder.sign(
                 visitor,
                 site.committee().signingContext(),
-                UUID.randomUUID(),
-                keys.stallAccount(stall.id()),
+                sale.id(),
+                keys.stallAccount(sale.stall().id()),
                 site.committee().tokens().getFirst().id(),
-                stall.priceUnits() * (1 + random.nextInt(2)),
+                SaleItem.totalUnits(sale.items()),
                 i,
                 TimeUnit.MILLISECONDS.toMicros(atMillis)));
       }

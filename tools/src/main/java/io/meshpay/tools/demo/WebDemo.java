@@ -25,6 +25,10 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.Objects;
+import java.util.List;
+import io.meshpay.gateway.config.GatewayConfig;
+import io.meshpay.gateway.held.CardCode;
+import io.meshpay.gateway.held.HeldKeys;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import picocli.CommandLine;
@@ -32,7 +36,7 @@ import picocli.CommandLine.Model.CommandSpec;
 
 /**
  * {@code meshpay demo --web}: runs an example site until interrupted, and prints links to a funded
- * wallet, two tills, the cash desk and the console.
+ * wallet, a loaded card, two tills, the cash desk and the console.
  */
 final class WebDemo {
   private static final String BALANCE = "100.00";
@@ -83,15 +87,13 @@ final class WebDemo {
       BrowserKey visitor = BrowserKey.generate();
       BrowserKey stall = BrowserKey.generate();
       ExampleSales sales = new ExampleSales(demo);
-      sales.bookTopUp();
-      call(
-          files.gatewayConfig(1),
-          "gateway",
-          "credit",
-          "--to",
-          visitor.address(),
-          "--amount",
-          BALANCE);
+      sales.book();
+      GatewayConfig gateway = GatewayConfig.read(files.gatewayConfig(1));
+      HeldKeys keys = HeldKeys.read(Objects.requireNonNull(gateway.site()).secretFile());
+      CardCode card = CardCode.random(keys);
+      for (String address : List.of(visitor.address(), Address.format(card.account()))) {
+        call(files.gatewayConfig(1), "gateway", "credit", "--to", address, "--amount", BALANCE);
+      }
       call(
           files.webConfig(1),
           "web",
@@ -102,10 +104,10 @@ final class WebDemo {
           "Coffee Stall",
           "--wallet",
           files.gatewayWallet(1).toString());
-      sales.pay();
+      sales.pay(keys);
       demo.startGateway().awaitReady();
       web.awaitReady();
-      print(origin, visitor, stall, Logins.read(organiser));
+      print(origin, visitor, stall, card, Logins.read(organiser));
       while (true) {
         demo.cluster().check();
         TimeUnit.MILLISECONDS.sleep(CHECK_MILLIS);
@@ -162,7 +164,7 @@ final class WebDemo {
     }
   }
 
-  private void print(String origin, BrowserKey visitor, BrowserKey stall, Logins logins) {
+  private void print(String origin, BrowserKey visitor, BrowserKey stall, CardCode card, Logins logins) {
     DemoSite.ExampleStall held = DemoSite.STALLS.getFirst();
     out.println();
     link("Till (Coffee Stall)", origin + "/till#restore=" + stall.seed());
@@ -173,13 +175,20 @@ final class WebDemo {
     link(
         "Organiser's console",
         origin + "/console#login=" + logins.organiser(DemoSite.ORGANISER).code());
+    Logins.Credential till = logins.till(held.id(), 1);
     link(
-        "Till with a login (" + held.name() + ")",
-        origin + "/till#login=" + logins.till(held.id(), 1).code());
+        "Till with products (%s, PIN %s)".formatted(held.name(), till.pin()),
+        origin + "/till#login=" + till.code());
+    link(
+        "Card (%s %s, code on its stub %s)"
+            .formatted(BALANCE, LocalCommittee.TOKEN.symbol(), card.stubCode()),
+        card.link(origin));
     out.println(
         "Open the till and the wallet, and confirm \"Restore wallet\" in each. Enter an amount at the till, then scan its code or choose \"Open link\".");
     out.println(
-        "The Coffee Stall keeps its own key. To watch a sale arrive in the console, open the till with a login in another browser or a private window.");
+        "The Coffee Stall keeps its own key. To watch a sale arrive in the console, open the till with products in another browser or a private window.");
+    out.println(
+        "That till also takes the card: copy the card's link, and press Ctrl-V or Cmd-V while the till waits for a code. Open the link itself to see the card's balance.");
     if (Loopback.includes(host)) {
       out.println(
           "These links work only on this machine. For a phone on the same network, add --host with this machine's address.");
