@@ -95,7 +95,9 @@ async function pay(
   const link = parseLink(sticker, customers.committee);
   const [token] = customers.committee.tokens;
   if (link.kind !== 'address' || !token) throw new Error(`not a sticker: ${sticker}`);
-  expect(await visitor.pay({ to: link.address, token, amount, orderId })).toMatchObject({ status: 'paid' });
+  expect(await visitor.pay({ to: link.address, token, amount, orderId })).toMatchObject({
+    status: 'paid',
+  });
 }
 
 async function logIn(page: Page, site: Site): Promise<void> {
@@ -229,10 +231,18 @@ test(
       await expect(line(page, 'Visitors’ wallets and cards')).toContainText('50.00');
       await press(page, 'By product');
       await expect(line(page, 'Unitemised')).toContainText('37.50');
-      await expect(page.getByRole('row', { name: '=Chai' }).getByRole('cell')).toHaveText(['2', '10.00']);
+      await expect(page.getByRole('row', { name: '=Chai' }).getByRole('cell')).toHaveText([
+        '2',
+        '10.00',
+      ]);
       await page.getByLabel('Stall').selectOption(STALL);
       await expect(line(page, 'Takings')).toContainText('20.00');
-      await expect(line(page, STALL).getByRole('cell')).toHaveText(['0.50', '4.00', '−2.00', '2.00']);
+      await expect(line(page, STALL).getByRole('cell')).toHaveText([
+        '0.50',
+        '4.00',
+        '−2.00',
+        '2.00',
+      ]);
       await inspect(page, 'products');
       await press(page, 'Back', 'Export');
       expect(await saved(page, 'Sales by product')).toContain(`"product","'=Chai",5.00,2,10.00`);
@@ -307,7 +317,8 @@ test(
       await expect(line(page, 'Move cash')).toHaveText([/cashier-1 · Float · 50.00/]);
       await expect(line(page, 'Edit a stall')).toContainText(/50\.00.EUR → 15\.00.EUR/);
       await expect(line(page, 'Change the price list').first()).toContainText(
-'Before: =Chai 4.00 + 2.00 deposit · New: =Chai 5.00 + 2.00 deposit');
+        'Before: =Chai 4.00 + 2.00 deposit · New: =Chai 5.00 + 2.00 deposit',
+      );
       await inspect(page, 'log');
       await openTab(page, 'Payouts');
       await press(page, 'Resume sales', 'Resume sales', 'Done');

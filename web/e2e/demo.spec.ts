@@ -84,7 +84,9 @@ test('the links of "demo --web" lead to paid tills and the console @demo', async
   const download = organiser.waitForEvent('download');
   await button(organiser, 'Sales by product').click();
   const csv = readFileSync(await (await download).path(), 'utf8');
-  const unitemised = [...csv.matchAll(/"unitemised","","",(\d+)/g)].map(([, count]) => Number(count));
+  const unitemised = [...csv.matchAll(/"unitemised","","",(\d+)/g)].map(([, count]) =>
+    Number(count),
+  );
   expect(unitemised.reduce((a, b) => a + b)).toBe(EXAMPLES_WITHOUT_BASKET);
   expect(csv).not.toContain('"returned deposit","","",');
   await bar.context().close();

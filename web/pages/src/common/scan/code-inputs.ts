@@ -29,6 +29,12 @@ export const startNfc = (): Promise<void> => readTags(deliver);
 export function startCodeInputs(): void {
   hasCodeInputs.set(true);
   watchTypedCodes(deliver);
+  // On one computer, as in the demo, pasting is the only way to show a card.
+  addEventListener('paste', ({ target, clipboardData }) => {
+    const isField = target instanceof HTMLInputElement || target instanceof HTMLTextAreaElement;
+    const text = clipboardData?.getData('text/plain').trim();
+    if (text && !isField) deliver(text);
+  });
   if (hasNfc) void isAllowed('nfc').then((allowed) => (allowed ? startNfc() : undefined));
 }
 

@@ -3,6 +3,7 @@ package io.meshpay.tools.demo;
 import io.meshpay.client.committee.CommitteeFile;
 import io.meshpay.command.CommandFailure;
 import io.meshpay.command.ProgressReporter;
+import io.meshpay.gateway.held.SitePlan.Product;
 import io.meshpay.mesh.FreePorts;
 import io.meshpay.tools.harness.ClusterException;
 import io.meshpay.tools.harness.JavaCommand;
@@ -24,7 +25,6 @@ import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
-import io.meshpay.gateway.held.SitePlan.Product;
 
 /** Builds the demo's site as an organiser would, and starts its authorities on this machine. */
 final class DemoSite {

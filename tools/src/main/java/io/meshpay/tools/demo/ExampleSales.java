@@ -6,12 +6,15 @@ import io.meshpay.client.flow.PaymentOutcome;
 import io.meshpay.client.net.ClientOptions;
 import io.meshpay.client.net.CommitteeClient;
 import io.meshpay.client.net.PaymentListener;
-import io.meshpay.gateway.config.GatewayConfig;
 import io.meshpay.gateway.held.HeldKeys;
+import io.meshpay.gateway.held.SitePlan.Product;
+import io.meshpay.gateway.ledger.BasketIndex;
 import io.meshpay.gateway.ledger.Credit;
 import io.meshpay.gateway.ledger.LedgerDatabase;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.ledger.PrimaryLedger;
+import io.meshpay.gateway.ledger.SaleItem;
+import io.meshpay.gateway.ledger.SaleItem.Kind;
 import io.meshpay.mesh.security.MeshKeyFile;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.address.Address;
@@ -22,19 +25,14 @@ import io.meshpay.tools.harness.LocalCommittee;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.ArrayList;
-import java.util.stream.Stream;
-import io.meshpay.gateway.held.SitePlan.Product;
-import io.meshpay.gateway.ledger.BasketIndex;
-import io.meshpay.gateway.ledger.SaleItem;
-import io.meshpay.gateway.ledger.SaleItem.Kind;
-import java.util.Objects;
+import java.util.List;
 import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * Gives the demo's console something to show. The payments are real, but are made before the

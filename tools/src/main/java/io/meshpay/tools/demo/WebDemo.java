@@ -4,6 +4,9 @@ import io.meshpay.client.request.QrCode;
 import io.meshpay.command.CommandFailure;
 import io.meshpay.command.ProgressReporter;
 import io.meshpay.gateway.command.GatewayCommand;
+import io.meshpay.gateway.config.GatewayConfig;
+import io.meshpay.gateway.held.CardCode;
+import io.meshpay.gateway.held.HeldKeys;
 import io.meshpay.node.run.OperatorException;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.crypto.SigningKey;
@@ -24,11 +27,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Base64;
-import java.util.Objects;
 import java.util.List;
-import io.meshpay.gateway.config.GatewayConfig;
-import io.meshpay.gateway.held.CardCode;
-import io.meshpay.gateway.held.HeldKeys;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import picocli.CommandLine;
@@ -164,7 +164,8 @@ final class WebDemo {
     }
   }
 
-  private void print(String origin, BrowserKey visitor, BrowserKey stall, CardCode card, Logins logins) {
+  private void print(
+      String origin, BrowserKey visitor, BrowserKey stall, CardCode card, Logins logins) {
     DemoSite.ExampleStall held = DemoSite.STALLS.getFirst();
     out.println();
     link("Till (Coffee Stall)", origin + "/till#restore=" + stall.seed());
