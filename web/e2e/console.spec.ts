@@ -90,12 +90,12 @@ async function pay(
   visitor: Wallet,
   sticker: string,
   amount: bigint,
-  orderId?: string,
+  id?: string,
 ): Promise<void> {
   const link = parseLink(sticker, customers.committee);
   const [token] = customers.committee.tokens;
   if (link.kind !== 'address' || !token) throw new Error(`not a sticker: ${sticker}`);
-  expect(await visitor.pay({ to: link.address, token, amount, orderId })).toMatchObject({
+  expect(await visitor.pay({ to: link.address, token, amount, id })).toMatchObject({
     status: 'paid',
   });
 }

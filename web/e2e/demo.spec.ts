@@ -73,7 +73,14 @@ test('the links of "demo --web" lead to paid tills and the console @demo', async
   await expect(heading(bar, 'Deposit paid out')).toBeVisible();
   await expect(figure(organiser, 'Refunds')).toHaveText(/^2\.00/);
 
-  // Both the till's basket and the payout are itemised, and the items add up to the takings.
+  await button(bar, 'Done').click();
+  await button(bar, /^Pretzel/).click();
+  await charge(bar, '');
+  await pasteCard();
+  await expect(bar.getByText(/^Left on the card: 99\.50/)).toBeVisible();
+  await expect(salesTile(organiser)).toHaveText('102');
+
+  // The till's baskets and the payout are itemised, and the items add up to the takings.
   const takings = (await figure(organiser, 'Takings').textContent()) ?? '';
   await button(organiser, 'By product').click();
   await expect(figure(organiser, 'Refunds')).toHaveText(/^0\.00/);
