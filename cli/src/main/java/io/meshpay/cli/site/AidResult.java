@@ -35,9 +35,16 @@ record AidResult(
         json.path("isBlocked").asBoolean());
   }
 
+  /** In a list without names the id stands in for the name, and so says nothing about it. */
   boolean isRenamed() {
-    return !earlierName.isEmpty()
+    return isName(earlierName)
+        && isName(recipient.name())
         && !RecipientList.fold(earlierName).equals(RecipientList.fold(recipient.name()));
+  }
+
+  private boolean isName(String text) {
+    return !text.isEmpty()
+        && !RecipientList.identity(text, "").equals(RecipientList.identity(recipient.id(), ""));
   }
 
   /** Returns the status as scripts and spreadsheets see it. */

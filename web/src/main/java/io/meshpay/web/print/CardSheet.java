@@ -29,7 +29,7 @@ public final class CardSheet {
       div { flex: 1; min-width: 0; overflow-wrap: anywhere }
       p { margin: 0.8mm 0 }
       h1 { margin: 0.8mm 0; font-size: 9pt }
-      code { font: bold 11pt monospace }
+      code { font: bold 10pt monospace }
       small { font-size: 6pt }
       </style>
       """;
