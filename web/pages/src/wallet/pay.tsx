@@ -5,7 +5,7 @@ import {
   REFERENCE_CHARACTERS_MAX,
 } from '@meshpay/client';
 import type { VNode } from 'preact';
-import { useEffect, useState } from 'preact/hooks';
+import { useEffect, useRef, useState } from 'preact/hooks';
 import {
   AmountField,
   Button,
@@ -140,6 +140,7 @@ export function ConfirmScreen(props: ScreenProps & { payment: Payment }): VNode 
   const isClosed = useIsClosedStall(payee);
   const [step, setStep] = useState<'unconfirmed' | 'paying' | 'placed' | Failure>('unconfirmed');
   const isOffline = useConnectionState() === 'offline';
+  const lastPlaced = useRef<OrderSummary>(undefined);
   // No till waits for a payment whose id this page has made up.
   const hasSale = !payment.isLocalId;
   const balance = (isOffline ? lastBalance : currentBalance)(view, token);
@@ -189,7 +190,10 @@ export function ConfirmScreen(props: ScreenProps & { payment: Payment }): VNode 
         entry.token.id === token.id &&
         entry.amount === amount,
     );
-  const placed = sameTerms.find(({ id }) => id === orderId);
+  // The order's screen stays when the order is cancelled or superseded, and says so.
+  const stored = sameTerms.find(({ id }) => id === orderId);
+  const placed = stored ?? (step === 'placed' ? lastPlaced.current : undefined);
+  lastPlaced.current = placed;
   if (placed && step !== 'paying') {
     const origin = step === 'unconfirmed' ? 'repeated' : 'placed';
     return <OrderScreen view={view} navigate={navigate} orderKey={placed.key} origin={origin} />;
