@@ -17,6 +17,7 @@ import type { Payment } from './ledger.js';
 
 const LOGIN_KEY = 'till/login';
 const LOGIN_VERSION = 1;
+const RETURN_VERSION = 1;
 
 /** Refusals that show that no earlier request with the same number and amount has paid either. */
 const FINAL_REFUSALS = [
@@ -202,13 +203,13 @@ export class TillSession {
   }
 
   private saveReturn(intent: ReturnIntent): Promise<void> {
-    return keyValues.put(this.returnPrefix + intent.orderId, intent);
-  }
+    return keyValues.put(this.returnPrefix + intent.orderId, { ...intent, version: RETURN_VERSION });
+}
 
   private async loadReturns(): Promise<void> {
     this.returns = (await keyValues.entries(this.returnPrefix))
-      .map(([, intent]) => intent as ReturnIntent)
-      .filter(({ orderId }) => orderId !== this.sendingReturn);
+      .map(([, intent]) => intent as ReturnIntent & { version: number })
+      .filter(({ version, orderId }) => version === RETURN_VERSION && orderId !== this.sendingReturn);
     this.onChange();
   }
 
