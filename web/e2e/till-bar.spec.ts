@@ -161,7 +161,6 @@ test('a card pays after its PIN, and not again by staying in view @https', async
   await expect(main).toContainText('Same card as before');
   await inspect(page, 'same-card');
   await button(page, 'Charge this card').click();
-  await enterPin('2468');
   await expect(page.getByRole('alert')).toHaveText(
     'Not enough money on the card. Left on the card: 3.50 USD',
   );

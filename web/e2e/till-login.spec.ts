@@ -45,7 +45,7 @@ test(
     await inspect(page, 'wrong-pin');
     await expectCents(customer, 1500n);
     await refund(page, terminal.pin);
-    await expect(page.getByText('returned to the wallet that paid')).toBeVisible();
+    await expect(page.getByText('returned to the wallet or card that paid')).toBeVisible();
     await expectCents(customer, 1700n);
     await button(page, 'Done').click();
     await expect(page.getByText(/^Refund 1 /)).toBeVisible();
@@ -72,7 +72,7 @@ test(
     await button(page, 'Check').click();
     await inspect(page, 'not-confirmed');
     await refund(page, terminal.pin);
-    await expect(page.getByText('returned to the wallet that paid')).toBeVisible();
+    await expect(page.getByText('returned to the wallet or card that paid')).toBeVisible();
     await expectCents(customer, 1800n);
     await button(page, 'Done').click();
     await button(page, 'Refund').click();

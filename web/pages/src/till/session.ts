@@ -203,13 +203,18 @@ export class TillSession {
   }
 
   private saveReturn(intent: ReturnIntent): Promise<void> {
-    return keyValues.put(this.returnPrefix + intent.orderId, { ...intent, version: RETURN_VERSION });
-}
+    return keyValues.put(this.returnPrefix + intent.orderId, {
+      ...intent,
+      version: RETURN_VERSION,
+    });
+  }
 
   private async loadReturns(): Promise<void> {
     this.returns = (await keyValues.entries(this.returnPrefix))
       .map(([, intent]) => intent as ReturnIntent & { version: number })
-      .filter(({ version, orderId }) => version === RETURN_VERSION && orderId !== this.sendingReturn);
+      .filter(
+        ({ version, orderId }) => version === RETURN_VERSION && orderId !== this.sendingReturn,
+      );
     this.onChange();
   }
 

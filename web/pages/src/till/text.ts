@@ -95,7 +95,7 @@ export const useText = defineText(
     refundAmount: (amount: string) => `Refund ${amount}`,
     refundAtMost: (amount: string) => `You can refund up to ${amount}.`,
     refunded: 'Refunded',
-    refundedHelp: 'The money was returned to the wallet that paid.',
+    refundedHelp: 'The money was returned to the wallet or card that paid.',
     refundedElsewhere: 'Another terminal has just refunded this payment. Nothing more was sent.',
     fullyRefunded: 'This payment was refunded in full.',
     refundPending: 'Refund pending',
@@ -245,7 +245,7 @@ export const useText = defineText(
     refundAmount: (amount) => `${amount} erstatten`,
     refundAtMost: (amount) => `Sie können bis zu ${amount} erstatten.`,
     refunded: 'Erstattet',
-    refundedHelp: 'Das Geld ging an das Wallet zurück, das bezahlt hat.',
+    refundedHelp: 'Das Geld ging an das Wallet oder die Karte zurück.',
     refundedElsewhere:
       'Ein anderes Terminal hat diese Zahlung soeben erstattet. Es wurde nichts weiter gesendet.',
     fullyRefunded: 'Diese Zahlung wurde vollständig erstattet.',
