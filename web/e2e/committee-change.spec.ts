@@ -2,13 +2,15 @@ import { rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { Committee, formatLink } from '../client/src/index.js';
+import { test } from './sales.js';
 import { ServerProcess } from './server-process.js';
 import { type Site, expect, meshpay } from './site.js';
-import { charge, heading, openTill, test } from './till-page.js';
+import { charge, heading, openTill } from './till-page.js';
 import {
   button,
   expectBalance,
   expectScreen,
+  goHome,
   newAccount,
   openFundedWallet,
   openWallet,
@@ -17,9 +19,6 @@ import {
 import { expectAccount } from './wallet-probes.js';
 
 const LOAD_PAUSE_MILLIS = 500;
-
-// A token list of its own gives this file a site of its own, whose committee it may change.
-test.use({ tokens: ['USD:2', 'EUR:2'] });
 
 /** Replaces the last authority, as docs/committee-change.md describes for a dead machine. */
 async function replaceLastAuthority(site: Site, dead: ServerProcess): Promise<void> {
@@ -39,11 +38,13 @@ async function replaceLastAuthority(site: Site, dead: ServerProcess): Promise<vo
   await replacement.start();
 }
 
-test('an open wallet and till go on paying after an authority is replaced @https', async ({
+test('open wallets, tills and cards go on paying after an authority is replaced @https', async ({
   page,
   site,
   newPhone,
   customers,
+  openHeldTill,
+  openPhone,
 }) => {
   test.slow();
   const till = await newPhone();
@@ -56,6 +57,12 @@ test('an open wallet and till go on paying after an authority is replaced @https
   await expect(heading(till, 'Paid')).toBeVisible();
   await button(till, 'Next sale').click();
   const openSale = await charge(till, '7');
+
+  // A phone stays offline throughout, and one of its codes is scanned only after the change.
+  const [phone, bar, card] = await Promise.all([openPhone('20.00'), openHeldTill(), site.fundedCard('9.00')]);
+  await bar.sell('1', () => card.link);
+  await bar.sell('2', (request) => phone.pay(request));
+  const shownBefore = await phone.pay(await bar.charge('3'));
 
   // A program with the genesis committee file keeps paying, from before the change to its end.
   const [payer, payee] = [customers.wallet(payerKey), newAccount()];
@@ -101,6 +108,20 @@ test('an open wallet and till go on paying after an authority is replaced @https
   expect(Committee.parse(site.committeeJson).epoch).toBe(2n);
   const pinned = await page.evaluate(() => localStorage.getItem('meshpay.site') ?? '');
   expect(Committee.parse((JSON.parse(pinned) as { committee: unknown }).committee).epoch).toBe(2n);
+
+  await bar.camera.show(shownBefore);
+  await bar.finish();
+  await bar.sell('4', (request) => phone.pay(request));
+  await bar.charge('5');
+  await bar.camera.show(card.link);
+  await button(bar.page, 'Charge this card').click();
+  await bar.expectPaid();
+  await expectAccount(site, phone.wallet, { balance: '11.00', orders: 3 });
+  await expectAccount(site, card, { balance: '3.00', orders: 2 });
+  await bar.expectTakings('15.00');
+  await goHome(phone.page);
+  await phone.setOnline(true);
+  await expectBalance(phone.page, '11.00');
 
   // A restored wallet finds the payments of both epochs. It dates a sale by when the till began it.
   const restored = await newPhone();

@@ -62,6 +62,11 @@ export class ServerProcess {
     });
   }
 
+  /** A stopped process keeps its connections open, and answers nothing until it is continued. */
+  signal(name: 'SIGSTOP' | 'SIGCONT'): void {
+    this.child?.kill(name);
+  }
+
   /** Sends SIGKILL, and waits until the process has ended. */
   async kill(): Promise<void> {
     if (this.child && this.isRunning) {

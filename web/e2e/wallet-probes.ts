@@ -104,7 +104,7 @@ export async function expectAccount(
   }
 }
 
-async function readAccount(site: Site, node: number, key: SigningKey): Promise<unknown> {
+export async function readAccount(site: Site, node: number, key: SigningKey): Promise<unknown> {
   const committee = Committee.parse(site.committeeJson);
   const relay = Relay.connect(site.relayUrl, { WebSocket: site.WebSocket });
   try {

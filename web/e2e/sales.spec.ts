@@ -1,0 +1,261 @@
+import { cpSync, rmSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import type { Route } from '@playwright/test';
+import { CODE_SCREEN, type Till, test } from './sales.js';
+import { type Site, type TestCard, expect, meshpay } from './site.js';
+import { button, expectBalance, expectScreen, goHome, openLink, payButton, preparePayment } from './wallet-page.js';
+import { FrameLog, expectAccount, readAccount } from './wallet-probes.js';
+
+const CARD_PAY = '**/api/till/card-pay';
+
+async function desk(site: Site, operation: string, card: TestCard, fields = {}): Promise<void> {
+  const key = crypto.randomUUID().replaceAll('-', '');
+  await site.gatewayApi(`/desk/${operation}`, { key, serial: card.serial, ...fields });
+}
+
+// An insecure origin has neither a live camera nor a service worker.
+test.describe('a phone without a connection', { tag: '@https' }, () => {
+  test('pays ten times in a row at three tills', async ({ site, openHeldTill, openPhone }) => {
+    const [phone, ...tills] = await Promise.all([openPhone('60.00'), openHeldTill(), openHeldTill(), openHeldTill()]);
+    // The page and its decoder must now come from the phone's cache.
+    await phone.killTab();
+    for (let sale = 1; sale <= 10; sale++) {
+      const till = tills[sale % 3] as Till;
+      const [request] = await Promise.all([till.charge(String(sale)), button(phone.page, 'Scan to pay').click()]);
+      await phone.camera.show(request);
+      await payButton(phone.page).click();
+      await till.camera.show(await phone.code());
+      await Promise.all([till.finish(), phone.camera.clear(), goHome(phone.page)]);
+    }
+    await expectAccount(site, phone.wallet, { balance: '5.00', orders: 10 });
+    for (const [i, takings] of ['18.00', '22.00', '15.00'].entries()) {
+      await tills[i]?.expectTakings(takings);
+    }
+    await phone.setOnline(true);
+    await expect(phone.page.getByRole('region', { name: 'Shown at a till' })).toBeHidden();
+    await expectBalance(phone.page, '5.00');
+  });
+
+  test('shows codes that are never scanned, scanned twice, or meant for another sale', async ({ site, openHeldTill, openPhone }) => {
+    const [phone, bar, grill] = await Promise.all([openPhone('20.00'), openHeldTill(), openHeldTill()]);
+
+    // The bar never scans its code, so the grill has to deliver it first.
+    const unscanned = await phone.pay(await bar.charge('1'));
+    const second = await phone.pay(await grill.charge('2'));
+    await grill.camera.show(second);
+    await grill.expectUnpaid('An earlier payment is missing');
+    await expectAccount(site, phone.wallet, { balance: '20.00', orders: 0 });
+    await button(phone.page, 'Show earlier codes').click();
+    expect(await phone.code('Earlier code 1 of 1')).toBe(unscanned);
+    await grill.camera.show(unscanned);
+    await grill.expectUnpaid('Earlier payment delivered');
+    await grill.camera.show(second);
+    await Promise.all([grill.finish(), bar.finish()]);
+
+    // A photograph of a used code pays neither till's next sale of the same amount.
+    const [atBar, atGrill] = await Promise.all([bar.charge('2'), grill.charge('2')]);
+    await Promise.all([bar, grill].map((till) => till.camera.show(second)));
+    await grill.expectUnpaid('This code was already used');
+    await bar.expectUnpaid('This code is for another sale');
+    await expectAccount(site, phone.wallet, { balance: '17.00', orders: 2 });
+
+    // The code of a cancelled sale does not pay its replacement, and does not block it either.
+    const cancelled = await phone.pay(atGrill);
+    await button(grill.page, 'Cancel sale').click();
+    await grill.camera.clear();
+    const replacement = await grill.charge('2');
+    await grill.camera.show(cancelled);
+    await grill.expectUnpaid('This code is for another sale');
+    await grill.camera.show(await phone.pay(replacement));
+    await grill.expectPaid();
+
+    // A code that no till ever sees is paid when the phone is back.
+    await phone.pay(atBar);
+    await bar.expectUnpaid('This code is for another sale');
+    await phone.setOnline(true);
+    await bar.expectPaid();
+    await expectAccount(site, phone.wallet, { balance: '11.00', orders: 5 });
+    await bar.expectTakings('3.00');
+    await grill.expectTakings('6.00');
+  });
+
+  test('pays once although its tab is killed at each step', async ({ site, openHeldTill, openPhone }) => {
+    const [phone, till] = await Promise.all([openPhone('20.00'), openHeldTill()]);
+    const reopen = async (request: string): Promise<void> => {
+      await phone.killTab();
+      await expectScreen(phone.page, 'Wallet');
+      await openLink(phone.page, request);
+    };
+
+    const request = await till.charge('3');
+    await preparePayment(phone.page, request);
+    await reopen(request);
+    // Whether the order is stored before the tab dies is left to chance.
+    await payButton(phone.page).click();
+    await reopen(request);
+    await expect(phone.page.locator('h1')).toHaveText(new RegExp(`Confirm payment|${CODE_SCREEN}`));
+    if (await payButton(phone.page).isVisible()) await payButton(phone.page).click();
+    const code = await phone.code();
+    await reopen(request);
+    expect(await phone.code()).toBe(code);
+    await till.camera.show(code);
+    await till.finish();
+    await reopen(request);
+    expect(await phone.code()).toBe(code);
+
+    // The tab dies as it starts to deliver a code that no till has scanned.
+    await phone.pay(await till.charge('4'));
+    await phone.setOnline(true);
+    await phone.killTab();
+    await till.expectPaid();
+    await expectBalance(phone.page, '13.00');
+    await expectAccount(site, phone.wallet, { balance: '13.00', orders: 2 });
+    await till.expectTakings('7.00');
+  });
+
+  test('pays once although the till’s tab is killed at each step', async ({ site, openHeldTill, openPhone }) => {
+    const [phone, till] = await Promise.all([openPhone('20.00'), openHeldTill()]);
+    const frames = new FrameLog();
+    await frames.intercept(till.page.context());
+    const code = await phone.pay(await till.charge('5'));
+    await till.killTabInSale();
+
+    for (const step of ['transferRequest', 'transferResponse', 'confirmationRequest'] as const) {
+      frames.loses = ({ message }) => message.type === step;
+      if (step === 'transferRequest') await till.camera.show(code);
+      else await till.killTabInSale();
+      await expect.poll(() => frames.lost.some(frames.loses)).toBe(true);
+      // With a quorum of votes, the payment is final, and "Paid" would be true.
+      if (step !== 'confirmationRequest') await till.expectUnpaid('5.00');
+    }
+    frames.loses = () => false;
+    await till.killTabInSale();
+    await till.expectPaid();
+    await till.killTabInSale();
+    await till.finish();
+
+    // The authorities have the certificate, or they would refuse the next order.
+    await till.camera.show(await phone.pay(await till.charge('6')));
+    await till.expectPaid();
+    await expectAccount(site, phone.wallet, { balance: '9.00', orders: 2 });
+    await till.expectTakings('11.00');
+  });
+});
+
+test.describe('a card', { tag: '@https' }, () => {
+  test('pays at two tills at once, as far as its money goes', async ({ site, openHeldTill }) => {
+    const [card, ...tills] = await Promise.all([site.fundedCard('10.00'), openHeldTill(), openHeldTill()]);
+    await Promise.all(tills.map((till) => till.charge('2')));
+    // Neither request leaves its till before the other is ready.
+    const waiting: Route[] = [];
+    for (const { page } of tills) {
+      await page.route(CARD_PAY, async (route) => {
+        if (waiting.push(route) === 2) await Promise.all(waiting.splice(0).map((each) => each.continue()));
+      });
+    }
+    await Promise.all(tills.map((till) => till.camera.show(card.link)));
+    for (const till of tills) {
+      await till.expectPaid();
+      await button(till.page, 'Next sale').click();
+      // The card still lies in front of the camera.
+      await till.charge('4');
+      await till.expectUnpaid('Same card as before');
+    }
+    await expectAccount(site, card, { balance: '6.00', orders: 2 });
+
+    await Promise.all(tills.map(({ page }) => button(page, 'Charge this card').click()));
+    for (const { page } of tills) {
+      await expect(page.getByRole('main')).toContainText(/Left on the card: 2.00|Not enough money/);
+    }
+    const isFirstPaid = (await tills[0].page.locator('h1').textContent()) === 'Paid';
+    const [winner, loser] = isFirstPaid ? tills : [tills[1], tills[0]];
+    await winner.expectPaid();
+    await loser.expectUnpaid('Not enough money on the card');
+    await expectAccount(site, card, { balance: '2.00', orders: 3 });
+    await winner.expectTakings('6.00');
+    await loser.expectTakings('2.00');
+  });
+
+  test('that is blocked in mid-sale pays only what was signed before, also if the tab is killed', async ({ site, openHeldTill }) => {
+    const [card, till] = await Promise.all([site.fundedCard('10.00'), openHeldTill()]);
+    await desk(site, 'card-pin', card, { pin: '4711' });
+    const enterPin = async (): Promise<void> => {
+      await till.camera.show(card.link);
+      await till.page.getByLabel('Card PIN').fill('4711');
+    };
+
+    // Blocked between the scan and the PIN.
+    await till.charge('3');
+    await enterPin();
+    await desk(site, 'card-block', card);
+    await button(till.page, 'Pay').click();
+    await till.expectUnpaid('This card is blocked');
+    await desk(site, 'card-unblock', card);
+
+    // The tab dies before its request has left.
+    await till.camera.clear();
+    await enterPin();
+    const unsent = new Promise((resolve) => void till.page.route(CARD_PAY, resolve));
+    await button(till.page, 'Pay').click();
+    await unsent;
+    await till.killTabInSale();
+    await till.expectUnpaid('The card was not charged');
+    await expectAccount(site, card, { balance: '10.00', orders: 0 });
+
+    // The gateway pays, the card is blocked, and the tab dies without having heard of either.
+    const frames = new FrameLog();
+    await frames.intercept(till.page.context());
+    frames.loses = () => true;
+    await till.killTabInSale();
+    await enterPin();
+    await till.page.evaluate(() => {
+      const send = fetch;
+      globalThis.fetch = (...request) => send(...request).then(() => new Promise(() => {}));
+    });
+    await button(till.page, 'Pay').click();
+    await expectAccount(site, card, { balance: '7.00', orders: 1 });
+    await desk(site, 'card-block', card);
+    await till.expectUnpaid('3.00');
+    frames.loses = () => false;
+    await till.killTabInSale();
+    await till.finish();
+    await expectAccount(site, card, { balance: '7.00', orders: 1 });
+    await till.expectTakings('3.00');
+  });
+
+  test('pays once although the gateway is killed in mid-sale and restored from a backup', async ({ site, openHeldTill }) => {
+    const [card, bar, grill] = await Promise.all([site.fundedCard('20.00'), openHeldTill(), openHeldTill()]);
+    const [directory, copy] = [dirname(site.gatewayConfig), join(site.directory, 'gateway-copy')];
+    const [config, ledger] = [['--config', site.gatewayConfig], join(site.directory, 'ledger-copy')];
+    await meshpay('gateway', 'backup', ...config, '--to', ledger);
+    cpSync(directory, copy, { recursive: true, filter: (path) => !/\.books|\.ledger-marker/.test(path) });
+    await bar.sell('1', () => card.link);
+
+    // The gateway reads the account, signs, and gets two of the three votes that it needs.
+    await bar.charge('2');
+    await bar.camera.show(card.link);
+    const paused = site.authorities.slice(2);
+    try {
+      await bar.expectUnpaid('Same card as before');
+      for (const authority of paused) authority.signal('SIGSTOP');
+      await button(bar.page, 'Charge this card').click();
+      await expect.poll(() => readAccount(site, 0, card.key)).toMatchObject({ isPending: true });
+      await site.gateway.kill();
+      await bar.expectUnpaid('Card payment not confirmed yet');
+    } finally {
+      for (const authority of paused) authority.signal('SIGCONT');
+    }
+
+    // The disk is lost, and with it every record of both payments.
+    rmSync(directory, { recursive: true });
+    cpSync(copy, directory, { recursive: true });
+    await meshpay('gateway', 'restore', ...config, '--from', ledger);
+    await site.gateway.start();
+    await site.gatewayApi('/console/confirm-restore', {});
+    await grill.sell('4', () => card.link);
+    await bar.expectPaid();
+    await expectAccount(site, card, { balance: '13.00', orders: 3 });
+    await bar.expectTakings('3.00');
+    await grill.expectTakings('4.00');
+  });
+});

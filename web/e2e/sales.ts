@@ -1,0 +1,181 @@
+// Tills and phones for tests of whole sales. Every "Paid" that a till shows is counted, and each test
+// ends by comparing that count and all balances with what every authority says.
+import type { Page, WebSocketRoute } from '@playwright/test';
+import { FakeCamera } from './fake-camera.js';
+import { type NewTerminal, type Site, expect } from './site.js';
+import { charge, heading, test as base } from './till-page.js';
+import {
+  type TestWallet,
+  button,
+  expectScreen,
+  openFundedWallet,
+  payButton,
+  preparePayment,
+  shownCode,
+} from './wallet-page.js';
+import { equivocations, expectAccount } from './wallet-probes.js';
+
+export const CODE_SCREEN = 'Show this code at the till';
+
+/** A page with a camera, whose tab can be killed. */
+abstract class Device {
+  page!: Page;
+  camera!: FakeCamera;
+
+  protected async adopt(page: Page): Promise<void> {
+    this.page = page;
+    this.camera = await FakeCamera.attach(page);
+  }
+
+  /** Closes the tab without warning, and opens a new one with only what the browser has stored. */
+  async killTab(): Promise<void> {
+    const { pathname } = new URL(this.page.url());
+    const next = await this.page.context().newPage();
+    await this.page.close();
+    await this.adopt(next);
+    await next.goto(pathname);
+  }
+}
+
+/** Runs in the page: reports each appearance of the heading "Paid". */
+function reportPaid(): void {
+  let wasPaid = false;
+  new MutationObserver(() => {
+    const isPaid = document.querySelector('h1')?.textContent === 'Paid';
+    if (isPaid && !wasPaid) (globalThis as unknown as { onPaid(): void }).onPaid();
+    wasPaid = isPaid;
+  }).observe(document, { subtree: true, childList: true, characterData: true });
+}
+
+/** The till of a new held stall. */
+export class Till extends Device {
+  private paidShown = 0;
+  private paidExpected = 0;
+
+  private constructor(
+    private readonly site: Site,
+    private readonly terminal: NewTerminal,
+  ) {
+    super();
+  }
+
+  static async open(site: Site, page: Page, name: string): Promise<Till> {
+    const till = new Till(site, await site.addStall(name));
+    await page.context().exposeFunction('onPaid', () => till.paidShown++);
+    await page.context().addInitScript(reportPaid);
+    await till.adopt(page);
+    await page.goto(`/till#login=${till.terminal.login}`);
+    await expectScreen(page, name);
+    return till;
+  }
+
+  /** Starts a sale, and returns its payment request. */
+  charge(amount: string): Promise<string> {
+    return charge(this.page, amount);
+  }
+
+  /** Kills the tab, and opens its one open sale again. */
+  async killTabInSale(): Promise<void> {
+    await this.killTab();
+    await expectScreen(this.page, 'Open sales');
+    await this.page.getByRole('listitem').getByRole('button').click();
+  }
+
+  /** Waits for a message, and checks that the till has shown no "Paid" that it should not have. */
+  async expectUnpaid(message: string): Promise<void> {
+    await expect(this.page.getByRole('main')).toContainText(message);
+    await expectScreen(this.page, 'Scan to pay');
+    expect(this.paidShown).toBe(this.paidExpected);
+  }
+
+  async expectPaid(): Promise<void> {
+    await expect(heading(this.page, 'Paid')).toBeVisible();
+    await expect.poll(() => this.paidShown).toBe(++this.paidExpected);
+  }
+
+  /** Waits for "Paid", takes the code out of the picture, and goes on to the next sale. */
+  async finish(): Promise<void> {
+    await this.expectPaid();
+    await Promise.all([this.camera.clear(), button(this.page, 'Next sale').click()]);
+  }
+
+  /** Makes a whole sale. `codeFor` returns what the customer shows for the payment request. */
+  async sell(amount: string, codeFor: (request: string) => string | Promise<string>): Promise<void> {
+    await this.camera.show(await codeFor(await this.charge(amount)));
+    await this.finish();
+  }
+
+  async expectTakings(balance: string): Promise<void> {
+    const account = this.site.stallAccount(this.terminal.stallId);
+    await expectAccount(this.site, account, { balance, orders: 0 });
+    expect(this.paidShown).toBe(this.paidExpected);
+  }
+}
+
+/** A visitor's phone, which has seen its top-up and has then left the Wi-Fi. */
+export class OfflinePhone extends Device {
+  wallet!: TestWallet;
+  private isOnline = true;
+  private readonly sockets: WebSocketRoute[] = [];
+
+  static async open(site: Site, page: Page, amount: string): Promise<OfflinePhone> {
+    const phone = new OfflinePhone();
+    await page.context().routeWebSocket(/\/relay$/, async (socket) => {
+      if (!phone.isOnline) return socket.close();
+      socket.connectToServer();
+      phone.sockets.push(socket);
+    });
+    await phone.adopt(page);
+    phone.wallet = await openFundedWallet(page, site, amount);
+    await page.waitForFunction(() => navigator.serviceWorker.controller);
+    await phone.setOnline(false);
+    return phone;
+  }
+
+  async setOnline(isOnline: boolean): Promise<void> {
+    this.isOnline = isOnline;
+    await this.page.context().setOffline(!isOnline);
+    if (!isOnline) await Promise.all(this.sockets.splice(0).map((socket) => socket.close()));
+    await expect(this.page.getByText(isOnline ? 'Online' : 'Offline', { exact: true })).toBeVisible();
+  }
+
+  /** Confirms a payment request, and returns the order code. */
+  async pay(request: string): Promise<string> {
+    await preparePayment(this.page, request);
+    await payButton(this.page).click();
+    return this.code();
+  }
+
+  async code(screen = CODE_SCREEN): Promise<string> {
+    await expectScreen(this.page, screen);
+    return shownCode(this.page, 'Payment code');
+  }
+}
+
+interface Fixtures {
+  openHeldTill: () => Promise<Till>;
+  openPhone: (amount: string) => Promise<OfflinePhone>;
+  noConflictingOrders: undefined;
+}
+
+let stalls = 0;
+
+export const test = base.extend<Fixtures>({
+  // A token list of their own gives these tests a site whose committee and ledger they may replace.
+  tokens: [['USD:2', 'EUR:2'], { scope: 'worker' }],
+  openHeldTill: async ({ site, newPhone }, use) => {
+    await use(async () => Till.open(site, await newPhone(), `Stall ${++stalls}`));
+  },
+  openPhone: async ({ site, newPhone }, use) => {
+    await use(async (amount) => OfflinePhone.open(site, await newPhone(), amount));
+  },
+  // Only two orders with one sequence number can freeze an account.
+  noConflictingOrders: [
+    async ({ site }, use) => {
+      await use(undefined);
+      await site.startAll();
+      expect(await equivocations(site)).toEqual([0, 0, 0, 0]);
+    },
+    { auto: true },
+  ],
+});
