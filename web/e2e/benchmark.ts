@@ -2,7 +2,9 @@
 // command. The authorities, the web node and both pages share this machine, so keep it otherwise idle.
 import { availableParallelism, cpus, loadavg } from 'node:os';
 import type { CDPSession, Page } from '@playwright/test';
-import { charge, heading, openTill, test } from './till-page.js';
+import { formatOrderCode, signTransfer } from '../client/src/index.js';
+import { test } from './sales.js';
+import { charge, heading, openTill } from './till-page.js';
 import { button, goHome, openFundedWallet, payButton, preparePayment } from './wallet-page.js';
 
 const CPU_SLOWDOWN = 4;
@@ -108,3 +110,50 @@ test('from the tap to "Paid"', async ({ page: till, newPhone, site }) => {
   console.log(`tap to "Paid", warm-up: ${summarize(millis.slice(0, WARM_UP_PAYMENTS))}`);
   console.log(`tap to "Paid": ${summarize(millis.slice(WARM_UP_PAYMENTS))}`);
 });
+
+/** Runs in the page. Sets `scannedAt` to the wall clock when the decoder first delivers a text. */
+function stampWhenScanned(): void {
+  globalThis.Worker = class extends Worker {
+    constructor(url: string | URL) {
+      super(url);
+      this.addEventListener('message', ({ data, timeStamp }) => {
+        if (data === undefined || Reflect.get(window, 'scannedAt') !== undefined) return;
+        Object.assign(window, { scannedAt: Date.now() - (performance.now() - timeStamp) });
+      });
+    }
+  };
+}
+
+for (const way of ['an offline code', 'a card']) {
+  test(`from the scan of ${way} to "Paid"`, async ({ site, customers, openHeldTill }) => {
+    const till = await openHeldTill();
+    const { page, camera } = till;
+    await page.addInitScript(stampWhenScanned);
+    await page.reload();
+    const session = await throttle(page);
+    const setRate = (rate: number): Promise<unknown> =>
+      session.send('Emulation.setCPUThrottlingRate', { rate });
+    const [fromScan, fromPicture]: [number[], number[]] = [[], []];
+    for (let payment = 0; payment < WARM_UP_PAYMENTS + PAYMENTS; payment++) {
+      await setRate(1);
+      // Every payer is new to the till and to the gateway. An order is signed with the card's key.
+      const [card, link] = await Promise.all([site.fundedCard('1.00'), till.charge('1')]);
+      const { orderId: id, payee: recipient, token, amount } = customers.request(link);
+      const terms = { id, recipient, token: token.id, amount, sequenceNumber: 0n, timestampMicros: 0n };
+      const order = signTransfer(customers.committee, card.key, terms);
+      await page.evaluate(stampWhenShown, ['h1', 'Paid'] as const);
+      await page.evaluate('window.scannedAt = undefined');
+      await setRate(CPU_SLOWDOWN);
+      const pictureAt = Date.now();
+      await camera.show(way === 'a card' ? card.link : formatOrderCode(order));
+      const paidAt = await readStamp(page, 'shownAtEpoch');
+      fromScan.push(paidAt - (await page.evaluate<number>('window.scannedAt')));
+      fromPicture.push(paidAt - pictureAt);
+      await setRate(1);
+      await till.finish();
+    }
+    console.log(`${way}, warm-up: ${summarize(fromScan.slice(0, WARM_UP_PAYMENTS))}`);
+    console.log(`${way}, scan to "Paid": ${summarize(fromScan.slice(WARM_UP_PAYMENTS))}`);
+    console.log(`${way}, in view to "Paid": ${summarize(fromPicture.slice(WARM_UP_PAYMENTS))}`);
+  });
+}
