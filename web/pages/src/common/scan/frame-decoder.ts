@@ -12,6 +12,7 @@ export interface Frame {
 
 const BORDER_MODULES = 2;
 const MODULE_PIXELS = 3;
+const CONTRAST_LEVELS_MIN = 8;
 
 function decode(image: GreyImage, options: DecodeOpts = {}): string | undefined {
   try {
@@ -23,10 +24,14 @@ function decode(image: GreyImage, options: DecodeOpts = {}): string | undefined 
   }
 }
 
-/** The green channel, amplified until the brightest pixel is white. */
-function brighten({ width, height, data }: Frame): GreyImage {
-  let brightest = 1;
-  for (let i = 1; i < data.length; i += 4) brightest = Math.max(brightest, data[i] ?? 0);
+/** The green channel, amplified until the brightest pixel is white. Undefined if it is featureless. */
+function brighten({ width, height, data }: Frame): GreyImage | undefined {
+  let [darkest, brightest] = [255, 0];
+  for (let i = 1; i < data.length; i += 4) {
+    darkest = Math.min(darkest, data[i] ?? 0);
+    brightest = Math.max(brightest, data[i] ?? 0);
+  }
+  if (brightest - darkest < CONTRAST_LEVELS_MIN) return undefined;
   const gain = Math.floor((255 * 256) / brightest);
   const grey = new Uint8Array(width * height);
   for (let i = 0; i < grey.length; i++) grey[i] = ((data[4 * i + 1] ?? 0) * gain) >> 8;
@@ -63,5 +68,5 @@ function refit(image: GreyImage): string | undefined {
 
 export function decodeFrame(frame: Frame, options: DecodeOpts = {}): string | undefined {
   const image = brighten(frame);
-  return decode(image, options) ?? refit(image);
+  return image && (decode(image, options) ?? refit(image));
 }
