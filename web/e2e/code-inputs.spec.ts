@@ -53,6 +53,7 @@ test('a typing scanner and NFC present cards, and disturb neither keypad nor PIN
   const pin = page.getByLabel('Card PIN');
   await pin.pressSequentially('47');
   await expect(pin).toHaveValue('47');
+  // A person cannot press a key and the scanner's trigger within 60 ms.
   await page.waitForFunction((since) => Date.now() > since + 100, Date.now());
   await typeCode(page, card.link);
   await pin.pressSequentially('11');

@@ -1,4 +1,4 @@
-import { cpSync, rmSync } from 'node:fs';
+import { cpSync, rmSync, watch } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { Route } from '@playwright/test';
 import { CODE_SCREEN, type Till, test } from './sales.js';
@@ -6,7 +6,16 @@ import { type Site, type TestCard, expect, meshpay } from './site.js';
 import { button, expectBalance, expectScreen, goHome, openLink, payButton, preparePayment } from './wallet-page.js';
 import { FrameLog, expectAccount, readAccount } from './wallet-probes.js';
 
-const CARD_PAY = '**/api/till/card-pay';
+/** Runs in the page. Playwright's routes would let a held request go when the tab closes. */
+function loseCardPayments(part: 'request' | 'response'): void {
+  const send = fetch;
+  globalThis.fetch = async (url, options) => {
+    if (url !== '/api/till/card-pay') return send(url, options);
+    if (part === 'response') await send(url, options);
+    Object.assign(globalThis, { hasLostCardPayment: true });
+    return new Promise(() => {});
+  };
+}
 
 async function desk(site: Site, operation: string, card: TestCard, fields = {}): Promise<void> {
   const key = crypto.randomUUID().replaceAll('-', '');
@@ -149,7 +158,7 @@ test.describe('a card', { tag: '@https' }, () => {
     // Neither request leaves its till before the other is ready.
     const waiting: Route[] = [];
     for (const { page } of tills) {
-      await page.route(CARD_PAY, async (route) => {
+      await page.route('**/api/till/card-pay', async (route) => {
         if (waiting.push(route) === 2) await Promise.all(waiting.splice(0).map((each) => each.continue()));
       });
     }
@@ -195,9 +204,9 @@ test.describe('a card', { tag: '@https' }, () => {
     // The tab dies before its request has left.
     await till.camera.clear();
     await enterPin();
-    const unsent = new Promise((resolve) => void till.page.route(CARD_PAY, resolve));
+    await till.page.evaluate(loseCardPayments, 'request' as const);
     await button(till.page, 'Pay').click();
-    await unsent;
+    await till.page.waitForFunction('window.hasLostCardPayment');
     await till.killTabInSale();
     await till.expectUnpaid('The card was not charged');
     await expectAccount(site, card, { balance: '10.00', orders: 0 });
@@ -208,10 +217,7 @@ test.describe('a card', { tag: '@https' }, () => {
     frames.loses = () => true;
     await till.killTabInSale();
     await enterPin();
-    await till.page.evaluate(() => {
-      const send = fetch;
-      globalThis.fetch = (...request) => send(...request).then(() => new Promise(() => {}));
-    });
+    await till.page.evaluate(loseCardPayments, 'response' as const);
     await button(till.page, 'Pay').click();
     await expectAccount(site, card, { balance: '7.00', orders: 1 });
     await desk(site, 'card-block', card);
@@ -231,18 +237,25 @@ test.describe('a card', { tag: '@https' }, () => {
     cpSync(directory, copy, { recursive: true, filter: (path) => !/\.books|\.ledger-marker/.test(path) });
     await bar.sell('1', () => card.link);
 
-    // The gateway reads the account, signs, and gets two of the three votes that it needs.
+    // Two authorities stop as the gateway stores the order, so it usually gets two of the three votes
+    // that it needs. The test must also hold if they stop a little earlier or later.
     await bar.charge('2');
     await bar.camera.show(card.link);
+    await bar.expectUnpaid('Same card as before');
     const paused = site.authorities.slice(2);
+    const ledgerWrites = watch(join(directory, 'gateway.books-wal'));
+    ledgerWrites.once('change', () => paused.forEach((authority) => authority.signal('SIGSTOP')));
     try {
-      await bar.expectUnpaid('Same card as before');
-      for (const authority of paused) authority.signal('SIGSTOP');
       await button(bar.page, 'Charge this card').click();
-      await expect.poll(() => readAccount(site, 0, card.key)).toMatchObject({ isPending: true });
+      await expect(async () => {
+        const account = (await readAccount(site, 0, card.key)) as { isPending: boolean; orders: number };
+        const hasGivenUp = await bar.page.getByText('not confirmed yet').isVisible();
+        test.info().annotations[0] = { type: 'at the kill', description: JSON.stringify(account) };
+        expect(account.isPending || account.orders === 2 || hasGivenUp).toBe(true);
+      }).toPass();
       await site.gateway.kill();
-      await bar.expectUnpaid('Card payment not confirmed yet');
     } finally {
+      ledgerWrites.close();
       for (const authority of paused) authority.signal('SIGCONT');
     }
 
@@ -253,6 +266,12 @@ test.describe('a card', { tag: '@https' }, () => {
     await site.gateway.start();
     await site.gatewayApi('/console/confirm-restore', {});
     await grill.sell('4', () => card.link);
+    await expect(bar.page.getByRole('main')).toContainText(/Paid|The card was not charged/);
+    if (await bar.page.getByText('The card was not charged').isVisible()) {
+      await bar.camera.clear();
+      await bar.camera.show(card.link);
+      await button(bar.page, 'Charge this card').click();
+    }
     await bar.expectPaid();
     await expectAccount(site, card, { balance: '13.00', orders: 3 });
     await bar.expectTakings('3.00');

@@ -1,5 +1,5 @@
-// Tills and phones for tests of whole sales. Every "Paid" that a till shows is counted, and each test
-// ends by comparing that count and all balances with what every authority says.
+// Tills and phones for tests of whole sales. Every "Paid" that a till shows is recorded, and each
+// test ends by checking that record, and all balances at every authority.
 import type { Page, WebSocketRoute } from '@playwright/test';
 import { FakeCamera } from './fake-camera.js';
 import { type NewTerminal, type Site, expect } from './site.js';
@@ -49,8 +49,9 @@ function reportPaid(): void {
 
 /** The till of a new held stall. */
 export class Till extends Device {
-  private paidShown = 0;
-  private paidExpected = 0;
+  private sale = 0;
+  /** The numbers of the sales for which "Paid" has appeared, and for which the test has expected it. */
+  private readonly paid = { shown: new Set<number>(), expected: new Set<number>() };
 
   private constructor(
     private readonly site: Site,
@@ -61,7 +62,7 @@ export class Till extends Device {
 
   static async open(site: Site, page: Page, name: string): Promise<Till> {
     const till = new Till(site, await site.addStall(name));
-    await page.context().exposeFunction('onPaid', () => till.paidShown++);
+    await page.context().exposeFunction('onPaid', () => void till.paid.shown.add(till.sale));
     await page.context().addInitScript(reportPaid);
     await till.adopt(page);
     await page.goto(`/till#login=${till.terminal.login}`);
@@ -71,6 +72,7 @@ export class Till extends Device {
 
   /** Starts a sale, and returns its payment request. */
   charge(amount: string): Promise<string> {
+    this.sale++;
     return charge(this.page, amount);
   }
 
@@ -85,12 +87,13 @@ export class Till extends Device {
   async expectUnpaid(message: string): Promise<void> {
     await expect(this.page.getByRole('main')).toContainText(message);
     await expectScreen(this.page, 'Scan to pay');
-    expect(this.paidShown).toBe(this.paidExpected);
+    expect(this.paid.shown).toEqual(this.paid.expected);
   }
 
   async expectPaid(): Promise<void> {
     await expect(heading(this.page, 'Paid')).toBeVisible();
-    await expect.poll(() => this.paidShown).toBe(++this.paidExpected);
+    this.paid.expected.add(this.sale);
+    await expect.poll(() => this.paid.shown).toEqual(this.paid.expected);
   }
 
   /** Waits for "Paid", takes the code out of the picture, and goes on to the next sale. */
@@ -108,7 +111,7 @@ export class Till extends Device {
   async expectTakings(balance: string): Promise<void> {
     const account = this.site.stallAccount(this.terminal.stallId);
     await expectAccount(this.site, account, { balance, orders: 0 });
-    expect(this.paidShown).toBe(this.paidExpected);
+    expect(this.paid.shown).toEqual(this.paid.expected);
   }
 }
 
