@@ -97,7 +97,7 @@ export function CodeReader(props: CodeReaderProps): VNode {
           aria-label={controls.switchCamera}
           onClick={switchCamera}
         >
-          <Icon name="refund" />
+          <Icon name="cameraSwitch" />
         </button>
       )}
       {compact && isOn && (
@@ -107,7 +107,7 @@ export function CodeReader(props: CodeReaderProps): VNode {
           aria-label={controls.cameraOff}
           onClick={() => turn('off')}
         >
-          <Icon name="close" />
+          <Icon name="cameraOff" />
         </button>
       )}
       {compact && hasCamera && !isOn && (

@@ -7,6 +7,8 @@ const PATHS = {
   back: 'M15 5l-7 7 7 7',
   bank: 'M3 9l9-5 9 5zM6 12v5M12 12v5M18 12v5M3 20h18',
   camera: 'M3 8h4l2-3h6l2 3h4v11H3zM12 10a3 3 0 1 0 0 6 3 3 0 0 0 0-6z',
+  cameraOff: 'M3 8h4l2-3h6l2 3h4v11H3zM2 3l20 19',
+  cameraSwitch: 'M3 8h4l2-3h6l2 3h4v11H3zM8 13h8M10 11l-2 2 2 2M14 11l2 2-2 2',
   check: 'M5 12.5l4.5 4.5L19 7.5',
   clock: `${CIRCLE}M12 7v5l3 2`,
   close: 'M6 6l12 12M18 6 6 18',
