@@ -139,7 +139,14 @@ for (const way of ['an offline code', 'a card']) {
       // Every payer is new to the till and to the gateway. An order is signed with the card's key.
       const [card, link] = await Promise.all([site.fundedCard('1.00'), till.charge('1')]);
       const { orderId: id, payee: recipient, token, amount } = customers.request(link);
-      const terms = { id, recipient, token: token.id, amount, sequenceNumber: 0n, timestampMicros: 0n };
+      const terms = {
+        id,
+        recipient,
+        token: token.id,
+        amount,
+        sequenceNumber: 0n,
+        timestampMicros: 0n,
+      };
       const order = signTransfer(customers.committee, card.key, terms);
       await page.evaluate(stampWhenShown, ['h1', 'Paid'] as const);
       await page.evaluate('window.scannedAt = undefined');

@@ -16,7 +16,9 @@ function installNfc(): void {
     scan(): Promise<void> {
       const tapTag = (link: string): void => {
         const data = new DataView(new TextEncoder().encode(link).buffer);
-        this.onreading?.({ message: { records: [{ recordType: 'empty' }, { recordType: 'url', data }] } });
+        this.onreading?.({
+          message: { records: [{ recordType: 'empty' }, { recordType: 'url', data }] },
+        });
       };
       Object.assign(globalThis, { tapTag });
       return Promise.resolve();
@@ -25,11 +27,23 @@ function installNfc(): void {
   Object.assign(globalThis, { NDEFReader });
 }
 
-const amount = (page: Page): ReturnType<Page['getByLabel']> => page.getByLabel('Amount', { exact: true });
+const amount = (page: Page): ReturnType<Page['getByLabel']> =>
+  page.getByLabel('Amount', { exact: true });
 
-test('a typing scanner and NFC present cards, and disturb neither keypad nor PIN @https', async ({ site, openHeldTill }) => {
-  const [card, other, till] = await Promise.all([site.fundedCard('9.00'), site.fundedCard('9.00'), openHeldTill()]);
-  await site.gatewayApi('/desk/card-pin', { key: card.digits.slice(0, 32), serial: card.serial, pin: '4711' });
+test('a typing scanner and NFC present cards, and disturb neither keypad nor PIN @https', async ({
+  site,
+  openHeldTill,
+}) => {
+  const [card, other, till] = await Promise.all([
+    site.fundedCard('9.00'),
+    site.fundedCard('9.00'),
+    openHeldTill(),
+  ]);
+  await site.gatewayApi('/desk/card-pin', {
+    key: card.digits.slice(0, 32),
+    serial: card.serial,
+    pin: '4711',
+  });
   const { page } = till;
   await page.addInitScript(installNfc);
   await page.reload();

@@ -59,7 +59,11 @@ test('open wallets, tills and cards go on paying after an authority is replaced 
   const openSale = await charge(till, '7');
 
   // A phone stays offline throughout, and one of its codes is scanned only after the change.
-  const [phone, bar, card] = await Promise.all([openPhone('20.00'), openHeldTill(), site.fundedCard('9.00')]);
+  const [phone, bar, card] = await Promise.all([
+    openPhone('20.00'),
+    openHeldTill(),
+    site.fundedCard('9.00'),
+  ]);
   await bar.sell('1', () => card.link);
   await bar.sell('2', (request) => phone.pay(request));
   const shownBefore = await phone.pay(await bar.charge('3'));

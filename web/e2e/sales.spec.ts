@@ -3,7 +3,15 @@ import { dirname, join } from 'node:path';
 import type { Route } from '@playwright/test';
 import { CODE_SCREEN, type Till, test } from './sales.js';
 import { type Site, type TestCard, expect, meshpay } from './site.js';
-import { button, expectBalance, expectScreen, goHome, openLink, payButton, preparePayment } from './wallet-page.js';
+import {
+  button,
+  expectBalance,
+  expectScreen,
+  goHome,
+  openLink,
+  payButton,
+  preparePayment,
+} from './wallet-page.js';
 import { FrameLog, expectAccount, readAccount } from './wallet-probes.js';
 
 /** Runs in the page. Playwright's routes would let a held request go when the tab closes. */
@@ -25,12 +33,20 @@ async function desk(site: Site, operation: string, card: TestCard, fields = {}):
 // An insecure origin has neither a live camera nor a service worker.
 test.describe('a phone without a connection', { tag: '@https' }, () => {
   test('pays ten times in a row at three tills', async ({ site, openHeldTill, openPhone }) => {
-    const [phone, ...tills] = await Promise.all([openPhone('60.00'), openHeldTill(), openHeldTill(), openHeldTill()]);
+    const [phone, ...tills] = await Promise.all([
+      openPhone('60.00'),
+      openHeldTill(),
+      openHeldTill(),
+      openHeldTill(),
+    ]);
     // The page and its decoder must now come from the phone's cache.
     await phone.killTab();
     for (let sale = 1; sale <= 10; sale++) {
       const till = tills[sale % 3] as Till;
-      const [request] = await Promise.all([till.charge(String(sale)), button(phone.page, 'Scan to pay').click()]);
+      const [request] = await Promise.all([
+        till.charge(String(sale)),
+        button(phone.page, 'Scan to pay').click(),
+      ]);
       await phone.camera.show(request);
       await payButton(phone.page).click();
       await till.camera.show(await phone.code());
@@ -45,8 +61,16 @@ test.describe('a phone without a connection', { tag: '@https' }, () => {
     await expectBalance(phone.page, '5.00');
   });
 
-  test('shows codes that are never scanned, scanned twice, or meant for another sale', async ({ site, openHeldTill, openPhone }) => {
-    const [phone, bar, grill] = await Promise.all([openPhone('20.00'), openHeldTill(), openHeldTill()]);
+  test('shows codes that are never scanned, scanned twice, or meant for another sale', async ({
+    site,
+    openHeldTill,
+    openPhone,
+  }) => {
+    const [phone, bar, grill] = await Promise.all([
+      openPhone('20.00'),
+      openHeldTill(),
+      openHeldTill(),
+    ]);
 
     // The bar never scans its code, so the grill has to deliver it first.
     const unscanned = await phone.pay(await bar.charge('1'));
@@ -88,7 +112,11 @@ test.describe('a phone without a connection', { tag: '@https' }, () => {
     await grill.expectTakings('6.00');
   });
 
-  test('pays once although its tab is killed at each step', async ({ site, openHeldTill, openPhone }) => {
+  test('pays once although its tab is killed at each step', async ({
+    site,
+    openHeldTill,
+    openPhone,
+  }) => {
     const [phone, till] = await Promise.all([openPhone('20.00'), openHeldTill()]);
     const reopen = async (request: string): Promise<void> => {
       await phone.killTab();
@@ -122,7 +150,11 @@ test.describe('a phone without a connection', { tag: '@https' }, () => {
     await till.expectTakings('7.00');
   });
 
-  test('pays once although the till’s tab is killed at each step', async ({ site, openHeldTill, openPhone }) => {
+  test('pays once although the till’s tab is killed at each step', async ({
+    site,
+    openHeldTill,
+    openPhone,
+  }) => {
     const [phone, till] = await Promise.all([openPhone('20.00'), openHeldTill()]);
     const frames = new FrameLog();
     await frames.intercept(till.page.context());
@@ -153,13 +185,18 @@ test.describe('a phone without a connection', { tag: '@https' }, () => {
 
 test.describe('a card', { tag: '@https' }, () => {
   test('pays at two tills at once, as far as its money goes', async ({ site, openHeldTill }) => {
-    const [card, ...tills] = await Promise.all([site.fundedCard('10.00'), openHeldTill(), openHeldTill()]);
+    const [card, ...tills] = await Promise.all([
+      site.fundedCard('10.00'),
+      openHeldTill(),
+      openHeldTill(),
+    ]);
     await Promise.all(tills.map((till) => till.charge('2')));
     // Neither request leaves its till before the other is ready.
     const waiting: Route[] = [];
     for (const { page } of tills) {
       await page.route('**/api/till/card-pay', async (route) => {
-        if (waiting.push(route) === 2) await Promise.all(waiting.splice(0).map((each) => each.continue()));
+        if (waiting.push(route) === 2)
+          await Promise.all(waiting.splice(0).map((each) => each.continue()));
       });
     }
     await Promise.all(tills.map((till) => till.camera.show(card.link)));
@@ -185,7 +222,10 @@ test.describe('a card', { tag: '@https' }, () => {
     await loser.expectTakings('2.00');
   });
 
-  test('that is blocked in mid-sale pays only what was signed before, also if the tab is killed', async ({ site, openHeldTill }) => {
+  test('that is blocked in mid-sale pays only what was signed before, also if the tab is killed', async ({
+    site,
+    openHeldTill,
+  }) => {
     const [card, till] = await Promise.all([site.fundedCard('10.00'), openHeldTill()]);
     await desk(site, 'card-pin', card, { pin: '4711' });
     const enterPin = async (): Promise<void> => {
@@ -229,12 +269,25 @@ test.describe('a card', { tag: '@https' }, () => {
     await till.expectTakings('3.00');
   });
 
-  test('pays once although the gateway is killed in mid-sale and restored from a backup', async ({ site, openHeldTill }) => {
-    const [card, bar, grill] = await Promise.all([site.fundedCard('20.00'), openHeldTill(), openHeldTill()]);
+  test('pays once although the gateway is killed in mid-sale and restored from a backup', async ({
+    site,
+    openHeldTill,
+  }) => {
+    const [card, bar, grill] = await Promise.all([
+      site.fundedCard('20.00'),
+      openHeldTill(),
+      openHeldTill(),
+    ]);
     const [directory, copy] = [dirname(site.gatewayConfig), join(site.directory, 'gateway-copy')];
-    const [config, ledger] = [['--config', site.gatewayConfig], join(site.directory, 'ledger-copy')];
+    const [config, ledger] = [
+      ['--config', site.gatewayConfig],
+      join(site.directory, 'ledger-copy'),
+    ];
     await meshpay('gateway', 'backup', ...config, '--to', ledger);
-    cpSync(directory, copy, { recursive: true, filter: (path) => !/\.books|\.ledger-marker/.test(path) });
+    cpSync(directory, copy, {
+      recursive: true,
+      filter: (path) => !/\.books|\.ledger-marker/.test(path),
+    });
     await bar.sell('1', () => card.link);
 
     // Two authorities stop as the gateway stores the order, so it usually gets two of the three votes
@@ -248,7 +301,10 @@ test.describe('a card', { tag: '@https' }, () => {
     try {
       await button(bar.page, 'Charge this card').click();
       await expect(async () => {
-        const account = (await readAccount(site, 0, card.key)) as { isPending: boolean; orders: number };
+        const account = (await readAccount(site, 0, card.key)) as {
+          isPending: boolean;
+          orders: number;
+        };
         const hasGivenUp = await bar.page.getByText('not confirmed yet').isVisible();
         test.info().annotations[0] = { type: 'at the kill', description: JSON.stringify(account) };
         expect(account.isPending || account.orders === 2 || hasGivenUp).toBe(true);

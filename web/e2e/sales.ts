@@ -103,7 +103,10 @@ export class Till extends Device {
   }
 
   /** Makes a whole sale. `codeFor` returns what the customer shows for the payment request. */
-  async sell(amount: string, codeFor: (request: string) => string | Promise<string>): Promise<void> {
+  async sell(
+    amount: string,
+    codeFor: (request: string) => string | Promise<string>,
+  ): Promise<void> {
     await this.camera.show(await codeFor(await this.charge(amount)));
     await this.finish();
   }
@@ -139,7 +142,9 @@ export class OfflinePhone extends Device {
     this.isOnline = isOnline;
     await this.page.context().setOffline(!isOnline);
     if (!isOnline) await Promise.all(this.sockets.splice(0).map((socket) => socket.close()));
-    await expect(this.page.getByText(isOnline ? 'Online' : 'Offline', { exact: true })).toBeVisible();
+    await expect(
+      this.page.getByText(isOnline ? 'Online' : 'Offline', { exact: true }),
+    ).toBeVisible();
   }
 
   /** Confirms a payment request, and returns the order code. */

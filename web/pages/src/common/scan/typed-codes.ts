@@ -79,7 +79,8 @@ function replay({ key, code, altKey, target }: KeyboardEvent): void {
   }
   const [start, end] = [field.selectionStart ?? 0, field.selectionEnd ?? 0];
   const isFull = field.maxLength >= 0 && field.value.length - (end - start) >= field.maxLength;
-  if (!isFull && key !== 'Dead') replaceText(field, key, start, end);
+  // Longer values are names, such as "Dead", and "Process" from an input method.
+  if (!isFull && key.length <= 2) replaceText(field, key, start, end);
 }
 
 /**
