@@ -2,7 +2,8 @@ import { randomUUID } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { formatLink } from '../client/src/index.js';
-import { writeCameraFile } from './fake-camera.js';
+import { typeCode, writeCameraFile } from './fake-camera.js';
+import { createWallet } from './onboarding.js';
 import { type Site, expect, expectAccessible, meshpay, test } from './site.js';
 import {
   button,
@@ -67,6 +68,17 @@ async function prepareTopUp(page: Page, code: string, amount: string): Promise<v
   await scan(page, code);
   await enterAmount(page, amount);
   await button(page, 'Continue').click();
+}
+
+/** Returns the one desk of two that may hand out the cash. */
+async function confirmCashOutAtOnce(desks: Page[]): Promise<Page> {
+  await Promise.all(desks.map((desk) => button(desk, 'Confirm cash-out').click()));
+  const titles = (): Promise<string[]> =>
+    Promise.all(desks.map((desk) => desk.getByRole('heading', { level: 1 }).innerText()));
+  await expect
+    .poll(async () => (await titles()).sort())
+    .toEqual(['Do not hand out cash', 'Hand out the cash']);
+  return desks[(await titles()).indexOf('Hand out the cash')] as Page;
 }
 
 async function creditsOf(site: Site, address: string): Promise<LedgerEntry[]> {
@@ -207,17 +219,10 @@ test('of two cashiers, exactly one hands out a withdrawal', async ({ page, site,
   for (const desk of desks) await button(desk, /5\.00 USD/).click();
   await expectStep(page, 'Check the withdrawal');
 
-  await Promise.all(desks.map((desk) => button(desk, 'Confirm cash-out').click()));
-  const titles = (): Promise<string[]> =>
-    Promise.all(desks.map((desk) => desk.getByRole('heading', { level: 1 }).innerText()));
-  await expect
-    .poll(async () => (await titles()).sort())
-    .toEqual(['Do not hand out cash', 'Hand out the cash']);
-  const index = (await titles()).indexOf('Hand out the cash');
-  const winner = index === 0 ? page : second;
+  const winner = await confirmCashOutAtOnce(desks);
   const [paid] = await withdrawals();
   expect(paid?.status).toBe('paid');
-  expect(paid?.reference).toContain(`cashier ${cashiers[index]}`);
+  expect(paid?.reference).toContain(`cashier ${cashiers[desks.indexOf(winner)]}`);
 
   await winner.reload();
   await expect(winner.getByText('do not hand it out again')).toBeVisible();
@@ -348,4 +353,140 @@ test('the node enforces the balance cap, and the page asks about a repeat @https
   } finally {
     await restartWith(settings);
   }
+});
+
+/** Taps each button in turn. */
+async function tap(page: Page, ...names: (string | RegExp)[]): Promise<void> {
+  for (const name of names) await button(page, name).click();
+}
+
+async function expectCard(page: Page, balance: string): Promise<void> {
+  await expect(page.locator('.card .money-large')).toHaveText(`${balance} USD`);
+}
+
+async function enterProof(page: Page, label: string, digits: string): Promise<void> {
+  await page.getByLabel(label).fill(digits);
+  await tap(page, 'Continue');
+}
+
+test('a card is topped up, corrected, replaced, and cashed out once @https', async ({
+  page,
+  site,
+  newPhone,
+}) => {
+  const [card, replacement, second] = [site.newCard(), site.newCard(), await newPhone()];
+  await Promise.all([logIn(page, site, '500'), logIn(second, site)]);
+  await typeCode(page, card.link);
+  await expectCard(page, '0.00');
+  await tap(page, 'Top up');
+  await enterAmount(page, '200');
+  await tap(page, 'Continue', /^Yes, top up 200/, 'Confirm top-up');
+  await expect(page.getByText('The money is on the card.')).toBeVisible();
+  await tap(page, 'Done', /Tap to correct/);
+  await paste(page, card.link);
+  await enterAmount(page, '20', 'Correct top-up');
+  await tap(page, 'Continue', 'Confirm correction');
+  await expectScreen(page, 'Top-up corrected');
+  await tap(page, 'Done');
+
+  await scan(page, card.link);
+  await expectCard(page, '20.00');
+  await expectStep(page, 'Card');
+  await tap(page, 'Set a PIN');
+  await page.getByLabel('New PIN', { exact: true }).fill('2468');
+  await page.getByLabel('New PIN again').fill('2468');
+  await tap(page, 'Save the PIN', 'Done', 'Lost card or PIN');
+  await page.getByLabel('Card number').fill(card.serial);
+  await tap(page, 'Find the card', 'Block the card', 'Block the card');
+  await expectScreen(page, 'Card blocked');
+  await tap(page, 'Done');
+
+  // Having a blocked card proves nothing.
+  await scan(page, card.link);
+  await tap(page, 'Replace the card');
+  await enterProof(page, 'Code on the stub', replacement.stubCode);
+  await expect(page.getByRole('alert')).toContainText('not the code on this card’s stub');
+  await expectStep(page, 'Code on the stub');
+  await enterProof(page, 'Code on the stub', card.stubCode);
+  await paste(page, replacement.link);
+  await tap(page, 'Replace the card');
+  await expectScreen(page, 'Hand out the new card');
+  await tap(page, 'Done');
+
+  const desks = [page, second];
+  for (const desk of desks) {
+    await scan(desk, replacement.link);
+    await expectCard(desk, '20.00');
+    await tap(desk, 'Pay out cash');
+    await enterProof(desk, 'The card’s PIN', '2468');
+    await enterAmount(desk, '5', 'Pay out cash');
+    await tap(desk, 'Continue');
+  }
+  const winner = await confirmCashOutAtOnce(desks);
+  await winner.reload();
+  await expect(winner.getByText('do not hand it out again')).toBeVisible();
+  await tap(winner, 'Cash handed out', 'Your shift');
+  await expect(winner.getByText('Cash-outs (1)')).toBeVisible();
+  await expect(winner.locator('.money-large')).toHaveText(
+    winner === page ? /^15\.00/ : /^[-−]5\.00/,
+  );
+  await expect
+    .poll(() => site.gatewayApi('/console/money', {}))
+    .toMatchObject({ status: 'balanced' });
+
+  const { address } = newAccount();
+  await tap(winner, 'Back');
+  await scan(winner, replacement.link);
+  await expectCard(winner, '15.00');
+  await tap(winner, 'Move to a phone', 'PIN forgotten');
+  await enterProof(winner, 'Code on the stub', replacement.stubCode);
+  await paste(winner, address);
+  await tap(winner, 'Move the money');
+  await expectScreen(winner, 'Money moved');
+  expect(await site.gatewayApi('/console/balance', { address })).toMatchObject({ units: '1500' });
+});
+
+test('a holder sees a card without a wallet, and moves its money once @https', async ({
+  page,
+  site,
+}) => {
+  const [card, stall] = await Promise.all([site.fundedCard('20.00'), site.addStall('Bakery')]);
+  const sale = { card: card.digits, orderId: randomUUID(), units: '350' };
+  await page.goto('/');
+  const headers = { Authorization: `Bearer ${stall.login}` };
+  const request = { method: 'POST', headers, body: JSON.stringify(sale) };
+  await page.evaluate((init) => fetch('/api/till/card-pay', init).then(() => undefined), request);
+  await page.goto(card.link);
+  await expectCard(page, '16.50');
+  await expect(page.getByRole('listitem')).toContainText([/Bakery.*3\.50/, /Top-up.*20\.00/]);
+  await expectStep(page, 'Your card');
+  const stored = await page.context().storageState({ indexedDB: true });
+  const session = await page.evaluate(() => JSON.stringify([sessionStorage, location.href]));
+  expect(JSON.stringify(stored) + session).not.toContain(card.serial);
+
+  await tap(page, 'Move the money to this phone');
+  await createWallet(page);
+  await page.getByLabel('Code on the stub').fill(site.newCard().stubCode);
+  await tap(page, 'Move the money');
+  await expect(page.getByRole('alert')).toContainText('This code is wrong');
+  await expectStep(page, 'Move to this phone');
+  await page.getByLabel('Code on the stub').fill(card.stubCode);
+  await page.evaluate(() => {
+    const send = fetch;
+    window.fetch = async (...request) => {
+      const response = await send(...request);
+      if (request[0] !== '/api/card/move') return response;
+      window.fetch = send;
+      throw new TypeError('the response was lost');
+    };
+  });
+  await tap(page, 'Move the money');
+  await expect(page.getByText('There was no answer')).toBeVisible();
+  await site.fund(card.address, '1.00');
+  await tap(page, 'Move the money');
+  await expect(page.locator('.outcome')).toContainText('16.50');
+  await tap(page, 'Open my wallet');
+  await expectBalance(page, '16.50');
+  await page.goto(card.link);
+  await expectCard(page, '1.00');
 });
