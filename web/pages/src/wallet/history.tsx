@@ -15,6 +15,7 @@ import {
   useStallName,
 } from '../common/index.js';
 import { HOME, type ScreenProps } from './navigation.js';
+import { Reference } from './reference.js';
 
 const ENTRIES_PER_PAGE = 50;
 
@@ -99,7 +100,11 @@ export function OrderList(props: {
         const isToday = new Date(millis).toDateString() === new Date().toDateString();
         const detail = (
           <>
-            {order.reference !== '' && <bdi class="row-reference">{order.reference}</bdi>}{' '}
+            {order.reference !== '' && (
+              <span class="row-reference">
+                <Reference text={order.reference} />
+              </span>
+            )}{' '}
             {(isPending || isVoided) && <strong>{isPending ? waiting : t.voided} · </strong>}
             {isUncollected && <strong>{t.uncollected} · </strong>}
             {isToday ? format.time(millis) : format.dateTime(millis)}

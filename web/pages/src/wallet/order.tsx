@@ -20,6 +20,7 @@ import { type Failure, FailureNotice } from './failure.js';
 import { FrozenNotice } from './frozen.js';
 import { type ListedOrder, orderMillis, useOrderTitle } from './history.js';
 import { HOME, type OrderOrigin, type ScreenProps } from './navigation.js';
+import { Reference } from './reference.js';
 import { CodeScreen } from './shown.js';
 
 const useText = defineText(
@@ -273,7 +274,7 @@ function OrderFacts({ order, signingKey }: { order: ListedOrder; signingKey: Sig
     [t.time, format.dateTime(orderMillis(order))],
     [t.number, <span class="mono">{order.id.slice(0, 8)}</span>],
   ];
-  if (order.reference !== '') rows.unshift([t.reference, <bdi>{order.reference}</bdi>]);
+  if (order.reference !== '') rows.unshift([t.reference, <Reference text={order.reference} />]);
   const signed = order.order;
   if (signed.kind === 'withdrawal' && isPayoutCommitment(signed.externalRecipient)) {
     const groups = payoutCode(signingKey, order.id).replace(/.{4}(?!$)/g, '$& ');

@@ -26,6 +26,7 @@ import { ConditionNotice, type Failure, FailureNotice } from './failure.js';
 import { orderMillis } from './history.js';
 import { HOME, type Payment, type ScreenProps, useNavigateWhileShown } from './navigation.js';
 import { OrderScreen } from './order.js';
+import { ITEM_SEPARATOR } from './reference.js';
 import { ClosedStallScreen, useIsClosedStall } from './sales-ended.js';
 import { useTokenChoice } from './token-choice.js';
 import { currentBalance, lastBalance } from './account-view.js';
@@ -34,8 +35,6 @@ import { currentBalance, lastBalance } from './account-view.js';
 const REPETITION_WINDOW_MILLIS = 5 * 60_000;
 /** How long a payment waits for a network that seems to be there, before the till takes it over. */
 const ONLINE_PATIENCE_MILLIS = 3_000;
-/** Tills join the items of a basket with it. */
-const ITEM_SEPARATOR = ' · ';
 
 const useText = defineText(
   'pay',

@@ -17,6 +17,7 @@ import {
 import { type Failure, FailureNotice } from './failure.js';
 import { orderMillis } from './history.js';
 import { HOME, type ScreenProps } from './navigation.js';
+import { Reference } from './reference.js';
 
 const useText = defineText(
   'unfreeze',
@@ -196,7 +197,7 @@ function PaymentCard({ payment }: { payment: OrderSummary }): VNode {
     [t.amount, <Money amount={payment.amount} token={payment.token} />],
     [t.time, format.dateTime(orderMillis(payment))],
   ];
-  if (payment.reference !== '') rows.push([t.reference, <bdi>{payment.reference}</bdi>]);
+  if (payment.reference !== '') rows.push([t.reference, <Reference text={payment.reference} />]);
   return (
     <Card>
       <Party address={parseAddress(payment.counterparty)} plain />
