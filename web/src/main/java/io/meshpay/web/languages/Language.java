@@ -9,8 +9,6 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -19,7 +17,6 @@ import tools.jackson.databind.json.JsonMapper;
 public final class Language {
   private static final String ENGLISH = "en";
   private static final String SUFFIX = ".json";
-  private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\d)}");
 
   private final String tag;
   private final JsonNode file;
@@ -88,25 +85,15 @@ public final class Language {
     return file.required("machineTranslated").asBoolean();
   }
 
-  /**
-   * Returns plain text, in English if this language lacks it. The values replace {0}, {1} and so
-   * on. A right-to-left text isolates them, so that their signs and digit groups keep their order
-   * (Unicode Standard Annex 9).
-   */
-  public String text(String key, Object... values) {
-    JsonNode template = file.path("texts").path("print").get(key);
-    if (template == null) {
-      if (tag.equals(ENGLISH)) {
-        throw new IllegalArgumentException("en.json has no printed text \"" + key + "\"");
-      }
-      return new Language(ENGLISH).text(key, values);
+  /** Returns plain text, in English if this language lacks it. */
+  public String text(String key) {
+    JsonNode text = file.path("texts").path("print").get(key);
+    if (text != null) {
+      return text.asString();
     }
-    String format = direction().equals("rtl") ? "\u2068%s\u2069" : "%s";
-    return PLACEHOLDER
-        .matcher(template.asString())
-        .replaceAll(
-            match ->
-                Matcher.quoteReplacement(
-                    format.formatted(values[Integer.parseInt(match.group(1))])));
+    if (tag.equals(ENGLISH)) {
+      throw new IllegalArgumentException("en.json has no printed text \"" + key + "\"");
+    }
+    return new Language(ENGLISH).text(key);
   }
 }
