@@ -154,10 +154,10 @@ paths:
       summary: Call an operation of a site whose stall accounts this gateway holds
       description: >
         These operations serve the pages of the same MeshPay version, through a web node. Amounts are decimal strings in the token's smallest
-        unit. The operations of tills are login, refund and stall-names.
+        unit. The operations are listed in gateway-stalls.md and cards.md.
       parameters:
         - {name: operation, in: path, required: true, schema: {type: string}}
-        - {name: X-Caller, in: header, description: "URL-encoded: the till's login code, or the organiser's name for the action log", schema: {type: string}}
+        - {name: X-Caller, in: header, description: "URL-encoded: the till's login code, or the name of the organiser or cashier for the action log", schema: {type: string}}
       requestBody: {required: true, content: {application/json: {schema: {type: object}}}}
       responses:
         "200": {description: The result, content: {application/json: {schema: {type: object}}}}
@@ -167,6 +167,8 @@ paths:
         "409": {$ref: "#/components/responses/SiteError"}
         "413": {description: The body is longer than 16 KiB}
         "503": {description: "The outcome is unknown, or too many requests are waiting. Repeat the same request"}
+  /desk/{operation}:
+    post: *siteOperation
   /console/{operation}:
     post: *siteOperation
 components:
@@ -176,7 +178,7 @@ components:
       scheme: bearer
       description: >
         The API token from the first line of the gateway's --token-file, which has all rights, or from a file under [scopes]. The scope "till"
-        allows /till/*. "desk" also allows /credits, /withdrawals and /console/balance, and "console" allows everything. An unknown token gets
+        allows /till/*. "desk" also allows /credits, /withdrawals, /desk/* and /console/balance, and "console" allows everything. An unknown token gets
         401 and a request outside the scope gets 403, both with an "error" field.
   responses:
     Error:

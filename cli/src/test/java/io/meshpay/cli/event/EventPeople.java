@@ -1,5 +1,6 @@
 package io.meshpay.cli.event;
 
+import io.meshpay.gateway.held.CardCode;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.meshpay.cli.cluster.RelayPhone;
@@ -77,10 +78,14 @@ final class EventPeople {
   }
 
   void topUp(String cashier, Visitor visitor, long cents) throws Exception {
-    Map<String, ?> request =
-        Map.of("key", newKey(), "address", visitor.address, "units", "" + cents);
-    EventSite.poll(() -> desk(cashier, "top-up", request).path("arrived").asBoolean(false));
+    topUp(cashier, visitor.address, cents);
     visitor.cents += cents;
+  }
+
+  void topUp(String cashier, String address, long cents) throws Exception {
+    Map<String, ?> request =
+        Map.of("key", newKey(), "address", address, "units", "" + cents);
+    EventSite.poll(() -> desk(cashier, "top-up", request).path("arrived").asBoolean(false));
     books.topUp(cashier, cents);
   }
 
@@ -93,6 +98,20 @@ final class EventPeople {
       books.sale(day, stall, cents);
       return new Sale(visitor, stall, order);
     }
+  }
+
+  void buy(CardCode card, StallBook stall, long cents) throws Exception {
+    site.call(
+        "till/card-pay",
+        site.login("till/" + stall.id + "/1", "code"),
+        Map.of("card", card.digits(), "orderId", newKey(), "units", "" + cents));
+    books.sale(day, stall, cents);
+  }
+
+  void moveToPhone(CardCode card, Visitor visitor) throws Exception {
+    Map<String, ?> request =
+        Map.of("key", newKey(), "card", card.digits(), "stubCode", card.stubCode(), "address", visitor.address);
+    visitor.cents += site.call("card/move", "", request).path("units").asLong();
   }
 
   Response refund(TillLogin till, Sale sale, long cents) throws Exception {

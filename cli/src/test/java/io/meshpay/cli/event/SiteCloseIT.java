@@ -1,5 +1,8 @@
 package io.meshpay.cli.event;
 
+import io.meshpay.gateway.held.CardCode;
+import io.meshpay.gateway.held.HeldKeys;
+import io.meshpay.protocol.address.Address;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -85,9 +88,12 @@ final class SiteCloseIT {
       Visitor early = new Visitor(Duration.ZERO);
       Visitor late = new Visitor(Duration.ZERO);
       people.topUp("cashier-1", early, 2_000);
-      people.topUp("cashier-1", late, 5_000);
+      people.topUp("cashier-1", late, 3_000);
+      CardCode card = CardCode.random(HeldKeys.read(site.file("gateway-1/site.secret")));
+      people.topUp("cashier-1", Address.format(card.account()), 2_000);
       site.kill("authority-4");
-      people.buy(late, tea, 1_250);
+      people.buy(late, tea, 1_000);
+      people.buy(card, tea, 250);
       people.withdrawToBank(early, EventBank.iban(200));
       Committee old = CommitteeFile.read(site.file("gateway-1/committee.json"));
 
@@ -111,6 +117,7 @@ final class SiteCloseIT {
 
       EventSite.poll(
           () -> CommitteeFile.read(site.file("web-1/committee.json")).epoch() == rotated.epoch());
+      people.moveToPhone(card, late);
       people.withdrawToBank(late, EventBank.iban(201));
       payEveryone(people, host);
     }

@@ -67,6 +67,7 @@ final class CardsIT {
   private static final int USD = 1;
   private static final String PAY = "/till/card-pay";
   private static final String MOVE = "/till/card-move";
+  private static final String WITHDRAW = "/desk/card-withdraw";
   private static final String CASHIER = "cashier-1";
 
   @TempDir private static Path shared;
@@ -338,16 +339,7 @@ final class CardsIT {
     CardCode card = funded("20");
     CardCode lost = funded("5");
     Map<String, ?> sale = sale(card, 500);
-    Map<String, ?> cashOut =
-        Map.of(
-            "serial",
-            card.serial(),
-            "sequenceNumber",
-            "2",
-            "units",
-            "700",
-            "recipient",
-            "cash:" + "f".repeat(32));
+    Map<String, ?> cashOut = cashOut(card, 2, 700);
     try (PostgresProcess postgres = PostgresProcess.start(FreePorts.onLoopback(1).getFirst());
         GatewayOperator operator =
             new GatewayOperator(SiteApiClient.configure(fixture, secret), postgres)) {
@@ -357,7 +349,7 @@ final class CardsIT {
         operator.run("backup", "--to=" + backup);
         api.post(PAY, LOGIN, sale);
         api.post("/desk/card-block", CASHIER, Map.of("key", newKey(), "serial", lost.serial()));
-        assertEquals("{}", api.post("/desk/card-withdraw", CASHIER, cashOut).toString());
+        assertEquals("{}", api.post(WITHDRAW, CASHIER, cashOut).toString());
       }
       operator.rollBack(backup);
       JsonNode restored = operator.run("restore", "--payer=" + Address.format(card.account()));
@@ -365,14 +357,41 @@ final class CardsIT {
       try (GatewayOperator.Service gateway = operator.new Service();
           SiteApiClient api = new SiteApiClient(gateway.httpPort())) {
         assertTrue(api.post(PAY, LOGIN, sale).path("repeated").asBoolean());
-        assertEquals("{}", api.post("/desk/card-withdraw", "cashier-2", cashOut).toString());
+        assertEquals("{}", api.post(WITHDRAW, "cashier-2", cashOut).toString());
         assertEquals(
             "RESTORE_UNCONFIRMED", api.post(PAY, LOGIN, sale(card, 1)).path("code").asString());
         api.post("/console/confirm-restore", "organiser-1", Map.of());
         assertEquals("CARD_BLOCKED", api.post(PAY, LOGIN, sale(lost, 1)).path("code").asString());
         assertEquals(600, units(api.post(PAY, LOGIN, sale(card, 100))));
+        cashOutWithACrashAtEachCommit(operator.driver(), api);
       }
     }
+  }
+
+  private void cashOutWithACrashAtEachCommit(CrashingDriver driver, SiteApiClient api)
+      throws Exception {
+    CardCode card = funded("1");
+    int number = 0;
+    try (ExecutorService desk = Executors.newVirtualThreadPerTaskExecutor()) {
+      for (boolean hasCrashed = true; hasCrashed; number++) {
+        Map<String, ?> request = cashOut(card, number, 1);
+        Future<Boolean> crash = driver.crashAt(number);
+        Future<JsonNode> done = desk.submit(() -> api.post(WITHDRAW, CASHIER, request));
+        Await.until(() -> crash.isDone() || done.isDone());
+        hasCrashed = driver.recover();
+        assertEquals("{}", done.get().toString());
+        assertEquals(99 - number, balance(card.account()));
+      }
+    }
+    assertTrue(number > 8, "the log, the order, the withdrawal and the wallet each take a commit");
+  }
+
+  private static Map<String, ?> cashOut(CardCode card, int number, long units) {
+    return Map.of(
+        "serial", card.serial(),
+        "sequenceNumber", Integer.toString(number),
+        "units", Long.toString(units),
+        "recipient", "cash:" + "f".repeat(32));
   }
 
   private HeldSiteFixture open(String directory) throws Exception {
