@@ -188,7 +188,7 @@ final class WalletOperation {
     };
   }
 
-  private PaymentResult pay(Signer signer, QueryOutcome.Answered account, Draft draft)
+  PaymentResult pay(Signer signer, QueryOutcome.Answered account, Draft draft)
       throws IOException, WalletException {
     int gateway = calls.committee().issuers().indexOf(wallet.account());
     if (gateway >= 0 && calls.committee().isRetired(gateway)) {

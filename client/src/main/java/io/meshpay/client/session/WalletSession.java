@@ -98,6 +98,22 @@ public final class WalletSession {
   }
 
   /**
+   * Like {@link #pay(Signer, PublicKey, int, long, long)} with the wallet's next sequence number,
+   * but without querying the account again. The wallet must have nothing to {@link #resume}.
+   *
+   * @param state the result of a {@link #query} since which the wallet has signed nothing
+   */
+  public PaymentResult pay(
+      Signer signer, PublicKey recipient, int token, long amount, QueryOutcome.Answered state)
+      throws IOException, WalletException {
+    if (!state.account().equals(wallet.account())
+        || state.nextSequenceNumber() != wallet.nextSequenceNumber()) {
+      throw new IllegalArgumentException("the state is not the wallet's current one; query again");
+    }
+    return begin().pay(signer, state, new Draft.Transfer(recipient, token, amount));
+  }
+
+  /**
    * Like {@link #pay(Signer, PublicKey, int, long, long)}, for an order that every device signs
    * alike.
    */

@@ -1,5 +1,6 @@
 package io.meshpay.gateway.held;
 
+import io.meshpay.client.flow.QueryOutcome;
 import io.meshpay.client.flow.ReceiptLookup;
 import io.meshpay.client.session.ClientCalls;
 import io.meshpay.client.session.PaymentResult;
@@ -73,6 +74,9 @@ public final class HeldAccount {
   private List<Order> sent = List.of();
   private Map<Order, Certificate> certificates = Map.of();
 
+  /** The last query's result, which saves the next transfer another. */
+  private QueryOutcome.@Nullable Answered queried;
+
   /** False from the start of a payment until its outcome is known. */
   private boolean isInSync;
 
@@ -94,7 +98,9 @@ public final class HeldAccount {
   }
 
   void synchronize() throws IOException, WalletException, LedgerException {
-    conclude(synchronizer.run().balance(token).longValueExact());
+    QueryOutcome.Answered state = synchronizer.run();
+    queried = state;
+    conclude(state.balance(token).longValueExact());
   }
 
   private void conclude(long balance) throws IOException, WalletException, LedgerException {
@@ -162,7 +168,12 @@ public final class HeldAccount {
         orderId,
         caller,
         units,
-        session -> session.pay(key, recipient, token, units, wallet.nextSequenceNumber()));
+        session -> {
+          long number = wallet.nextSequenceNumber();
+          return queried != null && queried.nextSequenceNumber() == number
+              ? session.pay(key, recipient, token, units, queried)
+              : session.pay(key, recipient, token, units, number);
+        });
   }
 
   /**

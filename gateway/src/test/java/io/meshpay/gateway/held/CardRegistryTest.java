@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class CardRegistryTest {
-  /** More than one page of the action log. */
+  /** A multiple of 500, and more than one page of the action log. */
   private static final int CARDS = Integer.getInteger("meshpay.cards", 2_500);
 
   @TempDir private Path folder;
@@ -21,8 +21,9 @@ final class CardRegistryTest {
   @Test
   void manyBlocksPassFromTheCopyToALedgerAndBack() throws Exception {
     ActionLogCopy copy = new ActionLogCopy(folder.resolve("log"));
-    copy.append(
-        IntStream.rangeClosed(1, CARDS).mapToObj(CardRegistryTest::block).toList());
+    for (int first = 1; first <= CARDS; first += 500) {
+      copy.append(IntStream.range(first, first + 500).mapToObj(CardRegistryTest::block).toList());
+    }
     for (String name : List.of("first", "second")) {
       try (PrimaryLedger ledger = LedgerDatabase.openFile(folder.resolve(name), () -> 0)) {
         var _ = ActionLog.open(ledger.transactions(), copy, "site", () -> 0);
