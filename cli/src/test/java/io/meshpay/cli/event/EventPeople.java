@@ -1,11 +1,11 @@
 package io.meshpay.cli.event;
 
-import io.meshpay.gateway.held.CardCode;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.meshpay.cli.cluster.RelayPhone;
 import io.meshpay.cli.event.EventSite.Response;
 import io.meshpay.cli.event.ExpectedBooks.StallBook;
+import io.meshpay.gateway.held.CardCode;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.crypto.SigningKey;
 import io.meshpay.protocol.order.Order;
@@ -83,8 +83,7 @@ final class EventPeople {
   }
 
   void topUp(String cashier, String address, long cents) throws Exception {
-    Map<String, ?> request =
-        Map.of("key", newKey(), "address", address, "units", "" + cents);
+    Map<String, ?> request = Map.of("key", newKey(), "address", address, "units", "" + cents);
     EventSite.poll(() -> desk(cashier, "top-up", request).path("arrived").asBoolean(false));
     books.topUp(cashier, cents);
   }
@@ -110,7 +109,15 @@ final class EventPeople {
 
   void moveToPhone(CardCode card, Visitor visitor) throws Exception {
     Map<String, ?> request =
-        Map.of("key", newKey(), "card", card.digits(), "stubCode", card.stubCode(), "address", visitor.address);
+        Map.of(
+            "key",
+            newKey(),
+            "card",
+            card.digits(),
+            "stubCode",
+            card.stubCode(),
+            "address",
+            visitor.address);
     visitor.cents += site.call("card/move", "", request).path("units").asLong();
   }
 

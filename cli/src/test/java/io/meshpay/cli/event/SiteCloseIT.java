@@ -1,8 +1,5 @@
 package io.meshpay.cli.event;
 
-import io.meshpay.gateway.held.CardCode;
-import io.meshpay.gateway.held.HeldKeys;
-import io.meshpay.protocol.address.Address;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -14,7 +11,10 @@ import io.meshpay.cli.event.EventPeople.Visitor;
 import io.meshpay.cli.event.ExpectedBooks.StallBook;
 import io.meshpay.client.committee.CommitteeFile;
 import io.meshpay.command.CommandFailure;
+import io.meshpay.gateway.held.CardCode;
+import io.meshpay.gateway.held.HeldKeys;
 import io.meshpay.mesh.FreePorts;
+import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.committee.AuthorityMember;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.testing.Seed;

@@ -41,7 +41,15 @@ final class CardRegistryTest {
     HeldCard card = new HeldCard(serial(number), true, "", "", "");
     String json = HeldJson.MAPPER.writeValueAsString(card);
     return new SiteAction(
-        number, ActionLog.randomKey(), 0, "cashier-1", SiteAction.BLOCK_CARD, card.subject(), 0, "", json);
+        number,
+        ActionLog.randomKey(),
+        0,
+        "cashier-1",
+        SiteAction.BLOCK_CARD,
+        card.subject(),
+        0,
+        "",
+        json);
   }
 
   private static String serial(int number) {
