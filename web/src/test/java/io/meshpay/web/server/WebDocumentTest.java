@@ -62,7 +62,7 @@ final class WebDocumentTest {
   void everyCommandIsDocumented() throws Exception {
     assertEquals(
         new CommandLine(new WebCommand()).getSubcommands().keySet(),
-        firstColumn("Commands", "[a-z]+"));
+        firstColumn("Commands", "[a-z-]+"));
   }
 
   @Test
