@@ -106,7 +106,7 @@ export const useProblemText = defineText(
     CLOCK_WRONG: ({ machine, figure }: Subject) =>
       `The clock of “${machine}” is off by ${Math.abs(figure)} seconds.`,
     GATEWAY_LINK_DOWN: ({ machine }: Subject) =>
-      `“${machine}” cannot reach the gateway. Refunds and new tills do not work there.`,
+      `“${machine}” cannot reach the gateway. Cards, refunds and new tills do not work there.`,
     LEDGER_BEHIND: () =>
       'The gateway’s ledger is older than the network. Top-ups wait until it is restored.',
     CREDITS_WAITING: ({ figure }: Subject) =>
@@ -135,7 +135,7 @@ export const useProblemText = defineText(
     CLOCK_WRONG: ({ machine, figure }) =>
       `Die Uhr von „${machine}“ weicht um ${Math.abs(figure)} Sekunden ab.`,
     GATEWAY_LINK_DOWN: ({ machine }) =>
-      `„${machine}“ erreicht das Gateway nicht. Erstattungen und neue Kassen funktionieren dort nicht.`,
+      `„${machine}“ erreicht das Gateway nicht. Karten, Erstattungen und neue Kassen funktionieren dort nicht.`,
     LEDGER_BEHIND: () =>
       'Das Buch des Gateways ist älter als das Netz. Aufladungen warten, bis es wiederhergestellt ist.',
     CREDITS_WAITING: ({ figure }) => `Aufladungen, die noch nicht im Wallet sind: ${figure}.`,

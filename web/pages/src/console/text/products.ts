@@ -36,7 +36,7 @@ export const useText = defineText(
     byStall: 'Deposits and tips by stall',
     depositBalance: 'Deposits kept',
     depositHelp:
-      'A stall keeps the deposit of a cup that is returned elsewhere, and the other stall pays it. Use the last column to even that out.',
+      'A stall keeps the deposit of a cup that is returned elsewhere, and the other stall pays it. “Deposits kept” shows what you may want to even out.',
     included: 'Included above, as far as the tills have reported it',
     feeHelp: 'The fee applies to tips and deposits too. Returned deposits lower it.',
   },
@@ -76,7 +76,7 @@ export const useText = defineText(
     byStall: 'Pfand und Trinkgeld nach Stand',
     depositBalance: 'Pfandsaldo',
     depositHelp:
-      'Wird ein Becher an einem anderen Stand zurückgegeben, behält der erste das Pfand, und der andere zahlt es. Gleichen Sie das mit der letzten Spalte aus.',
+      'Wird ein Becher an einem anderen Stand zurückgegeben, behält der erste das Pfand, und der andere zahlt es. Der Pfandsaldo zeigt, was Sie ausgleichen können.',
     included: 'Oben enthalten, soweit die Kassen es gemeldet haben',
     feeHelp: 'Die Gebühr gilt auch für Trinkgeld und Pfand. Zurückgezahltes Pfand senkt sie.',
   },
