@@ -4,21 +4,22 @@ import { keyOf } from '../../../client/test/links.js';
 import { GATEWAY, World } from '../../../client/test/wallet/world.js';
 import { verifyPriceList } from './price-list.js';
 
-const world = new World();
 const stall = new Uint8Array(32).fill(7);
 const tea = { name: 'Tee', priceUnits: '250', depositUnits: '100' };
 // Revision 3, the price, the deposit and the name, as docs/protocol.md lays them out.
 const body = fromHex('0300000000000000' + 'fa00000000000000' + '6400000000000000' + '03546565');
-const signed = {
+const signedIn = ({ genesis }: World) => ({
   revision: 3,
   products: [tea],
   gateway: 0,
   signature: toHex(
-    keyOf(GATEWAY + 1).sign(world.genesis.signedMessage('prices', concatBytes(stall, body))),
+    keyOf(GATEWAY + 1).sign(genesis.signedMessage('prices', concatBytes(stall, body))),
   ),
-};
+});
 
 it('accepts a signed list, also in a later epoch', () => {
+  const world = new World();
+  const signed = signedIn(world);
   world.change();
   expect(verifyPriceList(world.committee, stall, signed)).toEqual({
     revision: 3,
@@ -27,6 +28,8 @@ it('accepts a signed list, also in a later epoch', () => {
 });
 
 it('refuses another stall’s list, and every changed or damaged field', () => {
+  const world = new World();
+  const signed = signedIn(world);
   expect(verifyPriceList(world.committee, new Uint8Array(32), signed)).toBeUndefined();
   for (const value of [undefined, null, '', '-250', `${2n ** 64n + 250n}`, 4, 0.5, [], {}]) {
     const lists = [
