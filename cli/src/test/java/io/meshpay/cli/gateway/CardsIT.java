@@ -1,5 +1,7 @@
 package io.meshpay.cli.gateway;
 
+import io.meshpay.gateway.ledger.CreditOrderId;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static io.meshpay.cli.gateway.HeldSiteFixture.LOGIN;
 import static io.meshpay.cli.gateway.HeldSiteFixture.STALL;
 import static io.meshpay.cli.gateway.PayoutSite.newKey;
@@ -104,7 +106,9 @@ final class CardsIT {
     CardCode card = funded("170");
     Map<String, ?> sale = sale(card, 5_000);
     try (HeldSiteFixture site = open("site")) {
-      assertEquals("none", outcome(site, sale));
+      Map<String, ?> late = with(sale, "attempt", newKey());
+      assertEquals("none", outcome(site, late));
+      site.assertRefused("ATTEMPT_ENDED", PAY, LOGIN, late);
       JsonNode paid = pay(site, sale);
       TransferOrder order = assertInstanceOf(TransferOrder.class, orderOf(paid));
       assertEquals(
@@ -178,6 +182,10 @@ final class CardsIT {
       }
     }
     try (HeldSiteFixture site = open("site")) {
+      for (String change : List.of("block", "block", "unblock")) {
+        desk(site, change, Map.of("serial", card.serial()));
+      }
+      assertEquals(List.of(CASHIER), site.callersOf("block-card"));
       site.assertRefused("PIN_LOCKED", PAY, LOGIN, sale);
       site.assertRefused("STUB_CODE_LOCKED", MOVE, "", move);
       desk(site, "pin", Map.of("serial", card.serial(), "pin", "97531864"));
@@ -233,6 +241,46 @@ final class CardsIT {
       site.site.restore();
       desk(site, "replace", Map.of("serial", second.serial(), "newCard", third.digits()));
       assertEquals(third.serial(), site.site.cards().current(second.serial()).serial());
+    }
+  }
+
+  @Test
+  void aTillCannotUseUpTheIdOfAForwardingOrder() throws Exception {
+    CardCode card = funded("9");
+    UUID guess = CreditOrderId.of("held\0card-" + card.serial() + "\0forward:1");
+    CardCode next = CardCode.random(keys);
+    try (HeldSiteFixture site = open("site")) {
+      pay(site, with(sale(card, 100), "orderId", guess));
+      desk(site, "replace", Map.of("serial", card.serial(), "newCard", next.digits()));
+      assertEquals(800, balance(next.account()));
+    }
+  }
+
+  @Test
+  void withoutAQuorumTheDeskIsRefusedOnlyIfNothingCanHaveBeenSigned() throws Exception {
+    CardCode card = funded("9");
+    Map<String, ?> made = Map.of("key", newKey(), "serial", card.serial(), "address", visitor.address());
+    Map<String, ?> replace = Map.of("serial", card.serial(), "newCard", CardCode.random(keys).digits());
+    try (HeldSiteFixture site = open("site")) {
+      desk(site, "move", made);
+    }
+    try (HeldSiteFixture site = open("site", callsWithin(1))) {
+      site.assertRefused("NOT_SIGNED", WITHDRAW, CASHIER, cashOut(card, 1, 1));
+      site.assertRefused("NOT_SIGNED", "/desk/card-move", CASHIER, with(made, "key", newKey()));
+      site.assertRefused("NOT_SIGNED", "/desk/card-replace", CASHIER, replace);
+      assertThrows(IOException.class, () -> desk(site, "move", made));
+      assertThrows(IOException.class, () -> desk(site, "withdraw", cashOut(card, 0, 1)));
+      assertThrows(IOException.class, site.site::restore); // It records the restore first.
+      assertThrows(IOException.class, () -> desk(site, "withdraw", cashOut(card, 1, 1)));
+      assertThrows(IOException.class, () -> desk(site, "replace", replace));
+    }
+    try (HeldSiteFixture site = open("site")) {
+      assertEquals("none", outcome(site, with(sale(card, 1), "serial", card.serial())));
+      site.console("confirm-restore", Map.of());
+    }
+    // A look at the card before the confirmation is no proof that no order was lost.
+    try (HeldSiteFixture site = open("site", callsWithin(1))) {
+      assertThrows(IOException.class, () -> desk(site, "withdraw", cashOut(card, 1, 1)));
     }
   }
 
@@ -363,9 +411,21 @@ final class CardsIT {
         api.post("/console/confirm-restore", "organiser-1", Map.of());
         assertEquals("CARD_BLOCKED", api.post(PAY, LOGIN, sale(lost, 1)).path("code").asString());
         assertEquals(600, units(api.post(PAY, LOGIN, sale(card, 100))));
+        creditAid(api);
         cashOutWithACrashAtEachCommit(operator.driver(), api);
       }
     }
+  }
+
+  private static void creditAid(SiteApiClient api) throws Exception {
+    Map<String, ?> line = Map.of("id", "A-1", "name", "", "units", "300");
+    JsonNode booked = api.post("/console/aid", "", Map.of("period", "2027-01", "pay", true, "lines", List.of(line)));
+    assertEquals("CREDITED", booked.at("/lines/0/status").asString(), booked.toString());
+    JsonNode period = api.post("/console/aid-periods", "", Map.of()).at("/periods/0");
+    assertEquals("2027-01", period.path("period").asString());
+    assertEquals("300", period.path("units").asString());
+    JsonNode found = api.post("/desk/card", CASHIER, Map.of("recipient", "A-1", "withoutBalance", true));
+    assertEquals(booked.at("/lines/0/serial"), found.path("serial"));
   }
 
   private void cashOutWithACrashAtEachCommit(CrashingDriver driver, SiteApiClient api)

@@ -81,9 +81,19 @@ record CardDesk(HeldSite site, CardRegistry cards, CardFunds funds, TransactionR
   ObjectNode replace(SiteRequest request) throws SiteRefusal, LedgerException, IOException {
     HeldCard blank = cards.scanned(request.text("newCard"));
     HeldCard old = cards.card(request.text("serial"));
-    cards.replace(request.caller(), old.serial(), blank.serial(), funds.classify(blank, old));
-    HeldCard issued = cards.card(blank.serial());
-    return describe(issued, funds.read(issued));
+    try {
+      cards.replace(request.caller(), old.serial(), blank.serial(), funds.classify(blank, old));
+      HeldCard issued = cards.card(blank.serial());
+      return describe(issued, funds.read(issued));
+    } catch (IOException e) {
+      if (cards.card(old.serial()).successor().equals(blank.serial())) {
+        return describe(cards.card(blank.serial())); // The balance follows at its next use.
+      }
+      if (site.state().isRestoreUnconfirmed()) {
+        throw e;
+      }
+      throw CardFunds.notSigned(e);
+    }
   }
 
   private ObjectNode describe(HeldCard card, CardFunds.Reading reading) {

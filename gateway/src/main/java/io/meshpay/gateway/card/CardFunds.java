@@ -125,6 +125,10 @@ record CardFunds(HeldSite site) {
     }
   }
 
+  static SiteRefusal notSigned(IOException cause) {
+    return new SiteRefusal("NOT_SIGNED", "the card is unchanged: " + FailureText.describe(cause));
+  }
+
   String amount(long units) {
     return site.token().format(units) + " " + site.token().symbol();
   }

@@ -1,5 +1,8 @@
 package io.meshpay.gateway.card;
 
+import io.meshpay.gateway.held.HeldAccount;
+import io.meshpay.gateway.held.HeldAccounts;
+import org.jspecify.annotations.Nullable;
 import io.meshpay.gateway.held.CardCode;
 import io.meshpay.gateway.held.HeldCard;
 import io.meshpay.gateway.held.HeldSite;
@@ -58,8 +61,8 @@ record CardMoves(HeldSite site, CardFunds funds, Supplier<List<PublicKey>> gatew
       throws SiteRefusal, LedgerException, IOException {
     String key = "move-card:" + serial + ":" + request.key();
     PublicKey wallet = request.address("address");
-    return funds.withCard(
-        serial,
+    return signOrRefuse(
+        serial, key, null,
         account -> {
           UUID orderId = account.orderId(key);
           Order earlier = account.find(orderId);
@@ -109,8 +112,9 @@ record CardMoves(HeldSite site, CardFunds funds, Supplier<List<PublicKey>> gatew
     if (!CASH.matcher(recipient).matches()) {
       throw new IllegalArgumentException("recipient must be cash: and 32 hexadecimal digits");
     }
-    return funds.withCard(
-        serial,
+    String key = "withdraw-card:%s:%d:%d:%s".formatted(serial, number, units, recipient);
+    return signOrRefuse(
+        serial, key, number,
         account -> {
           if (number > account.nextSequenceNumber()) {
             throw new IllegalArgumentException(
@@ -119,12 +123,33 @@ record CardMoves(HeldSite site, CardFunds funds, Supplier<List<PublicKey>> gatew
           if (number == account.nextSequenceNumber()) {
             var _ = site.cards().usable(serial);
             funds.requireBalance(account, units);
-            String key = "withdraw-card:%s:%d:%d:%s".formatted(serial, number, units, recipient);
             site.cards().record(key, request.caller(), "withdraw-card", serial, units);
             var _ = account.withdrawInClear(key, units, recipient);
           }
           return JsonNodeFactory.instance.objectNode();
         });
+  }
+
+  /**
+   * Turns a failure into a refusal if nothing was signed. The caller would otherwise repeat the
+   * request, and debit the card when its holder has left.
+   */
+  private ObjectNode signOrRefuse(
+      String serial, String key, @Nullable Long number, HeldAccounts.Work<ObjectNode> work)
+      throws SiteRefusal, LedgerException, IOException {
+    try {
+      return funds.withCard(serial, work);
+    } catch (IOException e) {
+      // A commit that seemed to fail may still store the order.
+      boolean isUnsigned =
+          e instanceof HeldAccount.NotSignedException
+              || (!(e.getCause() instanceof LedgerException)
+                  && site.accounts().isProvablyUnsigned(serial, key, number));
+      if (isUnsigned) {
+        throw CardFunds.notSigned(e);
+      }
+      throw e;
+    }
   }
 
   private String serial(SiteRequest request) {

@@ -17,7 +17,7 @@ public final class CardOperations {
       ClientCalls calls,
       LongSupplier clockMillis) {
     CardFunds funds = new CardFunds(site);
-    CardPayments payments = new CardPayments(site, funds, clockMillis);
+    CardPayments payments = new CardPayments(site, funds, new EndedAttempts(), clockMillis);
     CardMoves moves = new CardMoves(site, funds, () -> calls.committee().issuers());
     CardDesk desk = new CardDesk(site, site.cards(), funds, ledger);
     operations

@@ -32,13 +32,14 @@ import tools.jackson.databind.node.ObjectNode;
  * recognized on the mesh even after a restore. Nothing is refused before the card's account is in
  * sync and is known not to have paid the sale.
  */
-record CardPayments(HeldSite site, CardFunds funds, LongSupplier clockMillis) {
+record CardPayments(HeldSite site, CardFunds funds, EndedAttempts attempts, LongSupplier clockMillis) {
   ObjectNode pay(SiteRequest request) throws SiteRefusal, LedgerException, IOException {
     PublicKey stall = site.till(request.caller()).stall().account();
     String serial = CardCode.parse(site.keys(), request.text("card")).serial();
     UUID sale = request.orderId("orderId");
     long units = request.positiveUnits("units");
     String pin = request.textOrEmpty("pin");
+    String attempt = attempt(request);
     return site.accounts()
         .withSale(
             sale,
@@ -54,6 +55,7 @@ record CardPayments(HeldSite site, CardFunds funds, LongSupplier clockMillis) {
                       requireSame(earlier, stall, units);
                       return paid(serial, account, earlier, true);
                     }
+                    attempts.requireOpen(attempt);
                     if (isPaidByOther) {
                       throw new SiteRefusal("SALE_PAID", "another card has paid this sale");
                     }
@@ -64,6 +66,10 @@ record CardPayments(HeldSite site, CardFunds funds, LongSupplier clockMillis) {
                     return paid(serial, account, order, false);
                   });
             });
+  }
+
+  private static String attempt(SiteRequest request) {
+    return request.has("attempt") ? request.key("attempt") : "";
   }
 
   private static void requireSame(Order earlier, PublicKey stall, long units) throws SiteRefusal {
@@ -113,6 +119,7 @@ record CardPayments(HeldSite site, CardFunds funds, LongSupplier clockMillis) {
   ObjectNode sale(SiteRequest request) throws SiteRefusal, LedgerException, IOException {
     PublicKey stall = site.till(request.caller()).stall().account();
     UUID sale = request.orderId("orderId");
+    String attempt = attempt(request);
     Set<String> serials = new LinkedHashSet<>();
     if (request.has("serial")) {
       serials.add(CardCode.of(site.keys(), request.text("serial")).serial());
@@ -121,6 +128,7 @@ record CardPayments(HeldSite site, CardFunds funds, LongSupplier clockMillis) {
         .withSale(
             sale,
             signers -> {
+              attempts.end(attempt);
               serials.addAll(signers);
               return findPayment(serials, sale, stall)
                   .orElseGet(() -> JsonNodeFactory.instance.objectNode().put("status", "none"));

@@ -220,6 +220,12 @@ public final class ActionLog {
     return found.isEmpty() ? null : found.getFirst();
   }
 
+  /** Returns the last action of one kind about a stall or card, or null. */
+  @Nullable SiteAction last(String subject, String action) throws LedgerException {
+    List<SiteAction> found = select("stall_id = ? AND action = ? ORDER BY id DESC LIMIT 1", subject, action);
+    return found.isEmpty() ? null : found.getFirst();
+  }
+
   /** Returns the newest actions before an id, newest first. Times can tie, so they cannot page. */
   List<SiteAction> before(long endId, int actionsMax) throws LedgerException {
     return select("id < ? ORDER BY id DESC LIMIT ?", endId, actionsMax);

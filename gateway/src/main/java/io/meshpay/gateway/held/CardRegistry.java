@@ -134,9 +134,10 @@ public final class CardRegistry {
         }
         return old;
       }
-      if (!action.equals(SiteAction.BLOCK_CARD)) {
-        requireNotReplaced(old);
+      if (action.equals(SiteAction.BLOCK_CARD) && old.blocked()) {
+        return old;
       }
+      requireNotReplaced(old);
       HeldCard changed = change.apply(old);
       actions.change(key, caller, action, changed, "");
       return changed;
@@ -214,10 +215,10 @@ public final class CardRegistry {
     guess(GuessLimit.STUB_CODE, card, caller, CardCode.isSame(expected, code.replace(" ", "")));
   }
 
-  /** Only guesses since the desk last changed the card count, so the desk can end a lock-out. */
+  /** Only guesses since the PIN was last set count. Setting it needs proof, unlike blocking. */
   private void guess(GuessLimit limit, HeldCard card, String caller, boolean isRight)
       throws SiteRefusal, LedgerException {
-    SiteAction change = actions.lastChange(card.subject());
+    SiteAction change = actions.last(card.subject(), SiteAction.SET_CARD_PIN);
     limit.check(actions, card.subject(), change == null ? "blank" : change.key(), caller, isRight);
   }
 

@@ -64,6 +64,7 @@ final class CardWalletStorage implements WalletStorage, HeldAccount.Bookkeeper {
   private final Table table;
   private final String serial;
   private final int siteRestores;
+  private final boolean isRestoreConfirmed;
   private int restores;
   private byte[] document;
   private byte[] nextDocument;
@@ -85,7 +86,9 @@ final class CardWalletStorage implements WalletStorage, HeldAccount.Bookkeeper {
     this.document = document.getBytes(StandardCharsets.UTF_8);
     this.history = history;
     nextDocument = this.document;
-    siteRestores = table.actions().state().restores();
+    SiteState site = table.actions().state();
+    siteRestores = site.restores();
+    isRestoreConfirmed = !site.isRestoreUnconfirmed();
     fields = HeldJson.MAPPER.readTree(document);
     savedFields = fields;
     savedRestores = restores;
@@ -121,7 +124,10 @@ final class CardWalletStorage implements WalletStorage, HeldAccount.Bookkeeper {
     if (intended == null && nextNumber(fields) > nextNumber(savedFields)) {
       save();
     }
-    restores = siteRestores;
+    // The organiser starts all authorities before confirming, so an earlier check can miss a vote.
+    if (isRestoreConfirmed) {
+      restores = siteRestores;
+    }
   }
 
   private void save() throws LedgerException {

@@ -10,7 +10,6 @@ import io.meshpay.client.wallet.ThawedPayments;
 import io.meshpay.client.wallet.Wallet;
 import io.meshpay.client.wallet.WalletException;
 import io.meshpay.client.wallet.Withdrawal;
-import io.meshpay.gateway.ledger.CreditOrderId;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.protocol.certificate.Certificate;
@@ -48,6 +47,15 @@ public final class HeldAccount {
   private static final Set<String> TRANSIENT =
       Set.of("NUMBER_SPENT", "OUTCOME_UNKNOWN", "PAYMENT_PENDING", "ACCOUNT_FROZEN");
 
+  /** The account was in sync, but the authorities were not ready, so no order was signed. */
+  public static final class NotSignedException extends IOException {
+    private static final long serialVersionUID = 1;
+
+    NotSignedException() {
+      super("too few authorities responded or accept withdrawals; check the network and try again");
+    }
+  }
+
   /** Keeps the ledger informed about the account. */
   interface Bookkeeper {
     /** Is called before an order is signed, and may refuse it. */
@@ -63,6 +71,7 @@ public final class HeldAccount {
   }
 
   private final String name;
+  private final HeldKeys keys;
   private final Signer key;
   private final Wallet wallet;
   private final ClientCalls calls;
@@ -82,6 +91,7 @@ public final class HeldAccount {
 
   HeldAccount(
       String name,
+      HeldKeys keys,
       Signer key,
       Wallet wallet,
       ClientCalls calls,
@@ -89,6 +99,7 @@ public final class HeldAccount {
       WalletSynchronizer synchronizer,
       Bookkeeper bookkeeper) {
     this.name = name;
+    this.keys = keys;
     this.key = key;
     this.wallet = wallet;
     this.calls = calls;
@@ -143,7 +154,7 @@ public final class HeldAccount {
 
   /** Returns the id of the order that pays a request. */
   public UUID orderId(String requestId) {
-    return CreditOrderId.of("held\0" + name + "\0" + requestId);
+    return keys.orderId(name, requestId);
   }
 
   /** Returns the sent order with this id, or null. */
@@ -255,7 +266,9 @@ public final class HeldAccount {
     long number = wallet.nextSequenceNumber();
     PaymentResult result = signing.run(synchronizer.session(() -> orderId));
     if (result instanceof PaymentResult.NoQuorum) {
-      throw WalletSynchronizer.noQuorum();
+      throw wallet.nextSequenceNumber() == number
+          ? new NotSignedException()
+          : WalletSynchronizer.noQuorum();
     }
     if (result instanceof PaymentResult.Confirmed(Certificate made, _)
         && made.order() instanceof TransferOrder transfer

@@ -1,5 +1,6 @@
 package io.meshpay.gateway.held;
 
+import io.meshpay.client.wallet.ThawedPayments;
 import io.meshpay.client.flow.QueryOutcome;
 import io.meshpay.client.request.RefundId;
 import io.meshpay.client.session.ClientCalls;
@@ -105,6 +106,38 @@ public final class HeldAccounts {
     return with(HeldKeys.CARD_PREFIX + serial, work);
   }
 
+  /**
+   * Returns whether the ledger alone proves that a card has not signed the order for a request. A
+   * restore leaves that unprovable until the card has been compared with the mesh.
+   *
+   * @param number the sequence number that the order would have; null for any
+   */
+  public boolean isProvablyUnsigned(String serial, String requestId, @Nullable Long number)
+      throws LedgerException, IOException {
+    String name = HeldKeys.CARD_PREFIX + serial;
+    acquire(name);
+    try {
+      CardWalletStorage card = cardWallets.load(serial, keys.key(name).publicKey());
+      if (card.mayHaveLostOrder()) {
+        return false;
+      }
+      try (Wallet wallet = Wallet.open(card)) {
+        if (number != null) {
+          return wallet.nextSequenceNumber() <= number;
+        }
+        UUID orderId = keys.orderId(name, requestId);
+        Set<Order> sent = ThawedPayments.sent(wallet.view().history(), _ -> true).keySet();
+        return wallet.view().thaw() == null
+            && sent.stream().map(Order::sequenceNumber).distinct().count() == wallet.nextSequenceNumber()
+            && sent.stream().noneMatch(each -> each.orderId().equals(orderId));
+      }
+    } catch (WalletException e) {
+      throw unusable(e);
+    } finally {
+      release(name);
+    }
+  }
+
   /** Runs the work while no other runs for this sale. It may use one account after another. */
   public <T> T withSale(UUID sale, SaleWork<T> work)
       throws SiteRefusal, LedgerException, IOException {
@@ -172,7 +205,7 @@ public final class HeldAccounts {
       WalletSynchronizer synchronizer =
           new WalletSynchronizer(wallet, key, calls, actions::nowMillis, mayHaveLostOrder);
       HeldAccount account =
-          new HeldAccount(name, key, wallet, calls, token, synchronizer, bookkeeper);
+          new HeldAccount(name, keys, key, wallet, calls, token, synchronizer, bookkeeper);
       account.synchronize();
       return work.run(account);
     }

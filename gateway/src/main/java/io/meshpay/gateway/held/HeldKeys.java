@@ -1,5 +1,7 @@
 package io.meshpay.gateway.held;
 
+import java.util.UUID;
+import io.meshpay.gateway.ledger.CreditOrderId;
 import io.meshpay.client.request.StallName;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.committee.Committee;
@@ -123,6 +125,16 @@ public final class HeldKeys {
     byte[] readKey = SigningKey.fromSeed(seed).publicKey().toBytes();
     return HEX.formatHex(seed)
         + key(account).sign(committee.signingContext().message(Domain.READ_GRANT, readKey)).toHex();
+  }
+
+  /**
+   * Returns the id of the order that pays a request from an account. A card's is secret, because a
+   * till chooses the ids of sales, and could otherwise use one up.
+   */
+  UUID orderId(String account, String requestId) {
+    String salt =
+        account.startsWith(CARD_PREFIX) ? HEX.formatHex(derive("order ids", account)) : account;
+    return CreditOrderId.of("held\0" + salt + "\0" + requestId);
   }
 
   SigningKey key(String account) {

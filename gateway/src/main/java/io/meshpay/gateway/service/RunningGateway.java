@@ -64,6 +64,9 @@ public final class RunningGateway implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RunningGateway.class);
   private static final long CLOSE_MILLIS = 12_000;
 
+  /** A web node waits 8 seconds, and must still learn that a card has signed nothing. */
+  private static final FlowSettings HELD_FLOWS = FlowSettings.DEFAULT.withDeadlineMicros(6_000_000);
+
   /**
    * The resources that a gateway uses. The caller remains responsible for closing them.
    *
@@ -240,7 +243,7 @@ public final class RunningGateway implements AutoCloseable {
         HeldSite.open(
             files,
             ledger.transactions(),
-            calls(client),
+            calls(client, HELD_FLOWS),
             dependencies.key().publicKey(),
             () -> requireVerifiedLedger(worker),
             System::currentTimeMillis);
@@ -298,9 +301,13 @@ public final class RunningGateway implements AutoCloseable {
   }
 
   private ClientCalls calls(CommitteeClient client) {
+    return calls(client, FlowSettings.DEFAULT);
+  }
+
+  private ClientCalls calls(CommitteeClient client, FlowSettings settings) {
     return new ClientCalls(
         client,
-        FlowSettings.DEFAULT,
+        settings,
         dependencies.options().microClock(),
         ClientCalls.ProgressDisplay.NONE);
   }

@@ -57,7 +57,12 @@ public record SiteRequest(String caller, ObjectNode body) {
 
   /** Returns the idempotency key. */
   public String key() {
-    return matching("key", KEY, "32 lower-case hexadecimal digits");
+    return key("key");
+  }
+
+  /** Returns another field that has the form of an idempotency key. */
+  public String key(String field) {
+    return matching(field, KEY, "32 lower-case hexadecimal digits");
   }
 
   /** Returns an amount in the token's smallest unit. It may be zero. */
