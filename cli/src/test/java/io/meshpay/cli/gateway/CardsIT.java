@@ -1,13 +1,12 @@
 package io.meshpay.cli.gateway;
 
-import io.meshpay.gateway.ledger.CreditOrderId;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static io.meshpay.cli.gateway.HeldSiteFixture.LOGIN;
 import static io.meshpay.cli.gateway.HeldSiteFixture.STALL;
 import static io.meshpay.cli.gateway.PayoutSite.newKey;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.cli.cluster.CommitteeFixture;
@@ -17,12 +16,16 @@ import io.meshpay.client.flow.FlowSettings;
 import io.meshpay.client.flow.QueryOutcome;
 import io.meshpay.client.net.ClientOptions;
 import io.meshpay.client.net.CommitteeClient;
+import io.meshpay.client.net.CommitteeFlows;
+import io.meshpay.client.net.QueryListener;
 import io.meshpay.client.session.ClientCalls;
+import io.meshpay.client.session.Waiting;
 import io.meshpay.client.wallet.DiskWalletStorage;
 import io.meshpay.client.wallet.Wallet;
 import io.meshpay.gateway.aid.AidCard;
 import io.meshpay.gateway.held.CardCode;
 import io.meshpay.gateway.held.HeldKeys;
+import io.meshpay.gateway.ledger.CreditOrderId;
 import io.meshpay.gateway.ledger.LedgerException;
 import io.meshpay.gateway.site.SiteRefusal;
 import io.meshpay.mesh.FreePorts;
@@ -37,6 +40,8 @@ import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.testing.Await;
 import io.meshpay.testing.PostgresProcess;
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -259,12 +264,14 @@ final class CardsIT {
   @Test
   void withoutAQuorumTheDeskIsRefusedOnlyIfNothingCanHaveBeenSigned() throws Exception {
     CardCode card = funded("9");
-    Map<String, ?> made = Map.of("key", newKey(), "serial", card.serial(), "address", visitor.address());
-    Map<String, ?> replace = Map.of("serial", card.serial(), "newCard", CardCode.random(keys).digits());
+    Map<String, ?> made =
+        Map.of("key", newKey(), "serial", card.serial(), "address", visitor.address());
+    Map<String, ?> replace =
+        Map.of("serial", card.serial(), "newCard", CardCode.random(keys).digits());
     try (HeldSiteFixture site = open("site")) {
       desk(site, "move", made);
     }
-    try (HeldSiteFixture site = open("site", callsWithin(1))) {
+    try (HeldSiteFixture site = open("site", withoutQuorum())) {
       site.assertRefused("NOT_SIGNED", WITHDRAW, CASHIER, cashOut(card, 1, 1));
       site.assertRefused("NOT_SIGNED", "/desk/card-move", CASHIER, with(made, "key", newKey()));
       site.assertRefused("NOT_SIGNED", "/desk/card-replace", CASHIER, replace);
@@ -279,7 +286,7 @@ final class CardsIT {
       site.console("confirm-restore", Map.of());
     }
     // A look at the card before the confirmation is no proof that no order was lost.
-    try (HeldSiteFixture site = open("site", callsWithin(1))) {
+    try (HeldSiteFixture site = open("site", withoutQuorum())) {
       assertThrows(IOException.class, () -> desk(site, "withdraw", cashOut(card, 1, 1)));
     }
   }
@@ -419,12 +426,15 @@ final class CardsIT {
 
   private static void creditAid(SiteApiClient api) throws Exception {
     Map<String, ?> line = Map.of("id", "A-1", "name", "", "units", "300");
-    JsonNode booked = api.post("/console/aid", "", Map.of("period", "2027-01", "pay", true, "lines", List.of(line)));
+    JsonNode booked =
+        api.post(
+            "/console/aid", "", Map.of("period", "2027-01", "pay", true, "lines", List.of(line)));
     assertEquals("CREDITED", booked.at("/lines/0/status").asString(), booked.toString());
     JsonNode period = api.post("/console/aid-periods", "", Map.of()).at("/periods/0");
     assertEquals("2027-01", period.path("period").asString());
     assertEquals("300", period.path("units").asString());
-    JsonNode found = api.post("/desk/card", CASHIER, Map.of("recipient", "A-1", "withoutBalance", true));
+    JsonNode found =
+        api.post("/desk/card", CASHIER, Map.of("recipient", "A-1", "withoutBalance", true));
     assertEquals(booked.at("/lines/0/serial"), found.path("serial"));
   }
 
@@ -470,6 +480,26 @@ final class CardsIT {
         client,
         FlowSettings.DEFAULT.withDeadlineMicros(micros),
         ClientOptions.ofThisMachine().microClock(),
+        ClientCalls.ProgressDisplay.NONE);
+  }
+
+  /** Loses the answers to all account queries. Even the shortest deadline lets some through. */
+  private static ClientCalls withoutQuorum() {
+    InvocationHandler partition =
+        (_, method, arguments) -> {
+          if (!method.getName().equals("query")) {
+            return method.invoke(client, arguments);
+          }
+          ((QueryListener) arguments[2]).onOutcome(new QueryOutcome.NoQuorum(0, 3, List.of()));
+          return null;
+        };
+    return new ClientCalls(
+        (CommitteeFlows)
+            Proxy.newProxyInstance(
+                CardsIT.class.getClassLoader(), new Class<?>[] {CommitteeFlows.class}, partition),
+        FlowSettings.DEFAULT,
+        ClientOptions.ofThisMachine().microClock(),
+        Waiting.ASLEEP,
         ClientCalls.ProgressDisplay.NONE);
   }
 

@@ -1,9 +1,8 @@
 package io.meshpay.gateway.card;
 
+import io.meshpay.gateway.held.CardCode;
 import io.meshpay.gateway.held.HeldAccount;
 import io.meshpay.gateway.held.HeldAccounts;
-import org.jspecify.annotations.Nullable;
-import io.meshpay.gateway.held.CardCode;
 import io.meshpay.gateway.held.HeldCard;
 import io.meshpay.gateway.held.HeldSite;
 import io.meshpay.gateway.ledger.LedgerException;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -62,7 +62,9 @@ record CardMoves(HeldSite site, CardFunds funds, Supplier<List<PublicKey>> gatew
     String key = "move-card:" + serial + ":" + request.key();
     PublicKey wallet = request.address("address");
     return signOrRefuse(
-        serial, key, null,
+        serial,
+        key,
+        null,
         account -> {
           UUID orderId = account.orderId(key);
           Order earlier = account.find(orderId);
@@ -114,7 +116,9 @@ record CardMoves(HeldSite site, CardFunds funds, Supplier<List<PublicKey>> gatew
     }
     String key = "withdraw-card:%s:%d:%d:%s".formatted(serial, number, units, recipient);
     return signOrRefuse(
-        serial, key, number,
+        serial,
+        key,
+        number,
         account -> {
           if (number > account.nextSequenceNumber()) {
             throw new IllegalArgumentException(

@@ -32,7 +32,8 @@ import tools.jackson.databind.node.ObjectNode;
  * recognized on the mesh even after a restore. Nothing is refused before the card's account is in
  * sync and is known not to have paid the sale.
  */
-record CardPayments(HeldSite site, CardFunds funds, EndedAttempts attempts, LongSupplier clockMillis) {
+record CardPayments(
+    HeldSite site, CardFunds funds, EndedAttempts attempts, LongSupplier clockMillis) {
   ObjectNode pay(SiteRequest request) throws SiteRefusal, LedgerException, IOException {
     PublicKey stall = site.till(request.caller()).stall().account();
     String serial = CardCode.parse(site.keys(), request.text("card")).serial();

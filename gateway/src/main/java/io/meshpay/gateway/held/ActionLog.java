@@ -222,7 +222,8 @@ public final class ActionLog {
 
   /** Returns the last action of one kind about a stall or card, or null. */
   @Nullable SiteAction last(String subject, String action) throws LedgerException {
-    List<SiteAction> found = select("stall_id = ? AND action = ? ORDER BY id DESC LIMIT 1", subject, action);
+    List<SiteAction> found =
+        select("stall_id = ? AND action = ? ORDER BY id DESC LIMIT 1", subject, action);
     return found.isEmpty() ? null : found.getFirst();
   }
 

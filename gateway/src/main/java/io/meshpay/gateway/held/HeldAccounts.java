@@ -1,10 +1,10 @@
 package io.meshpay.gateway.held;
 
-import io.meshpay.client.wallet.ThawedPayments;
 import io.meshpay.client.flow.QueryOutcome;
 import io.meshpay.client.request.RefundId;
 import io.meshpay.client.session.ClientCalls;
 import io.meshpay.client.wallet.DiskWalletStorage;
+import io.meshpay.client.wallet.ThawedPayments;
 import io.meshpay.client.wallet.Wallet;
 import io.meshpay.client.wallet.WalletException;
 import io.meshpay.gateway.ledger.DepositReturnId;
@@ -128,7 +128,8 @@ public final class HeldAccounts {
         UUID orderId = keys.orderId(name, requestId);
         Set<Order> sent = ThawedPayments.sent(wallet.view().history(), _ -> true).keySet();
         return wallet.view().thaw() == null
-            && sent.stream().map(Order::sequenceNumber).distinct().count() == wallet.nextSequenceNumber()
+            && sent.stream().map(Order::sequenceNumber).distinct().count()
+                == wallet.nextSequenceNumber()
             && sent.stream().noneMatch(each -> each.orderId().equals(orderId));
       }
     } catch (WalletException e) {

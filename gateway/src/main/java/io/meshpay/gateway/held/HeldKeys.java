@@ -1,8 +1,7 @@
 package io.meshpay.gateway.held;
 
-import java.util.UUID;
-import io.meshpay.gateway.ledger.CreditOrderId;
 import io.meshpay.client.request.StallName;
+import io.meshpay.gateway.ledger.CreditOrderId;
 import io.meshpay.protocol.address.Address;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.Domain;
@@ -18,6 +17,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.HexFormat;
+import java.util.UUID;
 import java.util.regex.Pattern;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;

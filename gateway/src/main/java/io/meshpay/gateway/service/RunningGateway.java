@@ -306,10 +306,7 @@ public final class RunningGateway implements AutoCloseable {
 
   private ClientCalls calls(CommitteeClient client, FlowSettings settings) {
     return new ClientCalls(
-        client,
-        settings,
-        dependencies.options().microClock(),
-        ClientCalls.ProgressDisplay.NONE);
+        client, settings, dependencies.options().microClock(), ClientCalls.ProgressDisplay.NONE);
   }
 
   /**
