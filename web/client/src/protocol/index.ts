@@ -45,6 +45,7 @@ export {
 } from './order.js';
 export { formatOrderCode } from './order-code.js';
 export {
+  hasRequestTime,
   parseOrderId,
   randomOrderId,
   requestOrderId,

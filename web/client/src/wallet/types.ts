@@ -291,6 +291,8 @@ export interface UnfreezePlan {
   }[];
   /** The conflicting withdrawals, which would not be made. */
   readonly cancelled?: readonly OrderSummary[];
+  /** The shown order whose sequence number the thaw would take. It would not be paid. */
+  readonly superseded?: OrderSummary;
   /** All transfers of the thaw, including one that is already paid. */
   readonly listed: readonly TransferOrder[];
   /** A thaw that the account has already signed, perhaps on another device. */

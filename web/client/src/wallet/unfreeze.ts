@@ -45,9 +45,13 @@ export async function planUnfreeze(context: Context): Promise<UnfreezePlan | Ref
     .filter((thaw) => ledger.isSent(thaw) && verifyThaw(context.committee, thaw))
     .sort((a, b) => Number(votesFor(context, conflicts, b) - votesFor(context, conflicts, a)))[0];
   const reported = [...conflicts.values()].flatMap((each) => each.orders);
+  const stored = await ledger.uncertifiedOrders();
+  const thawNumber = voted?.sequenceNumber ?? next + 1n;
+  const successor = stored.find(({ sequenceNumber }) => sequenceNumber === thawNumber);
   let orders = voted?.orders;
   if (orders === undefined) {
-    const stored = await ledger.uncertifiedOrders();
+    // A certificate under `next` would let a till race the thaw for the successor's number.
+    if (successor && !view.state.frozen) return refuse('notFrozen');
     const all = distinct([...reported, ...view.pending, ...stored].filter(isConflicting));
     if (all.length < 2) return refuse('notFrozen');
     orders = all.filter((order) => order.kind === 'transfer');
@@ -81,7 +85,16 @@ export async function planUnfreeze(context: Context): Promise<UnfreezePlan | Ref
   )
     .sort((a, b) => a.token - b.token)
     .map((order) => ledger.summary(order));
-  return { status: 'planned', payments, totals, cancelled, listed: orders, thaw: voted };
+  const superseded = successor && ledger.summary(successor);
+  return {
+    status: 'planned',
+    payments,
+    totals,
+    cancelled,
+    superseded,
+    listed: orders,
+    thaw: voted,
+  };
 }
 
 /** Signs, stores and completes the thaw, provided that it pays exactly what the user has seen. */
@@ -94,6 +107,7 @@ export async function unfreeze(
   const plan = await planUnfreeze(context);
   if (plan.status === 'refused') return plan;
   if (digestsOf(plan.listed) !== digestsOf(accepted.listed)) return refuse('planChanged');
+  if (plan.superseded?.key !== accepted.superseded?.key) return refuse('planChanged');
   if (plan.totals.some(({ shortfall }) => shortfall > 0n)) return refuse('insufficientFunds');
   // A thaw must list a transfer, even if only withdrawals conflict.
   const withdrawal = plan.listed.length === 0 ? plan.cancelled?.[0]?.order : undefined;

@@ -134,9 +134,46 @@ test('a thaw pays the conflicting order and supersedes the next one', async () =
   const rival = world.order(key, stall.publicKey, 1n, 0n);
   world.authorities.forEach((each, index) => each.vote(index < 2 ? orders[0]! : rival));
   const plan = (await world.run(wallet.planUnfreeze())) as p.UnfreezePlan;
+  expect(plan.superseded?.order).toEqual(orders[1]);
+  const till = world.till(stall);
+  expect((await world.run(till.submitOrder(orders[1]!))).status).toBe('earlierOrderMissing');
+  const unseen = wallet.unfreeze({ ...plan, superseded: undefined });
+  expect(await world.run(unseen)).toMatchObject({ code: 'planChanged' });
   expect((await world.run(wallet.unfreeze(plan))).status).toBe('unfrozen');
+  expect(await world.run(till.submitOrder(orders[1]!))).toMatchObject({ code: 'superseded' });
   expect(await resume()).toEqual(['paid']);
   expect(new Set(world.executed(key.publicKey))).toEqual(new Set([orders[0], rival, orders[2]]));
+});
+
+test('no thaw competes with a shown order whose predecessor can still be certified', async () => {
+  const { world, key, wallet, show, resume } = await setUp(new World(1, { unfreeze: true }));
+  const orders = [await show(), await show()];
+  const rival = world.order(key, stall.publicKey, 1n, 0n);
+  world.authorities.forEach((each, index) => each.vote(index < 3 ? orders[0]! : rival));
+  expect(await world.run(wallet.planUnfreeze())).toMatchObject({ code: 'notFrozen' });
+  expect(await resume()).toEqual(['paid', 'paid']);
+});
+
+test('a committee change ends a race between a thaw and a shown order', async () => {
+  const { world, key, wallet, show, resume } = await setUp(new World(1, { unfreeze: true }));
+  const orders = [await show(), await show()];
+  const rival = world.order(key, stall.publicKey, 1n, 0n);
+  world.authorities.forEach((each, index) => each.vote(index < 2 ? orders[0]! : rival));
+  const plan = (await world.run(wallet.planUnfreeze())) as p.UnfreezePlan;
+  world.intercept = ({ node, request, forward }) =>
+    (request.type !== 'thawRequest' || node < 2) && forward();
+  expect((await world.run(wallet.unfreeze(plan))).status).toBe('unfreezing');
+  world.intercept = ({ forward }) => forward();
+  // Authority 2 has voted for both orders, so a hidden certificate exists.
+  for (const each of world.authorities) each.execute(world.certify(orders[0]!));
+  expect(await world.run(world.till(stall).submitOrder(orders[1]!))).toMatchObject({
+    code: 'frozen',
+  });
+  expect(await resume()).toContain('pending');
+  world.change();
+  await resume();
+  expect((await world.run(wallet.pay(sale(1n)))).status).toBe('paid');
+  expect(world.executed(key.publicKey)).toContainEqual(orders[0]);
 });
 
 test.each(Array.from({ length: RUNS }, (_, run) => FIRST_SEED + run))(

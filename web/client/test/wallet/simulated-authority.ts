@@ -213,6 +213,9 @@ export class SimulatedAuthority {
     const next = BigInt(record.sent.length);
     if (next > thaw.sequenceNumber) return error('SEQUENCE_ALREADY_USED', next);
     if (record.thaw && !p.equalBytes(record.thaw.digest, thaw.digest)) return error('THAW_PENDING');
+    if (record.pending?.sequenceNumber === thaw.sequenceNumber) {
+      return error('CONFLICTING_ORDER', 0n, record.pending);
+    }
     const required =
       next === thaw.sequenceNumber
         ? [record.sent.at(-1)!.order]

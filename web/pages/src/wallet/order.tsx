@@ -1,4 +1,10 @@
-import { isPayoutCommitment, parseAddress, payoutCode, type SigningKey } from '@meshpay/client';
+import {
+  hasRequestTime,
+  isPayoutCommitment,
+  parseAddress,
+  payoutCode,
+  type SigningKey,
+} from '@meshpay/client';
 import type { ComponentProps, VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { isCashRecipient, pickupLink } from '../common/cash-pickup.js';
@@ -251,11 +257,15 @@ export function OrderScreen(props: ScreenProps & { orderKey: string; origin: Ord
       {hint && <Notice kind={icon === 'pending' ? 'warning' : 'info'}>{hint}</Notice>}
       {isUndelivered && <Notice kind="warning">{t.undeliveredHint}</Notice>}
       {codeRequest === 'refused' && isUnsent && <Notice kind="warning">{t.notShown}</Notice>}
-      {order && (isUnsent || isUndelivered) && codeRequest !== 'refused' && (
-        <Button kind="secondary" icon="scan" onClick={() => showCode(order)}>
-          {t.showCode}
-        </Button>
-      )}
+      {/* No till waits for a sticker payment, whose id is not a request's. */}
+      {order &&
+        hasRequestTime(order.id) &&
+        (isUnsent || isUndelivered) &&
+        codeRequest !== 'refused' && (
+          <Button kind="secondary" icon="scan" onClick={() => showCode(order)}>
+            {t.showCode}
+          </Button>
+        )}
       {view.uncollected.some(({ key }) => key === orderKey) && (
         <Button kind="secondary" onClick={() => view.markCollected(orderKey).then(close)}>
           {t.collected}

@@ -1,19 +1,25 @@
-import { SigningKey, randomOrderId } from '@meshpay/client';
-import { type ComponentChildren, h, render } from 'preact';
+import { SigningKey, formatAddress, randomOrderId, requestOrderId } from '@meshpay/client';
+import { type ComponentChildren, h, render, toChildArray } from 'preact';
 import { afterEach, expect, it, vi } from 'vitest';
+import { OrderScreen } from './order.js';
 import { ConfirmScreen } from './pay.js';
 import type { WalletView } from './wallet-view.js';
 
 const button = vi.hoisted(() => ({ onClick: (): unknown => undefined }));
+const screen = vi.hoisted(() => ({ children: undefined as ComponentChildren }));
 
 // Only the action is rendered, and it creates no element, so the test needs no DOM.
 vi.mock('../common/index.js', () => ({
-  Screen: ({ actions }: { actions: ComponentChildren }) => actions,
+  Screen: (props: typeof screen & { actions: ComponentChildren }) => {
+    screen.children = props.children;
+    return props.actions;
+  },
   Button: ({ onClick }: typeof button) => void (button.onClick = onClick),
   Spinner: () => null,
   Card: null,
   Money: null,
   Notice: null,
+  Outcome: null,
   Party: null,
   defineText: (_section: string, english: unknown) => () => english,
   useFormat: () => ({ money: String }),
@@ -23,6 +29,45 @@ vi.mock('../common/connection.js', () => ({ useConnectionState: () => 'online' }
 vi.mock('./sales-ended.js', () => ({ useIsClosedStall: () => false }));
 
 afterEach(() => void vi.unstubAllGlobals());
+
+const payee = SigningKey.generate().publicKey;
+const token = { id: 1, symbol: 'USD', decimals: 2 };
+
+/** The texts of the screen's outermost elements. */
+function textsOf(node: ComponentChildren): string {
+  vi.stubGlobal('document', {});
+  render(node, { childNodes: [] } as unknown as Element);
+  return toChildArray(screen.children)
+    .flatMap((child) => (typeof child === 'object' ? toChildArray(child.props.children) : child))
+    .filter((child) => typeof child === 'string')
+    .join();
+}
+
+it.each([
+  ['a sale', requestOrderId(), true],
+  ['a sticker', randomOrderId(), false],
+])('warns of a code, and offers it, only if a till waits: %s', (_, id, hasSale) => {
+  const order = {
+    key: 'key',
+    id,
+    kind: 'sent',
+    counterparty: formatAddress(payee),
+    token,
+    amount: 1n,
+  };
+  const view = {
+    entries: [],
+    pending: { order, sweeps: [] },
+    offline: { shown: [] },
+    uncollected: [],
+  };
+  const props = { view: view as unknown as WalletView, navigate: vi.fn() };
+  const payment = { payee, token, amount: 10n, orderId: id, reference: '', isLocalId: !hasSale };
+  const confirmation = textsOf(h(ConfirmScreen, { ...props, payment }));
+  expect(confirmation.includes('Even if no till scans it')).toBe(hasSale);
+  const pending = textsOf(h(OrderScreen, { ...props, orderKey: 'key', origin: 'placed' }));
+  expect(pending.includes('Show the code at the till')).toBe(hasSale);
+});
 
 it.each([
   ['shows the result', false, 1],
@@ -38,13 +83,7 @@ it.each([
     wallet: { pay: () => Promise.resolve({ status: 'paid', payment: { key: 'key' } }) },
     run: (operation: Promise<unknown>) => operation,
   } as unknown as WalletView;
-  const payment = {
-    payee: SigningKey.generate().publicKey,
-    token: { id: 1, symbol: 'USD', decimals: 2 },
-    amount: 10n,
-    orderId: randomOrderId(),
-    reference: '',
-  };
+  const payment = { payee, token, amount: 10n, orderId: randomOrderId(), reference: '' };
   render(h(ConfirmScreen, { view, navigate, payment }), root);
   const paying = button.onClick();
   if (leaves) render(null, root);

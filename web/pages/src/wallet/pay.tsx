@@ -53,6 +53,8 @@ const useText = defineText(
     topUp: 'Top up',
     items: 'Items',
     final: 'Confirming is final. Only the payee can refund a payment.',
+    finalSale:
+      'Confirming is final. If the network does not answer, you show a code. Even if no till scans it, you pay later, and only the payee can refund it.',
     offline:
       'You are offline, so you show a code next. Confirming is final: even if no till scans it, you pay later, and only the stall can refund it.',
     topUpUnseen: 'If you have just topped up, join the site’s Wi-Fi so that the wallet sees it.',
@@ -77,6 +79,8 @@ const useText = defineText(
     topUp: 'Aufladen',
     items: 'Artikel',
     final: 'Die Bestätigung ist endgültig. Nur der Empfänger kann eine Zahlung erstatten.',
+    finalSale:
+      'Die Bestätigung ist endgültig. Antwortet das Netz nicht, zeigen Sie einen Code. Auch wenn ihn keine Kasse scannt, zahlen Sie später, und nur der Empfänger kann erstatten.',
     offline:
       'Sie sind offline und zeigen gleich einen Code. Die Bestätigung ist endgültig: Auch wenn ihn keine Kasse scannt, zahlen Sie später, und nur der Stand kann erstatten.',
     topUpUnseen:
@@ -244,8 +248,10 @@ export function ConfirmScreen(props: ScreenProps & { payment: Payment }): VNode 
         <p class="center muted small">{t.to}</p>
         <Party address={payee} />
       </Card>
+      {/* Any payment of a sale can end as a shown code, whatever the connection seems to be. */}
+      {hasSale && !showsCode && <p class="center small">{t.finalSale}</p>}
       {!isVerified && <Notice kind="warning">{t.unverified}</Notice>}
-      {isVerified && !showsCode && <p class="center muted small">{t.final}</p>}
+      {isVerified && !hasSale && <p class="center muted small">{t.final}</p>}
       {items.length > 1 ? (
         <ul class="items user-text" aria-label={t.items}>
           {items.map((item, index) => (

@@ -40,6 +40,8 @@ const useText = defineText(
     notUnfreezable:
       'A withdrawal or many payments are involved, so the organiser must first renew the payment network. Your money is safe. Ask at the desk for a “committee change”, and try again afterwards.',
     cancelled: 'This withdrawal is cancelled, and its amount stays in your wallet:',
+    superseded:
+      'You have shown a code for this payment, but unfreezing cancels it. Do not show that code again. If you still owe the amount, pay it again afterwards.',
     unfreezing: 'Unfreezing',
     unfreezingHint:
       'Do not pay again. Your consent is saved on this phone, and the wallet finishes when the network answers. Keep this page open.',
@@ -71,6 +73,8 @@ const useText = defineText(
     notUnfreezable:
       'Eine Auszahlung oder viele Zahlungen sind betroffen, daher muss der Veranstalter zuerst das Zahlungsnetz erneuern. Ihr Geld ist sicher. Bitten Sie am Schalter um einen „Komiteewechsel“ und versuchen Sie es danach erneut.',
     cancelled: 'Diese Auszahlung wird storniert, und ihr Betrag bleibt in Ihrem Wallet:',
+    superseded:
+      'Für diese Zahlung haben Sie einen Code gezeigt, aber das Entsperren storniert sie. Zeigen Sie den Code nicht mehr. Wenn Sie den Betrag noch schulden, zahlen Sie ihn danach erneut.',
     unfreezing: 'Entsperren läuft',
     unfreezingHint:
       'Zahlen Sie nicht noch einmal. Ihre Zustimmung ist auf diesem Handy gespeichert, und das Wallet schließt den Vorgang ab, sobald das Netz antwortet. Lassen Sie die Seite offen.',
@@ -186,6 +190,12 @@ export function UnfreezeScreen({ view, navigate }: ScreenProps): VNode {
         </>
       )}
       {payments}
+      {plan.superseded && (
+        <>
+          <Notice kind="warning">{t.superseded}</Notice>
+          <PaymentCard payment={plan.superseded} />
+        </>
+      )}
     </Screen>
   );
 }
