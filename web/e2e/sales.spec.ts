@@ -78,11 +78,11 @@ test.describe('a phone without a connection', { tag: '@https' }, () => {
     await grill.camera.show(second);
     await grill.expectUnpaid('An earlier payment is missing');
     await expectAccount(site, phone.wallet, { balance: '20.00', orders: 0 });
+    await button(grill.page, 'Cancel sale').click();
+    await grill.expectUnpaid('A phone has already confirmed this sale');
     await button(phone.page, 'Show earlier codes').click();
     expect(await phone.code('Earlier code 1 of 1')).toBe(unscanned);
     await grill.camera.show(unscanned);
-    await grill.expectUnpaid('Earlier payment delivered');
-    await grill.camera.show(second);
     await Promise.all([grill.finish(), bar.finish()]);
 
     // A photograph of a used code pays neither till's next sale of the same amount.
@@ -98,7 +98,7 @@ test.describe('a phone without a connection', { tag: '@https' }, () => {
     await grill.camera.clear();
     const replacement = await grill.charge('2');
     await grill.camera.show(cancelled);
-    await grill.expectUnpaid('This code is for another sale');
+    await grill.expectUnpaid('This code has just paid you 2.00');
     await grill.camera.show(await phone.pay(replacement));
     await grill.expectPaid();
 

@@ -27,7 +27,7 @@ export function OpenSalesScreen(props: {
       case 'refunded':
         return [t.refunded, 'refund'];
       case 'waiting':
-        if (sale.attempt) return [t.notConfirmed, 'help'];
+        if (sale.attempt ?? sale.waitingCode) return [t.notConfirmed, 'help'];
         if (props.completeness === 'unknown') return [t.unknown, 'help'];
         return [props.completeness === 'checking' ? t.checking : t.waiting, 'clock'];
     }

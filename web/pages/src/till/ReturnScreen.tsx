@@ -45,6 +45,7 @@ export function ReturnScreen(props: {
     const code = readCode(text, model);
     setProblem(undefined);
     if (code?.kind === 'card') {
+      void model.noteCard(code.serial);
       setRecipient({ to: { card: code.digits }, label: <span class="mono">{code.serial}</span> });
     } else if (code?.kind === 'address') {
       const { address } = code;

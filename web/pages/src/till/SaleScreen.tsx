@@ -1,6 +1,6 @@
 import { formatLink } from '@meshpay/client';
 import type { VNode } from 'preact';
-import { useLayoutEffect } from 'preact/hooks';
+import { useLayoutEffect, useState } from 'preact/hooks';
 import {
   Button,
   CodeReader,
@@ -115,7 +115,8 @@ export function SaleScreen(props: SaleProps): VNode {
 function WaitingScreen(props: SaleProps): VNode {
   const { state, checkout, completeness } = props;
   const t = { ...useText(), ...useSaleText() };
-  const { request, attempt } = state.sale;
+  const { request, attempt, waitingCode } = state.sale;
+  const [isCancelling, setCancelling] = useState(false);
   const id = request.orderId;
   useLayoutEffect(() => checkout.show(id), [checkout]);
   const link = formatLink(location.origin, { kind: 'request', request });
@@ -135,7 +136,10 @@ function WaitingScreen(props: SaleProps): VNode {
         </Outcome>
       );
     }
-    if (step) return <StepNotice step={step} request={request} checkout={checkout} />;
+    if (step)
+      return (
+        <StepNotice step={step} request={request} checkout={checkout} onPayment={props.onPayment} />
+      );
     if (completeness === 'unknown') {
       return (
         <Notice kind="warning">
@@ -149,13 +153,17 @@ function WaitingScreen(props: SaleProps): VNode {
   return (
     <Screen
       title={t.scanToPay}
-      onBack={isCommitted ? props.onKeepOpen : props.onBack}
+      onBack={isCommitted || waitingCode ? props.onKeepOpen : props.onBack}
       actions={
         <div class="cluster till-sale-actions">
           <Button kind="quiet" onClick={props.onKeepOpen}>
             {t.keepOpen}
           </Button>
-          <Button kind="quiet" disabled={isCommitted} onClick={() => props.onClose(state)}>
+          <Button
+            kind="quiet"
+            disabled={isCommitted}
+            onClick={() => (waitingCode ? setCancelling(true) : props.onClose(state))}
+          >
             {t.cancelSale}
           </Button>
         </div>
@@ -163,6 +171,12 @@ function WaitingScreen(props: SaleProps): VNode {
     >
       <Money amount={request.amount} token={request.token} size="large" />
       <Items sale={state.sale} />
+      {isCancelling && !isCommitted && (
+        <div class="stack">
+          <Notice kind="warning">{t.orderWaiting}</Notice>
+          <Button onClick={() => props.onClose(state)}>{t.cancelAnyway}</Button>
+        </div>
+      )}
       {/* A refusal comes first, so that it is in view on a small screen. */}
       {step && status()}
       {hasCode && <QrCode text={link} label={t.paymentCode} />}

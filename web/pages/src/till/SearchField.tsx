@@ -28,6 +28,7 @@ export function SearchField(props: {
     const code = readCode(text, model);
     let payers: readonly string[];
     if (code?.kind === 'card') {
+      void model.noteCard(code.serial);
       const reply = session && (await requestCard(session.login.code, code.digits));
       if (reply?.kind !== 'ok') return setProblem('cardLookupFailed');
       payers = reply.value.addresses;

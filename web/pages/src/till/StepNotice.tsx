@@ -5,6 +5,7 @@ import { Button, Notice, useFormat } from '../common/index.js';
 import { PIN_DIGITS_MIN, PinField } from './PinField.js';
 import type { Checkout, Step } from './checkout.js';
 import { useSaleText } from './sale-text.js';
+import { useText } from './text.js';
 
 /** Returns the text for a refusal that concerns the card itself, whatever was asked of it. */
 export function cardProblem(t: ReturnType<typeof useSaleText>, code: string): string | undefined {
@@ -18,10 +19,11 @@ export function StepNotice(props: {
   step: Step;
   request: PaymentRequest;
   checkout: Checkout;
+  onPayment: (key: string) => void;
 }): VNode {
   const { step, checkout } = props;
   const { orderId, token } = props.request;
-  const t = useSaleText();
+  const t = { ...useText(), ...useSaleText() };
   const f = useFormat();
 
   function explain({ code, message, available }: Step & { kind: 'cardRefused' }): string {
@@ -46,10 +48,24 @@ export function StepNotice(props: {
   }
 
   switch (step.kind) {
-    case 'sameCard':
+    case 'otherPaid':
       return (
         <div class="stack">
-          <Notice kind="warning">{t.sameCard(step.card.serial.slice(-4))}</Notice>
+          <Notice kind="warning">
+            {t.otherPaid(f.money(step.payment.amount, step.payment.token))}
+          </Notice>
+          <Button kind="secondary" onClick={() => props.onPayment(step.key)}>
+            {t.viewOrRefund}
+          </Button>
+        </div>
+      );
+    case 'sameCard':
+    case 'cardBesideOrder':
+      return (
+        <div class="stack">
+          <Notice kind="warning">
+            {step.kind === 'sameCard' ? t.sameCard(step.card.serial.slice(-4)) : t.orderWaiting}
+          </Notice>
           <Button onClick={() => checkout.chargeCard(orderId, step.card)}>{t.chargeCard}</Button>
         </div>
       );

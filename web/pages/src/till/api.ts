@@ -98,15 +98,20 @@ export const requestRefund = (
 
 export const requestCardPayment = (
   code: string,
-  payment: { card: string; orderId: string; units: string; pin: string | undefined },
+  payment: {
+    card: string;
+    orderId: string;
+    units: string;
+    pin: string | undefined;
+    attempt: string;
+  },
 ): Promise<Reply<CardPaid>> => post('card-pay', code, payment);
 
-/** Finds out whether a card has paid the sale. It never starts a payment. */
+/** Finds out whether a card has paid the sale. After `none`, the gateway refuses the attempt. */
 export const requestCardSale = (
   code: string,
-  orderId: string,
-  serial: string | undefined,
-): Promise<Reply<CardPaid | { status: 'none' }>> => post('card-sale', code, { orderId, serial });
+  sale: { orderId: string; serial: string | undefined; attempt: string },
+): Promise<Reply<CardPaid | { status: 'none' }>> => post('card-sale', code, sale);
 
 export const requestCard = (code: string, card: string): Promise<Reply<CardDetails>> =>
   post('card', code, { card });

@@ -28,6 +28,7 @@ afterEach(() => {
 
 const SECRET = '7'.repeat(32);
 const CARD = `100000000001${SECRET}`;
+const CARD_LINK = { kind: 'card', digits: CARD, serial: CARD.slice(0, 12) } as const;
 const PIN = '86428642';
 
 /** A till that can be reloaded, and a gateway whose answers the test chooses. */
@@ -35,6 +36,7 @@ class Counter {
   readonly world = new World();
   readonly stall = SigningKey.generate();
   readonly calls: string[] = [];
+  readonly attempts: (string | undefined)[] = [];
   /** No answer means that it is lost. */
   answers: Record<string, object | undefined> = {};
   model!: TillModel;
@@ -42,9 +44,11 @@ class Counter {
   private readonly store = new MemoryStore();
 
   constructor() {
-    vi.stubGlobal('fetch', (url: string) => {
+    vi.stubGlobal('fetch', (url: string, { body }: { body: string }) => {
       const operation = url.replace('/api/till/', '');
       if (operation !== 'login') this.calls.push(operation);
+      if (operation !== 'login')
+        this.attempts.push((JSON.parse(body) as { attempt?: string }).attempt);
       const answer = this.answers[operation];
       if (!answer) return Promise.reject(new Error('lost'));
       const status = 'code' in answer ? 409 : 200;
@@ -115,20 +119,52 @@ it('delivers earlier orders without counting them for the sale', async () => {
   expect(await till.present(id, first)).toEqual(['waiting', 'alreadyUsed']);
   expect(await till.present(id, own)).toEqual(['waiting', 'earlierMissing']);
   expect(await till.present(id, first)).toEqual(['waiting', 'earlierDelivered']);
-  expect(await till.present(id, skipped)).toEqual(['waiting', 'earlierDelivered']);
-  expect(await till.present(id, own, true)).toEqual(['paid']);
+  await till.reload();
+  till.checkout.show(id);
+  expect(await till.after(till.checkout.resume(), id)).toEqual(['waiting', 'earlierMissing']);
+  expect(await till.present(id, CARD)).toEqual(['waiting', 'cardBesideOrder']);
+  expect(await till.present(id, skipped)).toEqual(['paid']);
+  expect(till.calls).toEqual([]);
+});
+
+it('is not blocked by a stranger’s order with a high sequence number', async () => {
+  const till = await new Counter().reload();
+  const [first, id] = [await till.open(), await till.open()];
+  for (const each of [first, id]) await till.present(each, till.order(each, undefined, 9n));
+  expect((await till.present(first, till.order(first)))[0]).toBe('paid');
+  till.answers = { 'card-pay': till.paid(till.order(id)) };
+  expect((await till.after(till.checkout.chargeCard(id, CARD_LINK), id))[0]).toBe('paid');
+});
+
+it('reports the refusal of an earlier order', async () => {
+  const till = await new Counter().reload();
+  const [payer, earlier, id] = [till.world.fundedKey(5n), await till.open(), await till.open()];
+  expect(await till.present(id, till.order(id, payer, 1n))).toEqual(['waiting', 'earlierMissing']);
+  await till.present(id, till.order(earlier, payer));
+  expect(till.checkout.stepOf(id)).toEqual({ kind: 'orderRefused', code: 'insufficientFunds' });
+});
+
+it('says that a code has paid, or may pay, another sale of this stall', async () => {
+  const till = await new Counter().reload();
+  const [order, id] = [till.order(await till.open()), await till.open()];
+  till.world.down.add(0).add(1);
+  expect(await till.present(id, order)).toEqual(['waiting', 'otherUnknown']);
+  till.world.down.clear();
+  expect(await till.present(id, order)).toEqual(['waiting', 'otherPaid']);
+  await till.present(id, order);
+  expect(till.checkout.stepOf(id)).toMatchObject({ payment: { id: order.id, amount: 10n } });
+  expect(await till.present(await till.open(), order)).toEqual(['waiting', 'alreadyUsed']);
 });
 
 it('resolves a lost card payment by its sale alone, and stores neither secret nor PIN', async () => {
   const till = await new Counter().reload();
   const id = await till.open();
-  const card = { kind: 'card', digits: CARD, serial: CARD.slice(0, 12) } as const;
-  expect(await till.after(till.checkout.chargeCard(id, card, PIN), id)).toEqual([
+  expect(await till.after(till.checkout.chargeCard(id, CARD_LINK, PIN), id)).toEqual([
     'waiting',
     'card',
   ]);
   const records = JSON.stringify([...stored]);
-  expect([card.serial, SECRET, PIN].map((each) => records.includes(each))).toEqual([
+  expect([CARD_LINK.serial, SECRET, PIN].map((each) => records.includes(each))).toEqual([
     true,
     false,
     false,
@@ -144,6 +180,28 @@ it('resolves a lost card payment by its sale alone, and stores neither secret no
   expect(await till.after(till.checkout.resume(), id)).toEqual(['paid']);
   expect(till.calls).toEqual(['card-pay', 'card-sale', 'card-pay', 'card-sale']);
   expect(till.checkout.cardBalanceOf(id)).toBe(90n);
+  const [ended, , second] = till.attempts;
+  expect(till.attempts).toEqual([ended, ended, second, second]);
+  expect(ended).toMatch(/^[0-9a-f]{32}$/);
+  expect(second).not.toBe(ended);
+});
+
+it('says that a card was not charged if the gateway has ended the attempt', async () => {
+  const till = await new Counter().reload();
+  till.answers = { 'card-pay': { code: 'ATTEMPT_ENDED' } };
+  expect(await till.present(await till.open(), CARD)).toEqual(['waiting', 'cardNotCharged']);
+});
+
+it('asks about the card that was seen last, at an older sale or by another reader', async () => {
+  const till = await new Counter().reload();
+  const [older, newer] = [await till.open(), await till.open()];
+  await till.present(newer, `200000000002${SECRET}`);
+  till.checkout.show(older);
+  await till.present(older, CARD);
+  expect(await till.present(await till.open(), CARD)).toEqual(['waiting', 'sameCard']);
+  await till.model.noteCard('200000000002');
+  const id = await till.open();
+  expect(await till.present(id, `200000000002${SECRET}`)).toEqual(['waiting', 'sameCard']);
 });
 
 it('does not believe a gateway that says paid without proving it for this sale', async () => {

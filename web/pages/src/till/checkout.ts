@@ -1,13 +1,17 @@
 import {
   type CardLink,
   type Code,
+  type HistoryEntry,
   InputError,
+  type PaymentRequest,
   type SubmitResult,
   type TransferOrder,
   decodeCertificate,
+  equalBytes,
   formatOrderCode,
   fromHex,
   parseCode,
+  randomOrderId,
   toHex,
 } from '@meshpay/client';
 import { type CardPaid, requestCard, requestCardPayment, requestCardSale } from './api.js';
@@ -17,9 +21,12 @@ import type { TillModel } from './till-model.js';
 /** Why the last code that was presented for a sale has not paid it. */
 export type Step = Readonly<
   | { kind: 'notACode' | 'otherSale' | 'alreadyUsed' | 'earlierMissing' | 'earlierDelivered' }
+  | { kind: 'otherPaid'; key: string; payment: HistoryEntry }
+  | { kind: 'otherUnknown'; key: string }
   | { kind: 'orderRefused'; code: Extract<SubmitResult, { status: 'refused' }>['code'] }
   | { kind: 'noLogin' | 'cardsPaused' | 'cardNotCharged' }
   | { kind: 'sameCard'; card: CardLink; isHeld: boolean }
+  | { kind: 'cardBesideOrder'; card: CardLink }
   | { kind: 'pin'; card: CardLink; isWrong: boolean }
   | { kind: 'cardRefused'; code: string; message: string; available?: bigint }
 >;
@@ -45,7 +52,7 @@ export class Checkout {
   private readonly cardBalances = new Map<string, bigint>();
   /** The number of presented codes that are being processed, by sale id. */
   private readonly running = new Map<string, number>();
-  private shown: { readonly id: string; hasCard?: boolean; lacksEarlier?: boolean } | undefined;
+  private shown: { readonly id: string; hasCard?: boolean } | undefined;
   private readonly resuming = new Set<string>();
 
   constructor(
@@ -55,7 +62,8 @@ export class Checkout {
   ) {}
 
   stepOf(id: string): Step | undefined {
-    return this.steps.get(id);
+    const isWaiting = this.model.saleOf(id).waitingCode !== undefined;
+    return this.steps.get(id) ?? (isWaiting ? { kind: 'earlierMissing' } : undefined);
   }
 
   isWorking(id: string): boolean {
@@ -80,8 +88,8 @@ export class Checkout {
   async present(id: string, text: string, isHeld = false): Promise<void> {
     const code = readCode(text, this.model);
     if (code?.kind === 'card') return this.presentCard(id, code, isHeld);
-    if (code?.kind !== 'order') return isHeld ? undefined : this.report(id, { kind: 'notACode' });
-    if (isHeld && !this.awaits(id, code.order)) return;
+    if (isHeld) return;
+    if (code?.kind !== 'order') return this.report(id, { kind: 'notACode' });
     await this.run(id, () => this.takeOrder(id, code.order));
   }
 
@@ -116,33 +124,24 @@ export class Checkout {
     );
   }
 
-  /** A payer who steps through earlier codes is back at the sale's before the camera has missed it. */
-  private awaits(id: string, order: TransferOrder): boolean {
-    const isDue = this.stepOf(id)?.kind === 'earlierDelivered' && !this.isWorking(id);
-    return isDue && this.model.saleOf(id).request.isPaidBy(order);
-  }
-
   private async presentCard(id: string, card: CardLink, isHeld: boolean): Promise<void> {
+    // A passing hand or a reload makes a card that lies in front of the camera look new.
+    const firstSale = await this.model.noteCard(card.serial, isHeld ? undefined : id);
     const { shown } = this;
     if (shown?.id !== id || this.isWorking(id) || !this.isPayable(id)) return;
     const step = this.stepOf(id);
     if (isHeld && (step || shown.hasCard)) return;
     if (step?.kind === 'pin' && step.card.digits === card.digits) return;
     shown.hasCard = true;
-    // A passing hand or a reload makes a card that lies in front of the camera look new.
-    const previous = this.model.ledger.sales
-      .filter(({ sale }) => sale.cardSerial && sale.request.orderId !== id)
-      .at(-1);
-    const isDoubtful = step?.kind === 'sameCard' && step.card.serial === card.serial;
-    if (isHeld || isDoubtful || previous?.sale.cardSerial === card.serial) {
-      return this.report(id, { kind: 'sameCard', card, isHeld });
-    }
+    if (this.model.saleOf(id).waitingCode)
+      return this.report(id, { kind: 'cardBesideOrder', card });
+    if (isHeld || firstSale !== id) return this.report(id, { kind: 'sameCard', card, isHeld });
     await this.chargeCard(id, card);
   }
 
   private async takeOrder(id: string, order: TransferOrder): Promise<Step | undefined> {
     const { model } = this;
-    const { request, attempt } = model.saleOf(id);
+    const { request, attempt, waitingCode } = model.saleOf(id);
     if (request.isPaidBy(order)) {
       // A signed order will be paid in any case, so it is delivered even beside another attempt.
       if (!attempt) {
@@ -150,28 +149,71 @@ export class Checkout {
       }
       return this.submit(id, order);
     }
-    const delivery = model.account.submitOrder(order);
-    if (this.shown?.id === id && this.shown.lacksEarlier) {
-      return {
-        kind: (await delivery).status === 'otherSale' ? 'earlierDelivered' : 'earlierMissing',
-      };
+    const waiting = this.orderIn(waitingCode);
+    const isEarlier =
+      waiting &&
+      equalBytes(order.sender, waiting.sender) &&
+      order.sequenceNumber < waiting.sequenceNumber;
+    return isEarlier ? this.takeEarlier(id, order, waiting) : this.takeOther(id, order);
+  }
+
+  private async takeEarlier(
+    id: string,
+    order: TransferOrder,
+    waiting: TransferOrder,
+  ): Promise<Step | undefined> {
+    const result = await this.deliver(order);
+    // A superseded order has lost its sequence number, so it no longer blocks the next one.
+    if (result.status === 'refused' && result.code !== 'superseded') {
+      if (result.code !== 'badSignature')
+        await this.model.updateSale(id, { waitingCode: undefined });
+      return { kind: 'orderRefused', code: result.code };
     }
-    const key = toHex(order.digest);
-    const isUsed = model.ledger.payments.some(({ entry }) => entry.key === key);
-    await delivery;
-    return { kind: isUsed ? 'alreadyUsed' : 'otherSale' };
+    const step = await this.takeOrder(id, waiting);
+    const isDelivered = result.status === 'otherSale' || result.status === 'refused';
+    return step?.kind === 'earlierMissing' && isDelivered ? { kind: 'earlierDelivered' } : step;
+  }
+
+  /** Delivering another sale's order may pay this stall, and the customer must not then pay again. */
+  private async takeOther(id: string, order: TransferOrder): Promise<Step> {
+    const [key, step] = [toHex(order.digest), this.stepOf(id)];
+    const isRescanned = step && 'key' in step && step.key === key;
+    const isUsed = this.model.ledger.payments.some(({ entry }) => entry.key === key);
+    const result = await this.deliver(order);
+    if (isUsed && !isRescanned) return { kind: 'alreadyUsed' };
+    if (result.status === 'otherSale' && result.payment) {
+      return { kind: 'otherPaid', key, payment: result.payment };
+    }
+    const isOnItsWay = result.status === 'unknown' || result.status === 'earlierOrderMissing';
+    return isOnItsWay && equalBytes(order.recipient, this.model.account.publicKey)
+      ? { kind: 'otherUnknown', key }
+      : { kind: 'otherSale' };
+  }
+
+  private async deliver(order: TransferOrder, request?: PaymentRequest): Promise<SubmitResult> {
+    const result = await this.model.account.submitOrder(order, request);
+    if ('payment' in result && result.payment) this.model.record(result.payment);
+    return result;
+  }
+
+  private orderIn(text: string | undefined): TransferOrder | undefined {
+    const code = text === undefined ? undefined : readCode(text, this.model);
+    return code?.kind === 'order' ? code.order : undefined;
   }
 
   private async submit(id: string, order: TransferOrder): Promise<Step | undefined> {
     const { model } = this;
-    const result = await model.account.submitOrder(order, model.saleOf(id).request);
+    const result = await this.deliver(order, model.saleOf(id).request);
     if (result.status === 'unknown') return undefined;
-    if (result.status === 'paid') model.record(result.payment);
-    const { attempt } = model.saleOf(id);
-    if (attempt?.kind === 'order' && attempt.code === formatOrderCode(order)) {
-      await model.updateSale(id, { attempt: undefined });
-    }
-    if (result.status === 'earlierOrderMissing') return { kind: 'earlierMissing' };
+    const [code, sale] = [formatOrderCode(order), model.saleOf(id)];
+    const isMissing = result.status === 'earlierOrderMissing';
+    await model.updateSale(id, {
+      ...(sale.attempt?.kind === 'order' && sale.attempt.code === code && { attempt: undefined }),
+      ...((isMissing || sale.waitingCode === code) && {
+        waitingCode: isMissing ? code : undefined,
+      }),
+    });
+    if (isMissing) return { kind: 'earlierMissing' };
     return result.status === 'refused' ? { kind: 'orderRefused', code: result.code } : undefined;
   }
 
@@ -183,9 +225,10 @@ export class Checkout {
     if (session.isGatewayDown) return { kind: 'cardsPaused' };
     if (!this.isPayable(id)) return undefined;
 
-    await model.updateSale(id, { attempt: { kind: 'card' }, cardSerial: card.serial });
+    const attempt = randomOrderId().replaceAll('-', '');
+    await model.updateSale(id, { attempt: { kind: 'card', id: attempt }, cardSerial: card.serial });
     const units = String(model.saleOf(id).request.amount);
-    const payment = { card: card.digits, orderId: id, units, pin };
+    const payment = { card: card.digits, orderId: id, units, pin, attempt };
     const reply = await requestCardPayment(session.login.code, payment);
     if (reply.kind === 'ok') return this.accept(id, reply.value);
     if (reply.kind !== 'refused') void session.check();
@@ -195,6 +238,7 @@ export class Checkout {
     await model.updateSale(id, { attempt: undefined });
     if (reply.kind === 'unauthorized') return { kind: 'cardsPaused' };
     const { code, message } = reply;
+    if (code === 'ATTEMPT_ENDED') return { kind: 'cardNotCharged' };
     if (code === 'PIN_REQUIRED' || code === 'WRONG_PIN') {
       return { kind: 'pin', card, isWrong: code === 'WRONG_PIN' };
     }
@@ -213,11 +257,12 @@ export class Checkout {
   private async settle(id: string): Promise<Step | undefined> {
     const sale = this.model.saleOf(id);
     if (sale.attempt?.kind === 'order') {
-      const code = readCode(sale.attempt.code, this.model);
-      return code?.kind === 'order' ? this.submit(id, code.order) : undefined;
+      const order = this.orderIn(sale.attempt.code);
+      return order && this.submit(id, order);
     }
     if (!this.session || !sale.attempt) return undefined;
-    const reply = await requestCardSale(this.session.login.code, id, sale.cardSerial);
+    const question = { orderId: id, serial: sale.cardSerial, attempt: sale.attempt.id };
+    const reply = await requestCardSale(this.session.login.code, question);
     if (reply.kind !== 'ok') return undefined;
     if (reply.value.status === 'paid') return this.accept(id, reply.value);
     await this.model.updateSale(id, { attempt: undefined });
@@ -258,7 +303,6 @@ export class Checkout {
   }
 
   private report(id: string, step: Step | undefined): void {
-    if (this.shown?.id === id && step?.kind === 'earlierMissing') this.shown.lacksEarlier = true;
     if (step && (this.shown?.id === id || !('card' in step))) this.steps.set(id, step);
     else this.steps.delete(id);
     this.onChange();

@@ -20,7 +20,9 @@ export interface Sale {
   /** The number of the last card that was sent for it. A card's secret and PIN are never stored. */
   readonly cardSerial?: string;
   /** A payment that this terminal has sent without learning the outcome. */
-  readonly attempt?: Readonly<{ kind: 'order'; code: string } | { kind: 'card' }>;
+  readonly attempt?: Readonly<{ kind: 'order'; code: string } | { kind: 'card'; id: string }>;
+  /** An order code that waits for its payer's earlier orders. Anyone can sign one, so it blocks nothing. */
+  readonly waitingCode?: string;
 }
 
 export interface Refund extends Booking {

@@ -4,6 +4,7 @@ import { type WatchedDay, dayOf } from './booking.js';
 import type { Sale } from './ledger.js';
 
 type SaleRecord = Omit<Sale, 'request'> & { readonly request: string };
+type LastCard = Readonly<{ serial: string; orderId?: string }>;
 
 /**
  * A stall's sales on this device. Whether a sale is paid is never stored: it follows from the
@@ -12,11 +13,13 @@ type SaleRecord = Omit<Sale, 'request'> & { readonly request: string };
 export class SaleStore {
   private readonly prefix: string;
   private readonly watchedPrefix: string;
+  private readonly lastCardKey: string;
 
   constructor(private readonly stall: Account) {
     const scope = `${toHex(stall.committee.genesis.id)}/${stall.address}`;
     this.prefix = `till/sales/${scope}/`;
     this.watchedPrefix = `till/watched/${scope}/`;
+    this.lastCardKey = `till/last-card/${scope}`;
   }
 
   async list(): Promise<Sale[]> {
@@ -37,6 +40,13 @@ export class SaleStore {
     const known = (await keyValues.get(key)) as WatchedDay | undefined;
     const day: WatchedDay = { firstMillis: known?.firstMillis ?? millis, lastMillis: millis };
     await keyValues.put(key, day);
+  }
+
+  async noteCard(serial: string, orderId: string | undefined): Promise<string | undefined> {
+    const last = (await keyValues.get(this.lastCardKey)) as LastCard | undefined;
+    if (last?.serial === serial) return last.orderId;
+    await keyValues.put(this.lastCardKey, { serial, orderId });
+    return orderId;
   }
 
   async save(sale: Sale): Promise<void> {

@@ -28,6 +28,13 @@ export const useSaleText = defineText(
     notACode: 'This is not a payment code or a card. The customer scans your code first.',
     otherSale:
       'This code is for another sale and does not pay this one. The customer must scan your code.',
+    otherPaid: (amount: string) =>
+      `This code has just paid you ${amount} for another sale. If that was this purchase, cancel this sale and do not charge again. Otherwise refund it.`,
+    otherUnknown:
+      'This code is for another sale at this stall, and its money may be on its way. Check the open sales before you charge again.',
+    orderWaiting:
+      'A phone has already confirmed this sale, and its payment may still arrive. The customer could pay twice. Continue anyway?',
+    cancelAnyway: 'Cancel anyway',
     alreadyUsed:
       'This code was already used for another sale. The customer must scan your code for this one.',
     earlierMissing:
@@ -111,6 +118,13 @@ export const useSaleText = defineText(
     notACode: 'Das ist kein Zahlungscode und keine Karte. Der Gast scannt zuerst Ihren Code.',
     otherSale:
       'Dieser Code gehört zu einem anderen Verkauf und bezahlt diesen nicht. Der Gast muss Ihren Code scannen.',
+    otherPaid: (amount) =>
+      `Dieser Code hat Ihnen gerade ${amount} für einen anderen Verkauf gezahlt. War das dieser Einkauf, brechen Sie diesen Verkauf ab und kassieren Sie nicht erneut. Sonst erstatten Sie den Betrag.`,
+    otherUnknown:
+      'Dieser Code gehört zu einem anderen Verkauf dieses Stands, und das Geld ist womöglich unterwegs. Prüfen Sie die offenen Verkäufe, bevor Sie erneut kassieren.',
+    orderWaiting:
+      'Ein Handy hat diesen Verkauf schon bestätigt, und die Zahlung kann noch ankommen. Der Gast könnte doppelt zahlen. Trotzdem fortfahren?',
+    cancelAnyway: 'Trotzdem abbrechen',
     alreadyUsed:
       'Dieser Code wurde schon für einen anderen Verkauf benutzt. Der Gast muss Ihren Code scannen.',
     earlierMissing:

@@ -41,7 +41,7 @@ export class TillModel {
   private readonly entries = new Map<string, HistoryEntry>();
   private cachedLedger: Ledger | undefined;
   private isResuming = false;
-  private lastTurn = Promise.resolve();
+  private lastTurn: Promise<unknown> = Promise.resolve();
   private watched: WatchedDay[] = [];
   private recordedCheckMillis = 0;
   /** When the history was first complete since the page opened. Later payments are news. */
@@ -163,6 +163,14 @@ export class TillModel {
     return this.inTurn(() => this.save({ ...this.saleOf(orderId), ...change }));
   }
 
+  /**
+   * Stores the card that any reader has seen last. Returns the sale, if any, for which it was first
+   * presented since the previous card.
+   */
+  noteCard(serial: string, orderId?: string): Promise<string | undefined> {
+    return this.inTurn(() => this.saleStore.noteCard(serial, orderId));
+  }
+
   /** Adds a payment that the account has verified, in case no watch is running. */
   record(entry: HistoryEntry): void {
     this.entries.set(entry.key, entry);
@@ -184,7 +192,7 @@ export class TillModel {
   }
 
   /** Keeps a read or a write of the sales from undoing one that overlaps it. */
-  private inTurn(task: () => Promise<void>): Promise<void> {
+  private inTurn<T>(task: () => Promise<T>): Promise<T> {
     const result = this.lastTurn.then(task);
     this.lastTurn = result.catch(() => undefined);
     return result;
