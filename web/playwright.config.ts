@@ -6,7 +6,8 @@ export default defineConfig<object, SiteOptions>({
   testDir: 'e2e',
   outputDir: 'target/browser-tests',
   // Each worker runs six JVMs, and some tests stop them.
-  workers: 1,
+  // Each worker has a site of its own, and much of a test's time is spent waiting.
+  workers: 2,
   forbidOnly: true,
   timeout: 180_000,
   expect: { timeout: 30_000 },

@@ -9,6 +9,7 @@ import type { SiteOptions } from './site.js';
 export default defineConfig<object, SiteOptions>({
   ...tests,
   testDir: '.',
+  workers: 1,
   testMatch: [
     'benchmark.ts',
     'console-picture.ts',

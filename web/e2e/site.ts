@@ -346,7 +346,9 @@ ${isDemo ? '' : '[tls]\ncertificate = "certificate.pem"\nkey = "key.pem"'}
 /** Picks a block of ports below those of the Java tests (16384 and up) and of the kernel. */
 async function freeBasePort(): Promise<number> {
   for (;;) {
-    const basePort = 8_200 + PORTS.span * randomInt(70);
+    // Two workers that start together must not both find the same block free.
+    const parity = Number(process.env.TEST_PARALLEL_INDEX ?? 0) % 2;
+    const basePort = 8_200 + PORTS.span * (2 * randomInt(35) + parity);
     const free = await Promise.all([1, 11, 21, 31, 100, 105, 110].map((i) => isFree(basePort + i)));
     if (free.every(Boolean)) return basePort;
   }
