@@ -401,6 +401,15 @@ test('a card is topped up, corrected, replaced, and cashed out once @https', asy
   await expectScreen(page, 'Card blocked');
   await tap(page, 'Done');
 
+  // Without a quorum, the node reports no balance.
+  const json = { serial: card.serial, state: 'blocked', hasPin: true, withdrawals: [] };
+  await page.route('**/api/desk/card', (route) => route.fulfill({ json }));
+  await scan(page, card.link);
+  await expect(page.getByText('Unblock the card')).toBeVisible();
+  await expect(page.getByText('Replace the card')).toBeHidden();
+  await page.unroute('**/api/desk/card');
+  await page.reload();
+
   // Having a blocked card proves nothing.
   await scan(page, card.link);
   await tap(page, 'Replace the card');

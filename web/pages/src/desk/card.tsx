@@ -156,7 +156,7 @@ export function CardScreen(props: {
           {hasMoney && task('CARD_MOVE', 'send', t.move)}
           {isActive && task('CARD_PIN', 'key', card.hasPin ? t.changePin : t.setPin)}
           {isActive && task('CARD_BLOCK', 'close', t.block)}
-          {task('CARD_REPLACE', 'copy', t.replace)}
+          {balanceUnits !== undefined && task('CARD_REPLACE', 'copy', t.replace)}
           {!isActive && task('CARD_UNBLOCK', 'check', t.unblock)}
         </List>
       )}

@@ -330,6 +330,8 @@ export const useRefusalReason = defineText(
     STUB_CODE_LOCKED: 'Too many wrong codes. Block the card if it is lost, or try again later.',
     INSUFFICIENT_BALANCE: 'There is not enough money on the card.',
     NOT_A_VISITOR: 'This is not a visitor’s wallet.',
+    NOT_SIGNED:
+      'The payment network does not answer. The money is still on the card. Try again later.',
     RESTORE_UNCONFIRMED:
       'Cards are paused. Tell the operator to confirm the restore in the console.',
     INVALID_REQUEST: 'The desk did not understand the request. Reload the page.',
@@ -366,6 +368,8 @@ export const useRefusalReason = defineText(
       'Zu viele falsche Codes. Sperren Sie die Karte, wenn sie weg ist, oder versuchen Sie es später.',
     INSUFFICIENT_BALANCE: 'Auf der Karte ist nicht genug Geld.',
     NOT_A_VISITOR: 'Das ist nicht das Wallet eines Gasts.',
+    NOT_SIGNED:
+      'Das Zahlungsnetz antwortet nicht. Das Geld ist noch auf der Karte. Versuchen Sie es später.',
     RESTORE_UNCONFIRMED:
       'Karten sind angehalten. Der Veranstalter muss die Wiederherstellung in der Konsole bestätigen.',
     INVALID_REQUEST: 'Der Schalter hat die Anfrage nicht verstanden. Laden Sie die Seite neu.',

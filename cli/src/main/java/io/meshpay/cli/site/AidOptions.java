@@ -38,6 +38,11 @@ final class AidOptions {
   boolean isAdditional;
 
   @Option(
+      names = "--restored",
+      description = "Confirm that you have repeated every list that a restore has lost.")
+  boolean isRestored;
+
+  @Option(
       names = "--renamed",
       description = "Confirm that the ids whose names have changed are still the same people.")
   boolean acceptsNewNames;

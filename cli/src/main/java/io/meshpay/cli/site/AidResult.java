@@ -15,6 +15,7 @@ import tools.jackson.databind.JsonNode;
  * @param bookedUnits the amount of the period's credit, or the line's if there is none
  * @param earlierName the name in the recipient's latest credit; empty if there is none
  * @param isNewCard whether this is the period of the card's first credit
+ * @param isRecovered whether the line's credit is one that a restore has found on the mesh
  */
 record AidResult(
     Recipient recipient,
@@ -23,7 +24,8 @@ record AidResult(
     long bookedUnits,
     String earlierName,
     boolean isNewCard,
-    boolean isBlocked) {
+    boolean isBlocked,
+    boolean isRecovered) {
   static AidResult of(Recipient recipient, JsonNode json) {
     return new AidResult(
         recipient,
@@ -32,7 +34,8 @@ record AidResult(
         Long.parseLong(json.path("units").asString()),
         json.path("earlierName").asString(""),
         json.path("isNewCard").asBoolean(),
-        json.path("isBlocked").asBoolean());
+        json.path("isBlocked").asBoolean(),
+        json.path("isRecovered").asBoolean());
   }
 
   /** In a list without names the id stands in for the name, and so says nothing about it. */

@@ -93,23 +93,27 @@ final class AidRun {
                   first.recipient().label(),
                   first.earlierName()));
     }
-    long recovered = history.path("recovered").asLong();
-    long absent =
-        count(history, "recipients")
-            + recovered
-            - results.stream().filter(each -> each.status().isBooked()).count();
-    boolean hasDue = results.stream().anyMatch(each -> each.status() == AidStatus.DUE);
-    if (absent > 0 && hasDue && !options.isAdditional) {
+    if (results.stream().noneMatch(each -> each.status() == AidStatus.DUE)) {
+      return doubts;
+    }
+    long recovered = results.stream().filter(AidResult::isRecovered).count();
+    long booked = results.stream().filter(each -> each.status().isBooked()).count();
+    long absent = count(history, "recipients") + recovered - booked;
+    if (absent > 0 && !options.isAdditional) {
       doubts.add(
-          ("Credits %s that match no line of this list: %d. A recipient whose id has changed, or"
-                  + " whose name has in a list without ids, would be paid twice; %s. If the unpaid"
-                  + " lines really are other people, add --additional.")
-              .formatted(
-                  recovered > 0 ? "of this period or from a restore" : "of this period",
-                  absent,
-                  recovered > 0
-                      ? "first repeat every list since the backup"
-                      : "write them as before"));
+          ("Credits of this period that match no line of this list: %d. A recipient whose id has"
+                  + " changed, or whose name has in a list without ids, would be paid twice; write"
+                  + " them as before. If the unpaid lines really are other people, add"
+                  + " --additional.")
+              .formatted(absent));
+    }
+    // The mesh does not show whether a payment was aid, so only the organiser can tell.
+    long unexplained = history.path("recovered").asLong() - recovered;
+    if (unexplained > 0 && !options.isRestored) {
+      doubts.add(
+          ("Credits from a restore that may be aid or top-ups: %d. First repeat every list since"
+                  + " the backup, unchanged. If you have, or this is one of them, add --restored.")
+              .formatted(unexplained));
     }
     return doubts;
   }

@@ -57,18 +57,27 @@ final class GatewayConsole {
   }
 
   ObjectNode call(String operation, ObjectNode request) throws CommandFailure {
+    return post("/console/" + operation, request);
+  }
+
+  /** The console's API token also allows the desk's operations. */
+  ObjectNode callDesk(String operation, ObjectNode request) throws CommandFailure {
+    return post("/desk/" + operation, request);
+  }
+
+  private ObjectNode post(String path, ObjectNode request) throws CommandFailure {
     String user = System.getenv().getOrDefault("SUDO_USER", System.getProperty("user.name"));
     try (GatewayConnection gateway = GatewayConnection.open(settings())) {
       GatewayConnection.Reply reply =
-          gateway.call(
-              "/console/" + operation, user + " (command line)", request.toString(), TIMEOUT);
+          gateway.call(path, user + " (command line)", request.toString(), TIMEOUT);
       JsonNode response = reply.json();
       if (reply.status() == 200 && response instanceof ObjectNode result) {
         return result;
       }
       String message = response.path("message").asString("");
-      throw reply.status() < 500
-          ? CommandFailure.refused(response.path("code").asString(""), message)
+      String code = response.path("code").asString("");
+      throw reply.status() < 500 && !code.equals("NOT_SIGNED")
+          ? CommandFailure.refused(code, message)
           : unavailable(message);
     } catch (OperatorException e) {
       throw CommandFailure.input("BAD_FILE", FailureText.describe(e));

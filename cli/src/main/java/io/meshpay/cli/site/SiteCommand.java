@@ -13,6 +13,7 @@ import picocli.CommandLine.Command;
       SiteInstallCommand.class,
       SiteCheckCommand.class,
       SiteCardsCommand.class,
+      SiteCardCommand.class,
       SiteSettleCommand.class,
       SiteCloseCommand.class,
       SiteReportCommand.class,

@@ -17,6 +17,7 @@ import io.meshpay.tools.site.bundle.MachineManifest;
 import io.meshpay.web.config.WebConfig;
 import io.meshpay.web.gateway.GatewayConnection;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +25,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -140,6 +142,70 @@ final class AidIT {
       assertEquals(cents, row.path("units").asLong(), row::toString);
     }
     assertEquals(13_000 + 11_500 + 100 * OTHERS, cameIn.path("units").asLong());
+
+    theOrganiserActsWithoutADesk(spare.serial());
+    twoIdsGiveOneSerial();
+  }
+
+  private void theOrganiserActsWithoutADesk(String serial) throws IOException {
+    call("/desk/card-pin", Map.of("key", "3".repeat(32), "serial", serial, "pin", "2468"));
+    assertEquals("6500 active true", summary(card(0, "--recipient=007")));
+    assertEquals("6500 blocked true", summary(card(0, serial, "--block")));
+    CardCode wallet = CardCode.random(keys);
+    String moveTo = "--move-to=" + Address.format(wallet.account());
+    assertEquals("CARD_BLOCKED", card(1, serial, moveTo).path("code").asString());
+    assertEquals("UNKNOWN_CARD", card(1, wallet.serial(), "--block").path("code").asString());
+    card(2, serial, "--unblock", "--clear-pin");
+    card(2, "--unblock");
+    assertEquals("6500 blocked false", summary(card(0, serial, "--clear-pin")));
+    assertEquals("6500 active false", summary(card(0, serial, "--unblock")));
+
+    CardCode blank = CardCode.random(keys);
+    for (String which : List.of("--recipient=7", "--recipient=7", serial)) {
+      JsonNode replaced = card(0, which, "--replace-with=" + blank.link("https://pay.example"));
+      assertEquals(blank.serial(), replaced.path("serial").asString());
+      assertEquals("6500 active false", summary(replaced));
+    }
+    assertEquals("6500", card(0, blank.serial(), moveTo).path("movedUnits").asString());
+    assertEquals("0", card(0, blank.serial(), moveTo).path("movedUnits").asString());
+    assertBalances(List.of(serial, blank.serial(), wallet.serial()), 0, 0, 6_500);
+    assertEquals(
+        "Card %s is replaced by card %s, and has no PIN. Balance: 0.00 EUR."
+            .formatted(serial, blank.serial()),
+        CommandRun.of("site", "card", "--dir=" + site.file(""), serial).out().strip());
+  }
+
+  private JsonNode card(int exitCode, String... options) {
+    return CommandRun.runJson(
+        exitCode,
+        Stream.concat(Stream.of("site", "card", "--dir=" + site.file("")), Stream.of(options))
+            .toArray(String[]::new));
+  }
+
+  private static String summary(JsonNode card) {
+    return String.join(
+        " ",
+        Stream.of("balanceUnits", "state", "hasPin")
+            .map(each -> card.path(each).asString())
+            .toList());
+  }
+
+  /** Among the 10^11 serials of aid cards, about 400,000 ids contain such a pair. */
+  private void twoIdsGiveOneSerial() throws Exception {
+    Map<Long, Integer> ids = new HashMap<>();
+    Integer first = null;
+    int second = 1_000;
+    while (first == null) {
+      second++;
+      BigInteger pseudonym = new BigInteger(keys.aidRecipient("id " + second), 16);
+      first = ids.put(pseudonym.mod(BigInteger.TEN.pow(11)).longValue(), second);
+    }
+    list("id,amount", first + ",1", second + ",2");
+    JsonNode together = cards(1, "2027-04", "--pay");
+    assertEquals(List.of("credited", "card_taken"), results(together));
+    list("id,amount", second + ",2");
+    assertEquals(List.of("card_taken"), results(cards(1, "2027-05", "--pay")));
+    assertBalances(together.path("recipients").findValuesAsString("serial"), 100, 100);
   }
 
   private void aListIsSavedAgainAndCorrected(Path sheet) throws Exception {
@@ -167,7 +233,13 @@ final class AidIT {
     start();
     assertEquals("RESTORE_UNCONFIRMED", cards(1, "2027-03", "--pay").path("code").asString());
     call("/console/confirm-restore", Map.of());
-    assertUnconfirmed("2027-03", "repeat every list since the backup");
+    assertUnconfirmed("2027-03", "repeat every list since the backup", "--additional");
+    // Top-ups that nobody can repeat look the same as these credits.
+    byte[] february = Files.readAllBytes(directory.resolve("recipients.csv"));
+    list("id,amount", "changed-7,40");
+    assertEquals(List.of("due"), results(cards(0, "2027-03", "--restored")));
+    assertUnconfirmed(JANUARY, "--additional", "--restored");
+    Files.write(directory.resolve("recipients.csv"), february);
     assertEquals(Collections.nCopies(4, "already_credited"), results(cards(0, FEBRUARY, "--pay")));
   }
 
@@ -208,9 +280,13 @@ final class AidIT {
     EventSite.poll(() -> CommandRun.of(command(JANUARY)).exitCode() != ExitCode.NO_QUORUM);
   }
 
-  private void assertUnconfirmed(String period, String remedy) throws Exception {
+  private void assertUnconfirmed(String period, String remedy, String... options) throws Exception {
     JsonNode before = call("/console/aid-periods", Map.of());
-    JsonNode refusal = cards(1, period, "--pay");
+    JsonNode refusal =
+        cards(
+            1,
+            period,
+            Stream.concat(Stream.of("--pay"), Stream.of(options)).toArray(String[]::new));
     assertEquals("UNCONFIRMED", refusal.path("code").asString());
     assertTrue(refusal.path("message").asString().contains(remedy), refusal::toString);
     assertEquals(before, call("/console/aid-periods", Map.of()));

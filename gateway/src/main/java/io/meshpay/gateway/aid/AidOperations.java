@@ -131,7 +131,7 @@ public final class AidOperations {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     ArrayNode results = json.putArray("lines");
     for (int i = 0; i < lines.size(); i++) {
-      describe(lines.get(i), results.addObject())
+      describe(lines.get(i), bookings.get(i), results.addObject())
           .put("status", statuses.get(i).name())
           .put("units", Long.toString(bookings.get(i).credit().amount()));
     }
@@ -210,7 +210,8 @@ public final class AidOperations {
   }
 
   /** A card is new throughout the period of its first credit, so a repeat prints it again. */
-  private ObjectNode describe(Line line, ObjectNode json) throws LedgerException {
+  private ObjectNode describe(Line line, CreditBooking booking, ObjectNode json)
+      throws LedgerException {
     List<EarlierCredit> credits = creditsTo(line.card());
     boolean isNew =
         !line.card().blocked()
@@ -219,7 +220,10 @@ public final class AidOperations {
     credits.stream()
         .filter(each -> each.key().endsWith(line.first().pseudonym()))
         .forEach(each -> json.put("earlierName", each.name()));
+    boolean hasKey =
+        credits.stream().anyMatch(each -> each.key().equals(line.credit().requestId()));
     return json.put("serial", line.card().serial())
+        .put("isRecovered", !booking.isNew() && !hasKey)
         .put("isNewCard", isNew)
         .put("isBlocked", line.card().blocked());
   }

@@ -10,6 +10,7 @@ import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -28,6 +29,15 @@ public record RecipientList(List<Recipient> recipients, List<String> problems) {
   public static final int TEXT_CHARS_MAX = 100;
 
   private static final String PERSON = "(recipient|beneficiary|household|family|case|registration)";
+
+  /**
+   * The marks that writers may leave out: accents, and the points of Arabic and Hebrew. Other marks
+   * distinguish names, as Indic vowel signs do, and so do those of Cyrillic letters other than ё.
+   */
+  private static final Pattern ACCENTS =
+      Pattern.compile(
+          "(?<![\\p{IsCyrillic}&&[^еЕ]])[\\x{300}-\\x{36F}]"
+              + "|[\\x{64B}-\\x{65F}\\x{670}]|[\\x{591}-\\x{5C7}&&\\p{M}]");
 
   /** Titles beyond those of other lists, as {@link ListColumn#fold}ed. */
   private static final Map<ListColumn, Pattern> TITLES =
@@ -102,10 +112,13 @@ public record RecipientList(List<Recipient> recipients, List<String> problems) {
 
   /** Returns text without its case, accents, punctuation between words and invisible characters. */
   public static String fold(String text) {
-    return ListColumn.fold(
-        Normalizer.normalize(text, Normalizer.Form.NFKC)
-            .replaceAll("[\\p{Cf}'’]", "")
-            .replaceAll("[,\\p{Cc}]", " "));
+    return ACCENTS
+        .matcher(Normalizer.normalize(text, Normalizer.Form.NFKD))
+        .replaceAll("")
+        .replaceAll("[\\p{Cf}'’]", "")
+        .toLowerCase(Locale.ROOT)
+        .replaceAll("[\\h\\s\\p{Cc},_.:-]+", " ")
+        .strip();
   }
 
   private static String identity(Row row) {

@@ -4,11 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.meshpay.gateway.desk.RecipientList.Recipient;
+import io.meshpay.gateway.document.XlsxWorkbook;
 import io.meshpay.protocol.committee.Token;
 import io.meshpay.testing.Seed;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
@@ -47,6 +51,29 @@ final class RecipientListTest {
                 "3;12,50;;B;Tent 6;12.345",
                 "4;40 €;;;Tent 7;7,0")));
     assertEquals(List.of("id 7: 100"), payments(read("case number,amount", "7,1")));
+  }
+
+  @Test
+  void onlyOptionalMarksAreIgnoredInNames() throws IOException {
+    RecipientList distinct =
+        read("name,amount", "रमा,1", "रीमा,1", "Андрій,1", "Андріи,1", "Їва,1", "Іва,1");
+    assertEquals(List.of(), distinct.problems());
+    assertEquals(6, Set.copyOf(payments(distinct)).size());
+    assertEquals(
+        RecipientList.identity("", "Nguyen Петр محمد שרה"),
+        RecipientList.identity("", "NGUYỄN Пётр مُحَمَّد שָׂרָה"));
+  }
+
+  @Test
+  void readsAnXlsxWorkbook() throws IOException {
+    try (InputStream file =
+        Objects.requireNonNull(XlsxWorkbook.class.getResourceAsStream("libreoffice.xlsx"))) {
+      assertEquals(
+          List.of(
+              new Recipient("line 4", "4711", "Zoë", 1250),
+              new Recipient("line 5", "4712", "Ben, the cook", 250)),
+          RecipientList.read(file.readAllBytes(), EUR, _ -> {}).recipients());
+    }
   }
 
   @Test

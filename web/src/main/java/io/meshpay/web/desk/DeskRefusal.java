@@ -39,6 +39,7 @@ final class DeskRefusal extends Exception {
     STUB_CODE_LOCKED,
     INSUFFICIENT_BALANCE,
     NOT_A_VISITOR,
+    NOT_SIGNED,
     RESTORE_UNCONFIRMED
   }
 

@@ -523,6 +523,17 @@ final class DeskTest {
   }
 
   @Test
+  void aCashOutThatTheGatewayDidNotSignEndsForGood() throws Exception {
+    Operation cashOut = cardCashOut(ANNA, 0);
+    gateway.card.hasQuorum = false;
+    assertEquals(Code.NOT_SIGNED, refusal(() -> payOut(desk, cashOut, SCANNED)));
+    gateway.card.hasQuorum = true;
+    assertRefused(Code.NOT_PAYABLE, () -> payOut(desk, cashOut, SCANNED));
+    assertEquals(List.of(), gateway.withdrawals);
+    assertEquals(List.of(), desk.standing(ANNA).shift().entries());
+  }
+
+  @Test
   void aSaleSinceTheScanRefusesACardsCashOut() throws Exception {
     gateway.card.nextSequenceNumber.set(1);
     assertEquals(Code.NOT_PAYABLE, refusal(() -> payOut(desk, cardCashOut(ANNA, 0), SCANNED)));

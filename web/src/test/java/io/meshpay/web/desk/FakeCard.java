@@ -13,6 +13,7 @@ final class FakeCard {
 
   volatile String pin = "";
   volatile boolean isBlocked;
+  volatile boolean hasQuorum = true;
   final AtomicLong nextSequenceNumber = new AtomicLong();
 
   /** The status in which the ledger shows a new withdrawal. */
@@ -33,6 +34,8 @@ final class FakeCard {
       isBlocked = operation.equals("card-block");
     } else if (isBlocked) {
       refusal = "CARD_BLOCKED";
+    } else if (!hasQuorum) {
+      refusal = "NOT_SIGNED";
     } else if (request.path("sequenceNumber").asLong(-1) == nextSequenceNumber.get()) {
       gateway
           .withdraw(
