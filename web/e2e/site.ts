@@ -377,6 +377,7 @@ interface TestFixtures {
   /** Opens a page on another phone, which has its own storage. */
   newPhone: (options?: BrowserContextOptions) => Promise<Page>;
   allServersRunning: undefined;
+  blankCamera: undefined;
 }
 
 /** Playwright's `test` with a running site. `page.goto('/till')` is relative to the site. */
@@ -403,6 +404,14 @@ export const test = base.extend<TestFixtures, SiteOptions & { site: Site }>({
   allServersRunning: [
     async ({ site }, use) => {
       await site.startAll();
+      await use(undefined);
+    },
+    { auto: true },
+  ],
+  // A till opens the camera by itself, and must not see the code of an earlier test.
+  blankCamera: [
+    async ({ site }, use) => {
+      writeCameraFile(site.cameraFile, undefined);
       await use(undefined);
     },
     { auto: true },
