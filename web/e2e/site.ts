@@ -22,6 +22,7 @@ import {
 } from '@playwright/test';
 import { WebSocket } from 'ws';
 import { SigningKey, formatAddress } from '../client/src/index.js';
+import { writeCameraFile } from './fake-camera.js';
 import { ServerProcess, meshpay, until } from './server-process.js';
 
 export { expect, meshpay };
