@@ -133,6 +133,8 @@ export interface CardFacts {
   readonly state: 'active' | 'blocked' | 'replaced';
   readonly hasPin: boolean;
   readonly replacedBy?: string;
+  /** Present if the card was found by its recipient; empty if the aid list has no name. */
+  readonly recipientName?: string;
   /** Absent without a quorum, like the sequence number of the card's next order. */
   readonly balanceUnits?: bigint;
   readonly sequenceNumber?: bigint;

@@ -142,6 +142,14 @@ export function CardScreen(props: {
           />
         </div>
       </Card>
+      {card.recipientName !== undefined && (
+        <Notice kind="warning">
+          {t.checkRecipient} <bdi>{holder.recipient}</bdi>{' '}
+          <bdi>
+            <strong>{card.recipientName}</strong>
+          </bdi>
+        </Notice>
+      )}
       {balanceUnits === undefined && <Notice kind="warning">{t.noBalance}</Notice>}
       {card.replacedBy && <Notice>{t.replacedBy(formatSerial(card.replacedBy))}</Notice>}
       {card.withdrawals.length > 0 && (

@@ -99,6 +99,9 @@ final class SiteCardCommand extends JsonCommand {
     }
     card.remove("sequenceNumber");
     lines.add(describe(card, token));
+    if (!card.path("recipientName").asString("").isEmpty()) {
+      lines.add("Recipient: " + card.path("recipientName").asString());
+    }
     output.printableResult(
         card.put("status", exitCode == ExitCode.DONE ? "ok" : "no_quorum"), lines);
     return exitCode;

@@ -150,6 +150,7 @@ final class AidIT {
   private void theOrganiserActsWithoutADesk(String serial) throws IOException {
     call("/desk/card-pin", Map.of("key", "3".repeat(32), "serial", serial, "pin", "2468"));
     assertEquals("6500 active true", summary(card(0, "--recipient=007")));
+    assertEquals("Household A", card(0, "--recipient=7").path("recipientName").asString());
     assertEquals("6500 blocked true", summary(card(0, serial, "--block")));
     CardCode wallet = CardCode.random(keys);
     String moveTo = "--move-to=" + Address.format(wallet.account());

@@ -31,10 +31,26 @@ record CardDesk(HeldSite site, CardRegistry cards, CardFunds funds, TransactionR
       if (request.has("pin")) {
         cards.checkPin(card, request.caller(), request.text("pin"));
       }
-      return reading == null ? describe(card) : describe(card, reading);
+      ObjectNode json = reading == null ? describe(card) : describe(card, reading);
+      return request.has("recipient") ? json.put("recipientName", recipientName(card)) : json;
     }
     throw new SiteRefusal(
         "UNKNOWN_CARD", "no such card has ever had money; check what you have typed");
+  }
+
+  /** Returns the name in the latest aid list, which a cashier compares with the person's papers. */
+  private String recipientName(HeldCard card) throws LedgerException {
+    for (HeldCard each :
+        Stream.concat(Stream.of(card), cards.predecessors(card).stream()).toList()) {
+      List<String> names =
+          ledger.query(
+              "SELECT name FROM credit WHERE account = ? AND request_id LIKE 'aid:%' AND name <> '' ORDER BY id DESC LIMIT 1",
+              row -> row.getString(1), Address.format(cards.account(each.serial())));
+      if (!names.isEmpty()) {
+        return names.getFirst();
+      }
+    }
+    return "";
   }
 
   /** Returns whether the desk has changed the card, or the ledger has a credit for it. */
