@@ -19,7 +19,6 @@ import { expect } from './site.js';
 import { charge, expectCents, heading, openTill, row, test } from './till-page.js';
 import {
   button,
-  expectBalance,
   expectScreen,
   openFundedWallet,
   payButton,
@@ -214,10 +213,28 @@ test('dropped, forged and replayed answers never make a wallet sign twice', asyn
 
   relay.strategy = HONEST;
   await page.reload();
-  await expectBalance(page, '17.00');
-  await expectCents(customers.wallet(stall), 300n);
-  await expectCents(customers.wallet(key), 1700n);
-  expect(distinctNumbers()).toEqual(['0', '1']);
+  // An attempt that stayed unanswered for long enough was shown as a code, and is now paid too.
+  const amounts = (): bigint[] => [
+    ...new Map(
+      relay.requests.flatMap((each) =>
+        each.type === 'transferRequest'
+          ? [[toHex(each.order.bytes), each.order.amount] as const]
+          : [],
+      ),
+    ).values(),
+  ];
+  const paidCents = (): bigint => amounts().reduce((sum, each) => sum + each, 0n);
+  await expect(async () => {
+    const rest = `${(Number(2000n - paidCents()) / 100).toFixed(2)} USD`;
+    const balance = page.getByRole('region', { name: 'Balance', exact: true });
+    expect(await balance.getByText(rest, { exact: true }).count()).toBe(1);
+    expect(await page.getByText('Shown at a till').count()).toBe(0);
+    expect(amounts().slice(0, 2)).toEqual([100n, 200n]);
+  }).toPass({ timeout: 30_000 });
+  await expectCents(customers.wallet(stall), paidCents());
+  await expectCents(customers.wallet(key), 2000n - paidCents());
+  expect(new Set(amounts()).size).toBe(amounts().length);
+  expect(distinctNumbers()).toEqual(amounts().map((_, number) => String(number)));
 });
 
 test('a refund whose votes are dropped stays pending, and is paid once after a reload', async ({

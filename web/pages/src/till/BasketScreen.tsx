@@ -47,10 +47,14 @@ export function BasketScreen(props: {
   const [suggestionCount, setSuggestionCount] = useState(0);
   const setTip = (tip = 0n): void => onEdit((old) => ({ ...old, tip }));
   const due = totalOf(basket) - basket.tip;
+  const goods = basket.lines.reduce(
+    (sum, { price, quantity }) => sum + price * BigInt(quantity),
+    basket.keypad,
+  );
   const whole = 10n ** BigInt(token.decimals);
   const suggestions = [
     [t.roundUp, whole - (due % whole)],
-    [`${TIP_PERCENT}\u00a0%`, (due * TIP_PERCENT) / 100n],
+    [`${TIP_PERCENT}\u00a0%`, (goods * TIP_PERCENT) / 100n],
     [t.noTip, 0n],
   ] as const;
 

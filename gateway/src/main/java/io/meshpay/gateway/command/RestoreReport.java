@@ -99,7 +99,8 @@ final class RestoreReport {
               .formatted(count(recovered.size(), "stall")));
     }
     lines.add(
-        "Refunds and stall payouts are suspended. In the console, check the tills, refund limits"
+        "Cards, refunds and stall payouts are suspended. Repeat any missing block, PIN or"
+            + " replacement of a card at the desk. In the console, check the tills, refund limits"
             + " and payees, repeat any revocation that is missing, and confirm the restore.");
   }
 

@@ -59,6 +59,9 @@ final class RecipientListTest {
         read("name,amount", "रमा,1", "रीमा,1", "Андрій,1", "Андріи,1", "Їва,1", "Іва,1");
     assertEquals(List.of(), distinct.problems());
     assertEquals(6, Set.copyOf(payments(distinct)).size());
+    for (String id : List.of("١٣", "۰۱۳", "१३")) {
+      assertEquals("id 13", RecipientList.identity(id, ""));
+    }
     assertEquals(
         RecipientList.identity("", "Nguyen Петр محمد שרה"),
         RecipientList.identity("", "NGUYỄN Пётр مُحَمَّد שָׂרָה"));
@@ -94,6 +97,9 @@ final class RecipientListTest {
     assertEquals(
         Stream.of(10, 2, 3, 4, 5, 6, 7, 8).map(each -> "line " + each).toList(),
         list.problems().stream().map(each -> each.replaceFirst(":.*", "")).sorted().toList());
+    RecipientList garbled = read("id,name,amount", "#N/A,A,1", "#REF!,B,2", "3,??? ??,4", "#5,C,8");
+    assertEquals(List.of("id #5: 800"), payments(garbled));
+    assertEquals(3, garbled.problems().size());
     assertThrows(IllegalArgumentException.class, () -> read("id,case id,amount", "1,2,3"));
   }
 
