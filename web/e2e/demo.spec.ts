@@ -77,6 +77,8 @@ test('the links of "demo --web" lead to paid tills and the console @demo', async
   await button(bar, /^Pretzel/).click();
   await charge(bar, '');
   await pasteCard();
+  // The till has just read this card, so it asks whether the card was only left lying there.
+  await button(bar, 'Charge this card').click();
   await expect(bar.getByText(/^Left on the card: 99\.50/)).toBeVisible();
   await expect(salesTile(organiser)).toHaveText('102');
 

@@ -127,11 +127,14 @@ test.describe('a phone without a connection', { tag: '@https' }, () => {
     const request = await till.charge('3');
     await preparePayment(phone.page, request);
     await reopen(request);
-    // Whether the order is stored before the tab dies is left to chance.
+    // Whether the order is stored, and marked as shown, before the tab dies is left to chance.
     await payButton(phone.page).click();
     await reopen(request);
-    await expect(phone.page.locator('h1')).toHaveText(new RegExp(`Confirm payment|${CODE_SCREEN}`));
-    if (await payButton(phone.page).isVisible()) await payButton(phone.page).click();
+    await expect(async () => {
+      const next = payButton(phone.page).or(button(phone.page, 'Show the code at the till'));
+      if (await next.isVisible()) await next.click({ timeout: 2_000 });
+      await expect(phone.page.locator('h1')).toHaveText(CODE_SCREEN, { timeout: 2_000 });
+    }).toPass({ timeout: 30_000 });
     const code = await phone.code();
     await reopen(request);
     expect(await phone.code()).toBe(code);

@@ -136,6 +136,7 @@ final class HttpApiTest {
         payouts,
         new SiteOperations()
             .till("login", SiteRequest::body)
+            .desk("balance", SiteRequest::body)
             .console("balance", SiteRequest::body)
             .console("settle", this::settle),
         telemetry.pages(),
@@ -480,7 +481,7 @@ final class HttpApiTest {
                     path.replace("till/{operation}", "till/login")
                         .replace("{operation}", "balance"))
             .toList();
-    assertEquals(12, paths.size());
+    assertEquals(13, paths.size());
     awaitReady();
     for (String path : paths) {
       HttpRequest.Builder request = to(path);
