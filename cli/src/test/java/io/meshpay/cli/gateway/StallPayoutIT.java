@@ -85,6 +85,12 @@ final class StallPayoutIT {
     }
     assertTrue(periods > 10, "settling has only " + periods + " crash points");
     assertEquals(25L * periods, site.feeAccountCents() - feesBefore);
+    // The gateway acknowledges an interrupted payout in the background, and other tests compare all
+    // payouts.
+    Await.until(
+        () ->
+            statement(stall).path("periods").findValuesAsString("status").stream()
+                .allMatch("payable"::equals));
   }
 
   /** The index writes to the ledger too, and would otherwise take the first crash points. */
