@@ -220,8 +220,12 @@ export class TillSession {
 
   private async update(login: Login): Promise<void> {
     if (JSON.stringify(login) === JSON.stringify(this.login)) return;
-    this.login = login;
-    // Another tab may have logged out, or in to another stall.
-    if ((await storedLogin.load())?.code === login.code) await storedLogin.save(login);
+    try {
+      // Another tab may have logged out, or in to another stall.
+      if ((await storedLogin.load())?.code === login.code) await storedLogin.save(login);
+    } finally {
+      // Last, so that a reload cannot take back a price that the till has shown.
+      this.login = login;
+    }
   }
 }
