@@ -94,7 +94,7 @@ final class CardWalletStorage implements WalletStorage, HeldAccount.Bookkeeper {
     savedRestores = restores;
   }
 
-  /** Returns the document of an unused wallet. Whoever opens it passes the key with each call. */
+  /** Returns the JSON of a new wallet without its private key, which the caller supplies. */
   private static String keyless(PublicKey account) {
     ObjectNode json =
         HeldJson.object()
