@@ -48,6 +48,7 @@ final class MeshPayCommandTest {
         "bench",
         "bench compare",
         "bench corpus",
+        "bench duet",
         "bench report",
         "bench restarts",
         "monitor",

@@ -4,11 +4,13 @@ import io.meshpay.command.CommandFailure;
 import io.meshpay.command.ProgressReporter;
 import io.meshpay.protocol.committee.Committee;
 import java.io.IOException;
+import java.io.InputStream;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.stream.LongStream;
@@ -37,13 +39,9 @@ public final class Corpus implements AutoCloseable {
    */
   public static Corpus open(Path file, Committee committee) throws IOException, CommandFailure {
     String name = file.toString();
+    CorpusHeader header = readHeader(file);
+    header.requireOf(committee, name);
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
-      ByteBuffer first = ByteBuffer.allocate(CorpusFormat.HEADER_BYTES);
-      while (first.hasRemaining() && channel.read(first) >= 0) {
-        // The header may take several reads.
-      }
-      CorpusHeader header = CorpusHeader.decode(first.flip(), name);
-      header.requireOf(committee, name);
       long length = CorpusFormat.fileBytes(header.blocks(), header.votes());
       if (channel.size() < length) {
         throw CommandFailure.failed(
@@ -52,6 +50,18 @@ public final class Corpus implements AutoCloseable {
       Arena arena = Arena.ofShared();
       return new Corpus(
           header, arena, channel.map(FileChannel.MapMode.READ_ONLY, 0, length, arena));
+    }
+  }
+
+  /**
+   * Reads only the header of a corpus file.
+   *
+   * @throws CommandFailure if the file is not a corpus, or its header is corrupt
+   */
+  public static CorpusHeader readHeader(Path file) throws IOException, CommandFailure {
+    try (InputStream in = Files.newInputStream(file)) {
+      return CorpusHeader.decode(
+          ByteBuffer.wrap(in.readNBytes(CorpusFormat.HEADER_BYTES)), file.toString());
     }
   }
 

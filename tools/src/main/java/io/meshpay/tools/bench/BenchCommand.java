@@ -51,6 +51,7 @@ import picocli.CommandLine.Spec;
       ChangeBenchCommand.class,
       CompareCommand.class,
       CorpusCommand.class,
+      DuetCommand.class,
       MeshBenchCommand.class,
       ReportCommand.class,
       RecoveryBenchCommand.class,

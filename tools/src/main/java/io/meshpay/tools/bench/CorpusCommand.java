@@ -4,6 +4,8 @@ import io.meshpay.command.BaseCommand;
 import io.meshpay.command.CommandFailure;
 import io.meshpay.command.Output;
 import io.meshpay.command.ProgressReporter;
+import io.meshpay.load.corpus.Corpus;
+import io.meshpay.load.corpus.CorpusHeader;
 import io.meshpay.load.corpus.CorpusPlan;
 import io.meshpay.load.corpus.CorpusWriter;
 import io.meshpay.load.corpus.SeededKeys;
@@ -46,20 +48,24 @@ final class CorpusCommand extends BaseCommand {
 
   @Override
   protected int run(Output output) throws CommandFailure, IOException {
+    write(ProgressReporter.onStderr());
+    CorpusHeader header = Corpus.readHeader(out);
+    out()
+        .printf(
+            "%s: %,d orders of %,d accounts; %,d MB%n",
+            out, header.orders(), header.accounts(), Files.size(out) >> 20);
+    return ExitCode.DONE;
+  }
+
+  void write(ProgressReporter progress) throws CommandFailure, IOException {
     int accounts = size.accounts(TemporaryCommitteeOptions.DEFAULT_AUTHORITY_ACCOUNTS);
     CorpusPlan plan = plan(accounts);
-    ProgressReporter progress = ProgressReporter.onStderr();
     SeededKeys keys = new SeededKeys(picks.seed());
     TestAccountKeys book = TestAccountKeys.of(keys, accounts, progress);
     ThrowawayCommittee committee =
         new ThrowawayCommittee(keys, book, size.authorities(), TargetAuthority.BALANCE);
     try (CorpusWriter writer = writer(committee, plan, progress)) {
       writer.extendTo(orders);
-      out()
-          .printf(
-              "%s: %,d orders of %,d accounts; %,d MB%n",
-              out, writer.orders(), accounts, Files.size(out) >> 20);
-      return ExitCode.DONE;
     } finally {
       progress.clear();
     }
