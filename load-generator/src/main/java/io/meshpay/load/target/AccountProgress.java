@@ -3,7 +3,7 @@ package io.meshpay.load.target;
 /**
  * Tracks how many payments each load test account has completed, across load phases. Several load
  * threads share one instance, and each writes only the entries of its own accounts. Other threads
- * read it only after the load threads have stopped.
+ * read it only after the load threads have stopped, except for the positions, which may be stale.
  */
 public final class AccountProgress {
   private final long[] acknowledged;
@@ -63,6 +63,15 @@ public final class AccountProgress {
     long position = 0;
     for (long of : next) {
       position = Math.max(position, of);
+    }
+    return position;
+  }
+
+  /** Returns the first order that some thread has not reached. */
+  public long slowestPosition() {
+    long position = Long.MAX_VALUE;
+    for (long of : next) {
+      position = Math.min(position, of);
     }
     return position;
   }
