@@ -20,6 +20,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -97,7 +99,7 @@ final class DuetIT {
       Set<String> ofCandidate = Set.of(cores.get(1 - first));
       Await.until(
           () ->
-              pending.isDone()
+              endsSoon(pending)
                   || (affinities(baseline, processes).equals(ofBaseline)
                       && affinities(candidate, processes).equals(ofCandidate)));
       assertFalse(pending.isDone(), () -> "placement not seen: " + pending.join());
@@ -115,6 +117,16 @@ final class DuetIT {
     assertTrue(processes.size() >= 4, "two generators and two authorities: " + processes);
     Await.until(() -> processes.stream().allMatch(DuetIT::hasEnded));
     assertFalse(Files.exists(Path.of(Files.readString(Path.of(baseline + ".tmp")))));
+  }
+
+  /** Paces the scans of /proc, which would otherwise take a core from the duet. */
+  private static boolean endsSoon(CompletableFuture<CommandRun> pending) throws Exception {
+    try {
+      var _ = pending.get(100, TimeUnit.MILLISECONDS);
+      return true;
+    } catch (TimeoutException stillRunning) {
+      return false;
+    }
   }
 
   /** Unlike {@link ProcessHandle#isAlive}, counts an orphan that nobody has reaped as ended. */
@@ -159,8 +171,9 @@ final class DuetIT {
 
   @Test
   void reportsThatTheOrdersRanOut() throws Exception {
-    CommandRun run =
-        duet(realLauncher("real"), launcher("waiting", "exec cat"), "--corpus=" + smallCorpus());
+    Path exhausted =
+        launcher("exhausted", "echo '" + AuthorityBench.CORPUS_EXHAUSTED + "'; exit 1");
+    CommandRun run = duet(exhausted, launcher("waiting", "exec cat"), "--corpus=" + smallCorpus());
     assertEquals(1, run.exitCode(), run.err());
     assertTrue(run.err().contains(Duet.CORPUS_EXHAUSTED), run.err());
   }

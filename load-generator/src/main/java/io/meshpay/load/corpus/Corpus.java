@@ -21,6 +21,9 @@ import java.util.zip.CRC32C;
  * read without allocating, and must not be used after it is closed.
  */
 public final class Corpus implements AutoCloseable {
+  /** A sequential reader releases the orders behind it in steps of this many, which are 16 MB. */
+  public static final int SCAN_STEP_ORDERS = 1 << 16;
+
   private final CorpusHeader header;
   private final Arena arena;
   private final MemorySegment bytes;
@@ -80,17 +83,17 @@ public final class Corpus implements AutoCloseable {
   }
 
   /**
-   * Verifies the checksum of every block in parallel. This also loads the file into the page cache,
-   * as far as it fits.
+   * Verifies the checksum of every block in parallel, without keeping the file resident.
    *
    * @throws CommandFailure naming the first corrupt orders
    */
   public void verify(Path file, ProgressReporter progress) throws CommandFailure {
     progress.start();
     long corrupt =
-        LongStream.range(0, header.blocks())
+        LongStream.range(0, Math.ceilDiv(orders(), SCAN_STEP_ORDERS))
             .parallel()
-            .filter(block -> !isValid(block))
+            .map(step -> firstCorruptBlock(step * SCAN_STEP_ORDERS))
+            .filter(block -> block >= 0)
             .min()
             .orElse(-1);
     progress.clear();
@@ -102,6 +105,39 @@ public final class Corpus implements AutoCloseable {
                   corrupt * CorpusFormat.GROUP_ORDERS,
                   (corrupt + 1) * CorpusFormat.GROUP_ORDERS - 1));
     }
+  }
+
+  /** Checks one step of orders, and returns -1 if all its blocks are valid. */
+  private long firstCorruptBlock(long from) {
+    long to = Math.min(orders(), from + SCAN_STEP_ORDERS);
+    long corrupt =
+        LongStream.range(from / CorpusFormat.GROUP_ORDERS, to / CorpusFormat.GROUP_ORDERS)
+            .filter(block -> !isValid(block))
+            .findFirst()
+            .orElse(-1);
+    release(from, to);
+    return corrupt;
+  }
+
+  /** Reads a range of orders from the disk if necessary, and makes them resident. */
+  void load(long from, long to) {
+    slice(from, to).load();
+  }
+
+  /**
+   * Removes a range of orders from this process's resident memory; they stay readable. On Linux,
+   * this is MADV_DONTNEED (madvise(2)), which leaves the pages in the page cache. The kernel
+   * reclaims them when it needs memory, and until then they serve other readers of the file, such
+   * as the other side of a duet.
+   */
+  public void release(long from, long to) {
+    slice(from, to).unload();
+  }
+
+  private MemorySegment slice(long from, long to) {
+    long start = blockOffset(Math.min(from, orders()) / CorpusFormat.GROUP_ORDERS);
+    long end = blockOffset(Math.min(to, orders()) / CorpusFormat.GROUP_ORDERS);
+    return bytes.asSlice(start, end - start);
   }
 
   private boolean isValid(long block) {

@@ -97,8 +97,8 @@ final class CorpusBlockBuilder {
         offset + TransferOrder.ORDER_ID_OFFSET + Long.BYTES,
         index | (1L << 63),
         ByteOrder.BIG_ENDIAN);
-    accounts.account(payer).copyTo(block, offset + TransferOrder.SENDER_OFFSET);
-    accounts.account(payee).copyTo(block, offset + TransferOrder.RECIPIENT_OFFSET);
+    accounts.copyPublicKey(payer, block.byteArray(), offset + TransferOrder.SENDER_OFFSET);
+    accounts.copyPublicKey(payee, block.byteArray(), offset + TransferOrder.RECIPIENT_OFFSET);
     block.putInt(offset + TransferOrder.TOKEN_OFFSET, token, ByteOrder.LITTLE_ENDIAN);
     block.putLong(offset + TransferOrder.AMOUNT_OFFSET, amount, ByteOrder.LITTLE_ENDIAN);
     block.putLong(offset + TransferOrder.SEQUENCE_NUMBER_OFFSET, number, ByteOrder.LITTLE_ENDIAN);

@@ -2,11 +2,13 @@ package io.meshpay.load.corpus;
 
 import io.meshpay.command.CommandFailure;
 import io.meshpay.command.ProgressReporter;
+import io.meshpay.load.machine.FreeSpace;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.Signer;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
@@ -118,6 +120,8 @@ public final class CorpusWriter implements AutoCloseable {
       buildAndWrite(block, count);
       show(block + count - from, target - from, System.nanoTime() - started);
     }
+    // Otherwise the kernel would write the file back during the measurement.
+    channel.force(false);
     progress.clear();
   }
 
@@ -162,12 +166,17 @@ public final class CorpusWriter implements AutoCloseable {
 
   private void requireDiskSpace(long moreBlocks) throws IOException, CommandFailure {
     long needed = moreBlocks * CorpusFormat.blockBytes(voters.size());
-    long available = file.toFile().getUsableSpace();
-    if (needed > available) {
+    FreeSpace free = FreeSpace.of(Files.getFileStore(file));
+    if (needed > free.bytes()) {
       throw CommandFailure.failed(
-          "%,d orders need %,d MB, but the disk holding %s has only %,d MB left"
+          ("%,d orders need %,d MB, but the disk holding %s has only %,d MB left%s. Sign fewer"
+                  + " orders, or choose another location")
               .formatted(
-                  moreBlocks * CorpusFormat.GROUP_ORDERS, needed >> 20, file, available >> 20));
+                  moreBlocks * CorpusFormat.GROUP_ORDERS,
+                  needed >> 20,
+                  file,
+                  free.bytes() >> 20,
+                  free.explanation()));
     }
   }
 

@@ -4,45 +4,56 @@ import io.meshpay.command.ProgressReporter;
 import io.meshpay.protocol.value.PublicKey;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.bouncycastle.math.ec.rfc8032.Ed25519;
+import org.bouncycastle.math.raw.Nat256;
 
-/** The key pairs of the accounts in a throwaway load test committee, indexed by account number. */
+/**
+ * The key pairs of the accounts in a throwaway load test committee, indexed by account number. They
+ * are packed into two arrays, so that the garbage collector has no objects to trace.
+ */
 public final class TestAccountKeys {
-  private final SeededKeys secrets;
-  private final PublicKey[] accounts;
+  private final byte[] publicKeys;
+  private final int[] scalars;
 
-  private TestAccountKeys(SeededKeys secrets, PublicKey[] accounts) {
-    this.secrets = secrets;
-    this.accounts = accounts;
+  private TestAccountKeys(int count) {
+    publicKeys = new byte[Math.multiplyExact(count, PublicKey.BYTES)];
+    scalars = new int[count * OrderSigner.SCALAR_WORDS];
   }
 
-  /** Derives the accounts' public keys in parallel. */
+  /** Derives the accounts' keys in parallel. */
   public static TestAccountKeys of(SeededKeys secrets, int count, ProgressReporter progress) {
-    PublicKey[] accounts = new PublicKey[count];
+    TestAccountKeys keys = new TestAccountKeys(count);
     AtomicInteger generated = new AtomicInteger();
     progress.start();
     IntStream.range(0, count)
         .parallel()
         .forEach(
             number -> {
-              byte[] key = new byte[PublicKey.BYTES];
-              Ed25519.generatePublicKey(secrets.account(number), 0, key, 0);
-              accounts[number] = PublicKey.of(key);
+              byte[] secret = secrets.account(number);
+              Ed25519.generatePublicKey(secret, 0, keys.publicKeys, number * PublicKey.BYTES);
+              Nat256.copy(
+                  OrderSigner.scalar(secret), 0, keys.scalars, number * OrderSigner.SCALAR_WORDS);
               progress.update("account keys", generated.incrementAndGet(), count);
             });
     progress.clear();
-    return new TestAccountKeys(secrets, accounts);
+    return keys;
   }
 
   public int size() {
-    return accounts.length;
+    return publicKeys.length / PublicKey.BYTES;
   }
 
   public PublicKey account(int number) {
-    return accounts[number];
+    return PublicKey.read(new UnsafeBuffer(publicKeys), number * PublicKey.BYTES);
   }
 
-  byte[] secret(int number) {
-    return secrets.account(number);
+  void copyPublicKey(int number, byte[] to, int offset) {
+    System.arraycopy(publicKeys, number * PublicKey.BYTES, to, offset, PublicKey.BYTES);
+  }
+
+  /** Copies the account's {@link OrderSigner#scalar}. */
+  void copyScalar(int number, int[] to) {
+    Nat256.copy(scalars, number * OrderSigner.SCALAR_WORDS, to, 0);
   }
 }

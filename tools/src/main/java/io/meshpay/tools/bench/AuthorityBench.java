@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * state.
  */
 final class AuthorityBench {
-  private static final String CORPUS_EXHAUSTED =
+  static final String CORPUS_EXHAUSTED =
       "The signed orders ran out before the end of the run. Sign more with bench corpus.";
   private static final String WARM_UP_TOO_SHORT =
       "The signed orders ran out before the end of the run, because the authority"
@@ -64,6 +64,7 @@ final class AuthorityBench {
     if (obstacle != null) {
       throw CommandFailure.failed(obstacle);
     }
+    GeneratorHeap.limit(plan.target().accounts());
     // Measured before the authority starts, because its startup keeps the cores busy.
     VerificationSpeed verification = VerificationSpeed.measure();
     Path kept = plan.target().folder();

@@ -4,6 +4,7 @@ import io.meshpay.command.CommandFailure;
 import io.meshpay.command.ProgressReporter;
 import io.meshpay.load.corpus.ConflictingOrders;
 import io.meshpay.load.corpus.Corpus;
+import io.meshpay.load.corpus.CorpusPager;
 import io.meshpay.load.corpus.OrderSupply;
 import io.meshpay.load.engine.LoadModel;
 import io.meshpay.load.engine.LoadPhaseResult;
@@ -119,15 +120,22 @@ final class AuthorityLoadTarget implements LoadTarget {
   @Override
   public LoadPhaseResult warmUp(LoadModel model, long nanos, LoadSampleListener watch)
       throws InterruptedException {
-    return threads.run(corpus(), accountProgress, model, outbox -> SideTraffic.NONE, nanos, watch);
+    return run(model, outbox -> SideTraffic.NONE, nanos, watch);
   }
 
   @Override
   public MeasuredPhase prepareMeasurement(long payments) {
-    Corpus corpus = corpus();
-    SideTraffic.Factory attackers = attackers(corpus, payments);
-    return (model, nanos, watch) ->
-        threads.run(corpus, accountProgress, model, attackers, nanos, watch);
+    SideTraffic.Factory attackers = attackers(corpus(), payments);
+    return (model, nanos, watch) -> run(model, attackers, nanos, watch);
+  }
+
+  private LoadPhaseResult run(
+      LoadModel model, SideTraffic.Factory sideTraffic, long nanos, LoadSampleListener watch)
+      throws InterruptedException {
+    try (CorpusPager _ =
+        CorpusPager.start(corpus(), accountProgress::slowestPosition, accountProgress::position)) {
+      return threads.run(corpus(), accountProgress, model, sideTraffic, nanos, watch);
+    }
   }
 
   private SideTraffic.Factory attackers(Corpus corpus, long payments) {

@@ -2,6 +2,7 @@ package io.meshpay.tools.bench;
 
 import io.meshpay.command.CommandFailure;
 import io.meshpay.load.corpus.Corpus;
+import io.meshpay.load.machine.FreeSpace;
 import io.meshpay.tools.harness.ClusterShape;
 import java.io.IOException;
 import java.nio.file.FileStore;
@@ -61,19 +62,20 @@ final class BenchDiskSpace {
 
   private static void require(FileStore disk, Path folder, double orderBytes, double dataBytes)
       throws IOException, CommandFailure {
-    long free = disk.getUsableSpace();
-    if (orderBytes + dataBytes > free) {
+    FreeSpace free = FreeSpace.of(disk);
+    if (orderBytes + dataBytes > free.bytes()) {
       throw CommandFailure.failed(
           String.format(
               Locale.ROOT,
               "the run needs about %,.1f GB on the disk that holds %s (%,.1f GB of signed orders and"
-                  + " %,.1f GB of the authority's data), but only %,.1f GB are free. Use a shorter"
-                  + " --duration, or choose other disks with --corpus FILE and --data DIR",
+                  + " %,.1f GB of the authority's data), but only %,.1f GB are free%s. Use a shorter"
+                  + " --duration, or choose other disks with TMPDIR, --corpus FILE or --data DIR",
               (orderBytes + dataBytes) / BYTES_PER_GIGABYTE,
               folder,
               orderBytes / BYTES_PER_GIGABYTE,
               dataBytes / BYTES_PER_GIGABYTE,
-              free / BYTES_PER_GIGABYTE));
+              free.bytes() / BYTES_PER_GIGABYTE,
+              free.explanation()));
     }
   }
 }

@@ -60,6 +60,7 @@ final class CorpusCommand extends BaseCommand {
   void write(ProgressReporter progress) throws CommandFailure, IOException {
     int accounts = size.accounts(TemporaryCommitteeOptions.DEFAULT_AUTHORITY_ACCOUNTS);
     CorpusPlan plan = plan(accounts);
+    GeneratorHeap.limit(accounts);
     SeededKeys keys = new SeededKeys(picks.seed());
     TestAccountKeys book = TestAccountKeys.of(keys, accounts, progress);
     ThrowawayCommittee committee =

@@ -180,9 +180,9 @@ final class DuetSide {
   }
 
   private CommandFailure failure(String what) {
-    String message = "the %s %s. Its last output:%n%s";
     CommandFailure failure =
-        CommandFailure.failed(message.formatted(name, what, LogTail.of(log, TAIL_LINES)));
+        CommandFailure.failed(
+            "the %s %s. Its last output:%n%s".formatted(name, what, LogTail.of(log, TAIL_LINES)));
     boolean isUsageError = !process.isAlive() && process.exitValue() == ExitCode.USAGE;
     return isUsageError ? failure.withExitCode(ExitCode.USAGE) : failure;
   }

@@ -50,6 +50,9 @@ final class LoadPhaseRunner {
    */
   private static final double HEADROOM_FACTOR_MIN = 1.5;
 
+  /** A long run has less headroom than that, and needs this share of the run-in's budget. */
+  private static final double BUDGET_SHARE_MIN = 0.9;
+
   /** The limit on the run-ins of one measurement, and on the measurements of one load. */
   private static final int ATTEMPTS_MAX = 3;
 
@@ -172,7 +175,7 @@ final class LoadPhaseRunner {
         return measured;
       }
       long achieved = Math.round(phaseResult.paymentsPerSecond() * (runInSeconds + seconds));
-      budget = OrderBudget.withHeadroom(Math.max(achieved, budget.orders()));
+      budget = OrderBudget.withHeadroom(Math.max(achieved, budget.orders()), seconds);
       if (!hasSpace(budget)) {
         return measured;
       }
@@ -195,9 +198,12 @@ final class LoadPhaseRunner {
       LoadTarget.MeasuredPhase ready = target.prepareMeasurement(budget.orders());
       System.gc(); // Collect the garbage from signing now, not during the measurement.
       long expected = Math.round(runIn(load, runInSeconds, step) * (runInSeconds + seconds));
+      long signed = budget.orders();
+      budget = OrderBudget.withHeadroom(expected, seconds);
       boolean isEnough =
-          !(load instanceof LoadSpec.Closed) || budget.orders() >= HEADROOM_FACTOR_MIN * expected;
-      budget = OrderBudget.withHeadroom(expected);
+          !(load instanceof LoadSpec.Closed)
+              || signed
+                  >= Math.min(HEADROOM_FACTOR_MIN * expected, BUDGET_SHARE_MIN * budget.orders());
       if (isEnough || !target.canPrepare() || attempt == ATTEMPTS_MAX || !hasSpace(budget)) {
         return ready;
       }

@@ -112,6 +112,9 @@ public record TargetStateCheck(
     CorpusCursor payment = new CorpusCursor(corpus);
     long position = accountProgress.position();
     for (long order = 0; order < position; order++) {
+      if (order > 0 && order % Corpus.SCAN_STEP_ORDERS == 0) {
+        corpus.release(order - Corpus.SCAN_STEP_ORDERS, order);
+      }
       payment.moveTo(order);
       int payer = payment.payer();
       if (left[payer]-- > 0) {

@@ -34,9 +34,19 @@ final class LoadPhaseRunnerTest {
   private final StringWriter notes = new StringWriter();
 
   private LoadPhaseResult run(FakeTarget target) throws Exception {
+    return run(target, SECONDS);
+  }
+
+  private LoadPhaseResult run(FakeTarget target, long seconds) throws Exception {
     LoadPlan plan =
         new LoadPlan(
-            new LoadSpec.Closed(8), SECONDS, 10, 1, HostileConnectionPlan.NONE, null, null);
+            new LoadSpec.Closed(8),
+            (double) seconds,
+            10,
+            1,
+            HostileConnectionPlan.NONE,
+            null,
+            null);
     ProgressReporter progress =
         new ProgressReporter(new PrintWriter(notes, true), false, System::nanoTime);
     return new LoadPhaseRunner(plan, target, new LoadStatistics(), progress).run().stretch();
@@ -47,6 +57,21 @@ final class LoadPhaseRunnerTest {
     FakeTarget target = new FakeTarget(1_000, 1_200, 1_300);
     assertEquals(1_300 * SECONDS, run(target).payments());
     assertEquals(8_000 + 2 * 42_000, target.signed);
+    assertEquals(1, target.measurements);
+  }
+
+  @Test
+  void longRunGetsLessHeadroom() throws Exception {
+    FakeTarget target = new FakeTarget(1_000, 1_100, 1_300);
+    assertEquals(1_300 * 600, run(target, 600).payments());
+    assertEquals(8_000 + 2 * 62_000 + 1_300 * 540, target.signed);
+    assertEquals(1, target.measurements);
+  }
+
+  @Test
+  void runInCorrectsSlowWarmUpOfALongRun() throws Exception {
+    FakeTarget target = new FakeTarget(1_000, 1_200, 1_600);
+    assertEquals(1_600 * 600, run(target, 600).payments());
     assertEquals(1, target.measurements);
   }
 
