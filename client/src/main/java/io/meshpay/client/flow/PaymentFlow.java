@@ -522,10 +522,19 @@ public final class PaymentFlow implements Flow {
    * that has backed off is resent at once, unless the authority would refuse it too: the flow then
    * acts as if it had. A first attempt may still be in flight, and is left alone.
    *
+   * <p>A request that the authority has refused is resent within the shortest pause, but not at
+   * once, so that a Byzantine authority cannot keep the client busy.
+   *
    * @param firstMissing the payer's next sequence number at the authority
    */
   public List<Effect> onSuccessorWaiting(int authority, long firstMissing, long nowMicros) {
     AuthorityPaymentState peer = peers[authority];
+    // Anti-entropy may have brought the predecessors that this flow is waiting for.
+    boolean isUnblocked = firstMissing == order.sequenceNumber() && peer.delivery.endAwaiting();
+    if (isUnblocked || (peer.pauses > 0 && !peer.isAwaitingResponse)) {
+      sender.restartBackoff(peer, nowMicros);
+      return List.of();
+    }
     boolean hasBackedOff = peer.isAwaitingResponse && peer.attempt > 1;
     if (!hasBackedOff || dueAtMicros(peer) == NEVER) {
       return List.of();

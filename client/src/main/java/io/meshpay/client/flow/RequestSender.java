@@ -131,6 +131,12 @@ final class RequestSender {
             + Backoff.doubled(settings.pauseMicros(), settings.retryMaxMicros(), peer.pauses++);
   }
 
+  /** Makes the next retry due within the shortest pause, and backs off from there again. */
+  void restartBackoff(AuthorityPaymentState peer, long nowMicros) {
+    peer.pauses = 0;
+    peer.sendAtMicros = Math.min(peer.sendAtMicros, nowMicros + settings.pauseMicros());
+  }
+
   /** Resends over TCP. Returns false if TCP was already in use. */
   boolean goOverStream(AuthorityPaymentState peer, long nowMicros) {
     boolean hasSwitched = peer.goOverStream();

@@ -177,8 +177,16 @@ final class VoteRound {
     ErrorCode code = error.code();
     peer.refusal = code;
     peer.refusalDetail = error.detail();
-    peer.lastRefusal = code;
-    peer.sendAtMicros = nowMicros + context.settings().retryMaxMicros();
+    if (code == ErrorCode.SEQUENCE_TOO_HIGH
+        || code == ErrorCode.UNKNOWN_ACCOUNT
+        || code == ErrorCode.INSUFFICIENT_BALANCE) {
+      // A lagging authority may get the missing certificate from another client or from a peer at
+      // any moment, and while another authority is down, the quorum needs its vote.
+      sender.pause(peer, code, nowMicros);
+    } else {
+      peer.lastRefusal = code;
+      peer.sendAtMicros = nowMicros + context.settings().retryMaxMicros();
+    }
     boolean isProbe = WithdrawalProbe.isProbe(context.order());
     long power = 0;
     for (AuthorityPaymentState other : peers) {

@@ -516,9 +516,15 @@ public final class FlowRunner implements CommitteeFlows {
   /**
    * Notifies the predecessors of a payment that is waiting for them, newest first, until one does
    * not start to wait itself. Over UDP or a web node, no reconnection announces that an authority
-   * has returned.
+   * has returned. The payment that the authority needs next is always notified.
    */
   private void notifyPredecessors(PaymentFlow refused, int authority, long firstMissing, long now) {
+    if (refused.awaitsPredecessor(authority) && firstMissing < refused.order().sequenceNumber()) {
+      ActiveFlow needed = payments.get(new OrderKey(refused.order().payer(), firstMissing));
+      if (needed != null && needed.flow instanceof PaymentFlow payment) {
+        step(needed, payment.onSuccessorWaiting(authority, firstMissing, now));
+      }
+    }
     PaymentFlow waiting = refused;
     while (waiting.awaitsPredecessor(authority)) {
       ActiveFlow previous = payments.get(OrderKey.of(waiting, -1));

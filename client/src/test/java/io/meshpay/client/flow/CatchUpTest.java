@@ -17,6 +17,8 @@ import io.meshpay.testing.TestCommittee;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Tests that a payment sends missing certificates to a lagging authority. Another authority is
@@ -40,18 +42,22 @@ final class CatchUpTest {
   }
 
   private FlowHarness run(TransferOrder order) {
+    return start(order).finish();
+  }
+
+  private FlowHarness start(TransferOrder order) {
     List<AuthorityStub> answering = new ArrayList<>();
     authorities.forEach(authority -> answering.add(AuthorityStub.of(authority)));
     answering.set(DEAD, AuthorityStub.SILENT);
-    return run(
+    PaymentFlow flow =
         PaymentFlow.ofOrder(
             committee.committee(),
             AnswerCheck.of(committee.committee()),
             evidence,
             FlowSettings.DEFAULT,
             0,
-            order),
-        answering);
+            order);
+    return new FlowHarness(flow, answering).start();
   }
 
   private static FlowHarness run(PaymentFlow flow, List<AuthorityStub> answering) {
@@ -140,6 +146,31 @@ final class CatchUpTest {
     PaymentOutcome.NoQuorum outcome =
         assertInstanceOf(PaymentOutcome.NoQuorum.class, harness.payment());
     assertEquals(ErrorCode.SEQUENCE_TOO_HIGH, outcome.answers().get(LAGGING).code());
+    assertEquals(8, authorities.get(LAGGING).requests().size(), "the retries back off");
+  }
+
+  /** The payer does not hold the certificate, which reaches the authority by another route. */
+  @ParameterizedTest
+  @EnumSource(names = {"UNKNOWN_ACCOUNT", "INSUFFICIENT_BALANCE", "SEQUENCE_TOO_HIGH"})
+  void retriesAfterOnePauseWhenAuthorityCatchesUpByItself(ErrorCode refusal) {
+    authorities.forEach(authority -> authority.fund(BOB.publicKey(), 100));
+    if (refusal != ErrorCode.UNKNOWN_ACCOUNT) {
+      authorities.forEach(authority -> authority.fund(ALICE.publicKey(), 1));
+    }
+    Certificate missed =
+        committee.certificate(committee.order(BOB, ALICE.publicKey(), 50, 0), 0, 1, 2);
+    executeAtThoseAhead(missed);
+    FlowHarness harness =
+        start(
+            refusal == ErrorCode.SEQUENCE_TOO_HIGH
+                ? committee.order(BOB, CAROL.publicKey(), 30, 1)
+                : committee.order(ALICE, CAROL.publicKey(), 30, 0));
+
+    authorities.get(LAGGING).answer(new ConfirmationRequest(9, missed));
+
+    PaymentOutcome.Confirmed confirmed =
+        assertInstanceOf(PaymentOutcome.Confirmed.class, harness.finish().payment());
+    assertEquals(FlowSettings.DEFAULT.pauseMicros(), confirmed.times().paymentMicros());
   }
 
   @Test

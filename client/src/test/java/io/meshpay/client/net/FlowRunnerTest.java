@@ -28,6 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
@@ -221,6 +222,37 @@ final class FlowRunnerTest {
 
     assertEquals(3, network.authorities().get(3).next(ALICE.publicKey()));
     assertInstanceOf(PaymentOutcome.Confirmed.class, heard.all.getFirst());
+  }
+
+  /**
+   * Authority 3 has missed a payment whose certificate the client does not hold, so it refuses the
+   * following deliveries until anti-entropy has fetched that certificate, and possibly more.
+   */
+  @ParameterizedTest
+  @CsvSource({"1, 1", "2, 1", "2, 2"})
+  void paymentDoesNotWaitForBackoffOfRefusedPredecessors(int refused, int fetched) {
+    ConfirmationRequest missed = confirmation(0);
+    network.authorities().subList(0, 3).forEach(authority -> authority.answer(missed));
+    for (int number = 1; number <= refused; number++) {
+      payAndKeep(number, new ListEvidence());
+      letPass(300);
+    }
+    letPass(8_000); // The oldest delivery has been refused eight times, and is next due after 12 s.
+    for (int number = 0; number < fetched; number++) {
+      network.authorities().get(3).answer(confirmation(number));
+    }
+    network.setUnreachable(2, true);
+
+    RecordingListener heard = payAndKeep(refused + 1, new ListEvidence());
+    letPass(1_000);
+
+    assertEquals(refused + 2, network.authorities().get(3).next(ALICE.publicKey()));
+    assertInstanceOf(PaymentOutcome.Confirmed.class, heard.all.getFirst());
+  }
+
+  private ConfirmationRequest confirmation(int number) {
+    return new ConfirmationRequest(
+        9, committee.certificate(committee.order(ALICE, BOB.publicKey(), 1, number), 0, 1, 2));
   }
 
   /** With 20 missed payments, the deliveries of the oldest have already ended. */
