@@ -79,7 +79,7 @@ public final class AuthorityLink {
   }
 
   private static final Logger LOG = LoggerFactory.getLogger(AuthorityLink.class);
-  private static final long RECONNECT_MILLIS_MIN = 50;
+  static final long RECONNECT_MILLIS_MIN = 50;
   private static final long RECONNECT_MILLIS_MAX = 2_000;
 
   /** How long to try only UDP before falling back to TCP; a firewall may block datagrams. */
@@ -97,6 +97,7 @@ public final class AuthorityLink {
   private final RandomGenerator jitter;
 
   private Events events;
+  private Runnable lossListener = () -> {};
   private @Nullable CloseableLink stream;
   private @Nullable CloseableLink datagrams;
   private boolean isConnecting;
@@ -108,6 +109,9 @@ public final class AuthorityLink {
 
   /** The timer of the next connection attempt. */
   private long timer = NO_TIMER;
+
+  /** Whether the last backoff was waited for in full. */
+  private boolean mayShortenBackoff;
 
   /**
    * Creates a link.
@@ -207,6 +211,22 @@ public final class AuthorityLink {
     }
   }
 
+  /** Sets the listener for a connection that is lost while the link is in use. */
+  void onLoss(Runnable listener) {
+    lossListener = listener;
+  }
+
+  /**
+   * Replaces the remaining backoff with the shortest one. At most every second backoff is
+   * shortened, so a caller can do no more than double the rate of connection attempts.
+   */
+  void shortenBackoff() {
+    if (mayShortenBackoff && timer != NO_TIMER && context.owner().cancelTimer(timer)) {
+      mayShortenBackoff = false;
+      reconnectWithin(RECONNECT_MILLIS_MIN, this::connectAgain);
+    }
+  }
+
   /** Stops making new connections. */
   public void stop() {
     isClosed = true;
@@ -266,11 +286,19 @@ public final class AuthorityLink {
   }
 
   private void reconnectLater() {
-    long longest = Backoff.doubled(RECONNECT_MILLIS_MIN, RECONNECT_MILLIS_MAX, attempts++);
+    reconnectWithin(
+        Backoff.doubled(RECONNECT_MILLIS_MIN, RECONNECT_MILLIS_MAX, attempts++),
+        () -> {
+          mayShortenBackoff = true;
+          connectAgain();
+        });
+  }
+
+  private void reconnectWithin(long millisMax, Runnable attempt) {
     // Jitter prevents clients that lost an authority together from all reconnecting at once.
-    long millis = jitter.nextLong(longest / 2, longest + 1);
+    long millis = jitter.nextLong(millisMax / 2, millisMax + 1);
     isConnecting = true;
-    timer = context.owner().setTimer(millis, _ -> context.runOnContext(_ -> connectAgain()));
+    timer = context.owner().setTimer(millis, _ -> context.runOnContext(_ -> attempt.run()));
   }
 
   private void connectAgain() {
@@ -365,6 +393,7 @@ public final class AuthorityLink {
         stream = null;
         events.onDisconnected(authority);
         if (!isClosed) {
+          lossListener.run();
           reconnectLater();
         }
       }

@@ -101,9 +101,18 @@ public final class CommitteeLinks {
               context,
               events);
       links.set(node, link);
+      link.onLoss(this::shortenBackoffs);
       link.open();
     }
     return link;
+  }
+
+  /**
+   * When one node fails, a quorum may need another that has just returned, as in a rolling restart.
+   * Payments would otherwise wait for the rest of its link's backoff.
+   */
+  private void shortenBackoffs() {
+    links.stream().filter(Objects::nonNull).forEach(AuthorityLink::shortenBackoff);
   }
 
   private @Nullable Endpoint endpoint(int node) {

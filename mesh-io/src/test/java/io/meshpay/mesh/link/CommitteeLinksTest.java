@@ -19,10 +19,12 @@ import io.vertx.core.Vertx;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Objects;
-import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
 import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -35,15 +37,40 @@ final class CommitteeLinksTest implements LinkConnector {
   private final Context context = vertx.getOrCreateContext();
   private final List<FakeLink> opened = new CopyOnWriteArrayList<>();
   private final List<Integer> senders = new CopyOnWriteArrayList<>();
+  private final AtomicInteger refusals = new AtomicInteger();
+  private volatile int downNode = -1;
   private final CommitteeLinks pool =
       new CommitteeLinks(
           COMMITTEE.committee(),
           MeshDiscovery.of(MeshSecurity.of(COMMITTEE.committee(), null), null),
           false,
           _ -> this,
-          new SplittableRandom(1),
+          new EndlessBackoff(),
           context,
-          (node, _, _, _) -> senders.add(node));
+          new AuthorityLink.Events() {
+            @Override
+            public void onFrame(int node, DirectBuffer buffer, int offset, int length) {
+              senders.add(node);
+            }
+
+            @Override
+            public void onUnreachable(int node) {
+              refusals.incrementAndGet();
+            }
+          });
+
+  /** Makes every backoff but the shortest outlast the test. */
+  private static final class EndlessBackoff implements RandomGenerator {
+    @Override
+    public long nextLong(long origin, long bound) {
+      return origin < AuthorityLink.RECONNECT_MILLIS_MIN ? 1 : TimeUnit.DAYS.toMillis(1);
+    }
+
+    @Override
+    public long nextLong() {
+      throw new AssertionError("the jitter is bounded");
+    }
+  }
 
   private static final class FakeLink implements CloseableLink {
     final int port;
@@ -87,6 +114,9 @@ final class CommitteeLinksTest implements LinkConnector {
   @Override
   public Future<CloseableLink> connectTcp(
       int node, InetSocketAddress address, FrameReceiver receiver) {
+    if (node == downNode) {
+      return Future.failedFuture("connection refused");
+    }
     FakeLink link = new FakeLink(address.getPort(), receiver);
     opened.add(link);
     return Future.succeededFuture(link);
@@ -152,6 +182,43 @@ final class CommitteeLinksTest implements LinkConnector {
     assertEquals(List.of(), staying.calls);
     assertEquals(List.of("close"), moving.calls);
     run(() -> assertNull(pool.link(2)));
+  }
+
+  /** Takes a node down, and waits until its link is in a long backoff. */
+  private void backOffFrom(int node) {
+    downNode = node;
+    run(() -> pool.open(node));
+    Await.until(() -> refusals.get() == 2);
+  }
+
+  /** Drops a connection, and waits until it has been replaced. */
+  private void interrupt(int node) {
+    int port = COMMITTEE.committee().members().get(node).endpoint().port();
+    FakeLink link = opened.stream().filter(each -> each.port == port).toList().getLast();
+    run(() -> link.receiver.onClosed(link));
+    connect(node);
+  }
+
+  /** A rolling restart: the next quorum needs the authority that was restarted before. */
+  @Test
+  void losingAConnectionShortensTheBackoffOfOtherLinks() {
+    connect(0);
+    backOffFrom(1);
+    downNode = -1;
+    interrupt(0);
+    Await.until(() -> opened.stream().anyMatch(link -> link.port == 7002));
+  }
+
+  @Test
+  void aFlappingConnectionShortensEachBackoffOnlyOnce() {
+    connect(0);
+    backOffFrom(1);
+    interrupt(0);
+    Await.until(() -> refusals.get() == 3);
+    for (int i = 0; i < 10; i++) {
+      interrupt(0);
+    }
+    assertEquals(3, refusals.get());
   }
 
   @Test
