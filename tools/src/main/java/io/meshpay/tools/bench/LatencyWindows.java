@@ -2,57 +2,95 @@ package io.meshpay.tools.bench;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /**
- * Records p99 payment latency in short time windows, to measure how long a fault degrades it.
- * Written by a single thread.
+ * Records payment latency in short time windows, and the pauses in which no payment completes, for
+ * one period that starts with a fault or, as a control, without one. Written by a single thread.
  */
 final class LatencyWindows {
-  /** Latency counts as degraded from this multiple of the baseline. */
-  private static final int DEGRADATION_FACTOR = 2;
+  private static final long WINDOW_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+
+  /** Latency has recovered once it stays within the limit for this long. */
+  private static final long STEADY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /**
-   * One time window.
+   * One time window. Its times count from the start of the period.
    *
-   * @param endNanos the end time, on the caller's clock
-   * @param p99Micros the p99 latency of the payments that completed in the window
+   * @param latencyMicros the p99 latency of the payments that completed in the window, or the
+   *     longest pause if that is higher: a window in which nothing completes is not a fast one
    */
-  private record Window(long endNanos, long p99Micros) {}
+  private record Window(long startNanos, long endNanos, long latencyMicros) {}
 
   private final List<Window> windows = new ArrayList<>();
+  private final long originNanos;
+  private long completed;
+  private long progressNanos;
+  private long windowPauseNanos;
+  private long longestPauseNanos;
 
-  void add(long endNanos, long p99Micros) {
-    windows.add(new Window(endNanos, p99Micros));
-  }
-
-  /** Returns the highest p99 of the windows that ended by the given time. */
-  long baselineMicros(long untilNanos) {
-    return windows.stream()
-        .filter(window -> window.endNanos - untilNanos <= 0)
-        .mapToLong(Window::p99Micros)
-        .max()
-        .orElse(0);
-  }
-
-  /** Returns the highest p99 of the windows that ended after the given time. */
-  long worstMicros(long sinceNanos) {
-    return windows.stream()
-        .filter(window -> window.endNanos - sinceNanos > 0)
-        .mapToLong(Window::p99Micros)
-        .max()
-        .orElse(0);
+  /** Starts a period. The arguments are those of {@link #sample}. */
+  LatencyWindows(long nowNanos, long completed) {
+    originNanos = nowNanos;
+    this.completed = completed;
   }
 
   /**
-   * Returns the time from the fault to the end of the last window whose p99 was at least twice the
-   * baseline.
+   * Records a sample. The sampling interval is the resolution of the pauses.
+   *
+   * @param completedNow the number of payments completed so far
+   * @param p99Micros returns the p99 latency since its last call; called at the end of a window
    */
-  long degradedNanos(long faultNanos) {
-    long limit = DEGRADATION_FACTOR * baselineMicros(faultNanos);
+  void sample(long nowNanos, long completedNow, long inFlight, LongSupplier p99Micros) {
+    long elapsed = nowNanos - originNanos;
+    windowPauseNanos = Math.max(windowPauseNanos, elapsed - progressNanos);
+    longestPauseNanos = Math.max(longestPauseNanos, windowPauseNanos);
+    if (completedNow > completed || inFlight == 0) {
+      completed = completedNow;
+      progressNanos = elapsed;
+    }
+    if (elapsed - observedNanos() >= WINDOW_NANOS) {
+      long latency = Math.max(p99Micros.getAsLong(), windowPauseNanos / 1000);
+      windows.add(new Window(observedNanos(), elapsed, latency));
+      windowPauseNanos = 0;
+    }
+  }
+
+  /** Returns the total length of the finished windows. */
+  private long observedNanos() {
+    return windows.isEmpty() ? 0 : windows.getLast().endNanos;
+  }
+
+  /** Returns the longest time in which payments were in flight and none completed. */
+  long longestPauseNanos() {
+    return longestPauseNanos;
+  }
+
+  /** Returns the highest latency of a window. */
+  long worstMicros() {
+    return windows.stream().mapToLong(Window::latencyMicros).max().orElse(0);
+  }
+
+  /**
+   * Returns the time until latency first stays within the limit for a second, or else until the end
+   * of the last slow window. A later slow window counts only in {@link #degradedNanos}.
+   */
+  long recoveryNanos(long limitMicros) {
+    long recovered = 0;
+    for (Window window : windows) {
+      if (window.latencyMicros > limitMicros && window.startNanos - recovered < STEADY_NANOS) {
+        recovered = window.endNanos;
+      }
+    }
+    return recovered;
+  }
+
+  /** Returns the total length of the windows whose latency exceeds the limit. */
+  long degradedNanos(long limitMicros) {
     return windows.stream()
-        .filter(window -> window.endNanos - faultNanos > 0 && window.p99Micros >= limit)
-        .mapToLong(window -> window.endNanos - faultNanos)
-        .max()
-        .orElse(0);
+        .filter(window -> window.latencyMicros > limitMicros)
+        .mapToLong(window -> window.endNanos - window.startNanos)
+        .sum();
   }
 }

@@ -7,7 +7,10 @@ import io.meshpay.command.CommandFailure;
 import io.meshpay.command.Output;
 import io.meshpay.command.ProgressReporter;
 import io.meshpay.command.file.TemporaryDirectory;
+import io.meshpay.load.engine.LoadAggregator;
 import io.meshpay.load.engine.LoadModel;
+import io.meshpay.load.engine.LoadPhaseResult;
+import io.meshpay.load.engine.LoadSampleListener;
 import io.meshpay.load.flow.PaymentFlowLoad;
 import io.meshpay.load.machine.MachineInfo;
 import io.meshpay.protocol.error.ExitCode;
@@ -19,8 +22,8 @@ import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
 import picocli.CommandLine.Command;
@@ -35,8 +38,9 @@ import picocli.CommandLine.Option;
     description = {
       "Kill one of four authorities under load and measure how long latency is"
           + " degraded; then restart it and measure how long it takes to catch up.",
-      "Latency counts as degraded while the p99 of a 0.2-second window is at least"
-          + " twice the p99 before the kill."
+      "A control period without a kill precedes each kill, and the report shows both. Latency"
+          + " counts as degraded while the p99 of a 0.2-second window exceeds twice the"
+          + " highest p99 of the median control period."
     })
 final class RecoveryBenchCommand extends BaseCommand {
   private static final int AUTHORITIES = 4;
@@ -48,10 +52,20 @@ final class RecoveryBenchCommand extends BaseCommand {
   /** Time for the JIT of the restarted authority to warm up. */
   private static final long SETTLE_NANOS = TimeUnit.SECONDS.toNanos(6);
 
-  private static final long BEFORE_NANOS = TimeUnit.SECONDS.toNanos(3);
-  private static final long AFTER_NANOS = TimeUnit.SECONDS.toNanos(4);
-  private static final long ROUND_NANOS = SETTLE_NANOS + BEFORE_NANOS + AFTER_NANOS;
-  private static final long WINDOW_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+  /**
+   * The settling time grows by a second in each of this many rounds. At a fixed time after a
+   * restart, kills would always hit or always miss an authority's periodic work.
+   */
+  private static final int STAGGERED_ROUNDS = 7;
+
+  /** The length of a control period, and of the period after a kill. */
+  private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(4);
+
+  private static final long SAMPLE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
+  /** Latency counts as degraded above this multiple of the median control's highest p99. */
+  private static final int DEGRADATION_FACTOR = 2;
+
   private static final long RECOVERY_TIMEOUT_MILLIS = 120_000;
   private static final long POLL_MILLIS = 100;
   private static final double P99 = 99;
@@ -61,17 +75,15 @@ final class RecoveryBenchCommand extends BaseCommand {
       Duration.of(FlowSettings.DEFAULT.deadlineMicros(), ChronoUnit.MICROS);
 
   /**
-   * One kill and restart.
+   * One control period, kill and restart.
    *
-   * @param degradedSeconds how long latency was degraded
-   * @param worstMillis the highest p99 after the kill
    * @param missed the payments made while the authority was down
    * @param startSeconds the time from process start until ready
    * @param fetchSeconds the time from ready until in sync with its peers
    */
   private record Round(
-      double degradedSeconds,
-      double worstMillis,
+      LatencyWindows control,
+      LatencyWindows kill,
       long missed,
       double startSeconds,
       double fetchSeconds) {
@@ -81,6 +93,41 @@ final class RecoveryBenchCommand extends BaseCommand {
 
     double fetchMillisPerPayment() {
       return 1e3 * fetchSeconds / Math.max(1, missed);
+    }
+  }
+
+  /** Follows the load of one round: settling, the control period, and the kill with its period. */
+  private static final class RoundSampler implements LoadSampleListener {
+    private final Runnable kill;
+    private final List<LatencyWindows> periods = new ArrayList<>();
+    private long nextPeriodNanos;
+    private long doneAtKill;
+
+    RoundSampler(long settleNanos, Runnable kill) {
+      nextPeriodNanos = System.nanoTime() + settleNanos;
+      this.kill = kill;
+    }
+
+    @Override
+    public void onSample(LoadAggregator reading, long inFlight) {
+      long now = System.nanoTime();
+      if (!periods.isEmpty()) {
+        periods.getLast().sample(now, reading.done(), inFlight, () -> p99Micros(reading));
+      }
+      if (periods.size() < 2 && now - nextPeriodNanos >= 0) {
+        nextPeriodNanos += PERIOD_NANOS;
+        reading.sample(); // Discards the latencies from before the period.
+        periods.add(new LatencyWindows(now, reading.done()));
+        if (periods.size() == 2) {
+          doneAtKill = reading.done();
+          kill.run();
+        }
+      }
+    }
+
+    private static long p99Micros(LoadAggregator reading) {
+      reading.sample();
+      return reading.interval(0).getValueAtPercentile(P99);
     }
   }
 
@@ -122,7 +169,7 @@ final class RecoveryBenchCommand extends BaseCommand {
       var _ = payers.run(model(), WARMUP_NANOS, (_, _) -> {});
       List<Round> done = new ArrayList<>();
       for (int round = 0; round < rounds; round++) {
-        done.add(round(committee, payers, round % AUTHORITIES));
+        done.add(round(committee, payers, round));
         progress.update("killing authorities", done.size(), rounds);
       }
       progress.clear();
@@ -152,32 +199,20 @@ final class RecoveryBenchCommand extends BaseCommand {
     return LoadSpec.Rate.ofRamp(rate).model();
   }
 
-  private Round round(LocalCommittee committee, PaymentFlowLoad payers, int victim)
+  private Round round(LocalCommittee committee, PaymentFlowLoad payers, int round)
       throws IOException, CommandFailure, InterruptedException {
-    payers.prepare((long) (rate * (ROUND_NANOS / 1e9)));
+    int victim = round % AUTHORITIES;
+    long settleNanos = SETTLE_NANOS + TimeUnit.SECONDS.toNanos(round % STAGGERED_ROUNDS);
+    long loadNanos = settleNanos + 2 * PERIOD_NANOS;
+    payers.prepare((long) (rate * (loadNanos / 1e9)));
     AuthorityProcess killed = committee.cluster().authorities().get(victim);
-    LatencyWindows windows = new LatencyWindows();
-    long[] killedNanos = {0};
-    long[] missed = {0};
-    long killAtNanos = System.nanoTime() + SETTLE_NANOS + BEFORE_NANOS;
-    var _ =
-        payers.run(
-            model(),
-            ROUND_NANOS,
-            WINDOW_NANOS,
-            (reading, _) -> {
-              reading.sample();
-              long now = System.nanoTime();
-              if (now - (killAtNanos - BEFORE_NANOS) >= 0) {
-                windows.add(now, reading.interval(0).getValueAtPercentile(P99));
-              }
-              if (killedNanos[0] != 0) {
-                missed[0] += reading.interval(0).getTotalCount();
-              } else if (now - killAtNanos >= 0) {
-                killedNanos[0] = now;
-                killed.handle().destroyForcibly();
-              }
-            });
+    RoundSampler sampler = new RoundSampler(settleNanos, () -> killed.handle().destroyForcibly());
+    LoadPhaseResult result = payers.run(model(), loadNanos, SAMPLE_NANOS, sampler);
+    if (sampler.periods.size() < 2) {
+      throw CommandFailure.failed(
+          "the load ended before the kill, with %,d failed payments; try a lower --rate"
+              .formatted(payers.failed()));
+    }
     killed.kill(); // Waits for the exit; the process was killed above.
     long startedNanos = System.nanoTime();
     AuthorityProcess restarted = committee.cluster().restart(killed);
@@ -186,9 +221,9 @@ final class RecoveryBenchCommand extends BaseCommand {
     AuthorityProcess other = committee.cluster().authorities().get((victim + 1) % AUTHORITIES);
     await(committee, restarted.name() + " has not caught up", () -> areInSync(restarted, other));
     return new Round(
-        windows.degradedNanos(killedNanos[0]) / 1e9,
-        windows.worstMicros(killedNanos[0]) / 1e3,
-        missed[0],
+        sampler.periods.getFirst(),
+        sampler.periods.getLast(),
+        result.reading().done() - sampler.doneAtKill,
         (readyNanos - startedNanos) / 1e9,
         (System.nanoTime() - readyNanos) / 1e9);
   }
@@ -219,25 +254,44 @@ final class RecoveryBenchCommand extends BaseCommand {
     MachineInfo machine = MachineInfo.current();
     out.printf("%s, %d cores, %s%n", machine.cpu(), machine.cores(), machine.java());
     out.printf("%d kills at %,d payments/s; %,d payments failed%n%n", done.size(), rate, failed);
-    out.printf("%-44s %8s %8s%n", "", "median", "most");
-    line(out, "latency degraded after the kill, s", done, Round::degradedSeconds);
-    line(out, "highest p99 after the kill, ms", done, Round::worstMillis);
+    long limit = (long) (DEGRADATION_FACTOR * median(done, round -> round.control().worstMicros()));
+    out.printf("%-44s %17s %17s%n", "", "kill", "control");
+    out.printf("%-44s %8s %8s %8s %8s%n", "", "median", "most", "median", "most");
+    compare(out, "longest pause in payments, s", done, each -> each.longestPauseNanos() / 1e9);
+    compare(out, "until latency has recovered, s", done, each -> each.recoveryNanos(limit) / 1e9);
+    compare(out, "latency degraded in total, s", done, each -> each.degradedNanos(limit) / 1e9);
+    compare(out, "highest p99, ms", done, each -> each.worstMicros() / 1e3);
     line(out, "restart until in sync, s", done, Round::returnSeconds);
     line(out, "  startup, s", done, Round::startSeconds);
     line(out, "  catch-up, s", done, Round::fetchSeconds);
     line(out, "  catch-up per missed payment, ms", done, Round::fetchMillisPerPayment);
     line(out, "payments missed", done, Round::missed);
+    out.printf(
+        "%nLatency is degraded above a p99 of %.0f ms, and has recovered after 1 s below that.%n",
+        limit / 1e3);
+  }
+
+  private static void compare(
+      PrintWriter out, String what, List<Round> done, ToDoubleFunction<LatencyWindows> value) {
+    out.printf(
+        "%-44s %s %s%n",
+        what,
+        columns(done, round -> value.applyAsDouble(round.kill())),
+        columns(done, round -> value.applyAsDouble(round.control())));
   }
 
   private static void line(
       PrintWriter out, String what, List<Round> done, ToDoubleFunction<Round> value) {
+    out.printf("%-44s %s%n", what, columns(done, value));
+  }
+
+  private static String columns(List<Round> done, ToDoubleFunction<Round> value) {
+    double most = done.stream().mapToDouble(value).max().orElse(0);
+    return String.format(Locale.ROOT, "%8.2f %8.2f", median(done, value), most);
+  }
+
+  private static double median(List<Round> done, ToDoubleFunction<Round> value) {
     double[] sorted = done.stream().mapToDouble(value).sorted().toArray();
-    double median =
-        Arrays.stream(sorted)
-            .skip((sorted.length - 1) / 2)
-            .limit(2 - sorted.length % 2)
-            .average()
-            .orElse(0);
-    out.printf("%-44s %8.2f %8.2f%n", what, median, sorted[sorted.length - 1]);
+    return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
   }
 }
