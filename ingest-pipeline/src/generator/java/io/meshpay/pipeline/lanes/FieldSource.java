@@ -131,18 +131,19 @@ final class FieldSource {
   /**
    * Emits schoolbook multiplication row by row, in a loop that the JIT compiler does not unroll.
    * Unrolled, it would compute all product halves first and run out of registers. Each row stores
-   * the sum of one column and shifts the others down by one.
+   * the sum of one column and shifts the others down by one. It also loads the right factor again,
+   * which is faster than the register spills and moves that keeping it causes.
    */
   private void multiplyLanes() {
     text.kernel("multiply", "product", "left", "right", "columns");
     magic();
-    text.loads("b", "right");
     for (int k = 0; k < LIMBS; k++) {
-      text.line("LongVector s%d = LongVector.zero(LONGS);", k);
+      text.line("LongVector s%1$d = LongVector.broadcast(LONGS, -PRODUCT_OFFSETS_%1$d);", k);
     }
     text.line("for (int row = 0; row < ELEMENT_BYTES; row += LIMB_BYTES) {");
     text.load("a", "(leftAt + row) & ADDRESSES", 0);
     for (int j = 0; j < LIMBS; j++) {
+      text.load("b" + j, "rightAt", j * FieldText.LIMB_BYTES);
       halves("a", "b" + j, "p" + j);
     }
     text.line("DoubleVector column = s0.add(p0l.viewAsIntegralLanes()).viewAsFloatingLanes();");
@@ -158,7 +159,7 @@ final class FieldSource {
       text.line("LongVector c%d = d%d.viewAsIntegralLanes();", k, k);
       text.line("LongVector c%d = s%d;", k + LIMBS, k);
     }
-    reduce("product", "PRODUCT_OFFSETS");
+    reduce("product");
   }
 
   private void squareLanes() {
@@ -179,7 +180,8 @@ final class FieldSource {
       }
     }
     // A doubled product counts once among the columns' offsets.
-    reduce("square", "SQUARE_OFFSETS");
+    eachLimb("c%1$d = c%1$d.sub(SQUARE_OFFSETS_%1$d);");
+    reduce("square");
   }
 
   private void magic() {
@@ -203,24 +205,32 @@ final class FieldSource {
     }
   }
 
-  /** Emits the reduction of the ten columns c0 to c9 to the limbs of the result. */
-  private void reduce(String result, String offsets) {
+  /**
+   * Emits the reduction of the ten columns c0 to c9, less their offsets, to the limbs of the
+   * result.
+   */
+  private void reduce(String result) {
+    text.load("maskBits", "CONSTANTS", 2 * FieldText.LIMB_BYTES);
+    text.load("otherBits", "CONSTANTS", 3 * FieldText.LIMB_BYTES);
+    text.load("integer", "CONSTANTS", 4 * FieldText.LIMB_BYTES);
+    text.line("LongVector mask = maskBits.viewAsIntegralLanes();");
+    text.line("LongVector bits = otherBits.viewAsIntegralLanes();");
     for (int k = 0; k < LIMBS; k++) {
       times19("w" + k, "c" + (k + LIMBS));
-      text.line("LongVector t%d = c%d.add(w%d).sub(%s_%d);", k, k, k, offsets, k);
+      text.line("LongVector t%1$d = c%1$d.add(w%1$d);", k);
     }
     for (int k = 0; k < LIMBS; k++) {
       text.line("LongVector q%d = t%d.lanewise(VectorOperators.LSHR, LIMB_BITS);", k, k);
     }
     for (int k = 0; k < LIMBS; k++) {
-      String bits = k == 0 ? "FIRST_BITS" : "OTHER_BITS";
-      text.line("LongVector m%d = t%d.and(LIMB_MASK).add(%s);", k, k, bits);
+      String bits = k == 0 ? "FIRST_BITS" : "bits";
+      text.line("LongVector m%d = t%d.and(mask).add(%s);", k, k, bits);
     }
     times19("q", "q4");
     for (int k = 0; k < LIMBS; k++) {
       String carry = k == 0 ? "q" : "q" + (k - 1);
       text.line("DoubleVector r%d = m%d.add(%s).viewAsFloatingLanes();", k, k, carry);
-      text.store("r%d.sub(INTEGER)".formatted(k), result + "At", k * FieldText.LIMB_BYTES);
+      text.store("r%d.sub(integer)".formatted(k), result + "At", k * FieldText.LIMB_BYTES);
     }
     text.endKernel();
   }

@@ -6,6 +6,8 @@ package io.meshpay.pipeline.lanes;
  */
 final class RowSource {
   private static final int LIMBS = FieldText.LIMBS;
+  private static final int LIMB_BITS = 51;
+  private static final int NUMBER_WORDS = 4;
 
   private final FieldText text;
   private final int lanes;
@@ -34,6 +36,7 @@ final class RowSource {
   void kernels() {
     loadSummandLanes();
     storeSquare();
+    unpackLanes();
   }
 
   private int upperLanes(int distance) {
@@ -51,7 +54,7 @@ final class RowSource {
           @Override
           void loadSummand(int to, Tables tables, long[] rows, int negated) {
             long summand = absolute(to, Points.AFFINE_ELEMENTS);
-            checkRows(tables, rows);
+            checkRows(tables, rows, Tables.ROW_BYTES);
             for (int lane = 0; lane < LANES; lane += SPECIES.length()) {
               long part = summand + (long) lane * Double.BYTES;
               loadSummandLanes(part, tables.memory().address(), rows, lane, negated >>> lane);
@@ -61,9 +64,20 @@ final class RowSource {
           }
 
           @Override
+          void unpack(int to, Tables tables, long[] rows) {
+            long first = absolute(to, 2);
+            checkRows(tables, rows, TableRows.PACKED_ROW_BYTES);
+            for (int lane = 0; lane < LANES; lane += SPECIES.length()) {
+              unpackLanes(first + (long) lane * Double.BYTES, tables.memory().address(), rows, lane);
+            }
+            Reference.reachabilityFence(this);
+            Reference.reachabilityFence(tables);
+          }
+
+          @Override
           void storeSummand(int from, Tables tables, long[] rows) {
             long first = absolute(from, Points.AFFINE_ELEMENTS + 1);
-            checkRows(tables, rows);
+            checkRows(tables, rows, Tables.ROW_BYTES);
             for (int lane = 0; lane < LANES; lane += SPECIES.length()) {
               for (int limb = 0; limb < Points.AFFINE_ELEMENTS * LIMBS; limb += SPECIES.length()) {
                 int square = limb * LIMB_BYTES + lane * Double.BYTES;
@@ -129,6 +143,40 @@ final class RowSource {
     transpose(0, lanes);
     for (int i = 0; i < lanes; i++) {
       text.store(String.valueOf(transposed()) + i, "row" + i, 0);
+    }
+    text.append("  }\n");
+  }
+
+  /** Emits the kernel that cuts the two numbers of each lane's packed row into limbs. */
+  private void unpackLanes() {
+    text.append(
+        """
+
+          private static void unpackLanes(long to, long tables, long[] rows, int lane) {
+            long toAt = to & ADDRESSES;
+        """);
+    addressesOfRows();
+    for (int word = 0; word < 2 * NUMBER_WORDS; word += lanes) {
+      for (int i = 0; i < lanes; i++) {
+        text.load("a" + (word + i), "row" + i, word * Long.BYTES);
+      }
+      transpose(word, 2 * NUMBER_WORDS);
+    }
+    for (int word = 0; word < 2 * NUMBER_WORDS; word++) {
+      text.line("LongVector w%d = %s%d.viewAsIntegralLanes();", word, transposed(), word);
+    }
+    for (int k = 0; k < 2 * LIMBS; k++) {
+      int bit = k % LIMBS * LIMB_BITS;
+      int word = k / LIMBS * NUMBER_WORDS + bit / Long.SIZE;
+      int shift = bit % Long.SIZE;
+      text.line("LongVector n%d = w%d.lanewise(VectorOperators.LSHR, %d);", k, word, shift);
+      if (shift + LIMB_BITS > Long.SIZE) {
+        text.line(
+            "n%1$d = n%1$d.or(w%2$d.lanewise(VectorOperators.LSHL, %3$d));",
+            k, word + 1, Long.SIZE - shift);
+      }
+      text.line("n%1$d = n%1$d.and(LIMB_MASK).add(INTEGER_BITS);", k);
+      text.store("n" + k + ".viewAsFloatingLanes().sub(INTEGER)", "toAt", k * FieldText.LIMB_BYTES);
     }
     text.append("  }\n");
   }

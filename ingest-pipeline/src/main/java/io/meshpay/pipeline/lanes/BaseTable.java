@@ -6,15 +6,18 @@ import java.util.Arrays;
 /**
  * Precomputed multiples of the Ed25519 base point B (RFC 8032, section 5.1), which speed up
  * signature verification. They form a comb table (see {@link CombBuilder}) in which one lookup
- * covers two columns of scalar digits: the tooth with index 5 c + j is the point 2^(52 j + c) B,
- * for column c and scalar part j. Covering three columns would slow startup considerably and take 2
- * MiB of CPU cache. The neutral point is stored after the last row.
+ * covers three columns of scalar digits: the tooth with index 5 c + j is the point 2^(51 j + c) B,
+ * for column c and scalar part j. It takes 2 MiB; four columns would take 64 MiB and save only four
+ * more additions. The neutral point is stored after the last row.
  */
 final class BaseTable {
-  /** The number of columns of a scalar; must be even. */
-  static final int COLUMNS = 52;
+  /** The number of columns of a scalar, a multiple of {@link #ROW_COLUMNS}. */
+  static final int COLUMNS = KeyTableBuilder.COLUMNS;
 
-  private static final int TEETH = 2 * SignedDigits.PARTS;
+  /** The number of columns that one row covers. */
+  static final int ROW_COLUMNS = 3;
+
+  static final int TEETH = ROW_COLUMNS * SignedDigits.PARTS;
 
   /** The row of the neutral point. */
   static final int NEUTRAL_ROW = CombBuilder.rows(TEETH);
@@ -82,7 +85,7 @@ final class BaseTable {
     field.copy(part.tooth(SHARED_TEETH), neutral, Points.POINT_ELEMENTS);
     for (int exponent = 0; exponent < SignedDigits.PARTS * COLUMNS; exponent++) {
       int column = exponent % COLUMNS;
-      if (column < 2) {
+      if (column < ROW_COLUMNS) {
         placeTooth(column * SignedDigits.PARTS + exponent / COLUMNS);
       }
       points.doublePoint(power, power, true);

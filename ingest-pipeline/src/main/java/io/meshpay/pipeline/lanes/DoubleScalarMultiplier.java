@@ -9,7 +9,7 @@ package io.meshpay.pipeline.lanes;
  * parts. A column consists of one digit from each part. The signs in a column select a row of the
  * comb table and determine whether that row is added or subtracted. The running sum is doubled
  * between columns. This takes 50 doublings instead of 252, and 51 additions for k. All signatures
- * share the table for S, so that table can be larger: each of its rows covers two columns.
+ * share the table for S, so that table can be larger: each of its rows covers three columns.
  */
 final class DoubleScalarMultiplier {
   /** The number of field elements that this class allocates. */
@@ -18,7 +18,9 @@ final class DoubleScalarMultiplier {
   /** The index of the last tooth of each comb. */
   private static final int KEY_LAST = SignedDigits.PARTS - 1;
 
-  private static final int BASE_LAST = 2 * SignedDigits.PARTS - 1;
+  private static final int BASE_LAST = BaseTable.TEETH - 1;
+
+  private static final int BASE_ADDITIONS = BaseTable.COLUMNS / BaseTable.ROW_COLUMNS;
 
   private static final int LANES = LaneField.LANES;
 
@@ -27,7 +29,16 @@ final class DoubleScalarMultiplier {
   private final Tables tables;
   private final long baseTable;
   private final int summand;
-  private final long[] rows = new long[LANES];
+  private final long[] keyRows = new long[LANES];
+
+  /** The rows of each addition for S, and the lanes in which they are negated. */
+  private final long[][] baseRows = new long[BASE_ADDITIONS][LANES];
+
+  private final int[] negatedBaseRows = new int[BASE_ADDITIONS];
+
+  /** Keeps the JIT compiler from eliminating the prefetch reads. */
+  @SuppressWarnings("UnusedVariable")
+  private long prefetchSink;
 
   DoubleScalarMultiplier(LaneField field, Points points, Tables tables, long baseTable) {
     this.field = field;
@@ -46,35 +57,52 @@ final class DoubleScalarMultiplier {
    * @param keyTables the address of each lane's table of −A, with full rows
    */
   void compute(int result, SignedDigits keyScalars, SignedDigits baseScalars, long[] keyTables) {
+    selectBaseRows(baseScalars);
     points.setNeutral(result);
     for (int column = KeyTableBuilder.COLUMNS - 1; column >= 0; column--) {
       if (column < KeyTableBuilder.COLUMNS - 1) {
         points.doublePoint(result, result, true);
       }
-      addKeyRows(result, keyScalars, keyTables, column);
-      if (column % 2 == 0) {
-        addBaseRows(result, baseScalars, column);
+      boolean hasBaseRows = column % BaseTable.ROW_COLUMNS == 0;
+      add(result, keyRows, selectKeyRows(keyScalars, keyTables, column), hasBaseRows);
+      if (hasBaseRows) {
+        int addition = column / BaseTable.ROW_COLUMNS;
+        add(result, baseRows[addition], negatedBaseRows[addition], column == 0);
       }
     }
     subtractOneMore(result, keyScalars.evenLanes(), keyTables);
   }
 
-  private void addKeyRows(int result, SignedDigits scalars, long[] keyTables, int column) {
+  /** Returns a bit mask of the lanes whose row must be negated. */
+  private int selectKeyRows(SignedDigits scalars, long[] keyTables, int column) {
     int negated = 0;
     for (int lane = 0; lane < LANES; lane++) {
-      negated |= selectRow(lane, keyTables[lane], scalars.column(lane, column), KEY_LAST);
+      negated |= selectRow(keyRows, lane, keyTables[lane], scalars.column(lane, column), KEY_LAST);
     }
-    add(result, negated, column % 2 == 0);
+    return negated;
   }
 
-  private void addBaseRows(int result, SignedDigits scalars, int column) {
-    int negated = 0;
-    for (int lane = 0; lane < LANES; lane++) {
-      int signs =
-          scalars.column(lane, column) | scalars.column(lane, column + 1) << SignedDigits.PARTS;
-      negated |= selectRow(lane, baseTable, signs, BASE_LAST);
+  /** Selects all rows for S, and reads them in a tight loop so that their cache misses overlap. */
+  private void selectBaseRows(SignedDigits scalars) {
+    for (int addition = 0; addition < BASE_ADDITIONS; addition++) {
+      int negated = 0;
+      for (int lane = 0; lane < LANES; lane++) {
+        int signs = 0;
+        for (int i = 0; i < BaseTable.ROW_COLUMNS; i++) {
+          int column = addition * BaseTable.ROW_COLUMNS + i;
+          signs |= scalars.column(lane, column) << (i * SignedDigits.PARTS);
+        }
+        negated |= selectRow(baseRows[addition], lane, baseTable, signs, BASE_LAST);
+      }
+      negatedBaseRows[addition] = negated;
     }
-    add(result, negated, column == 0);
+    long sum = 0;
+    for (long[] rows : baseRows) {
+      for (long row : rows) {
+        sum += tables.touch(row) + tables.touch(row + Tables.ROW_BYTES - 1);
+      }
+    }
+    prefetchSink = sum;
   }
 
   /**
@@ -83,7 +111,7 @@ final class DoubleScalarMultiplier {
    *
    * @return the lane's bit if the row must be negated, otherwise 0
    */
-  private int selectRow(int lane, long table, int signs, int last) {
+  private static int selectRow(long[] rows, int lane, long table, int signs, int last) {
     int isAdded = signs >>> last;
     int subtracted = (signs ^ -isAdded) & ((1 << last) - 1);
     rows[lane] = table + subtracted * Tables.ROW_BYTES;
@@ -97,15 +125,15 @@ final class DoubleScalarMultiplier {
   private void subtractOneMore(int result, int evenLanes, long[] keyTables) {
     for (int lane = 0; lane < LANES; lane++) {
       boolean isEven = (evenLanes >> lane & 1) == 1;
-      rows[lane] =
+      keyRows[lane] =
           isEven
               ? keyTables[lane] + KeyTableBuilder.POINT_ROW * Tables.ROW_BYTES
               : baseTable + BaseTable.NEUTRAL_ROW * Tables.ROW_BYTES;
     }
-    add(result, evenLanes, false);
+    add(result, keyRows, evenLanes, false);
   }
 
-  private void add(int result, int negated, boolean withT) {
+  private void add(int result, long[] rows, int negated, boolean withT) {
     field.loadSummand(summand, tables, rows, negated);
     points.addAffine(result, summand, withT);
   }

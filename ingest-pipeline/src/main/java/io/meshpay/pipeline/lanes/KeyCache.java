@@ -56,6 +56,9 @@ final class KeyCache {
   private final int[] doorkeeper;
   private int used;
 
+  private final long[] hashes = new long[SignatureChunk.ENTRIES_MAX];
+  private final int[] likelyIndexes = new int[SignatureChunk.ENTRIES_MAX];
+
   /** Keeps the JIT compiler from eliminating the prefetch reads. */
   @SuppressWarnings("UnusedVariable")
   private long prefetchSink;
@@ -91,9 +94,39 @@ final class KeyCache {
     return used;
   }
 
-  /** Reads a key's primary set. Calling this for many keys in a row overlaps the cache misses. */
-  void prefetch(byte[] bytes, int offset) {
-    prefetchSink += entry(set(hash(bytes, offset)) * WAYS);
+  /**
+   * Loads what {@link #find} will read for up to {@link SignatureChunk#ENTRIES_MAX} consecutive
+   * keys: their primary sets, and then the keys in them. Each is a tight loop, so that the cache
+   * misses overlap.
+   */
+  void prefetch(byte[] bytes, int first, int count) {
+    for (int i = 0; i < count; i++) {
+      hashes[i] = hash(bytes, (first + i) * KEY_BYTES);
+    }
+    long sum = 0;
+    for (int i = 0; i < count; i++) {
+      sum += entry(set(hashes[i]) * WAYS);
+    }
+    for (int i = 0; i < count; i++) {
+      likelyIndexes[i] = likelyIndex(hashes[i]);
+    }
+    for (int i = 0; i < count; i++) {
+      sum += keys.get(WORD, (long) likelyIndexes[i] * KEY_BYTES);
+    }
+    prefetchSink = sum;
+  }
+
+  /** Returns the storage index of a key with this hash in the primary set, or else 0. */
+  private int likelyIndex(long hash) {
+    int first = set(hash) * WAYS;
+    int index = 0;
+    for (int slot = first; slot < first + WAYS; slot++) {
+      long entry = entry(slot);
+      long difference = Integer.toUnsignedLong((int) ((entry >>> Integer.SIZE) ^ hash));
+      int isMatch = (int) ((difference - 1) >> (Long.SIZE - 1)); // A branch would be mispredicted.
+      index = Math.max(index, storageIndex(entry) & isMatch);
+    }
+    return index;
   }
 
   /** Returns the storage index of a key, or −1 if it is not cached. Counts as a use. */

@@ -17,9 +17,9 @@ final class KeyTableStore {
     baseAddress = tables.allocate(cache.slots() * KeyTableBuilder.PACKED_BYTES);
   }
 
-  /** Prepares a call of {@link #find} for the same key; see {@link KeyCache#prefetch}. */
-  void prefetch(byte[] keys, int offset) {
-    cache.prefetch(keys, offset);
+  /** Prepares calls of {@link #find} for consecutive keys; see {@link KeyCache#prefetch}. */
+  void prefetch(byte[] keys, int first, int count) {
+    cache.prefetch(keys, first, count);
   }
 
   /** Returns the address of a key's cached table, or −1 if there is none. */

@@ -3,7 +3,6 @@ package io.meshpay.pipeline.lanes;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
-import java.lang.ref.Reference;
 import java.util.Objects;
 
 /**
@@ -113,9 +112,9 @@ abstract class LaneField {
   static final long ADDRESSES = (1L << 62) - 1;
 
   /**
-   * The absolute address of {@link #HIGH} in all lanes, followed by {@link #HIGH} + {@link #LOW}.
-   * The JIT compiler reloads a constant for every fused multiply-add that overwrites it, but copies
-   * a variable from a register at no cost.
+   * The absolute address of five vectors: {@link #HIGH}, {@link #HIGH} + {@link #LOW}, {@link
+   * #LIMB_MASK}, {@link #OTHER_BITS} and {@link #INTEGER}. The JIT compiler reloads a constant for
+   * every use, but keeps a variable in a register.
    */
   static final long CONSTANTS = constants();
 
@@ -144,10 +143,17 @@ abstract class LaneField {
   }
 
   private static long constants() {
-    MemorySegment constants = Arena.global().allocate(2 * LIMB_BYTES, LIMB_BYTES);
-    for (int lane = 0; lane < LANES; lane++) {
-      constants.setAtIndex(ValueLayout.JAVA_DOUBLE, lane, HIGH);
-      constants.setAtIndex(ValueLayout.JAVA_DOUBLE, LANES + lane, HIGH + LOW);
+    long[] values = {
+      Double.doubleToRawLongBits(HIGH),
+      Double.doubleToRawLongBits(HIGH + LOW),
+      LIMB_MASK,
+      OTHER_BITS,
+      Double.doubleToRawLongBits(INTEGER)
+    };
+    MemorySegment constants =
+        Arena.global().allocate((long) values.length * LIMB_BYTES, LIMB_BYTES);
+    for (int index = 0; index < values.length * LANES; index++) {
+      constants.setAtIndex(ValueLayout.JAVA_LONG, index, values[index / LANES]);
     }
     return constants.address();
   }
@@ -176,8 +182,8 @@ abstract class LaneField {
    *
    * @throws IndexOutOfBoundsException if a row does not
    */
-  static void checkRows(Tables tables, long[] rows) {
-    long end = tables.memory().byteSize() - Tables.ROW_BYTES + 1;
+  static void checkRows(Tables tables, long[] rows, long rowBytes) {
+    long end = tables.memory().byteSize() - rowBytes + 1;
     for (int lane = 0; lane < LANES; lane++) {
       Objects.checkIndex(rows[lane], end);
     }
@@ -193,20 +199,6 @@ abstract class LaneField {
 
   final void set(int element, int limb, int lane, double value) {
     memory.set(ValueLayout.JAVA_DOUBLE, element + limb * LIMB_BYTES + lane * Double.BYTES, value);
-  }
-
-  /** Sets all limbs of one lane, with one bounds check instead of five. */
-  @SuppressWarnings("ReachabilityFenceUsage") // Nothing after the checks can throw.
-  final void setLane(
-      int element, int lane, double limb0, double limb1, double limb2, double limb3, double limb4) {
-    long at =
-        (absolute(element) + (long) Objects.checkIndex(lane, LANES) * Double.BYTES) & ADDRESSES;
-    ALL.set(ValueLayout.JAVA_DOUBLE_UNALIGNED, at, limb0);
-    ALL.set(ValueLayout.JAVA_DOUBLE_UNALIGNED, at + LIMB_BYTES, limb1);
-    ALL.set(ValueLayout.JAVA_DOUBLE_UNALIGNED, at + 2 * LIMB_BYTES, limb2);
-    ALL.set(ValueLayout.JAVA_DOUBLE_UNALIGNED, at + 3 * LIMB_BYTES, limb3);
-    ALL.set(ValueLayout.JAVA_DOUBLE_UNALIGNED, at + 4 * LIMB_BYTES, limb4);
-    Reference.reachabilityFence(this);
   }
 
   /** Allocates consecutive elements and returns the address of the first. */
@@ -269,6 +261,13 @@ abstract class LaneField {
    *     elements and negates the third
    */
   abstract void loadSummand(int to, Tables tables, long[] rows, int negated);
+
+  /**
+   * Loads a packed row into each lane of two consecutive elements; see {@link TableRows}.
+   *
+   * @param rows the byte address of each lane's row
+   */
+  abstract void unpack(int to, Tables tables, long[] rows);
 
   /**
    * Stores each lane of an affine summand in a table row. The rest of the row is padded with the

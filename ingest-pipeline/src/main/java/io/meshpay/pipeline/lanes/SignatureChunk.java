@@ -10,7 +10,7 @@ import io.meshpay.protocol.value.Signature;
  * yet come first, so that as few groups as possible have to build tables.
  */
 final class SignatureChunk {
-  static final int GROUPS_MAX = 16;
+  static final int GROUPS_MAX = 32;
 
   private static final int LANES = LaneField.LANES;
 
@@ -41,9 +41,7 @@ final class SignatureChunk {
     this.batch = batch;
     withoutTable = 0;
     int firstWith = ENTRIES_MAX;
-    for (int entry = from; entry < to; entry++) {
-      keyTables.prefetch(batch.keys(), entry * PublicKey.BYTES);
-    }
+    keyTables.prefetch(batch.keys(), from, to - from);
     for (int entry = from; entry < to; entry++) {
       batch.setValid(entry, false);
       if (ScalarReducer.isBelowOrder(batch.signatures(), entry * Signature.BYTES + S_OFFSET)) {

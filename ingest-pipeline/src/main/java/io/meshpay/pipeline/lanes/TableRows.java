@@ -2,8 +2,6 @@ package io.meshpay.pipeline.lanes;
 
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
-import java.lang.foreign.MemorySegment;
-
 /**
  * Writes affine summands (see {@link Points}) to the rows of eight tables, one table per lane.
  *
@@ -78,10 +76,9 @@ final class TableRows {
     prefetch(packed, rowCount);
     for (int row = 0; row < rowCount; row++) {
       for (int lane = 0; lane < LaneField.LANES; lane++) {
-        long address = packed[lane] + row * PACKED_ROW_BYTES;
-        unpack(address, u, lane);
-        unpack(address + NUMBER_BYTES, v, lane);
+        rows[lane] = packed[lane] + row * PACKED_ROW_BYTES;
       }
+      field.unpack(u, tables, rows);
       completeAndWrite(full, row);
     }
   }
@@ -91,7 +88,7 @@ final class TableRows {
     long sum = 0;
     for (long table : packed) {
       for (int row = 0; row < rowCount; row++) {
-        sum += tables.memory().get(JAVA_LONG, table + row * PACKED_ROW_BYTES);
+        sum += tables.touch(table + row * PACKED_ROW_BYTES);
       }
     }
     prefetchSink = sum;
@@ -117,25 +114,5 @@ final class TableRows {
         tables.memory().set(JAVA_LONG, address, words[word]);
       }
     }
-  }
-
-  private void unpack(long address, int element, int lane) {
-    MemorySegment memory = tables.memory();
-    long word0 = memory.get(JAVA_LONG, address);
-    long word1 = memory.get(JAVA_LONG, address + 8);
-    long word2 = memory.get(JAVA_LONG, address + 16);
-    long word3 = memory.get(JAVA_LONG, address + 24);
-    field.setLane(
-        element,
-        lane,
-        limb(word0),
-        limb(word0 >>> 51 | word1 << 13),
-        limb(word1 >>> 38 | word2 << 26),
-        limb(word2 >>> 25 | word3 << 39),
-        limb(word3 >>> 12));
-  }
-
-  private static double limb(long bits) {
-    return (double) ((bits & LaneField.LIMB_MASK) - HALF_LIMB);
   }
 }

@@ -2,6 +2,8 @@ package io.meshpay.pipeline.lanes;
 
 import io.meshpay.protocol.memory.TableMemory;
 import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
+import java.util.Objects;
 
 /**
  * The off-heap memory that holds all precomputed tables of curve points. A table is a sequence of
@@ -23,6 +25,12 @@ final class Tables {
 
   MemorySegment memory() {
     return memory;
+  }
+
+  /** Reads a byte, to load its cache line. The few instructions let many such reads overlap. */
+  byte touch(long address) {
+    long at = memory.address() + Objects.checkIndex(address, memory.byteSize());
+    return LaneField.ALL.get(ValueLayout.JAVA_BYTE, at & LaneField.ADDRESSES);
   }
 
   /** Allocates the given number of bytes and returns their address. */

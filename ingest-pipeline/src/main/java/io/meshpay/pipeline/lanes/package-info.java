@@ -23,9 +23,8 @@
  *       io.meshpay.pipeline.lanes.WorkSharingPool} share.
  * </ul>
  *
- * <p>Cost by operation count: eight signatures with cached keys take 50 doublings of 0.43 µs and 78
- * additions of 0.47 µs on one Zen 2 core with 256-bit vectors. A library takes 43 µs for one
- * signature on the same core.
+ * <p>Cost by operation count: eight signatures with cached keys take 50 doublings and 69 additions,
+ * each of seven or eight multiplications.
  *
  * <p>No input is secret, so the code does not run in constant time. Batch verification by random
  * linear combinations was rejected. It is hardly faster, it must search for the invalid signature,
@@ -43,6 +42,8 @@
  *       memory, but 8.4 µs.
  *   <li>Floating-point instead of integer sums: limited by instruction latency rather than by
  *       execution units.
+ *   <li>A multiplication without a loop: no faster, and at the limit of what the JIT compiler turns
+ *       into vector instructions.
  *   <li>Elements in heap arrays: they are offset from cache lines by 16 bytes, so each vector takes
  *       two accesses.
  * </ul>

@@ -11,9 +11,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
@@ -196,12 +196,17 @@ final class FieldTest {
       assertOutside(() -> field.loadSummand(element, tables, rows, 0));
       assertOutside(() -> field.storeSummand(element, tables, rows));
     }
+    for (long wrong : new long[] {-1, 2 * Tables.ROW_BYTES - TableRows.PACKED_ROW_BYTES + 1}) {
+      rows[LANES - 1] = wrong;
+      assertOutside(() -> field.unpack(element, tables, rows));
+    }
   }
 
-  @Test
-  void packedRowsOfExtremeLimbsUnpackToTheSameSummands() {
+  @ParameterizedTest
+  @EnumSource(LaneWidth.class)
+  void packedRowsOfExtremeLimbsUnpackToTheSameSummands(LaneWidth width) {
     Random random = Seed.random();
-    LaneField field = LaneWidth.BITS_256.field(TableRows.ELEMENTS + Points.AFFINE_ELEMENTS);
+    LaneField field = width.field(TableRows.ELEMENTS + Points.AFFINE_ELEMENTS);
     Tables tables = new Tables(LANES * (TableRows.PACKED_ROW_BYTES + Tables.ROW_BYTES));
     TableRows rows = new TableRows(field, tables);
     long[] packed = new long[LANES];

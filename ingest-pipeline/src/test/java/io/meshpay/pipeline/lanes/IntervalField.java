@@ -168,6 +168,14 @@ final class IntervalField extends LaneField {
     return bound;
   }
 
+  /** Zero bits give the limbs of the largest magnitude. */
+  @Override
+  void unpack(int to, Tables tables, long[] rows) {
+    for (int limb = 0; limb < 2 * LIMBS; limb++) {
+      set(to, limb, 0x1p50);
+    }
+  }
+
   @Override
   void storeSummand(int from, Tables tables, long[] rows) {
     for (int limb = 0; limb < Points.AFFINE_ELEMENTS * LIMBS; limb++) {

@@ -51,15 +51,13 @@ final class LimbRangeTest {
   /** Covers everything from table building to the last addition, for any choice of rows. */
   @Test
   void verifyingIsExact() {
-    Tables tables = new Tables(1 << 20);
+    Tables tables = new Tables(BaseTable.BYTES + (1 << 20));
     TableRows rows = new TableRows(field, tables);
     KeyTableBuilder keyTable = new KeyTableBuilder(field, powers, points, decoder, rows);
     long baseTable = writeBaseTable(tables);
     long[] packed = new long[LaneField.LANES];
     Arrays.fill(packed, tables.allocate(KeyTableBuilder.PACKED_BYTES));
     keyTable.write(new byte[32], new int[LaneField.LANES], packed);
-    // Zero bits unpack to the limbs of the largest magnitude.
-    Arrays.fill(packed, tables.allocate(KeyTableBuilder.PACKED_BYTES));
     long[] keyTableOfLane = new long[LaneField.LANES];
     Arrays.fill(keyTableOfLane, tables.allocate(KeyTableBuilder.FULL_BYTES));
     rows.unpack(packed, keyTableOfLane, KeyTableBuilder.ROWS);
