@@ -14,6 +14,7 @@ import io.meshpay.authority.peer.equivocation.EquivocationDetector;
 import io.meshpay.authority.peer.equivocation.EquivocationView;
 import io.meshpay.authority.peer.sync.AntiEntropy;
 import io.meshpay.authority.peer.sync.CommitteeView;
+import io.meshpay.authority.peer.sync.ContactState;
 import io.meshpay.authority.peer.sync.PeerSettings;
 import io.meshpay.authority.peer.sync.ReplicationTracker;
 import io.meshpay.mesh.MeshNetwork;
@@ -23,6 +24,7 @@ import io.meshpay.mesh.fair.Sender;
 import io.meshpay.mesh.link.AuthorityLink;
 import io.meshpay.mesh.security.MeshSecurity;
 import io.meshpay.mesh.wifi.WirelessInterfaces;
+import io.meshpay.node.run.OldGenerationLimit;
 import io.meshpay.pipeline.admission.MessageHandler;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.SignatureVerifier;
@@ -245,6 +247,8 @@ public final class PeerComponent {
     task.run();
     view = antiEntropy.view();
     ledger.setWithdrawing(isStarted && view.contact().allowsWithdrawals());
+    // Without every peer, a quorum may need this authority for every payment.
+    OldGenerationLimit.setDeferred(isStarted && view.contact() != ContactState.CONNECTED);
     equivocations.dropped(dispatcher.takeGossipDropped());
     equivocators = equivocations.view();
     if (isStarted) {

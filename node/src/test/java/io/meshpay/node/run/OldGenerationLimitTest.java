@@ -18,21 +18,32 @@ final class OldGenerationLimitTest {
 
   @Test
   void collectsOnlyWhenGarbageExceedsItsShare() {
-    limit.check();
+    limit.check(false);
     garbageBytes = liveBytes / 4 + OldGenerationLimit.GARBAGE_BYTES_MIN;
-    limit.check();
+    limit.check(false);
     assertEquals(1, collections);
     garbageBytes++;
-    limit.check();
+    limit.check(false);
+    assertEquals(2, collections);
+  }
+
+  @Test
+  void defersCollectionUpToALargerLimit() {
+    limit.check(false);
+    garbageBytes = liveBytes / 4 + OldGenerationLimit.DEFERRED_GARBAGE_BYTES_MIN;
+    limit.check(true);
+    assertEquals(1, collections);
+    garbageBytes++;
+    limit.check(true);
     assertEquals(2, collections);
   }
 
   @Test
   void doesNotKeepCollectingLiveData() {
-    limit.check();
+    limit.check(false);
     liveBytes *= 10;
     for (int i = 0; i < 5; i++) {
-      limit.check();
+      limit.check(false);
     }
     assertEquals(2, collections);
   }
