@@ -10,6 +10,9 @@ public final class AccountProgress {
   private final boolean[] isStopped;
   private final long[] next;
 
+  /** Saves a cache miss per payment. A thread needs to see only its own write. */
+  private boolean isAnyStopped;
+
   public AccountProgress(int accounts, int threads) {
     acknowledged = new long[accounts];
     isStopped = new boolean[accounts];
@@ -42,11 +45,12 @@ public final class AccountProgress {
 
   /** Whether a payment of the account has failed, so that its next sequence number is unknown. */
   public boolean isStopped(int account) {
-    return isStopped[account];
+    return isAnyStopped && isStopped[account];
   }
 
   void stop(int account) {
     isStopped[account] = true;
+    isAnyStopped = true;
   }
 
   /** Returns the first order that a thread has not reached. */

@@ -16,6 +16,7 @@ import java.util.Arrays;
 import java.util.function.Function;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
+import org.agrona.collections.IntArrayList;
 
 /**
  * Drives the payments of a corpus against a single authority for one load phase: order, vote,
@@ -70,9 +71,7 @@ final class CorpusWorkload implements Workload {
   private final LoadEngine engine;
   private final boolean[] isChainBusy;
 
-  /** The payments of each account, in order. */
-  private final SlotQueues waiting;
-
+  private final AccountQueues waiting;
   private final SlotQueues chained;
 
   /** One queue per backoff step, so that each queue is ordered by due time. */
@@ -90,6 +89,9 @@ final class CorpusWorkload implements Workload {
   private final boolean[] hasCertificate;
   private final byte[] refusals;
   private final boolean[] isTurnOfChain;
+
+  /** The payers to count. Counting them in one loop overlaps its cache misses. */
+  private final IntArrayList acknowledged = new IntArrayList();
 
   private boolean isStarting;
   private boolean isSending;
@@ -129,11 +131,10 @@ final class CorpusWorkload implements Workload {
     this.recorder = recorder;
     cursor = new CorpusCursor(corpus);
     writer = new RequestWriter(corpus.header().epoch(), corpus.header().votes());
-    int accounts = corpus.header().accounts();
     end = corpus.orders();
     int chains = corpus.header().chains();
     isChainBusy = new boolean[chains];
-    waiting = new SlotQueues(accounts, slots);
+    waiting = new AccountQueues(slots);
     chained = new SlotQueues(chains, slots);
     retries = new SlotQueues(BACKOFF_STEPS, slots);
     ready = new SlotQueues(1, slots);
@@ -223,7 +224,7 @@ final class CorpusWorkload implements Workload {
 
   /** A payment waits only for earlier ones in the corpus, so some payment can always proceed. */
   private void enqueueIfReady(int slot) {
-    if (isTurnOfChain[slot] && waiting.first(payers[slot]) == slot) {
+    if (isTurnOfChain[slot] && waiting.isFirst(slot)) {
       ready.add(READY_QUEUE, slot);
     }
   }
@@ -343,7 +344,7 @@ final class CorpusWorkload implements Workload {
       int slot, DirectBuffer response, int offset, int length, long nowNanos) {
     samples.offer(response, offset, length);
     recorder.record(CONFIRMATION_ROUND, nowNanos - sentNanos[slot]);
-    accountProgress.countAcknowledged(payers[slot]);
+    acknowledged.addInt(payers[slot]);
     sideTraffic.onAcknowledged(orders[slot], cursor);
     finish(slot, LoadOutcomeCodes.DONE, nowNanos);
   }
@@ -355,7 +356,7 @@ final class CorpusWorkload implements Workload {
     } else if (code == ErrorCode.SEQUENCE_ALREADY_USED.number() && hasCertificate[slot]) {
       // The certificate reached the target by another path while it was too busy for this request.
       // No other order can have a certificate with this sequence number.
-      accountProgress.countAcknowledged(payers[slot]);
+      acknowledged.addInt(payers[slot]);
       finish(slot, LoadOutcomeCodes.DONE, nowNanos);
     } else {
       fail(slot, LoadOutcomeCodes.ofErrorCode(code), nowNanos);
@@ -382,14 +383,9 @@ final class CorpusWorkload implements Workload {
     int account = payers[slot];
     int chain = isChainBusy.length > 0 ? chain(slot) : NO_CHAIN;
     sentNanos[slot] = NOT_SENT;
-    int ended = waiting.poll(account);
-    if (ended != slot) {
-      throw new IllegalStateException(
-          "the payment in slot " + slot + " ended out of order, before slot " + ended);
-    }
+    int next = waiting.remove(account, slot);
     engine.ended(slot, outcome, nowNanos);
-    int next = waiting.first(account);
-    if (next >= 0) {
+    if (next != AccountQueues.NONE) {
       enqueueIfReady(next);
     }
     if (chain != NO_CHAIN) {
@@ -406,6 +402,14 @@ final class CorpusWorkload implements Workload {
       isTurnOfChain[next] = true;
       enqueueIfReady(next);
     }
+  }
+
+  /** Passes the acknowledged payments to the {@link AccountProgress}. Call it after every read. */
+  void countAcknowledged() {
+    for (int i = 0; i < acknowledged.size(); i++) {
+      accountProgress.countAcknowledged(acknowledged.getInt(i));
+    }
+    acknowledged.clear();
   }
 
   /**

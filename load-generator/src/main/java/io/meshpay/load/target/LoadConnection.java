@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 // inactive.
 final class LoadConnection extends ChannelInboundHandlerAdapter {
   private static final int PREFIX_BYTES = Integer.BYTES;
-  private static final int OUT_BYTES = 16 * 1024;
+  private static final int OUT_BYTES = 32 * 1024;
   private static final int FRAME_BYTES_MIN = 8;
   private static final int FRAME_BYTES_MAX = 64 * 1024;
 

@@ -209,6 +209,7 @@ final class LoadLoop implements RequestOutbox, AutoCloseable {
   }
 
   private void drive(CorpusWorkload current, long now) {
+    current.countAcknowledged();
     long next = Math.min(current.retry(now), current.engine().pump(now));
     if (now - housekeepingNanos > PhaseTimer.HOUSEKEEPING_NANOS) {
       housekeepingNanos = now;
