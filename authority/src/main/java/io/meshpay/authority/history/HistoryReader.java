@@ -48,8 +48,8 @@ public final class HistoryReader implements Closeable {
   private static final int CERTIFICATE_BYTES_MIN =
       Layout.HEADER_BYTES + TransferCertificateDecoder.BLOCK_LENGTH;
 
-  /** The index has two tables of this size: 8 MB each, or 1 MB with the small profile. */
-  private static final int MEMORY_ENTRIES = (MemoryProfile.isSmall() ? 8 : 64) * 1024;
+  /** The index has two tables of this size: 15 MB each, or 1 MB with the small profile. */
+  private static final int MEMORY_ENTRIES = (MemoryProfile.isSmall() ? 8 : 256) * 1024;
 
   /** An ended epoch's index gets no new entries, apart from those that were not flushed. */
   private static final int ENDED_MEMORY_ENTRIES = 16 * 1024;

@@ -23,6 +23,12 @@ final class HistoryMemtable {
 
   private static final int NONE = -1;
 
+  /**
+   * Few enough to stay in the CPU cache. Every payment writes them, and few are followed by a
+   * query.
+   */
+  private static final int BUCKETS_MAX = 1 << 14;
+
   /** From this size on, memory is committed as it fills, a huge page at a time. */
   private static final int LAZY_BYTES_MIN = 1 << 21;
 
@@ -46,7 +52,7 @@ final class HistoryMemtable {
                 ? ByteBuffer.allocateDirect(bytes)
                 : TableMemory.allocate(bytes).asByteBuffer());
     previous = new int[entriesMax + THAW_ENTRIES_MAX];
-    heads = new AtomicIntegerArray(Integer.highestOneBit(entriesMax));
+    heads = new AtomicIntegerArray(Math.min(BUCKETS_MAX, Integer.highestOneBit(entriesMax)));
     bucketMask = heads.length() - 1;
   }
 

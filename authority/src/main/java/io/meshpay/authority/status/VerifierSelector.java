@@ -133,14 +133,14 @@ public final class VerifierSelector {
 
   /**
    * Creates the workers that assist the verification thread. More than three do not help, because
-   * the apply thread saturates first. On two cores the apply thread and the network need the second
-   * core, so a worker pays off only when many key tables must be built: it raised throughput by a
-   * third with a million payers, and lowered it by 5 % with 10,000.
+   * the apply thread saturates first. On two cores the apply thread and the network need most of
+   * the second core, so a worker joins only for larger batches. Without it, verification would be
+   * the longest stage and would leave that core idle for a quarter of the time.
    */
   public static WorkSharingPool workers(String authority, int cores) {
     return new WorkSharingPool(
         Math.min(cores / 2, 3),
-        cores > 2 ? 4 : 24,
+        cores > 2 ? 4 : 6,
         Thread.ofPlatform().daemon().name(authority + "-helper-", 1).factory());
   }
 

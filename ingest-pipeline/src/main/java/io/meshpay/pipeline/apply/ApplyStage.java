@@ -27,6 +27,10 @@ public final class ApplyStage implements BatchHandler {
   private volatile boolean withdrawing;
   private volatile boolean stopped;
 
+  /** Keeps the JIT compiler from eliminating the prefetch reads. */
+  @SuppressWarnings("UnusedVariable")
+  private int prefetchSink;
+
   public ApplyStage(
       Ledger ledger,
       Journal journal,
@@ -87,13 +91,20 @@ public final class ApplyStage implements BatchHandler {
     timings.applied(size, startedNanos, timings.now());
   }
 
-  private void applyInOrder(Slot[] batch, int size) {
-    for (int i = 0; i < size; i++) {
+  private void prefetch(Slot[] batch, int first, int size) {
+    prefetchSink = Slot.prefetch(batch, first, size);
+    for (int i = first; i < Math.min(size, first + Slot.PREFETCH_SLOTS); i++) {
       if (!batch[i].isTask() && !batch[i].isRefused()) {
         applier.prefetch(batch[i]);
       }
     }
+  }
+
+  private void applyInOrder(Slot[] batch, int size) {
     for (int i = 0; i < size; i++) {
+      if (i % Slot.PREFETCH_SLOTS == 0) {
+        prefetch(batch, i, size);
+      }
       PipelineTask task = batch[i].task;
       if (task != null) {
         run(task, batch[i]);

@@ -1,6 +1,7 @@
 package io.meshpay.pipeline.apply;
 
 import io.meshpay.pipeline.request.Slot;
+import io.meshpay.protocol.buffer.ByteRanges;
 import io.meshpay.protocol.merkle.MerkleHasher;
 import io.meshpay.protocol.value.Digest;
 
@@ -15,7 +16,7 @@ final class LeafWriter {
       // The order's digest is the leaf: the vote is on the whole order, its payer's signature
       // included.
       case TRANSFER, WITHDRAWAL, RECERTIFY, WITHDRAWAL_RECERTIFY, THAW, THAW_RECEIPT ->
-          slot.leaf.putBytes(0, slot.digest, 0, Digest.BYTES);
+          ByteRanges.copyWords(slot.digest, 0, slot.leaf, 0, Digest.BYTES);
       case CONFIRMATION, WITHDRAWAL_CONFIRMATION, THAW_CONFIRMATION, SETTLEMENT ->
           hasher.leaf(slot.digest, 0, Digest.BYTES, slot.leaf, 0);
       // The AccountInfo document, which has overwritten the request.

@@ -7,6 +7,7 @@ import io.meshpay.protocol.sbe.OrderKind;
 import io.meshpay.protocol.transport.Link;
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.state.shard.ShardPostings;
+import org.agrona.BitUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,9 @@ public final class Slot {
       MessageHeaderDecoder.ENCODED_LENGTH
           + ConfirmationRequestDecoder.BLOCK_LENGTH
           + ConfirmationRequestDecoder.certificateHeaderLength();
+
+  /** The number of slots that a stage prefetches at once; they fit in a first-level CPU cache. */
+  public static final int PREFETCH_SLOTS = 32;
 
   /** The message, at offset 0. The buffer's capacity is the pipeline's maximum message size. */
   public final UnsafeBuffer message;
@@ -112,6 +116,28 @@ public final class Slot {
       postings = new ShardPostings();
     }
     postings.copy(from);
+  }
+
+  /**
+   * Loads the messages of the next {@link #PREFETCH_SLOTS} slots into the CPU cache. Another core
+   * wrote them, and only reads in a tight loop overlap their cache misses.
+   *
+   * @return a value to store, so that the JIT compiler keeps the reads
+   */
+  public static int prefetch(Slot[] batch, int first, int size) {
+    int end = Math.min(size, first + PREFETCH_SLOTS);
+    int sum = 0;
+    for (int i = first; i < end; i++) {
+      sum += batch[i].messageBytes + batch[i].message.capacity() + batch[i].digest.getByte(0);
+    }
+    for (int i = first; i < end; i++) {
+      UnsafeBuffer message = batch[i].message;
+      int bytes = batch[i].messageBytes;
+      for (int at = 0; at < bytes; at += BitUtil.CACHE_LINE_LENGTH) {
+        sum += message.getByte(at);
+      }
+    }
+    return sum;
   }
 
   public boolean isTask() {

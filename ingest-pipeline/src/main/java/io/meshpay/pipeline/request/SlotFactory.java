@@ -1,5 +1,6 @@
 package io.meshpay.pipeline.request;
 
+import io.meshpay.protocol.memory.TableMemory;
 import java.nio.ByteBuffer;
 import java.util.function.Supplier;
 import org.agrona.BitUtil;
@@ -12,6 +13,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 public final class SlotFactory implements Supplier<Slot> {
   /** Keeps a slab far below the 2 GiB buffer limit, regardless of the number of slots. */
   private static final int SLAB_BYTES = 1 << 24;
+
+  /** From this size on, a slab is aligned and in huge pages, which saves a TLB miss per request. */
+  private static final int HUGE_SLAB_BYTES_MIN = 1 << 21;
 
   private final int slotBytes;
   private final int slabBytes;
@@ -31,7 +35,10 @@ public final class SlotFactory implements Supplier<Slot> {
   @Override
   public Slot get() {
     if (slab.remaining() < slotBytes) {
-      slab = ByteBuffer.allocateDirect(slabBytes);
+      slab =
+          slabBytes < HUGE_SLAB_BYTES_MIN
+              ? ByteBuffer.allocateDirect(slabBytes)
+              : TableMemory.allocate(slabBytes).asByteBuffer();
     }
     UnsafeBuffer message = new UnsafeBuffer(slab, slab.position(), slotBytes);
     slab.position(slab.position() + slotBytes);

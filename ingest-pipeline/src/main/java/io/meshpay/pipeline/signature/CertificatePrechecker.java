@@ -29,6 +29,9 @@ import java.nio.ByteOrder;
 public final class CertificatePrechecker {
   private static final int BLOCK = Slot.CERTIFICATE_OFFSET + Layout.HEADER_BYTES;
 
+  /** The offset of the order in a message with a transfer certificate. */
+  static final int CERTIFIED_TRANSFER = BLOCK + TransferCertificateDecoder.orderEncodingOffset();
+
   /** The block of the thaw certificate in a THAW_RECEIPT_REQUEST. */
   private static final int PROOF_BLOCK =
       Layout.HEADER_BYTES
@@ -52,11 +55,19 @@ public final class CertificatePrechecker {
 
   /** Checks the well-formed transfer certificate in a slot's CONFIRMATION_REQUEST. */
   public void examine(Slot slot, SignatureBatcher checks) {
+    orderDigest.compute(OrderKind.TRANSFER, slot.message, CERTIFIED_TRANSFER, slot.digest, 0);
+    examineHashed(slot, checks);
+  }
+
+  /** Like {@link #examine}, for a slot that already holds its order's digest. */
+  void examineHashed(Slot slot, SignatureBatcher checks) {
     int votes = BLOCK + TransferCertificateDecoder.BLOCK_LENGTH;
     if (checkEpoch(slot, BLOCK + TransferCertificateDecoder.epochEncodingOffset())
         && votersMakeQuorum(slot, votes)) {
-      int order = BLOCK + TransferCertificateDecoder.orderEncodingOffset();
-      collectSignatures(slot, OrderKind.TRANSFER, order, votes, checks);
+      slot.orderOffset = CERTIFIED_TRANSFER;
+      if (collectVotes(slot, votes, checks)) {
+        checks.addPayer(slot, OrderKind.TRANSFER);
+      }
     }
   }
 

@@ -1,6 +1,7 @@
 package io.meshpay.pipeline.signature;
 
 import io.meshpay.pipeline.request.Slot;
+import io.meshpay.protocol.buffer.ByteRanges;
 import io.meshpay.protocol.value.Digest;
 import java.util.Arrays;
 import org.agrona.BitUtil;
@@ -71,11 +72,7 @@ final class PendingSignatures {
   }
 
   private boolean isKey(int entry, DirectBuffer key, int keyOffset) {
-    int at = keyOffset(entry);
-    return keys.getLong(at) == key.getLong(keyOffset)
-        && keys.getLong(at + 8) == key.getLong(keyOffset + 8)
-        && keys.getLong(at + 16) == key.getLong(keyOffset + 16)
-        && keys.getLong(at + 24) == key.getLong(keyOffset + 24);
+    return ByteRanges.areEqual32(keys, keyOffset(entry), key, keyOffset);
   }
 
   /** Adds a signature that is not in the batch yet. Entries are numbered from 0. */
@@ -86,7 +83,7 @@ final class PendingSignatures {
     }
     buckets[bucket] = (short) entries;
     owners[entries] = owner;
-    keys.putBytes(keyOffset(entries), key, keyOffset, Digest.BYTES);
+    ByteRanges.copyWords(key, keyOffset, keys, keyOffset(entries), Digest.BYTES);
     entries++;
   }
 

@@ -152,6 +152,11 @@ public final class SignatureBatcher {
     return waiting.hasRoomFor(perMessageMax);
   }
 
+  /** See {@link VerifiedDigestCache#prefetch}. */
+  int prefetchOrder(Slot slot) {
+    return verifiedOrders.prefetch(slot.digest);
+  }
+
   /** Adds the payer's signature on the slot's order, unless the order is cached as valid. */
   void addPayer(Slot slot, OrderKind kind) {
     if (kind == OrderKind.THAW) {

@@ -2,6 +2,7 @@ package io.meshpay.pipeline.signature;
 
 import io.meshpay.pipeline.metrics.PipelineTimings;
 import io.meshpay.pipeline.request.BatchHandler;
+import io.meshpay.pipeline.request.RequestKind;
 import io.meshpay.pipeline.request.Slot;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.error.ErrorCode;
@@ -26,6 +27,9 @@ import io.meshpay.protocol.sbe.WithdrawalRequestDecoder;
  * saves at most 10 % of CPU time and does not reduce latency.
  */
 public final class VerifyStage implements BatchHandler {
+  private static final int REQUESTED_TRANSFER =
+      MessageHeaderDecoder.ENCODED_LENGTH + TransferRequestDecoder.orderEncodingOffset();
+
   private final long epoch;
 
   /** The epoch that every receipt names, so that gateways never sign an outcome twice. */
@@ -42,6 +46,10 @@ public final class VerifyStage implements BatchHandler {
   private final ThawRequestDecoder thaw = new ThawRequestDecoder();
   private final SettlementDecoder receipt = new SettlementDecoder();
   private final PipelineTimings timings;
+
+  /** Keeps the JIT compiler from eliminating the prefetch reads. */
+  @SuppressWarnings("UnusedVariable")
+  private int prefetchSink;
 
   public VerifyStage(
       Committee committee,
@@ -62,6 +70,9 @@ public final class VerifyStage implements BatchHandler {
   public void handle(Slot[] batch, int size) {
     long startedNanos = timings.now();
     for (int i = 0; i < size; i++) {
+      if (i % Slot.PREFETCH_SLOTS == 0) {
+        prepare(batch, i, size);
+      }
       if (!batch[i].isTask()) {
         examine(batch[i]);
       }
@@ -76,13 +87,36 @@ public final class VerifyStage implements BatchHandler {
     timings.verified(size, startedNanos, endedNanos);
   }
 
+  /**
+   * Computes the digests of the next transfers, and then prefetches their entries in the cache of
+   * verified orders in one tight loop. Other requests are rare, and are hashed when examined.
+   */
+  private void prepare(Slot[] batch, int first, int size) {
+    int sum = Slot.prefetch(batch, first, size);
+    int end = Math.min(size, first + Slot.PREFETCH_SLOTS);
+    for (int i = first; i < end; i++) {
+      Slot slot = batch[i];
+      if (slot.kind == RequestKind.TRANSFER || slot.kind == RequestKind.CONFIRMATION) {
+        int order =
+            slot.kind == RequestKind.TRANSFER
+                ? REQUESTED_TRANSFER
+                : CertificatePrechecker.CERTIFIED_TRANSFER;
+        orderDigest.compute(OrderKind.TRANSFER, slot.message, order, slot.digest, 0);
+      }
+    }
+    for (int i = first; i < end; i++) {
+      sum += checks.prefetchOrder(batch[i]);
+    }
+    prefetchSink = sum;
+  }
+
   private void examine(Slot slot) {
     if (!checks.hasRoomForMessage()) {
       checks.verifyPending();
     }
     switch (slot.kind()) {
       case TRANSFER -> examineTransfer(slot);
-      case CONFIRMATION -> certificates.examine(slot, checks);
+      case CONFIRMATION -> certificates.examineHashed(slot, checks);
       case WITHDRAWAL -> examineWithdrawal(slot);
       case WITHDRAWAL_CONFIRMATION -> certificates.examineWithdrawal(slot, checks);
       case SETTLEMENT -> examineSettlement(slot);
@@ -156,7 +190,9 @@ public final class VerifyStage implements BatchHandler {
       return;
     }
     slot.orderOffset = offset;
-    orderDigest.compute(kind, slot.message, offset, slot.digest, 0);
+    if (slot.kind != RequestKind.TRANSFER) {
+      orderDigest.compute(kind, slot.message, offset, slot.digest, 0);
+    }
     checks.addPayer(slot, kind);
   }
 

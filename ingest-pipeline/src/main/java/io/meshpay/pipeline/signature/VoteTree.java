@@ -1,6 +1,7 @@
 package io.meshpay.pipeline.signature;
 
 import io.meshpay.pipeline.request.Slot;
+import io.meshpay.protocol.buffer.ByteRanges;
 import io.meshpay.protocol.certificate.RootBody;
 import io.meshpay.protocol.merkle.MerkleHasher;
 import io.meshpay.protocol.merkle.ProvenTree;
@@ -48,15 +49,9 @@ final class VoteTree {
 
   /** Returns whether the vote has this tree's authority, signature and leaf count. */
   boolean matches(Slot slot, VoteCursor vote) {
-    if (authority != vote.authority || tree.leafCount() != vote.leafCount) {
-      return false;
-    }
-    for (int i = 0; i < Signature.BYTES; i += Long.BYTES) {
-      if (signature.getLong(i) != slot.message.getLong(vote.signatureOffset + i)) {
-        return false;
-      }
-    }
-    return true;
+    return authority == vote.authority
+        && tree.leafCount() == vote.leafCount
+        && ByteRanges.areEqual(signature, 0, slot.message, vote.signatureOffset, Signature.BYTES);
   }
 
   int authority() {

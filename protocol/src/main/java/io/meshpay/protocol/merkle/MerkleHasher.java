@@ -1,8 +1,10 @@
 package io.meshpay.protocol.merkle;
 
 import io.meshpay.protocol.value.Digest;
-import java.security.DigestException;
-import java.security.MessageDigest;
+import io.meshpay.protocol.value.Sha256;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
@@ -16,65 +18,59 @@ public final class MerkleHasher {
   private static final byte LEAF = 0;
   private static final byte NODE = 1;
 
-  private final MessageDigest sha256;
+  private static final int NODE_BYTES = 1 + 2 * Digest.BYTES;
 
-  /** Scratch space for data that is not backed by an array; grows to the longest input. */
-  private byte[] copy = {};
+  private static final VarHandle WORD =
+      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.nativeOrder());
 
+  /** Grows to the longest leaf. */
+  private Sha256 leaves = new Sha256(1 + Digest.BYTES);
+
+  private final Sha256 nodes = new Sha256(NODE_BYTES);
   private final byte[] leaf = new byte[Digest.BYTES];
-  private final byte[] node = new byte[1 + 2 * Digest.BYTES];
 
   public MerkleHasher() {
-    sha256 = Digest.newSha256();
-    node[0] = NODE;
+    nodes.message()[0] = NODE;
   }
 
   /** Writes the leaf hash of {@code length} bytes of {@code data} to {@code hash}. */
   public void leaf(
       DirectBuffer data, int offset, int length, MutableDirectBuffer hash, int hashOffset) {
-    absorbLeaf(data, offset, length);
-    finish(leaf, 0);
+    hashLeaf(data, offset, length);
     hash.putBytes(hashOffset, leaf);
   }
 
   /** Returns the leaf hash of {@code length} bytes of {@code data}. */
   public Digest leaf(DirectBuffer data, int offset, int length) {
-    absorbLeaf(data, offset, length);
-    return Digest.finish(sha256);
+    hashLeaf(data, offset, length);
+    return Digest.of(leaf);
   }
 
   /**
    * Hashes two 32-byte sibling nodes into their parent. The ranges may overlap, because both inputs
    * are read before the parent is written.
    */
-  void node(
+  public void node(
       byte[] left, int leftOffset, byte[] right, int rightOffset, byte[] parent, int parentOffset) {
-    System.arraycopy(left, leftOffset, node, 1, Digest.BYTES);
-    System.arraycopy(right, rightOffset, node, 1 + Digest.BYTES, Digest.BYTES);
-    sha256.update(node);
-    finish(parent, parentOffset);
+    copy(left, leftOffset, nodes.message(), 1);
+    copy(right, rightOffset, nodes.message(), 1 + Digest.BYTES);
+    nodes.hash(NODE_BYTES, parent, parentOffset);
   }
 
-  private void absorbLeaf(DirectBuffer data, int offset, int length) {
-    sha256.update(LEAF);
-    byte[] array = data.byteArray();
-    if (array == null) {
-      if (copy.length < length) {
-        copy = new byte[length];
-      }
-      data.getBytes(offset, copy, 0, length);
-      sha256.update(copy, 0, length);
-    } else {
-      data.boundsCheck(offset, length);
-      sha256.update(array, data.wrapAdjustment() + offset, length);
+  /** Copies a node. For so few bytes, this is faster than the JVM's bulk copy. */
+  static void copy(byte[] from, int fromOffset, byte[] to, int toOffset) {
+    for (int at = 0; at < Digest.BYTES; at += Long.BYTES) {
+      WORD.set(to, toOffset + at, (long) WORD.get(from, fromOffset + at));
     }
   }
 
-  private void finish(byte[] hash, int offset) {
-    try {
-      sha256.digest(hash, offset, Digest.BYTES);
-    } catch (DigestException e) {
-      throw new IllegalStateException("cannot write the 32-byte SHA-256 digest", e);
+  private void hashLeaf(DirectBuffer data, int offset, int length) {
+    data.boundsCheck(offset, length);
+    if (length >= leaves.messageBytesMax()) {
+      leaves = new Sha256(1 + length);
     }
+    leaves.message()[0] = LEAF;
+    data.getBytes(offset, leaves.message(), 1, length);
+    leaves.hash(1 + length, leaf, 0);
   }
 }

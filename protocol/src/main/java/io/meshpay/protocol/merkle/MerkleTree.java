@@ -25,6 +25,8 @@ public final class MerkleTree {
    */
   private final byte[] nodes;
 
+  private final byte[] path = new byte[MerklePath.BYTES_MAX];
+
   private int leaves;
   private int rootOffset = -1;
 
@@ -132,17 +134,18 @@ public final class MerkleTree {
     checkLeaf(index);
     int level = 0;
     int position = index;
-    int next = offset;
+    int next = 0;
     for (int width = leaves; width > 1; width = (width + 1) / 2) {
       if (MerklePath.hasSibling(position, width)) {
         int sibling = MerklePath.isRight(position) ? position - 1 : position + 1;
-        buffer.putBytes(next, nodes, level + sibling * Digest.BYTES, Digest.BYTES);
+        MerkleHasher.copy(nodes, level + sibling * Digest.BYTES, path, next);
         next += Digest.BYTES;
       }
       level += width * Digest.BYTES;
       position /= 2;
     }
-    return next - offset;
+    buffer.putBytes(offset, path, 0, next);
+    return next;
   }
 
   private void checkBuilt() {

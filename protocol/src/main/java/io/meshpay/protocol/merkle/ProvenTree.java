@@ -1,5 +1,6 @@
 package io.meshpay.protocol.merkle;
 
+import io.meshpay.protocol.buffer.ByteRanges;
 import io.meshpay.protocol.value.Digest;
 import java.util.Arrays;
 import org.agrona.DirectBuffer;
@@ -92,7 +93,7 @@ public final class ProvenTree {
     if (nodesOfPath < 0 || pathBytes != nodesOfPath * Digest.BYTES) {
       return false;
     }
-    computed.putBytes(0, leaf, leafOffset, Digest.BYTES);
+    ByteRanges.copyWords(leaf, leafOffset, computed, 0, Digest.BYTES);
     int hashes = 0;
     int level = 0;
     int position = index;
@@ -152,11 +153,7 @@ public final class ProvenTree {
 
   /** Returns whether a cached node equals the 32 bytes at {@code offset}. */
   private boolean isNode(int node, DirectBuffer bytes, int offset) {
-    int at = node * Digest.BYTES;
-    return nodes.getLong(at) == bytes.getLong(offset)
-        && nodes.getLong(at + 8) == bytes.getLong(offset + 8)
-        && nodes.getLong(at + 16) == bytes.getLong(offset + 16)
-        && nodes.getLong(at + 24) == bytes.getLong(offset + 24);
+    return ByteRanges.areEqual32(nodes, node * Digest.BYTES, bytes, offset);
   }
 
   /**
@@ -181,7 +178,7 @@ public final class ProvenTree {
   }
 
   private void put(int node, DirectBuffer from, int offset) {
-    nodes.putBytes(node * Digest.BYTES, from, offset, Digest.BYTES);
+    ByteRanges.copyWords(from, offset, nodes, node * Digest.BYTES, Digest.BYTES);
     known[node] = true;
   }
 }

@@ -49,6 +49,9 @@ public interface Disk extends ReadableDisk {
     return true;
   }
 
+  /** Hints that a file will not be read soon, so that its cached pages can be reused. */
+  default void evict(String name) {}
+
   /** Deletes a file if it exists. */
   void delete(String name) throws IOException;
 

@@ -119,6 +119,11 @@ public final class FileDisk implements Disk {
   }
 
   @Override
+  public void evict(String name) {
+    NativeFile.evict(resolve(name).toFile());
+  }
+
+  @Override
   public boolean exists(String name) {
     return Files.exists(resolve(name));
   }

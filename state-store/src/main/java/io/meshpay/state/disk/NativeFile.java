@@ -2,6 +2,7 @@ package io.meshpay.state.disk;
 
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
+import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
 import java.io.File;
 import java.io.IOException;
@@ -16,7 +17,28 @@ final class NativeFile {
 
   private static final int READ_WRITE = 2;
 
+  private static final int POSIX_FADV_DONTNEED = 4;
+
   private NativeFile() {}
+
+  /** Drops the clean pages of a file from the page cache (posix_fadvise(2)). Best effort. */
+  static void evict(File file) {
+    if (!IS_SUPPORTED) {
+      return;
+    }
+    MethodHandle advise =
+        function(
+            "posix_fadvise",
+            FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_INT));
+    try {
+      var _ =
+          call(
+              file,
+              descriptor -> (int) advise.invokeExact(descriptor, 0L, 0L, POSIX_FADV_DONTNEED));
+    } catch (IOException removed) {
+      // The file was archived or deleted in the meantime.
+    }
+  }
 
   @FunctionalInterface
   interface Call<T> {

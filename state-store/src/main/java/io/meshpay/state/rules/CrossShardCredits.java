@@ -169,7 +169,7 @@ public final class CrossShardCredits {
   /** Prefetches the beneficiaries of a credit into the CPU cache. Changes no state. */
   public void prefetch(ShardPostings postings) {
     for (int i = 0; i < postings.count(); i++) {
-      store.prefetch(postings.buffer(), postings.accountOffset(i));
+      store.prefetch(postings.buffer(), postings.accountOffset(i), false);
     }
   }
 

@@ -1,10 +1,10 @@
 package io.meshpay.state.rules;
 
+import io.meshpay.protocol.buffer.ByteRanges;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.sbe.OrderKind;
 import io.meshpay.protocol.sbe.TransferOrderDecoder;
 import io.meshpay.protocol.value.PublicKey;
-import io.meshpay.state.store.ByteRanges;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 

@@ -1,8 +1,8 @@
 package io.meshpay.state.rules;
 
+import io.meshpay.protocol.buffer.ByteRanges;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.value.PublicKey;
-import io.meshpay.state.store.ByteRanges;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Consumer;

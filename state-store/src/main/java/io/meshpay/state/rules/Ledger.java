@@ -172,8 +172,8 @@ public final class Ledger {
    * Prefetches an order's accounts into the CPU cache before a vote or execution. Changes no state.
    */
   public void prefetch(TransferOrderDecoder order) {
-    store.prefetch(order.buffer(), PaymentChange.senderOffset(order));
-    store.prefetch(order.buffer(), PaymentChange.recipientOffset(order));
+    store.prefetch(order.buffer(), PaymentChange.senderOffset(order), true);
+    store.prefetch(order.buffer(), PaymentChange.recipientOffset(order), false);
   }
 
   /**

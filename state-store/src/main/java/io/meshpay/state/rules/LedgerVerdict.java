@@ -1,5 +1,6 @@
 package io.meshpay.state.rules;
 
+import io.meshpay.protocol.buffer.ByteRanges;
 import io.meshpay.protocol.error.ErrorCode;
 import io.meshpay.protocol.message.Settlement;
 import io.meshpay.protocol.order.Order;
@@ -7,7 +8,6 @@ import io.meshpay.protocol.sbe.OrderKind;
 import io.meshpay.protocol.sbe.TransferOrderDecoder;
 import io.meshpay.state.store.AccountRecord;
 import io.meshpay.state.store.AccountStore;
-import io.meshpay.state.store.ByteRanges;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;

@@ -1,12 +1,11 @@
 package io.meshpay.state.rules;
 
+import io.meshpay.protocol.buffer.ByteRanges;
 import io.meshpay.protocol.sbe.TransferOrderDecoder;
-import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.state.shard.Shard;
 import io.meshpay.state.store.AccountCursor;
 import io.meshpay.state.store.AccountRecord;
 import io.meshpay.state.store.AccountStore;
-import io.meshpay.state.store.ByteRanges;
 import io.meshpay.state.store.Int128;
 import org.agrona.DirectBuffer;
 
@@ -104,9 +103,7 @@ final class PaymentChange {
     fingerprint = orderFingerprint;
     DirectBuffer buffer = order.buffer();
     isVote = false;
-    isToSelf =
-        ByteRanges.areEqual(
-            buffer, senderOffset(order), buffer, recipientOffset(order), PublicKey.BYTES);
+    isToSelf = ByteRanges.areEqual32(buffer, senderOffset(order), buffer, recipientOffset(order));
     reservationsEnded = sender.head().reservationsOfNextNumber();
     concernsReservation = reservationsEnded > 0;
     if (!isToSelf) {

@@ -7,6 +7,7 @@ import static io.meshpay.state.store.AccountRecord.PENDING_SIGNATURE_OFFSET;
 import static io.meshpay.state.store.AccountRecord.PENDING_TIMESTAMP_OFFSET;
 import static io.meshpay.state.store.AccountRecord.PENDING_TOKEN_OFFSET;
 
+import io.meshpay.protocol.buffer.ByteRanges;
 import io.meshpay.protocol.order.Order;
 import io.meshpay.protocol.sbe.OrderKind;
 import io.meshpay.protocol.sbe.TransferOrderDecoder;
@@ -15,7 +16,6 @@ import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.protocol.value.Signature;
 import io.meshpay.state.store.AccountRecord;
 import io.meshpay.state.store.AccountStore;
-import io.meshpay.state.store.ByteRanges;
 import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;

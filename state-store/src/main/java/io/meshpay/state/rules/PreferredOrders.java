@@ -1,9 +1,9 @@
 package io.meshpay.state.rules;
 
+import io.meshpay.protocol.buffer.ByteRanges;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.sbe.TransferOrderDecoder;
 import io.meshpay.protocol.value.PublicKey;
-import io.meshpay.state.store.ByteRanges;
 import java.util.Collection;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;

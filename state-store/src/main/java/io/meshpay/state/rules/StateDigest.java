@@ -1,14 +1,14 @@
 package io.meshpay.state.rules;
 
+import io.meshpay.protocol.buffer.ByteRanges;
 import io.meshpay.protocol.value.Digest;
+import io.meshpay.protocol.value.Sha256;
 import io.meshpay.state.store.AccountRecord;
 import io.meshpay.state.store.AccountStore;
 import io.meshpay.state.store.Int128;
 import java.math.BigInteger;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
-import java.security.DigestException;
-import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.Collection;
 import org.agrona.DirectBuffer;
@@ -46,8 +46,6 @@ public final class StateDigest {
   /** Length in bytes. */
   public static final int BYTES = Digest.BYTES;
 
-  private static final byte[] SEQUENCE_TAG = tag("MeshPay sequence");
-  private static final byte[] BALANCES_TAG = tag("MeshPay balances");
   private static final int ACCOUNT_OFFSET = 16;
   private static final int ACCOUNT_BYTES = 32;
   private static final int SEQUENCE_OFFSET = ACCOUNT_OFFSET + ACCOUNT_BYTES;
@@ -57,9 +55,10 @@ public final class StateDigest {
   private static final int BALANCES_FACT_BYTES = BALANCES_OFFSET + 2 * Int128.BYTES;
   private static final int WORDS = BYTES / Long.BYTES;
 
-  private final MessageDigest sha256 = Digest.newSha256();
-  private final byte[] fact = new byte[BALANCES_FACT_BYTES];
-  private final UnsafeBuffer factBuffer = new UnsafeBuffer(fact);
+  private final Sha256 sequenceHash = new Sha256(SEQUENCE_FACT_BYTES);
+  private final Sha256 balancesHash = new Sha256(BALANCES_FACT_BYTES);
+  private final UnsafeBuffer sequenceFact = fact(sequenceHash, "MeshPay sequence");
+  private final UnsafeBuffer balancesFact = fact(balancesHash, "MeshPay balances");
   private final byte[] hash = new byte[BYTES];
   private final UnsafeBuffer hashBuffer = new UnsafeBuffer(hash);
   private final long[] sum = new long[WORDS];
@@ -146,40 +145,25 @@ public final class StateDigest {
   }
 
   private void hashSequence(DirectBuffer account, int offset, long nextSequenceNumber) {
-    factBuffer.putBytes(0, SEQUENCE_TAG);
-    factBuffer.putBytes(ACCOUNT_OFFSET, account, offset, ACCOUNT_BYTES);
-    factBuffer.putLong(SEQUENCE_OFFSET, nextSequenceNumber, ByteOrder.LITTLE_ENDIAN);
-    hash(SEQUENCE_FACT_BYTES);
+    ByteRanges.copyWords(account, offset, sequenceFact, ACCOUNT_OFFSET, ACCOUNT_BYTES);
+    sequenceFact.putLong(SEQUENCE_OFFSET, nextSequenceNumber, ByteOrder.LITTLE_ENDIAN);
+    sequenceHash.hash(SEQUENCE_FACT_BYTES, hash, 0);
   }
 
   private void hashBalances(DirectBuffer account, int offset, AccountRecord record) {
-    factBuffer.putBytes(0, BALANCES_TAG);
-    factBuffer.putBytes(ACCOUNT_OFFSET, account, offset, ACCOUNT_BYTES);
-    factBuffer.putInt(TOKEN_OFFSET, record.token(), ByteOrder.LITTLE_ENDIAN);
-    record.copyBalances(factBuffer, BALANCES_OFFSET);
-    hash(BALANCES_FACT_BYTES);
-  }
-
-  private void hash(int length) {
-    try {
-      sha256.update(fact, 0, length);
-      sha256.digest(hash, 0, BYTES);
-    } catch (DigestException impossible) {
-      throw new IllegalStateException(impossible);
-    }
+    ByteRanges.copyWords(account, offset, balancesFact, ACCOUNT_OFFSET, ACCOUNT_BYTES);
+    balancesFact.putInt(TOKEN_OFFSET, record.token(), ByteOrder.LITTLE_ENDIAN);
+    record.copyBalances(balancesFact, BALANCES_OFFSET);
+    balancesHash.hash(BALANCES_FACT_BYTES, hash, 0);
   }
 
   private void add() {
     long carry = 0;
     for (int i = 0; i < WORDS; i++) {
       long term = hashBuffer.getLong(i * Long.BYTES, ByteOrder.LITTLE_ENDIAN);
-      long partial = sum[i] + term;
-      long total = partial + carry;
-      // At most one of the two additions carries.
-      carry =
-          Long.compareUnsigned(partial, term) < 0 || Long.compareUnsigned(total, partial) < 0
-              ? 1
-              : 0;
+      long total = sum[i] + term + carry;
+      // The carry out of the top bit, without a branch (Warren, "Hacker's Delight", section 2-16).
+      carry = ((sum[i] & term) | ((sum[i] | term) & ~total)) >>> (Long.SIZE - 1);
       sum[i] = total;
     }
   }
@@ -188,12 +172,8 @@ public final class StateDigest {
     long borrow = 0;
     for (int i = 0; i < WORDS; i++) {
       long term = hashBuffer.getLong(i * Long.BYTES, ByteOrder.LITTLE_ENDIAN);
-      long partial = sum[i] - term;
-      long total = partial - borrow;
-      borrow =
-          Long.compareUnsigned(sum[i], term) < 0 || Long.compareUnsigned(partial, borrow) < 0
-              ? 1
-              : 0;
+      long total = sum[i] - term - borrow;
+      borrow = ((~sum[i] & term) | ((~sum[i] | term) & total)) >>> (Long.SIZE - 1);
       sum[i] = total;
     }
   }
@@ -207,7 +187,10 @@ public final class StateDigest {
     return new BigInteger(1, bigEndian);
   }
 
-  private static byte[] tag(String text) {
-    return text.getBytes(StandardCharsets.US_ASCII);
+  /** Returns a view of a hash's message, which starts with the tag. */
+  private static UnsafeBuffer fact(Sha256 hash, String tag) {
+    UnsafeBuffer fact = new UnsafeBuffer(hash.message());
+    fact.putBytes(0, tag.getBytes(StandardCharsets.US_ASCII));
+    return fact;
   }
 }

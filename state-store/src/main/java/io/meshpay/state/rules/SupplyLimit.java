@@ -1,5 +1,6 @@
 package io.meshpay.state.rules;
 
+import io.meshpay.protocol.buffer.ByteRanges;
 import io.meshpay.protocol.order.ThawOrder;
 import io.meshpay.protocol.sbe.OrderKind;
 import io.meshpay.protocol.sbe.TransferOrderDecoder;
@@ -7,7 +8,6 @@ import io.meshpay.protocol.value.PublicKey;
 import io.meshpay.state.store.AccountCursor;
 import io.meshpay.state.store.AccountRecord;
 import io.meshpay.state.store.AccountStore;
-import io.meshpay.state.store.ByteRanges;
 import io.meshpay.state.store.Int128;
 import org.agrona.DirectBuffer;
 

@@ -2,13 +2,13 @@ package io.meshpay.state.rules;
 
 import static io.meshpay.state.store.AccountStore.WITHDRAWAL_SLOT;
 
+import io.meshpay.protocol.buffer.ByteRanges;
 import io.meshpay.protocol.order.WithdrawalOrder;
 import io.meshpay.protocol.sbe.OrderKind;
 import io.meshpay.protocol.sbe.WithdrawalOrderDecoder;
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.state.store.AccountRecord;
 import io.meshpay.state.store.AccountStore;
-import io.meshpay.state.store.ByteRanges;
 import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;

@@ -2,13 +2,13 @@ package io.meshpay.state.shard;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
+import io.meshpay.protocol.buffer.ByteRanges;
 import io.meshpay.protocol.certificate.CertificateShape;
 import io.meshpay.protocol.committee.ShardMap;
 import io.meshpay.protocol.layout.Layout;
 import io.meshpay.protocol.order.TransferOrder;
 import io.meshpay.protocol.sbe.TransferCertificateDecoder;
 import io.meshpay.protocol.value.PublicKey;
-import io.meshpay.state.store.ByteRanges;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;

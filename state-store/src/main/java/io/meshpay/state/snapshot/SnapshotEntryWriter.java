@@ -20,6 +20,7 @@ final class SnapshotEntryWriter implements AccountStore.Visitor {
 
   private final DiskFile file;
   private final long entries;
+  private final Runnable onFsync;
   private final CRC32C crc = new CRC32C();
   private final ByteBuffer bytes;
   private final UnsafeBuffer buffer;
@@ -28,8 +29,10 @@ final class SnapshotEntryWriter implements AccountStore.Visitor {
 
   /**
    * @param entries the total number of entries
+   * @param onFsync runs after each fsync but the last
    */
-  SnapshotEntryWriter(DiskFile file, long entries) {
+  SnapshotEntryWriter(DiskFile file, long entries, Runnable onFsync) {
+    this.onFsync = onFsync;
     this.file = file;
     this.entries = entries;
     bytes = newBuffer(entries);
@@ -64,6 +67,7 @@ final class SnapshotEntryWriter implements AccountStore.Visitor {
       offset += count;
       if (++writes % WRITES_PER_FSYNC == 0) {
         file.force();
+        onFsync.run();
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);

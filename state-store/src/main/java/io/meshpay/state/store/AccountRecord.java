@@ -1,5 +1,6 @@
 package io.meshpay.state.store;
 
+import io.meshpay.protocol.buffer.ByteRanges;
 import io.meshpay.protocol.sbe.OrderKind;
 import java.nio.ByteOrder;
 import org.agrona.BitUtil;
@@ -68,7 +69,7 @@ public final class AccountRecord {
    * those cache lines.
    */
   void write(UnsafeBuffer into, int offset) {
-    copyWords(buffer, 0, into, offset, writtenBytes(buffer, 0));
+    ByteRanges.copyWords(buffer, 0, into, offset, writtenBytes(buffer, 0));
   }
 
   /** Returns how many bytes of a record {@link #write} writes. */
@@ -82,20 +83,12 @@ public final class AccountRecord {
     if (!isPending && hasPending()) {
       clearPending();
     }
-    copyWords(from, offset, buffer, 0, isPending ? BYTES : PENDING_OFFSET);
+    ByteRanges.copyWords(from, offset, buffer, 0, isPending ? BYTES : PENDING_OFFSET);
   }
 
   /** Returns whether a record written by {@link #write} has a pending order. */
   static boolean hasPending(UnsafeBuffer written, int offset) {
     return written.getByte(offset + PENDING_KIND_OFFSET) != 0;
-  }
-
-  /** For so few bytes, a loop is faster than the JVM's bulk copy. */
-  private static void copyWords(
-      UnsafeBuffer from, int fromOffset, UnsafeBuffer into, int intoOffset, int bytes) {
-    for (int at = 0; at < bytes; at += Long.BYTES) {
-      into.putLong(intoOffset + at, from.getLong(fromOffset + at));
-    }
   }
 
   /** Zeroes the record and sets the token of its balance. */
@@ -298,7 +291,7 @@ public final class AccountRecord {
 
   /** Copies the balance and locked amount, 16 bytes each, into {@code into} at {@code offset}. */
   public void copyBalances(UnsafeBuffer into, int offset) {
-    into.putBytes(offset, buffer, BALANCE_OFFSET, FINGERPRINT_OFFSET - BALANCE_OFFSET);
+    ByteRanges.copyWords(buffer, BALANCE_OFFSET, into, offset, FINGERPRINT_OFFSET - BALANCE_OFFSET);
     into.putLong(offset + FINGERPRINT_OFFSET - BALANCE_OFFSET, 0);
   }
 }

@@ -53,8 +53,10 @@ public interface AccountStore extends AutoCloseable {
   /**
    * Hints that an account's head record will be loaded soon, so that the store can prefetch it into
    * the CPU cache.
+   *
+   * @param withPendingOrder whether its pending order will be read or written too
    */
-  default void prefetch(DirectBuffer account, int offset) {}
+  default void prefetch(DirectBuffer account, int offset, boolean withPendingOrder) {}
 
   /** Creates or replaces an entry with a copy of {@code record}. */
   void store(DirectBuffer account, int offset, int slot, AccountRecord record);

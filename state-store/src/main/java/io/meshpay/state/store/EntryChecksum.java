@@ -1,5 +1,6 @@
 package io.meshpay.state.store;
 
+import io.meshpay.protocol.buffer.ByteRanges;
 import io.meshpay.protocol.value.PublicKey;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -15,7 +16,6 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 final class EntryChecksum {
   private static final long MULTIPLIER = 0x9E3779B97F4A7C15L;
-  private static final int ROTATION_BITS = 7;
 
   private EntryChecksum() {}
 
@@ -26,16 +26,10 @@ final class EntryChecksum {
   /** Reads only the bytes of a record that {@link AccountRecord#write} writes. */
   static long of(
       DirectBuffer account, int offset, int slot, UnsafeBuffer record, int recordOffset) {
-    long key = mix(fold(slot, account, offset, PublicKey.BYTES));
-    return mix(fold(key, record, recordOffset, AccountRecord.writtenBytes(record, recordOffset)));
-  }
-
-  private static long fold(long seed, DirectBuffer words, int offset, int bytes) {
-    long folded = seed;
-    for (int at = 0; at < bytes; at += Long.BYTES) {
-      folded = Long.rotateLeft(folded, ROTATION_BITS) + words.getLong(offset + at);
-    }
-    return folded;
+    long key = mix(ByteRanges.fold(slot, account, offset, PublicKey.BYTES));
+    return mix(
+        ByteRanges.fold(
+            key, record, recordOffset, AccountRecord.writtenBytes(record, recordOffset)));
   }
 
   private static long mix(long value) {

@@ -1,5 +1,6 @@
 package io.meshpay.state.store;
 
+import io.meshpay.protocol.buffer.ByteRanges;
 import io.meshpay.protocol.memory.TableMemory;
 import io.meshpay.protocol.value.PublicKey;
 import java.util.Arrays;
@@ -106,6 +107,6 @@ final class EntryKeys {
 
   private boolean matches(int ordinal, DirectBuffer account, int offset, int slot) {
     return slot(ordinal) == slot
-        && ByteRanges.areEqual(buffer(ordinal), offset(ordinal), account, offset, PublicKey.BYTES);
+        && ByteRanges.areEqual32(buffer(ordinal), offset(ordinal), account, offset);
   }
 }

@@ -1,5 +1,6 @@
 package io.meshpay.state.store;
 
+import io.meshpay.protocol.buffer.ByteRanges;
 import io.meshpay.protocol.memory.TableMemory;
 import io.meshpay.protocol.value.PublicKey;
 import java.security.SecureRandom;
@@ -50,8 +51,8 @@ public final class WriteBackAccountStore implements AccountStore {
   /** Scanning one part takes about 30 µs. */
   private static final int CELLS_PER_PART = 1 << 11;
 
-  /** How many entries a scan prefetches at once, so that their CPU cache misses overlap. */
-  private static final int PREFETCH_ENTRIES = 32;
+  /** How many entries are prefetched at once, so that their CPU cache misses overlap. */
+  private static final int PREFETCH_ENTRIES_MAX = 128;
 
   /** The remaining 30 bits hold any ordinal, because a store has at most 200 million entries. */
   private static final int STATE_BITS = 2;
@@ -80,6 +81,13 @@ public final class WriteBackAccountStore implements AccountStore {
 
   /** Allocated for the first copy and reused by later ones. */
   private @Nullable UnsafeBuffer copyBuffer;
+
+  // The accounts to prefetch: their first eight bytes, their cells and the last line to read.
+  private final long[] wantedPrefixes = new long[PREFETCH_ENTRIES_MAX];
+  private final int[] wantedCells = new int[PREFETCH_ENTRIES_MAX];
+  private final int[] wantedSecondCells = new int[PREFETCH_ENTRIES_MAX];
+  private final int[] wantedLastLines = new int[PREFETCH_ENTRIES_MAX];
+  private int wanted;
 
   /** Consumes the prefetch reads, so that the compiler does not eliminate them. */
   @SuppressWarnings("UnusedVariable")
@@ -121,19 +129,42 @@ public final class WriteBackAccountStore implements AccountStore {
   }
 
   /**
-   * Touches the CPU cache lines, in both candidate cells, that an account without a pending order
-   * uses.
+   * Only notes the account. Java has no prefetch instruction, and ordinary reads overlap their
+   * cache misses only in a tight loop, which therefore runs for all noted accounts before the next
+   * lookup.
    */
   @Override
-  public void prefetch(DirectBuffer account, int offset) {
+  public void prefetch(DirectBuffer account, int offset, boolean withPendingOrder) {
+    if (wanted == PREFETCH_ENTRIES_MAX) {
+      fetchWanted();
+    }
     long hash = hash(account, offset, HEAD_SLOT);
-    int first = firstCell(hash);
-    int second = secondCell(hash);
-    fetched +=
-        cells.getLong(first)
-            + cells.getLong(first + LINE_BYTES)
-            + cells.getLong(second)
-            + cells.getLong(second + LINE_BYTES);
+    wantedPrefixes[wanted] = account.getLong(offset);
+    wantedCells[wanted] = firstCell(hash);
+    wantedSecondCells[wanted] = secondCell(hash);
+    wantedLastLines[wanted] = withPendingOrder ? CELL_BYTES - LINE_BYTES : LINE_BYTES;
+    wanted++;
+  }
+
+  /**
+   * Reads the start of each first cell, and then the used lines of the cell that seems to match.
+   */
+  private void fetchWanted() {
+    int count = wanted;
+    wanted = 0;
+    for (int i = 0; i < count; i++) {
+      wantedPrefixes[i] ^= cells.getLong(wantedCells[i]);
+    }
+    long sum = 0;
+    for (int i = 0; i < count; i++) {
+      // Selects without a branch, because a misprediction would discard the reads in flight.
+      int isSecond = (int) ((wantedPrefixes[i] | -wantedPrefixes[i]) >> (Long.SIZE - 1));
+      int cell = wantedCells[i] ^ ((wantedCells[i] ^ wantedSecondCells[i]) & isSecond);
+      int last = cell + wantedLastLines[i];
+      sum += cells.getLong(cell) + cells.getLong(cell + LINE_BYTES);
+      sum += cells.getLong(last - LINE_BYTES) + cells.getLong(last);
+    }
+    fetched = sum;
   }
 
   @Override
@@ -207,6 +238,9 @@ public final class WriteBackAccountStore implements AccountStore {
 
   /** Returns the offset of the entry's cell, or −1 if it is not cached. */
   private int find(DirectBuffer account, int offset, int slot) {
+    if (wanted > 0) {
+      fetchWanted();
+    }
     long hash = hash(account, offset, slot);
     int first = firstCell(hash);
     if (holds(first, account, offset, slot)) {
@@ -230,12 +264,10 @@ public final class WriteBackAccountStore implements AccountStore {
   }
 
   private boolean holds(int cell, DirectBuffer account, int offset, int slot) {
-    return !isFree(cell)
+    return cells.getLong(cell) == account.getLong(offset)
+        && !isFree(cell)
         && cells.getInt(cell + SLOT_OFFSET) == slot
-        && cells.getLong(cell) == account.getLong(offset)
-        && cells.getLong(cell + 8) == account.getLong(offset + 8)
-        && cells.getLong(cell + 16) == account.getLong(offset + 16)
-        && cells.getLong(cell + 24) == account.getLong(offset + 24);
+        && ByteRanges.areEqual32(cells, cell, account, offset);
   }
 
   private int chooseCell(long hash) {
@@ -308,9 +340,11 @@ public final class WriteBackAccountStore implements AccountStore {
 
   /** Prefetches the next entries of a scan. Call it for every ordinal. */
   void prefetchAfter(int ordinal) {
-    if (ordinal % PREFETCH_ENTRIES == 0) {
-      for (int next = ordinal; next < Math.min(ordinal + PREFETCH_ENTRIES, keys.size()); next++) {
-        prefetch(keys.buffer(next), keys.offset(next));
+    if (ordinal % PREFETCH_ENTRIES_MAX == 0) {
+      for (int next = ordinal;
+          next < Math.min(ordinal + PREFETCH_ENTRIES_MAX, keys.size());
+          next++) {
+        prefetch(keys.buffer(next), keys.offset(next), false);
       }
     }
   }

@@ -84,7 +84,7 @@ abstract class AccountStoreContract {
       store.store(account(1), 0, 0, record(1));
       Map<String, String> before = LedgerState.dump(store);
       for (int i = 0; i < 100; i++) {
-        store.prefetch(account(i), 0);
+        store.prefetch(account(i), 0, i % 2 == 0);
       }
       assertEquals(before, LedgerState.dump(store));
     }
@@ -215,7 +215,7 @@ abstract class AccountStoreContract {
           20_000,
           i -> {
             int offset = i % 1000 * 32;
-            store.prefetch(keys, offset);
+            store.prefetch(keys, offset, true);
             store.load(keys, offset, 0, record);
             store.load(keys, offset, 1, record);
             store.store(keys, offset, 0, record);

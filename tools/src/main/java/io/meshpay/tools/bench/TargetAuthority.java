@@ -127,6 +127,7 @@ public final class TargetAuthority implements AutoCloseable {
     // Keep these in sync with the launcher.
     List<String> options = new ArrayList<>();
     options.add("-XX:+UseZGC");
+    options.add("-Dio.netty.leakDetection.level=disabled");
     options.add("-XX:ZCollectionInterval=30");
     options.add("-XX:MaxTenuringThreshold=1");
     options.add("-XX:ZUncommitDelay=30");

@@ -57,6 +57,7 @@ public final class CertificateCompressor {
   static final int DOCUMENT_VOTES =
       Layout.HEADER_BYTES + TransferCertificateDecoder.BLOCK_LENGTH + Layout.GROUP_DIMENSION_BYTES;
 
+  private static final int PREFETCH_NODES = 4;
   private static final int SIGNATURES_MAX = 1 << 14;
   private static final int NODES_MAX = OffsetCache.ENTRIES_MAX;
   private static final int ORDERS_MAX = OffsetCache.ENTRIES_MAX;
@@ -84,6 +85,10 @@ public final class CertificateCompressor {
   private int cursor;
 
   private int toOffset;
+
+  /** Keeps the JIT compiler from eliminating the prefetch reads. */
+  @SuppressWarnings("UnusedVariable")
+  private int prefetchSink;
 
   /**
    * @param epoch the journal's epoch
@@ -170,6 +175,7 @@ public final class CertificateCompressor {
       DirectBuffer document, int at, @Nullable DirectBuffer digest, MutableDirectBuffer into) {
     int votes = Layout.groupCount(document, at + DOCUMENT_VOTES - Layout.GROUP_DIMENSION_BYTES);
     into.putShort(cursor, (short) votes, JournalFormat.ORDER);
+    prefetch(document, at + DOCUMENT_VOTES, votes, digest);
     int order = digest == null ? 0 : orders.find(digest, 0);
     into.putInt(cursor + 2, order, JournalFormat.ORDER);
     cursor += 6;
@@ -185,6 +191,22 @@ public final class CertificateCompressor {
     for (int i = 0; i < votes; i++) {
       next = packVote(document, next, into);
     }
+  }
+
+  /** Prefetches for the order and the lowest nodes. Higher nodes were probably just used. */
+  private void prefetch(
+      DirectBuffer document, int first, int votes, @Nullable DirectBuffer digest) {
+    int sum = digest == null ? 0 : orders.prefetch(digest, 0);
+    int next = first;
+    for (int i = 0; i < votes; i++) {
+      int path = next + SignedLeaf.BYTES + Layout.VAR_DATA_LENGTH_BYTES;
+      next = path + Layout.unsignedShort(document, next + SignedLeaf.BYTES);
+      int end = Math.min(next, path + PREFETCH_NODES * Digest.BYTES);
+      for (int node = path; node < end; node += Digest.BYTES) {
+        sum += (node == path ? orders : nodes).prefetch(document, node);
+      }
+    }
+    prefetchSink = sum;
   }
 
   /** Packs the vote at {@code next} and returns the offset of the following vote. */

@@ -1,9 +1,8 @@
 package io.meshpay.state.journal.format;
 
+import io.meshpay.protocol.buffer.ByteRanges;
 import io.meshpay.protocol.merkle.MerkleHasher;
 import io.meshpay.protocol.value.Digest;
-import java.security.DigestException;
-import java.security.MessageDigest;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -27,7 +26,6 @@ public final class JournalMerkleTree {
   private static final int LEAF_DIGEST = 1 + Long.BYTES;
 
   private final MerkleHasher hasher = new MerkleHasher();
-  private final NodeHasher nodes = new NodeHasher();
   private final UnsafeBuffer leaf = new UnsafeBuffer(new byte[LEAF_BYTES]);
 
   /** Has one extra slot, which holds a new leaf until it is merged. */
@@ -72,7 +70,7 @@ public final class JournalMerkleTree {
     int last = Long.bitCount(size) * Digest.BYTES;
     for (long carry = size; (carry & 1) == 1; carry >>= 1) {
       last -= Digest.BYTES;
-      nodes.hash(peaks, last, peaks, last + Digest.BYTES, peaks, last);
+      hasher.node(peaks, last, peaks, last + Digest.BYTES, peaks, last);
     }
     size++;
   }
@@ -86,7 +84,7 @@ public final class JournalMerkleTree {
       int intoOffset) {
     leaf.putByte(0, (byte) kind.record().number());
     leaf.putLong(1, position, JournalFormat.ORDER);
-    leaf.putBytes(LEAF_DIGEST, orderDigest, offset, Digest.BYTES);
+    ByteRanges.copyWords(orderDigest, offset, leaf, LEAF_DIGEST, Digest.BYTES);
     hasher.leaf(leaf, 0, LEAF_BYTES, into, intoOffset);
   }
 
@@ -94,11 +92,11 @@ public final class JournalMerkleTree {
   public Digest root() {
     int count = Long.bitCount(size);
     if (count == 0) {
-      return Digest.of(nodes.emptyHash());
+      return Digest.finish(Digest.newSha256());
     }
     System.arraycopy(peaks, (count - 1) * Digest.BYTES, root, 0, Digest.BYTES);
     for (int i = count - 2; i >= 0; i--) {
-      nodes.hash(peaks, i * Digest.BYTES, root, 0, root, 0);
+      hasher.node(peaks, i * Digest.BYTES, root, 0, root, 0);
     }
     return Digest.of(root);
   }
@@ -117,32 +115,5 @@ public final class JournalMerkleTree {
   public void restore(long restoredSize, DirectBuffer from, int offset) {
     size = restoredSize;
     from.getBytes(offset, peaks, 0, peaksBytes(size));
-  }
-
-  /** Hashes inner nodes without allocating. */
-  public static final class NodeHasher {
-    private final MessageDigest sha256;
-    private final byte[] node = new byte[1 + 2 * Digest.BYTES];
-
-    public NodeHasher() {
-      sha256 = Digest.newSha256();
-      node[0] = 1;
-    }
-
-    public void hash(
-        byte[] left, int leftAt, byte[] right, int rightAt, byte[] parent, int parentAt) {
-      System.arraycopy(left, leftAt, node, 1, Digest.BYTES);
-      System.arraycopy(right, rightAt, node, 1 + Digest.BYTES, Digest.BYTES);
-      sha256.update(node);
-      try {
-        sha256.digest(parent, parentAt, Digest.BYTES);
-      } catch (DigestException e) {
-        throw new IllegalStateException("a SHA-256 digest has 32 bytes", e);
-      }
-    }
-
-    byte[] emptyHash() {
-      return sha256.digest();
-    }
   }
 }

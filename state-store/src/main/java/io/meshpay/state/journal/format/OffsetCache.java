@@ -1,5 +1,7 @@
 package io.meshpay.state.journal.format;
 
+import io.meshpay.protocol.buffer.ByteRanges;
+import io.meshpay.protocol.value.Digest;
 import java.util.Arrays;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -22,25 +24,38 @@ final class OffsetCache {
 
   private final int keyBytes;
   private final int mask;
-  private final UnsafeBuffer keys;
-  private final int[] offsets;
+
+  /** The ring. Each entry is a key followed by its offset. */
+  private final UnsafeBuffer entries;
+
+  private final int entryBytes;
   private final int[] index;
   private int nextPlace;
 
   /**
    * @param keyBytes the key length, a multiple of 8
-   * @param entries a power of two up to {@link #ENTRIES_MAX}
+   * @param capacity a power of two up to {@link #ENTRIES_MAX}
    */
-  OffsetCache(int keyBytes, int entries) {
-    if (Integer.bitCount(entries) != 1 || entries > ENTRIES_MAX || keyBytes % Long.BYTES != 0) {
+  OffsetCache(int keyBytes, int capacity) {
+    if (Integer.bitCount(capacity) != 1 || capacity > ENTRIES_MAX || keyBytes % Long.BYTES != 0) {
       throw new IllegalArgumentException(
-          "invalid cache size: " + entries + " entries of " + keyBytes + " bytes");
+          "invalid cache size: " + capacity + " entries of " + keyBytes + " bytes");
     }
     this.keyBytes = keyBytes;
-    mask = entries - 1;
-    keys = new UnsafeBuffer(new byte[entries * keyBytes]);
-    offsets = new int[entries];
-    index = new int[entries];
+    mask = capacity - 1;
+    entryBytes = keyBytes + Integer.BYTES;
+    entries = new UnsafeBuffer(new byte[capacity * entryBytes]);
+    index = new int[capacity];
+  }
+
+  /**
+   * Loads a key's line of the index, without a branch, so that the cache misses of several keys
+   * overlap.
+   *
+   * @return a value to store, so that the JIT compiler keeps the read
+   */
+  int prefetch(DirectBuffer key, int keyOffset) {
+    return index[hash(key, keyOffset) & mask];
   }
 
   /** Returns the cached offset of a key, or 0 if it is absent. */
@@ -50,14 +65,12 @@ final class OffsetCache {
     if (((indexed ^ hash) & TAG_MASK) != 0) {
       return 0;
     }
-    int place = indexed & mask;
-    int stored = place * keyBytes;
-    for (int i = 0; i < keyBytes; i += Long.BYTES) {
-      if (keys.getLong(stored + i) != key.getLong(keyOffset + i)) {
-        return 0;
-      }
-    }
-    return offsets[place];
+    int stored = (indexed & mask) * entryBytes;
+    boolean isHit =
+        keyBytes == Digest.BYTES
+            ? ByteRanges.areEqual32(entries, stored, key, keyOffset)
+            : ByteRanges.areEqual(entries, stored, key, keyOffset, keyBytes);
+    return isHit ? entries.getInt(stored + keyBytes) : 0;
   }
 
   /**
@@ -68,13 +81,13 @@ final class OffsetCache {
   void put(DirectBuffer key, int keyOffset, int offset) {
     int hash = hash(key, keyOffset);
     index[hash & mask] = (hash & TAG_MASK) | nextPlace;
-    keys.putBytes(nextPlace * keyBytes, key, keyOffset, keyBytes);
-    offsets[nextPlace] = offset;
+    ByteRanges.copyWords(key, keyOffset, entries, nextPlace * entryBytes, keyBytes);
+    entries.putInt(nextPlace * entryBytes + keyBytes, offset);
     nextPlace = (nextPlace + 1) & mask;
   }
 
   void clear() {
-    Arrays.fill(offsets, 0);
+    Arrays.fill(entries.byteArray(), (byte) 0);
   }
 
   private static int hash(DirectBuffer key, int keyOffset) {

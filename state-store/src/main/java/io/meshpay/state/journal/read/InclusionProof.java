@@ -1,5 +1,6 @@
 package io.meshpay.state.journal.read;
 
+import io.meshpay.protocol.merkle.MerkleHasher;
 import io.meshpay.protocol.value.Digest;
 import io.meshpay.state.journal.format.ChangeKind;
 import io.meshpay.state.journal.format.JournalMerkleTree;
@@ -29,7 +30,7 @@ public record InclusionProof(
 
   /** Verifies the proof against a root, using the algorithm of RFC 9162, 2.1.3.2. */
   public boolean isProofOf(Digest root) {
-    JournalMerkleTree.NodeHasher nodes = new JournalMerkleTree.NodeHasher();
+    MerkleHasher hasher = new MerkleHasher();
     byte[] node = leafHash();
     long index = position - 1;
     long last = treeSize - 1;
@@ -39,14 +40,14 @@ public record InclusionProof(
       }
       byte[] other = sibling.toBytes();
       if ((index & 1) == 1 || index == last) {
-        nodes.hash(other, 0, node, 0, node, 0);
+        hasher.node(other, 0, node, 0, node, 0);
         // A node without a sibling moves up unchanged.
         while ((index & 1) == 0 && index != 0) {
           index >>>= 1;
           last >>>= 1;
         }
       } else {
-        nodes.hash(node, 0, other, 0, node, 0);
+        hasher.node(node, 0, other, 0, node, 0);
       }
       index >>>= 1;
       last >>>= 1;

@@ -5,8 +5,10 @@ import io.meshpay.state.disk.DiskFile;
 import io.meshpay.state.journal.format.SegmentName;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +28,14 @@ import org.jspecify.annotations.Nullable;
 final class SegmentPreallocator {
   private static final int DIRECTORY_RESERVE_BYTES_MAX = 1 << 18;
 
+  /**
+   * How much of the newest journal stays in the page cache, for the history index and for peers
+   * that catch up. Otherwise the journal would fill all memory, and the kernel would have to
+   * reclaim each further page, or a hypervisor to provide it.
+   */
+  private static final long CACHED_BYTES_MAX = 1L << 28;
+
+  private final Queue<String> cachedSegments = new ConcurrentLinkedQueue<>();
   private final Disk disk;
   private final Executor background;
   private final int segmentBytes;
@@ -69,7 +79,15 @@ final class SegmentPreallocator {
     }
   }
 
+  /** Notes a segment that has ended. A later allocation reuses its pages of the page cache. */
+  void onEnded(String segment) {
+    cachedSegments.add(segment);
+  }
+
   private DiskFile create() {
+    while ((long) cachedSegments.size() * segmentBytes > CACHED_BYTES_MAX) {
+      disk.evict(cachedSegments.remove());
+    }
     try {
       DiskFile left = reuse();
       DiskFile made = left == null ? disk.create(SegmentName.SPARE, fileBytes()) : left;

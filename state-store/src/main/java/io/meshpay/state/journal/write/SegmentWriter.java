@@ -293,6 +293,7 @@ final class SegmentWriter implements Closeable {
       writtenBytes += group.writeTo(ended);
       ended.force();
     }
+    spare.onEnded(header.fileName());
     startAt(open(), next, JournalFormat.HEADER_BYTES);
   }
 
