@@ -304,6 +304,7 @@ public final class PeerComponent {
 
   private void stop(Completable<Void> done) {
     isClosed = true;
+    OldGenerationLimit.setDeferred(false);
     discovery.close();
     isInformed.countDown(); // No more evidence will arrive.
     List<Future<Void>> closing = new ArrayList<>();

@@ -48,8 +48,15 @@ public final class HistoryReader implements Closeable {
   private static final int CERTIFICATE_BYTES_MIN =
       Layout.HEADER_BYTES + TransferCertificateDecoder.BLOCK_LENGTH;
 
-  /** The index has two tables of this size: 15 MB each, or 1 MB with the small profile. */
-  private static final int MEMORY_ENTRIES = (MemoryProfile.isSmall() ? 8 : 256) * 1024;
+  /** The index has two tables of this size: 4 MB each, or 0.5 MB with the small profile. */
+  private static final int MEMORY_ENTRIES = (MemoryProfile.isSmall() ? 8 : 64) * 1024;
+
+  /**
+   * An unsharded authority has a single index, and can afford tables four times as large. They save
+   * most payments one rewrite by a merge.
+   */
+  private static final int UNSHARDED_MEMORY_ENTRIES =
+      MemoryProfile.isSmall() ? MEMORY_ENTRIES : 4 * MEMORY_ENTRIES;
 
   /** An ended epoch's index gets no new entries, apart from those that were not flushed. */
   private static final int ENDED_MEMORY_ENTRIES = 16 * 1024;
@@ -122,7 +129,8 @@ public final class HistoryReader implements Closeable {
           journal == null
               ? source.indexingReader().findEnd(0).position()
               : journal.durablePosition();
-      int entries = journal == null ? ENDED_MEMORY_ENTRIES : MEMORY_ENTRIES;
+      int liveEntries = identity.isSharded() ? MEMORY_ENTRIES : UNSHARDED_MEMORY_ENTRIES;
+      int entries = journal == null ? ENDED_MEMORY_ENTRIES : liveEntries;
       IndexFactory factory =
           first -> logged(HistoryIndex.open(disk, identity, first, end, background, entries));
       HistoryIndex index = factory.open(1);

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  * memtable. It also pauses unless compaction is falling behind, because a large merge takes seconds
  * of CPU time that payments also need.
  *
- * <p>Flushing is asynchronous because sorting and fsyncing a memtable takes about 0.1 s, and the
- * thread that adds entries also responds to payments. Memory stays bounded: there are two
+ * <p>Flushing is asynchronous because sorting and fsyncing a memtable takes tenths of a second, and
+ * the thread that adds entries also responds to payments. Memory stays bounded: there are two
  * memtables, and additions are rejected while both are full.
  */
 final class HistoryCompactor {

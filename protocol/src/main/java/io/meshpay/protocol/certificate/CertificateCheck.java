@@ -96,7 +96,7 @@ public final class CertificateCheck {
     this.committee = committee;
     this.verifier = verifier;
     this.signatureCache = signatureCache;
-    trees = signatureCache == null ? null : new VerifiedTreeCache();
+    trees = signatureCache != null && Buffers.hasUnsafe() ? new VerifiedTreeCache() : null;
     batch = new SignatureBatch(Math.max(signaturesAhead, committee.members().size() + 1));
   }
 

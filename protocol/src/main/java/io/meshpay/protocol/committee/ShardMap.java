@@ -1,10 +1,10 @@
 package io.meshpay.protocol.committee;
 
+import io.meshpay.protocol.buffer.Buffers;
 import io.meshpay.protocol.value.PublicKey;
 import java.nio.ByteOrder;
 import java.util.List;
 import org.agrona.DirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Assigns accounts to the shards of one authority. An account belongs to the shard given by the
@@ -29,7 +29,7 @@ public final class ShardMap {
     }
     this.shards = shards;
     this.gateways =
-        gateways.stream().map(key -> new UnsafeBuffer(key.toBytes())).toArray(DirectBuffer[]::new);
+        gateways.stream().map(key -> Buffers.of(key.toBytes())).toArray(DirectBuffer[]::new);
   }
 
   /** Returns the map for a committee's epoch. */
@@ -42,7 +42,7 @@ public final class ShardMap {
   }
 
   public int shardOf(PublicKey account) {
-    return shardOf(new UnsafeBuffer(account.toBytes()), 0);
+    return shardOf(Buffers.of(account.toBytes()), 0);
   }
 
   /** Returns the shard of the account whose key is at {@code offset}. Does not allocate. */

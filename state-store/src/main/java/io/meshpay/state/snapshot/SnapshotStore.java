@@ -89,7 +89,7 @@ public final class SnapshotStore {
       ByteBuffer header = ByteBuffer.allocate(SnapshotFormat.HEADER_BYTES);
       SnapshotFormat.putHeader(header, identity, snapshot);
       file.writeFully(header, 0);
-      // Only a recovery reads a snapshot, so a large one reuses its own pages of the page cache.
+      // A snapshot is read rarely or never, so a large one reuses its own pages of the page cache.
       SnapshotEntryWriter entries =
           new SnapshotEntryWriter(file, snapshot.entries(), () -> disk.evict(TEMP_FILE));
       source.forEach(entries);

@@ -24,4 +24,14 @@ class FileDiskTest extends DiskContract {
     disk.create("file", 0).close();
     assertEquals(List.of("file"), disk.list());
   }
+
+  @Test
+  void evictionKeepsContentsAndIgnoresAMissingFile() throws IOException {
+    Disk disk = disk();
+    Path file = Files.writeString(folder.resolve("disk").resolve("file"), "not fsynced");
+    disk.evict("file");
+    disk.evict("missing");
+    assertEquals("not fsynced", Files.readString(file));
+    assertEquals(List.of("file"), disk.list());
+  }
 }

@@ -85,7 +85,7 @@ final class SegmentPreallocator {
   }
 
   private DiskFile create() {
-    while ((long) cachedSegments.size() * segmentBytes > CACHED_BYTES_MAX) {
+    while (cachedSegments.size() > Math.max(1, CACHED_BYTES_MAX / segmentBytes)) {
       disk.evict(cachedSegments.remove());
     }
     try {
