@@ -188,6 +188,7 @@ final class DuetIT {
           --baseline-options=--zipf=1     | --zipf defines the orders, which both sides share
           -- --rate 100                   | --rate cannot be used in a duet
           -- --warmup 5                   | --warmup is an option of the duet itself
+          -- --acounts 5                  | --acounts is not an option of bench
           """)
   void rejectsInvalidOptionByName(String words, String message) {
     CommandRun run = CommandRun.of(("bench duet " + words).split(" "));

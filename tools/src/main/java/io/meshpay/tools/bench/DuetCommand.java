@@ -123,6 +123,7 @@ final class DuetCommand extends BaseCommand {
       throw usageError("--duration must be above 0, and --warmup must not be negative");
     }
     shared.forEach(this::requireSupported);
+    shared.forEach(this::requireKnown);
     List<String> first = command("--baseline", baseline, baselineOptions);
     List<String> second = command("--candidate", candidate, candidateOptions);
     ProgressReporter progress = ProgressReporter.on(err());
@@ -180,6 +181,14 @@ final class DuetCommand extends BaseCommand {
     }
     if (UNSUPPORTED.contains(name)) {
       throw usageError(name + " cannot be used in a duet; use bench and bench compare instead");
+    }
+  }
+
+  /** The sides would refuse a misspelled option too, but only after the orders are signed. */
+  private void requireKnown(String word) {
+    String name = optionName(word);
+    if (name.startsWith("--") && spec.parent().findOption(name) == null) {
+      throw usageError(name + " is not an option of bench; see meshpay bench --help");
     }
   }
 
