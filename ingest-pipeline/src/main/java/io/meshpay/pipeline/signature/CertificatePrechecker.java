@@ -64,10 +64,7 @@ public final class CertificatePrechecker {
     int votes = BLOCK + TransferCertificateDecoder.BLOCK_LENGTH;
     if (checkEpoch(slot, BLOCK + TransferCertificateDecoder.epochEncodingOffset())
         && votersMakeQuorum(slot, votes)) {
-      slot.orderOffset = CERTIFIED_TRANSFER;
-      if (collectVotes(slot, votes, checks)) {
-        checks.addPayer(slot, OrderKind.TRANSFER);
-      }
+      collectHashed(slot, OrderKind.TRANSFER, CERTIFIED_TRANSFER, votes, checks);
     }
   }
 
@@ -187,8 +184,13 @@ public final class CertificatePrechecker {
 
   private void collectSignatures(
       Slot slot, OrderKind kind, int order, int votes, SignatureBatcher checks) {
-    slot.orderOffset = order;
     orderDigest.compute(kind, slot.message, order, slot.digest, 0);
+    collectHashed(slot, kind, order, votes, checks);
+  }
+
+  private void collectHashed(
+      Slot slot, OrderKind kind, int order, int votes, SignatureBatcher checks) {
+    slot.orderOffset = order;
     if (collectVotes(slot, votes, checks)) {
       checks.addPayer(slot, kind);
     }
