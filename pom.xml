@@ -6,7 +6,7 @@
 
   <groupId>io.meshpay</groupId>
   <artifactId>meshpay</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>1.0.0</version>
   <packaging>pom</packaging>
   <name>MeshPay</name>
   <description>Offline payments over Wi-Fi mesh: FastPay authorities, clients and gateways.</description>

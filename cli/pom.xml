@@ -7,7 +7,7 @@
   <parent>
     <groupId>io.meshpay</groupId>
     <artifactId>meshpay</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>1.0.0</version>
   </parent>
 
   <artifactId>cli</artifactId>
@@ -16,6 +16,8 @@
   <properties>
     <tests.jvm>@${root.dir}/.mvn/short-tests.jvmargs</tests.jvm>
     <browser.tests.skip>${skipTests}</browser.tests.skip>
+    <!-- Where the launcher looks for the libraries, whichever profile has built them. -->
+    <launcher.dir>${project.basedir}/target</launcher.dir>
   </properties>
 
   <dependencies>
@@ -122,7 +124,7 @@
             </goals>
             <configuration>
               <includeScope>runtime</includeScope>
-              <outputDirectory>${project.build.directory}/lib</outputDirectory>
+              <outputDirectory>${launcher.dir}/lib</outputDirectory>
             </configuration>
           </execution>
           <execution>
@@ -139,7 +141,7 @@
                   <version>${project.version}</version>
                 </artifactItem>
               </artifactItems>
-              <outputDirectory>${project.build.directory}/lib</outputDirectory>
+              <outputDirectory>${launcher.dir}/lib</outputDirectory>
             </configuration>
           </execution>
         </executions>
@@ -159,7 +161,7 @@
               <executable>java</executable>
               <arguments>
                 <argument>${root.dir}/.mvn/LeanLibraries.java</argument>
-                <argument>${project.build.directory}/lib</argument>
+                <argument>${launcher.dir}/lib</argument>
               </arguments>
             </configuration>
           </execution>
@@ -192,7 +194,7 @@
             </goals>
             <configuration>
               <target>
-                <touch file="${project.build.directory}/built"/>
+                <touch file="${launcher.dir}/built"/>
               </target>
             </configuration>
           </execution>

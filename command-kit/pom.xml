@@ -7,7 +7,7 @@
   <parent>
     <groupId>io.meshpay</groupId>
     <artifactId>meshpay</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>1.0.0</version>
   </parent>
 
   <artifactId>command-kit</artifactId>

@@ -9,7 +9,7 @@ import java.util.Properties;
 public final class BuildVersion {
   private BuildVersion() {}
 
-  /** Returns the MeshPay version, such as {@code 0.1.0}. */
+  /** Returns the MeshPay version, such as {@code 1.0.0}. */
   public static String number() {
     Properties properties = new Properties();
     try (InputStream file = BuildVersion.class.getResourceAsStream("build.properties")) {
