@@ -472,7 +472,7 @@ final class HttpApiTest {
         .markAcknowledged(ledger.withdrawals().recordOutcome(withdrawal(0, false)).id());
     Path root = Path.of(System.getProperty("meshpay.root", ".."));
     List<String> paths =
-        Files.readAllLines(root.resolve("docs/gateway-api.yaml")).stream()
+        Files.readAllLines(root.resolve("docs/reference/gateway-api.yaml")).stream()
             .filter(line -> line.matches("  /.*:"))
             .map(line -> line.strip().replace(":", "").replace("{id}", "first"))
             .map(path -> path.replace("{number}", "1"))

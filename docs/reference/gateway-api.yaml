@@ -120,7 +120,7 @@ paths:
   /status:
     get:
       summary: Get the gateway's status
-      description: gateway-service.md describes all fields
+      description: gateway.md describes all fields
       security: []
       responses:
         "200":
