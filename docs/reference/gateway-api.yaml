@@ -154,7 +154,7 @@ paths:
       summary: Call an operation of a site whose stall accounts this gateway holds
       description: >
         These operations serve the pages of the same MeshPay version, through a web node. Amounts are decimal strings in the token's smallest
-        unit. The operations are listed in gateway-stalls.md and cards.md.
+        unit. The operations are listed in site-api.md.
       parameters:
         - {name: operation, in: path, required: true, schema: {type: string}}
         - {name: X-Caller, in: header, description: "URL-encoded: the till's login code, or the name of the organiser or cashier for the action log", schema: {type: string}}
