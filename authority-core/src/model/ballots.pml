@@ -1,5 +1,6 @@
 /*
- * The agreement on one successor: promise, accept, seal. docs/safety.md has the argument.
+ * The agreement on one successor: promise, accept, seal.
+ * docs/safety/invariants.md has the argument.
  *
  * Two coordinators, each with a plan of its own, send any command for which the signatures exist,
  * to any member and in any order. That includes everything that an honest coordinator does, and

@@ -1,7 +1,8 @@
 /*
  * One account through any number of epochs: vote, execute, thaw, stop, report and carry.
- * docs/safety.md has the argument. ballots.pml shows that an epoch has one successor, whose opening
- * is derived from reports. Here the next epoch starts from any opening that reports can justify.
+ * docs/safety/invariants.md has the argument. ballots.pml shows that an epoch has one successor,
+ * whose opening is derived from reports. Here the next epoch starts from any opening that reports
+ * can justify.
  *
  * The payer has signed conflicting orders and every possible thaw, and anybody may send them to any
  * member at any time. A certificate counts as accepted by its payee as soon as its votes exist,

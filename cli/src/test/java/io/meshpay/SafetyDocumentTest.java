@@ -17,10 +17,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Checks that everything that {@code docs/safety.md} and the Promela models name exists. */
+/** Checks that everything that the pages on invariants and the Promela models name exists. */
 final class SafetyDocumentTest {
   private static final Path ROOT = Path.of(System.getProperty("meshpay.root", ".."));
-  private static final Path PAGE = ROOT.resolve("docs/safety.md");
+  private static final Path GUARANTEES = ROOT.resolve("docs/safety/invariants.md");
+  private static final Path REFERENCE = ROOT.resolve("docs/reference/invariants.md");
   private static final Path MODELS = ROOT.resolve("authority-core/src/model");
   private static final String CLASS = "[A-Z][a-z]\\w*";
   private static final List<Path> SOURCES = new ArrayList<>();
@@ -36,7 +37,7 @@ final class SafetyDocumentTest {
 
   @Test
   void pageNamesExistingClassesAndMethods() {
-    assertAll(matches(read(PAGE), "`(" + CLASS + "(?:\\.\\w+)?)`"), SafetyDocumentTest::exists);
+    assertAll(matches(pages(), "`(" + CLASS + "(?:\\.\\w+)?)`"), SafetyDocumentTest::exists);
   }
 
   @Test
@@ -49,7 +50,7 @@ final class SafetyDocumentTest {
     List<String> invariants = Stream.of(Invariant.values()).map(Invariant::name).toList();
     List<String> known = new ArrayList<>(invariants);
     sourcesOf("InjectedBug").forEach(bugs -> known.addAll(matches(bugs, "(?m)^  ([A-Z_]+)\\(")));
-    List<String> named = matches(read(PAGE), "`([A-Z_]+)`");
+    List<String> named = matches(pages(), "`([A-Z_]+)`");
 
     assertAll(invariants, named::contains);
     assertAll(named, known::contains);
@@ -62,20 +63,29 @@ final class SafetyDocumentTest {
             .flatMap(list -> matches(list, "(\\w+)").stream())
             .toList();
 
-    assertAll(matches(read(PAGE), "`([a-z]+[A-Z]\\w*)`"), declared::contains);
+    assertAll(matches(pages(), "`([a-z]+[A-Z]\\w*)`"), declared::contains);
+  }
+
+  @Test
+  void referenceHasARowForEveryGuarantee() {
+    assertEquals(
+        matches(read(GUARANTEES), "(?m)^- \\*\\*(.+?)\\.?\\*\\*"),
+        matches(read(REFERENCE), "(?m)^\\| ([A-Z].*?) \\|"));
   }
 
   @Test
   void linksLeadToExistingSections() {
-    assertAll(matches(read(PAGE), "]\\(([^)]+)\\)"), SafetyDocumentTest::leadsSomewhere);
+    for (Path page : List.of(GUARANTEES, REFERENCE)) {
+      assertAll(matches(read(page), "]\\(([^)]+)\\)"), link -> leadsSomewhere(page, link));
+    }
   }
 
-  private static boolean leadsSomewhere(String link) {
+  private static boolean leadsSomewhere(Path page, String link) {
     int hash = link.indexOf('#');
     if (hash < 0) {
-      return Files.exists(PAGE.resolveSibling(link));
+      return Files.exists(page.resolveSibling(link));
     }
-    Path target = hash == 0 ? PAGE : PAGE.resolveSibling(link.substring(0, hash));
+    Path target = hash == 0 ? page : page.resolveSibling(link.substring(0, hash));
     return matches(read(target), "(?m)^#+ (.+)$").stream()
         .map(title -> title.toLowerCase(Locale.ROOT).replaceAll("[^\\w -]", "").replace(' ', '-'))
         .anyMatch(link.substring(hash + 1)::equals);
@@ -102,6 +112,10 @@ final class SafetyDocumentTest {
     return SOURCES.stream()
         .filter(file -> file.endsWith(className + ".java"))
         .map(SafetyDocumentTest::read);
+  }
+
+  private static String pages() {
+    return read(GUARANTEES) + read(REFERENCE);
   }
 
   private static String models() {

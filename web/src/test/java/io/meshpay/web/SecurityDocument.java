@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** Reads the tables of docs/security.md that list what a stranger can request. */
+/** Reads the tables of docs/reference/exposure.md that list what a stranger can request. */
 public final class SecurityDocument {
   public static final Path ROOT = Path.of(System.getProperty("meshpay.root", ".."));
 
@@ -21,7 +21,7 @@ public final class SecurityDocument {
 
   /** Returns the other cells of a table's rows, by each name in backticks in the first cell. */
   public static Map<String, List<String>> table(String heading) throws IOException {
-    String document = Files.readString(ROOT.resolve("docs/security.md"));
+    String document = Files.readString(ROOT.resolve("docs/reference/exposure.md"));
     int start = document.indexOf("\n### " + heading + "\n");
     Map<String, List<String>> rows = new TreeMap<>();
     for (String line :

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the commands of docs/first-steps.md verbatim in a temporary directory. */
+/** Runs the commands of docs/start/first-steps.md verbatim in a temporary directory. */
 final class WalkthroughIT {
   private static final Path ROOT =
       Path.of(System.getProperty("meshpay.root", "..")).toAbsolutePath();
@@ -33,7 +33,7 @@ final class WalkthroughIT {
   @Test
   void firstStepsWorkAsWritten() throws Exception {
     Files.createSymbolicLink(folder.resolve("meshpay"), ROOT.resolve("meshpay"));
-    String commands = commands(Files.readString(ROOT.resolve("docs/first-steps.md")));
+    String commands = commands(Files.readString(ROOT.resolve("docs/start/first-steps.md")));
     // Whatever happens, no process is left behind.
     String script =
         "set -eu\ntrap 'kill -9 $(cat *.pid) 2>/dev/null || true' EXIT\n" + commands + "\nwait\n";
@@ -71,7 +71,7 @@ final class WalkthroughIT {
   private static String commands(String document) throws IOException {
     Matcher walkthrough = WALKTHROUGH.matcher(document);
     if (!walkthrough.find()) {
-      throw new IOException("docs/first-steps.md has no walkthrough");
+      throw new IOException("docs/start/first-steps.md has no walkthrough");
     }
     StringBuilder commands = new StringBuilder();
     Matcher block = COMMANDS.matcher(walkthrough.group(1));

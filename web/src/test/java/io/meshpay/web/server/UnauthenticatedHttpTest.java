@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Requests every HTTP route in docs/security.md without a login. */
+/** Requests every HTTP route in docs/reference/exposure.md without a login. */
 final class UnauthenticatedHttpTest {
   @TempDir private Path folder;
 
@@ -68,7 +68,7 @@ final class UnauthenticatedHttpTest {
           Stream.concat(operations.stream(), routed.stream())
               .filter(path -> !routes.containsKey(path))
               .toList(),
-          "routes that docs/security.md does not list");
+          "routes that docs/reference/exposure.md does not list");
     }
   }
 }
