@@ -36,7 +36,8 @@ public final class GeneratedPage {
     int end = text.indexOf(END, marker);
     assertTrue(
         marker >= 0 && end >= 0,
-        "docs/%s has no region \"%s\". Add the lines %s and %s.".formatted(page, region, begin, END));
+        "docs/%s has no region \"%s\". Add the lines %s and %s."
+            .formatted(page, region, begin, END));
     int start = marker + begin.length();
     // The blank lines keep a table or a list from absorbing a marker.
     String expected = "\n\n" + markdown.strip() + "\n\n";

@@ -34,7 +34,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Sends every kind of message from a phone that has proven no account, and compares the outcome
- * with the list in docs/reference/exposure.md. A new message type fails here until that list has it.
+ * with the list in docs/reference/exposure.md. A new message type fails here until that list has
+ * it.
  */
 final class UnauthenticatedPhoneTest {
   private static final long SEED = Seed.printed();
