@@ -1,0 +1,40 @@
+#!/usr/bin/env bash
+# Without an argument, builds the manual's static site in target/manual. "check" reports every broken link, anchor and image in the
+# repository, and lints the site's configuration with the tools of web/.
+set -euo pipefail
+cd "$(dirname "$0")"
+
+fail() {
+  echo "docs/build.sh: $1" >&2
+  exit 2
+}
+
+install_packages() {
+  [ "$1/node_modules/.package-lock.json" -nt "$1/package-lock.json" ] || (cd "$1" && npm ci --loglevel error)
+}
+
+command -v npm >/dev/null || fail 'npm is not on the PATH. Install Node.js 20.19 or newer, or read the Markdown files in docs/.'
+install_packages .
+PATH=$PWD/node_modules/.bin:$PWD/../web/node_modules/.bin:$PATH
+
+case $* in
+  '')
+    rm -rf target/pages target/site
+    trap 'rm -rf target/pages' EXIT
+    vitepress build
+    # A failed build leaves the previous site in place.
+    mkdir -p ../target
+    rm -rf ../target/manual
+    mv target/site ../target/manual
+    touch ../target/manual # The launcher compares this time with the sources'.
+    ;;
+  check)
+    # Node.js 20 cannot run TypeScript.
+    esbuild .vitepress/check.ts --bundle --platform=node --format=esm --packages=external | node --input-type=module
+    install_packages ../web
+    tsc
+    eslint --max-warnings 0 .vitepress
+    prettier --config ../web/.prettierrc --check --log-level warn .vitepress
+    ;;
+  *) fail "unknown argument \"$*\": expected none, or check" ;;
+esac
