@@ -82,7 +82,7 @@ final class AuthorityMetrics {
 
   private void addPower(AuthorityInfo.VotingPower power) {
     Gauge.builder("meshpay.voting.power", power::own)
-        .description("This authority's voting power.")
+        .description("This authority's voting power; 0 if it is standby or retired.")
         .register(registry);
     Gauge.builder("meshpay.voting.power.committee", power::committee)
         .description("Total voting power of the committee.")
@@ -156,7 +156,10 @@ final class AuthorityMetrics {
     for (GossipResult result : GossipResult.values()) {
       counter(
           "gossip",
-          "Equivocation proofs and certificates received by gossip, by result.",
+          "Equivocation proofs and certificates received by gossip, by result. known: a duplicate;"
+              + " unreached: the account is unknown or has not reached that sequence number; full: no"
+              + " capacity for more accounts; busy: too many at once, or the sender has not presented"
+              + " a member's heartbeat; certificate: processed like a client's, unless also busy.",
           known,
           now -> now.get().gossip().getOrDefault(result, 0L),
           "result",
@@ -195,7 +198,7 @@ final class AuthorityMetrics {
     gauge("accounts", "Number of accounts.", ledger, LedgerStats::accounts);
     gauge(
         "receipt.conflicts",
-        "Withdrawals for which gateways have signed contradicting receipts.",
+        "Withdrawals since genesis for which gateways have signed contradicting receipts.",
         ledger,
         LedgerStats::receiptConflicts);
     Gauge.builder("meshpay.account.map.usage.ratio", ledger, window -> window.last().mapUsage())
@@ -247,7 +250,9 @@ final class AuthorityMetrics {
           .register(registry);
     }
     Gauge.builder("meshpay.signers.expected", pipeline, Pipeline::signersExpected)
-        .description("Known accounts whose key tables are still to be precomputed.")
+        .description(
+            "Known accounts whose key tables are still to be precomputed during idle time; 0 if the"
+                + " tables do not all fit, or if verifier.name names a library.")
         .register(registry);
     Gauge.builder("meshpay.ring.slots", () -> ringSlots)
         .description("Capacity of the pipeline's ring buffer, in messages.")
@@ -327,7 +332,8 @@ final class AuthorityMetrics {
         PipelineCounters::orderCacheHits);
     count(
         "roots.remembered",
-        "Authority signatures skipped because they were already verified or being" + " verified.",
+        "Authority signatures skipped because they were already verified, being verified, or made"
+            + " by this authority.",
         counters,
         PipelineCounters::rootCacheHits);
     count(
@@ -351,7 +357,7 @@ final class AuthorityMetrics {
         .register(registry);
     count(
         "connections.refused",
-        "TCP connections refused because of the connection limit.",
+        "TCP connections closed because the connection limit was reached.",
         tcp,
         MeshCounters::connectionsRefused);
     counter(

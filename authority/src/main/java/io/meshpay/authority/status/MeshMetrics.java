@@ -35,7 +35,8 @@ public final class MeshMetrics {
       FunctionCounter.builder(
               "meshpay.mesh.announcements", discovery, found -> found.count(verdict))
           .tag("result", verdict.name().toLowerCase(Locale.ROOT))
-          .description("Discovery announcements, by result.")
+          .description(
+              "Discovery announcements, by result; forged: not signed by a member of the committee.")
           .register(registry);
     }
   }
@@ -112,7 +113,9 @@ public final class MeshMetrics {
               mesh -> mesh.searches().total(cause).millis() / 1e3)
           .baseUnit("seconds")
           .tag("cause", name)
-          .description("Total duration of path discoveries.")
+          .description(
+              "Total duration of path discoveries; new measures convergence, and broken measures"
+                  + " repair. Discoveries shorter than a second are often missed.")
           .register(registry);
     }
   }

@@ -41,8 +41,8 @@ final class TimingMetrics {
     for (Step step : Step.values()) {
       histograms.add(
           "meshpay_step_seconds",
-          "Time per batch in each step: verify signatures, apply to the ledger, journal"
-              + " (write and fsync), sign and send responses.",
+          "Time per batch in each step: verify (check signatures), apply (update the ledger), append"
+              + " (write to the journal), journal (fsync), reply (sign and send responses).",
           timings.steps(step),
           labels(common, "step", label(step)));
     }

@@ -1,6 +1,5 @@
 package io.meshpay.authority.status;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.mesh.discovery.MeshDiscovery;
@@ -17,18 +16,14 @@ import io.meshpay.mesh.wifi.MeshStatsPoller;
 import io.meshpay.protocol.certificate.CertificateCheck;
 import io.meshpay.protocol.committee.Committee;
 import io.meshpay.protocol.crypto.SignatureVerifiers;
+import io.meshpay.testing.MetricTable;
 import io.meshpay.testing.TestCommittee;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.TreeSet;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class MeshMetricsTest {
@@ -99,18 +94,8 @@ final class MeshMetricsTest {
   }
 
   @Test
+  @Tag("docs")
   void documentsEveryMetric() throws Exception {
-    String manual =
-        Files.readString(Path.of(System.getProperty("meshpay.root", ".."), "docs", "mesh.md"));
-    assertEquals(
-        names("(?m)^# TYPE (\\S+) ", registry.scrape()), names("`(meshpay_mesh_\\w+)`", manual));
-  }
-
-  private static Set<String> names(String pattern, String text) {
-    return Pattern.compile(pattern)
-        .matcher(text)
-        .results()
-        .map(found -> found.group(1))
-        .collect(Collectors.toCollection(TreeSet::new));
+    MetricTable.check("mesh", "meshpay_", registry.scrape());
   }
 }

@@ -12,6 +12,7 @@ import io.meshpay.cluster.config.ClusterLayout;
 import io.meshpay.command.file.StagedDirectory;
 import io.meshpay.node.file.DirectoryLock;
 import io.meshpay.protocol.error.ExitCode;
+import io.meshpay.testing.MetricTable;
 import io.meshpay.tools.harness.AuthorityHttpClient;
 import io.meshpay.tools.harness.ClusterShape;
 import io.meshpay.tools.harness.LocalAuthority;
@@ -22,13 +23,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
@@ -44,6 +42,7 @@ final class ClusterOperationsIT {
   }
 
   @Test
+  @Tag("docs")
   void aConvertedAuthorityKeepsItsPaymentsWhileMachinesAreReplaced() throws Exception {
     CommitteeFixture committee = CommitteeFixture.create(folder.resolve("c"), 2);
     // Without the fourth member, every payment needs the vote of the first.
@@ -114,20 +113,10 @@ final class ClusterOperationsIT {
   }
 
   private static void assertMetricsAreDocumented(LocalAuthority machine) throws Exception {
-    Path reference = Path.of(System.getProperty("meshpay.root", ".."), "docs/reference.md");
     try (AuthorityHttpClient http =
         new AuthorityHttpClient(machine.httpHost(), machine.httpPort())) {
-      assertEquals(
-          metrics("# TYPE ", http.metrics()), metrics("\\| `", Files.readString(reference)));
+      MetricTable.check("cluster", "meshpay_cluster_", http.metrics());
     }
-  }
-
-  private static Set<String> metrics(String prefix, String text) {
-    return Pattern.compile("(?m)^" + prefix + "(meshpay_cluster_[a-z_]+)")
-        .matcher(text)
-        .results()
-        .map(match -> match.group(1))
-        .collect(Collectors.toCollection(TreeSet::new));
   }
 
   private static String leader(ClusterMemberFixture cluster) {

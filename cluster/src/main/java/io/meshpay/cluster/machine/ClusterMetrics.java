@@ -58,7 +58,7 @@ final class ClusterMetrics {
     for (RouterCounters.Event event : RouterCounters.Event.values()) {
       counter(
           "meshpay.cluster.frames",
-          "Frames that were not simply delivered locally, by what happened to them.",
+          "Frames that were not served where they arrived, by what happened to them.",
           () -> services.router().counters().count(event),
           "route",
           label(event));

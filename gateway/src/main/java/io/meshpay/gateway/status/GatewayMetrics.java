@@ -168,7 +168,7 @@ public final class GatewayMetrics {
         .description(what + ", according to the ledger.")
         .register(registry);
     Gauge.builder("meshpay.gateway." + name + ".age.seconds", entries, GatewayMetrics::ageSeconds)
-        .description("Age of the oldest of these entries; 0 if there is none.")
+        .description(what + ": the age of the oldest; 0 if there is none.")
         .register(registry);
   }
 

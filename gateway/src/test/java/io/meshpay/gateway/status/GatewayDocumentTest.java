@@ -3,11 +3,12 @@ package io.meshpay.gateway.status;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.meshpay.gateway.config.GatewayConfig;
 import io.meshpay.gateway.ledger.LedgerBacklog;
 import io.meshpay.gateway.ledger.LedgerDatabase;
 import io.meshpay.gateway.ledger.PrimaryLedger;
 import io.meshpay.protocol.committee.Endpoint;
+import io.meshpay.testing.GeneratedPage;
+import io.meshpay.testing.MetricTable;
 import io.meshpay.testing.TestCommittee;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -16,59 +17,33 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** Checks that docs/gateway-service.md matches the code: settings, status fields and metrics. */
+/** Generates a gateway's metrics in the reference, and checks its documented status fields. */
+@Tag("docs")
 final class GatewayDocumentTest {
-  private static final Path FOLDER = Path.of("/etc/meshpay");
-  private static final Pattern SETTING = Pattern.compile("(?m)^(?:# )?(\\w+) = \"?[^\"]*\"?.*$");
-
   private final TestCommittee committee = TestCommittee.of(1);
   private final PrometheusMeterRegistry registry =
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
 
   @TempDir private Path folder;
 
-  private static Set<String> firstColumn(String heading, String name) throws IOException {
-    Path root = Path.of(System.getProperty("meshpay.root", ".."));
-    String document = Files.readString(root.resolve("docs/gateway-service.md"));
-    int start = document.indexOf("\n## " + heading + "\n");
-    assertTrue(start >= 0, "no section " + heading);
-    int end = document.indexOf("\n## ", start + 4);
-    return names(
-        "\\| `(" + name + ")` \\|", document.substring(start, end < 0 ? document.length() : end));
-  }
-
-  private static Set<String> names(String pattern, String text) {
-    return Pattern.compile("(?m)^" + pattern)
-        .matcher(text)
+  /** Returns the names in the first column of the page's section "Status" that match a pattern. */
+  private static Set<String> documented(String name) throws IOException {
+    String page = Files.readString(GeneratedPage.DOCS.resolve("reference/gateway.md"));
+    int start = page.indexOf("\n## Status\n");
+    assertTrue(start >= 0, "no section Status");
+    int end = page.indexOf("\n## ", start + 4);
+    return Pattern.compile("(?m)^\\| `(" + name + ")` \\|")
+        .matcher(page.substring(start, end < 0 ? page.length() : end))
         .results()
         .map(found -> found.group(1))
         .collect(Collectors.toCollection(TreeSet::new));
-  }
-
-  @Test
-  void everySettingIsDocumented() throws Exception {
-    String toml =
-        GatewayConfig.of(FOLDER.resolve("gateway.wallet"), FOLDER.resolve("committee.json"))
-            .toToml(FOLDER);
-    Set<String> settings = new TreeSet<>();
-    String prefix = "";
-    for (String line : toml.lines().toList()) {
-      Matcher setting = SETTING.matcher(line);
-      if (line.startsWith("[")) {
-        prefix = line.substring(1, line.indexOf(']')) + ".";
-      } else if (setting.matches() && !line.contains("jdbc:")) {
-        settings.add(prefix + setting.group(1));
-      }
-    }
-    assertEquals(20, settings.size(), settings.toString());
-    assertEquals(settings, firstColumn("Configuration", "[A-Za-z.]+"));
   }
 
   @Test
@@ -79,10 +54,7 @@ final class GatewayDocumentTest {
       GatewayMetrics metrics = new GatewayMetrics(registry, committee.committee());
       metrics.add("gateway-1", watch::view);
       metrics.addQueue(() -> 0);
-      assertEquals(
-          // Micrometer adds a _max series to each timer, which is not documented separately.
-          names("# TYPE (meshpay_[a-z_]+)(?<!_max) ", registry.scrape()),
-          firstColumn("Metrics", "meshpay_[a-z_]+"));
+      MetricTable.check("gateway", "meshpay_", registry.scrape());
     }
   }
 
@@ -95,6 +67,6 @@ final class GatewayDocumentTest {
         new GatewayTelemetry.Identity(
             "gateway-1", committee.committee(), "mp1desk", new Endpoint("127.0.0.1", 7440));
     JsonNode status = GatewayTelemetry.status(facts, view, "", 5);
-    assertEquals(new TreeSet<>(status.propertyNames()), firstColumn("Status", "[A-Za-z]+"));
+    assertEquals(new TreeSet<>(status.propertyNames()), documented("[A-Za-z]+"));
   }
 }

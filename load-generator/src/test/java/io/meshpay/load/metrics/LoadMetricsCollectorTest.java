@@ -1,7 +1,6 @@
 package io.meshpay.load.metrics;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.meshpay.client.net.ClientMetrics;
 import io.meshpay.load.engine.LoadAggregator;
@@ -10,38 +9,28 @@ import io.meshpay.load.machine.PrometheusScrape;
 import io.meshpay.load.report.AttackTotals;
 import io.meshpay.load.report.HostileConnectionTotals;
 import io.meshpay.load.report.LoadCounts;
+import io.meshpay.testing.MetricTable;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
-import io.prometheus.metrics.model.snapshots.CounterSnapshot;
-import io.prometheus.metrics.model.snapshots.HistogramSnapshot;
-import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class LoadMetricsCollectorTest {
-  private static final Pattern DOCUMENTED =
-      Pattern.compile("(?m)^\\| `(meshpay_[a-z_]+)` \\| (.*) \\|$");
-
   private final LoadStatistics statistics = new LoadStatistics();
   private final LoadMetricsCollector collector = new LoadMetricsCollector(statistics, () -> 1.5);
   private final LoadRecorder recorder = new LoadRecorder(3);
   private final LoadAggregator reading = new LoadAggregator(List.of(recorder), 3);
 
-  private PrometheusScrape scrape() throws IOException {
+  private String text() throws IOException {
     ByteArrayOutputStream text = new ByteArrayOutputStream();
     PrometheusTextFormatWriter.create().write(text, collector.collect());
-    return PrometheusScrape.parse(text.toString(StandardCharsets.UTF_8));
+    return text.toString(StandardCharsets.UTF_8);
   }
 
   private void add(LoadPhase phase, LoadCounts more) {
@@ -50,7 +39,7 @@ final class LoadMetricsCollectorTest {
   }
 
   private double value(String name, String... labels) throws IOException {
-    return ScrapeAssertions.value(scrape(), name, labels);
+    return ScrapeAssertions.value(PrometheusScrape.parse(text()), name, labels);
   }
 
   @Test
@@ -116,32 +105,12 @@ final class LoadMetricsCollectorTest {
         0, value("meshpay_load_latency_seconds_count", "phase=\"warm_up\"", "round=\"order\""));
   }
 
-  /** The table in docs/load-testing.md lists each metric with its HELP text. */
   @Test
+  @Tag("docs")
   void everyMetricIsDocumented() throws IOException {
-    Path root = Path.of(System.getProperty("meshpay.root", ".."));
-    Map<String, String> documented = new TreeMap<>();
-    Matcher row = DOCUMENTED.matcher(Files.readString(root.resolve("docs/load-testing.md")));
-    while (row.find()) {
-      documented.put(row.group(1), row.group(2).replace("`", ""));
-    }
-    Map<String, String> exposed = new TreeMap<>();
+    MetricTable.check("load generator", "meshpay_", text());
     PrometheusMeterRegistry clients = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     var _ = new ClientMetrics(clients);
-    List<MetricSnapshot> snapshots = new ArrayList<>(collector.collect().stream().toList());
-    clients.getPrometheusRegistry().scrape().forEach(snapshots::add);
-    for (MetricSnapshot snapshot : snapshots) {
-      String name = snapshot.getMetadata().getName();
-      if (name.endsWith("_max")) {
-        continue; // Micrometer adds a recent maximum to each timer.
-      }
-      String help = String.valueOf(snapshot.getMetadata().getHelp());
-      assertTrue(help.endsWith("."), name);
-      String meaning = help.substring(0, help.length() - 1);
-      exposed.put(
-          snapshot instanceof CounterSnapshot ? name + "_total" : name,
-          snapshot instanceof HistogramSnapshot ? "histogram: " + meaning : meaning);
-    }
-    assertEquals(exposed, documented);
+    MetricTable.check("client", "meshpay_", clients.scrape());
   }
 }

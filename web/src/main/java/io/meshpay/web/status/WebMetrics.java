@@ -63,7 +63,7 @@ public final class WebMetrics {
           .register(registry);
     }
     Gauge.builder("meshpay.web.http.connections", server::openConnections)
-        .description("Open HTTP connections of phones, without WebSockets")
+        .description("Open HTTP connections of phones, with TLS handshakes and without WebSockets")
         .register(registry);
     FunctionCounter.builder(
             "meshpay.web.http.connections.refused", server, NodeHttpServer::refusedConnections)

@@ -1,0 +1,67 @@
+package io.meshpay.testing;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import java.io.IOException;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Generates a table of docs/reference/metrics.md from a scrape in the Prometheus text format. */
+public final class MetricTable {
+  private static final Pattern LABEL = Pattern.compile("(\\w+)=\"([^\"]*)\"");
+
+  private static final int LISTED_VALUES_MAX = 12;
+
+  /** Labels whose values depend on the installation. */
+  private static final Pattern OPEN_LABEL =
+      Pattern.compile(
+          "cluster|committee|demo|epoch|java|loop|machine|name|node|peer|shard"
+              + "|signer|token|transport|verifier|version");
+
+  private MetricTable() {}
+
+  /** Checks or rewrites a region, with the metrics whose names start with the prefix. */
+  public static void check(String region, String prefix, String scrape) throws IOException {
+    Map<String, String> rows = new TreeMap<>();
+    Pattern family = Pattern.compile("(?m)^# HELP (" + prefix + "\\w+) ?(.*)\n# TYPE \\1 (\\w+)");
+    for (MatchResult metric : family.matcher(scrape).results().toList()) {
+      String name = metric.group(1);
+      // Micrometer adds a gauge with the recent maximum to each timer.
+      if (!name.endsWith("_seconds_max")) {
+        String help = GeneratedPage.prose(metric.group(2).replaceFirst("\\.$", ""));
+        assertFalse(help.isEmpty(), name + " has no description");
+        rows.put(
+            name,
+            "| `%s` | %s | %s | %s |\n"
+                .formatted(name, metric.group(3), labels(name, scrape), help));
+      }
+    }
+    GeneratedPage.check(
+        "reference/metrics.md",
+        region,
+        "| metric | type | labels | description |\n| --- | --- | --- | --- |\n"
+            + String.join("", rows.values()));
+  }
+
+  private static String labels(String metric, String scrape) {
+    Map<String, Set<String>> labels = new TreeMap<>();
+    Pattern.compile("(?m)^" + metric + "(?:_count)?\\{(.*)}")
+        .matcher(scrape)
+        .results()
+        .flatMap(series -> LABEL.matcher(series.group(1)).results())
+        .forEach(
+            pair -> labels.computeIfAbsent(pair.group(1), _ -> new TreeSet<>()).add(pair.group(2)));
+    return labels.entrySet().stream()
+        .map(
+            label ->
+                OPEN_LABEL.matcher(label.getKey()).matches() || label.getValue().size() > LISTED_VALUES_MAX
+                    ? "`%s`".formatted(label.getKey())
+                    : "`%s`: %s".formatted(label.getKey(), String.join(", ", label.getValue())))
+        .collect(Collectors.joining("; "));
+  }
+}
