@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8" standalone="yes"?>
 <!--
-  The MeshPay wire protocol. docs/protocol.md specifies every field and rule; this schema defines the byte layout.
+  The MeshPay wire protocol. docs/spec/ specifies every field and rule; this schema defines the byte layout.
   All integers are little-endian. Blocks are packed: a field starts where the one before it ends.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"

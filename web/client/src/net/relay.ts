@@ -37,7 +37,7 @@ interface OpenRequest {
 const NODE_INDEX_BYTES = 2;
 const OPEN_REQUESTS_MAX = 4_096;
 const PROOF_MILLIS = 5_000;
-// The retry schedule of docs/protocol.md, section 2.
+// The retry schedule of docs/spec/transport.md#retries.
 const RESEND_FIRST_MILLIS = 500;
 const RESEND_MAX_MILLIS = 4_000;
 const RECONNECT_FIRST_MILLIS = 250;

@@ -1,6 +1,6 @@
 import { Backoff, type Deadline } from './deadline.js';
 
-// The pauses after an error or an invalid response (docs/protocol.md, section 2).
+// The pauses after an error or an invalid response (docs/spec/transport.md#retries).
 const RETRY_FIRST_MILLIS = 50;
 const RETRY_MAX_MILLIS = 2_000;
 

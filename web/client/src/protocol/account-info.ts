@@ -1,4 +1,4 @@
-// The AccountInfo document of docs/protocol.md, section 9.
+// The AccountInfo document of docs/spec/messages.md.
 import type { Committee } from './committee.js';
 import { KEY_BYTES, malformed, Reader, Writer } from './layout.js';
 import { decodePendingOrder, type Order, pendingKindNumber } from './order.js';

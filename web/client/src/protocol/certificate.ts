@@ -1,4 +1,4 @@
-// Certificates as specified in docs/protocol.md, section 8.
+// Certificates as specified in docs/spec/orders.md#certificates.
 import type { Committee } from './committee.js';
 import type { ErrorCode } from './error-code.js';
 import { Reader, Writer } from './layout.js';

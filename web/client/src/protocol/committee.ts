@@ -1,4 +1,4 @@
-// The committee file and the signing domains of docs/protocol.md, sections 4 and 5.
+// The committee file (docs/spec/committee.md) and the signing domains (docs/spec/encoding.md).
 import { sha256 } from '@noble/hashes/sha2.js';
 import type { Token } from './amount.js';
 import { equalBytes, fromBase64Url, utf8ToBytes } from './bytes.js';

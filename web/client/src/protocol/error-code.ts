@@ -1,4 +1,4 @@
-/** The protocol's error codes in the order of their numbers, from 1 (docs/protocol.md, section 11). */
+/** The protocol's error codes in the order of their numbers, from 1 (docs/spec/errors.md). */
 export const ERROR_CODES = [
   'MALFORMED',
   'UNSUPPORTED',

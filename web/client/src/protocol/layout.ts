@@ -1,4 +1,4 @@
-// The Simple Binary Encoding of docs/protocol.md, section 3. Every value has exactly one encoding.
+// The Simple Binary Encoding of docs/spec/encoding.md. Every value has exactly one encoding.
 import { concatBytes } from './bytes.js';
 import { InputError } from './input-error.js';
 

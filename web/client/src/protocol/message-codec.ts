@@ -1,4 +1,4 @@
-// The layouts of docs/protocol.md, section 9. Fields are read in the order in which they are listed.
+// The message layouts of docs/spec/. Fields are read in the order in which they are listed.
 import { decodeAccountInfo, encodeAccountInfo } from './account-info.js';
 import { utf8ToBytes } from './bytes.js';
 import { decodeCertificate, encodeCertificate } from './certificate.js';

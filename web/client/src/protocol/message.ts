@@ -1,4 +1,4 @@
-// The messages of docs/protocol.md, section 9, that clients send and receive.
+// The messages of docs/spec/ that clients send and receive.
 import type { AccountInfo } from './account-info.js';
 import { randomBytes } from './bytes.js';
 import type { AnyCertificate } from './certificate.js';

@@ -1,4 +1,4 @@
-// A signed transfer as decimal digits, for a payer without a connection (docs/protocol.md, section 13).
+// A signed transfer as decimal digits, for a payer without a connection (docs/spec/encoding.md).
 // QR codes store digits compactly, and scanners that type produce them on every keyboard layout.
 import { fromHex, toHex } from './bytes.js';
 import { InputError } from './input-error.js';

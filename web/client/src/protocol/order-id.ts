@@ -17,7 +17,7 @@ export function randomOrderId(): string {
 
 /**
  * Returns a new id for a payment request. It contains the time, which every device that pays the
- * request signs, so that they all sign the same bytes (docs/protocol.md, section 6).
+ * request signs, so that they all sign the same bytes (docs/spec/orders.md#one-intent-one-order).
  */
 export function requestOrderId(): string {
   const bytes = randomBytes(ORDER_ID_BYTES);

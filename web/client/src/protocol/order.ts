@@ -1,4 +1,4 @@
-// Orders as specified in docs/protocol.md, section 6.
+// Orders as specified in docs/spec/orders.md.
 import { sha256 } from '@noble/hashes/sha2.js';
 import { checkAmount } from './amount.js';
 import { concatBytes, utf8ToBytes } from './bytes.js';

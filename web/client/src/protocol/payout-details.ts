@@ -1,4 +1,4 @@
-// Payout details stay off the ledger: docs/protocol.md, "PayoutRequest".
+// Payout details stay off the ledger: docs/spec/withdrawals.md, "PayoutRequest".
 import { ed25519, x25519 } from '@noble/curves/ed25519.js';
 import { hkdf } from '@noble/hashes/hkdf.js';
 import { hmac } from '@noble/hashes/hmac.js';

@@ -1,4 +1,4 @@
-// "Private reads" in docs/protocol.md.
+// "Private reads" in docs/spec/transport.md.
 import { sha256 } from '@noble/hashes/sha2.js';
 import { concatBytes, utf8ToBytes } from './bytes.js';
 import type { Committee } from './committee.js';

@@ -1,4 +1,4 @@
-// The text form of a certificate, as specified in docs/protocol.md, section 13.
+// The text form of a certificate, as specified in docs/spec/encoding.md.
 import { fromBase64Url, toBase64Url } from './bytes.js';
 import {
   type AnyCertificate,

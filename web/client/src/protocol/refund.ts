@@ -1,4 +1,4 @@
-// Refund ids as specified in docs/protocol.md, section 6.
+// Refund ids as specified in docs/spec/orders.md#refunds.
 import { sha256 } from '@noble/hashes/sha2.js';
 import { concatBytes, equalBytes, utf8ToBytes } from './bytes.js';
 import { InputError } from './input-error.js';

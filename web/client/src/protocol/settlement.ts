@@ -1,4 +1,4 @@
-// The end of a withdrawal, as specified in docs/protocol.md, sections 9 and 10.
+// The end of a withdrawal, as specified in docs/spec/withdrawals.md.
 import { sha256 } from '@noble/hashes/sha2.js';
 import { concatBytes, equalBytes } from './bytes.js';
 import type { Committee } from './committee.js';

@@ -1,4 +1,4 @@
-// Ed25519 as specified in docs/protocol.md, section 4.
+// Ed25519 as specified in docs/spec/encoding.md#signatures.
 import type { EdwardsPoint } from '@noble/curves/abstract/edwards.js';
 import { ed25519 } from '@noble/curves/ed25519.js';
 import { bytesToNumberLE } from '@noble/curves/utils.js';

@@ -1,4 +1,4 @@
-// Votes, acknowledgements and seals as specified in docs/protocol.md, section 7.
+// Votes, acknowledgements and seals as specified in docs/spec/orders.md#votes-and-other-signed-leaves.
 import { sha256 } from '@noble/hashes/sha2.js';
 import { concatBytes } from './bytes.js';
 import type { Committee } from './committee.js';

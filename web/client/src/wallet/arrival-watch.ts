@@ -1,4 +1,4 @@
-// Rule 12 of docs/protocol.md, section 12: waiting for payments.
+// Rule 12 of docs/spec/client-rules.md: waiting for payments.
 import { Backoff, type Deadline } from '../net/deadline.js';
 import type { Context } from './context.js';
 import { fetchReceivedFrom } from './fetch.js';

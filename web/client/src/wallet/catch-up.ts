@@ -1,4 +1,4 @@
-// Rule 8 of docs/protocol.md, section 12: catch-up of lagging authorities.
+// Rule 8 of docs/spec/client-rules.md: catch-up of lagging authorities.
 import type { Deadline } from '../net/deadline.js';
 import type { AnyCertificate, Message, MessageOf } from '../protocol/index.js';
 import type { Context } from './context.js';

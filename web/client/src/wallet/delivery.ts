@@ -1,4 +1,4 @@
-// Rule 9 of docs/protocol.md, section 12: confirming a certificate.
+// Rule 9 of docs/spec/client-rules.md: confirming a certificate.
 import { broadcast } from '../net/retry.js';
 import type { AnyCertificate, SignedLeaf } from '../protocol/index.js';
 import { catchUp, CREDITS_MAX, submit, submitCredits } from './catch-up.js';

@@ -1,4 +1,4 @@
-// Rule 11 of docs/protocol.md, section 12: fetching certificates and receipts, and verifying each.
+// Rule 11 of docs/spec/client-rules.md: fetching certificates and receipts, and verifying each.
 import type { Deadline } from '../net/deadline.js';
 import { broadcast, retry } from '../net/retry.js';
 import {

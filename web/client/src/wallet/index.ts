@@ -1,4 +1,4 @@
-// Accounts and wallets: the client rules of docs/protocol.md, section 12, over a web node's relay.
+// Accounts and wallets: the client rules of docs/spec/client-rules.md, over a web node's relay.
 export {
   nodeAddress,
   Relay,

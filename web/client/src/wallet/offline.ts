@@ -1,4 +1,4 @@
-// Signing without a connection (docs/protocol.md, section 12). It reads and writes only the store.
+// Signing without a connection (docs/spec/client-rules.md). It reads and writes only the store.
 import { formatOrderCode, type Order, ordersOf } from '../protocol/index.js';
 import type { Context } from './context.js';
 import { refuse, refuseOffline } from './refusal.js';

@@ -1,4 +1,4 @@
-// Rules 1, 3 and 4 of docs/protocol.md, section 12: what the authorities have signed about an account.
+// Rules 1, 3 and 4 of docs/spec/client-rules.md: what the authorities have signed about an account.
 import { broadcast } from '../net/retry.js';
 import {
   type AccountInfo,
@@ -111,7 +111,7 @@ function merge(context: Context, answers: Answers): QuorumView {
       return voted !== undefined && equalBytes(voted.digest, order.digest) === isFor;
     });
   const powerFor = (order: Order): bigint => context.committee.powerOf(votersFor(order, true));
-  // The authorities' own preference (docs/protocol.md, "Gossip and equivocation").
+  // The authorities' own preference (docs/spec/peers.md#gossip-and-equivocation).
   const pending = [...answers.values()]
     .flatMap((info) => pendingAt(info) ?? [])
     .sort(

@@ -1,4 +1,4 @@
-// Rule 13 of docs/protocol.md, section 12: the steps of a withdrawal before and after its votes.
+// Rule 13 of docs/spec/client-rules.md: the steps of a withdrawal before and after its votes.
 import { broadcast } from '../net/retry.js';
 import {
   AMOUNT_MAX,

@@ -1,4 +1,4 @@
-// Rules 1, 2 and 5 of docs/protocol.md, section 12. Only this file and offline.ts release an order.
+// Rules 1, 2 and 5 of docs/spec/client-rules.md. Only this file and offline.ts release an order.
 import { equalBytes, type Order } from '../protocol/index.js';
 import type { Context } from './context.js';
 import { confirm, confirmCredits } from './delivery.js';

@@ -1,4 +1,4 @@
-// Rules 4, 6 and 7 of docs/protocol.md, section 12: from a signed order to its certificate.
+// Rules 4, 6 and 7 of docs/spec/client-rules.md: from a signed order to its certificate.
 import { broadcast } from '../net/retry.js';
 import {
   buildCertificate,

@@ -1,4 +1,4 @@
-// The worked examples of docs/protocol.md, read from the files that the Java tests check.
+// The worked examples of docs/spec/examples.md, read from the files that the Java tests check.
 import { readFileSync } from 'node:fs';
 import {
   Committee,

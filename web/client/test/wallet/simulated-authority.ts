@@ -25,7 +25,7 @@ interface AccountRecord {
   open?: p.Order;
 }
 
-/** An authority as in docs/protocol.md, section 10, in memory and without anti-entropy. */
+/** An authority as in docs/spec/authority-rules.md, in memory and without anti-entropy. */
 export class SimulatedAuthority {
   isPartitioned = false;
   isPruned = false;

@@ -6,7 +6,7 @@ import { verifyPriceList } from './price-list.js';
 
 const stall = new Uint8Array(32).fill(7);
 const tea = { name: 'Tee', priceUnits: '250', depositUnits: '100' };
-// Revision 3, the price, the deposit and the name, as docs/protocol.md lays them out.
+// Revision 3, the price, the deposit and the name, as docs/spec/encoding.md#signatures lays them out.
 const body = fromHex('0300000000000000' + 'fa00000000000000' + '6400000000000000' + '03546565');
 const signedIn = ({ genesis }: World) => ({
   revision: 3,

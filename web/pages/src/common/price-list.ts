@@ -1,4 +1,4 @@
-// A stall's price list, which the gateway signs for its tills (docs/protocol.md, PRICE_LIST).
+// A stall's price list, which the gateway signs for its tills (docs/spec/encoding.md, PRICE_LIST).
 import { type Committee, concatBytes, fromHex, utf8ToBytes, verify } from '@meshpay/client';
 
 export interface Product {

@@ -1,6 +1,6 @@
 /**
  * The MeshPay protocol shared by all nodes and clients: orders, votes, certificates, committees,
- * messages and their binary encodings. The specification is {@code docs/protocol.md}.
+ * messages and their binary encodings. The specification is {@code docs/spec/README.md}.
  */
 @NullMarked
 package io.meshpay.protocol;

@@ -59,8 +59,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A phone at a web node, with the payment flow of docs/protocol.md. It repeats each request until
- * it succeeds, on a new WebSocket if necessary. Not thread-safe.
+ * A phone at a web node, with the payment flow of docs/spec/client-rules.md. It repeats each
+ * request until it succeeds, on a new WebSocket if necessary. Not thread-safe.
  */
 public final class RelayPhone implements AutoCloseable {
   private static final int TOKEN = 1;

@@ -13,10 +13,10 @@ import java.util.UUID;
  * real one. A signed order cannot be revoked, so a wallet probes before it signs.
  *
  * <p>An authority that does not currently accept withdrawals responds with PARTITIONED before it
- * looks at the account, whatever its version ({@code docs/protocol.md}, WITHDRAWAL_REQUEST). A
- * final rejection, which PARTITIONED is not, therefore shows that the authority accepts
- * withdrawals. A successful probe ends as {@link PaymentOutcome.Refused}, once a quorum has
- * rejected it.
+ * looks at the account, whatever its version ({@code docs/spec/withdrawals.md},
+ * WITHDRAWAL_REQUEST). A final rejection, which PARTITIONED is not, therefore shows that the
+ * authority accepts withdrawals. A successful probe ends as {@link PaymentOutcome.Refused}, once a
+ * quorum has rejected it.
  */
 public final class WithdrawalProbe {
   /** Users cannot enter a control character, so no real withdrawal has this recipient. */

@@ -1,6 +1,6 @@
 /**
  * The messages with which a client proves to a web node that it may read an account. They never
- * reach an authority or a gateway. See "Private reads" in docs/protocol.md.
+ * reach an authority or a gateway. See "Private reads" in docs/spec/transport.md.
  */
 @NullMarked
 package io.meshpay.client.relay;

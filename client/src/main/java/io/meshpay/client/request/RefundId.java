@@ -10,8 +10,8 @@ import java.util.UUID;
 
 /**
  * Derives the order id of a refund from the payment that it refunds, so that anyone who has both
- * orders can verify the link. The rule is in {@code docs/protocol.md}, section 6. The id is a
- * version 8 UUID, which is reserved for custom formats (RFC 9562, section 5.8).
+ * orders can verify the link. The rule is in {@code docs/spec/orders.md}. The id is a version 8
+ * UUID, which is reserved for custom formats (RFC 9562, section 5.8).
  */
 public final class RefundId {
   /** The maximum number of refunds per payment. */

@@ -5,9 +5,9 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * The id of a payment request, which contains the time of its creation. Every device that pays the
- * request signs that time, and therefore the same bytes. The layout is in {@code docs/protocol.md},
- * section 6. The id is a version 8 UUID, which is reserved for custom formats (RFC 9562, section
- * 5.8).
+ * request signs that time, and therefore the same bytes. The layout is in {@code
+ * docs/spec/orders.md}. The id is a version 8 UUID, which is reserved for custom formats (RFC 9562,
+ * section 5.8).
  */
 public final class RequestId {
   private static final int VERSION = 8;

@@ -93,7 +93,7 @@ record PriceList(int revision, List<Product> products, List<Product> planned) {
         .set("products", HeldJson.MAPPER.valueToTree(products));
   }
 
-  /** Returns the list as a till receives it. The signed bytes are in docs/protocol.md. */
+  /** Returns the list as a till receives it. The signed bytes are in docs/spec/encoding.md. */
   ObjectNode sign(Committee committee, Signer gateway, PublicKey stall) {
     ByteBuffer body =
         ByteBuffer.allocate(PublicKey.BYTES + Long.BYTES + products.size() * PRODUCT_BYTES_MAX)

@@ -53,7 +53,7 @@ final class StallRecorder {
 
   /**
    * Records what a final thaw has paid to the stall. Of several duplicates it pays only the
-   * largest, less any that was executed before (docs/protocol.md, section 19).
+   * largest, less any that was executed before (docs/spec/thaws.md).
    */
   synchronized void recordThaw(ThawOrder thaw, long earliestMillis) throws LedgerException {
     for (TransferOrder paid : thaw.payments()) {

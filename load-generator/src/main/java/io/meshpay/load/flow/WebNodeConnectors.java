@@ -42,8 +42,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Connects clients as phones: all links of a client share one WebSocket to a web node. See
- * "WebSocket" in docs/protocol.md. At a web node with private reads, a phone proves each account
- * before its first request about it.
+ * "WebSocket" in docs/spec/transport.md. At a web node with private reads, a phone proves each
+ * account before its first request about it.
  */
 final class WebNodeConnectors {
   private static final int NODE_BYTES = Short.BYTES;

@@ -6,8 +6,8 @@ import io.meshpay.protocol.value.Signature;
 /**
  * Verifies Ed25519 signatures in batches. All implementations apply the same acceptance rule: the
  * cofactorless check of RFC 8032, section 5.1.7, with S below the group order, canonical encodings,
- * and R compared byte by byte ({@code docs/protocol.md}, "Signatures"). An entry's result never
- * depends on the other entries.
+ * and R compared byte by byte ({@code docs/spec/encoding.md}, "Signatures"). An entry's result
+ * never depends on the other entries.
  *
  * <p>Not thread-safe; use one instance per thread.
  */

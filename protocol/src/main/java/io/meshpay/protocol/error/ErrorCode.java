@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The wire code that says why an authority rejected a message. The set is closed: a message with
- * any other code is malformed. {@code docs/protocol.md} lists the same codes.
+ * any other code is malformed. {@code docs/spec/errors.md} lists the same codes.
  */
 public enum ErrorCode {
   MALFORMED(1, "The message does not follow the layout in docs/protocol.md; fix the sender."),

@@ -1,8 +1,8 @@
 package io.meshpay.protocol.layout;
 
 /**
- * Thrown when bytes are not a well-formed message as specified in {@code docs/protocol.md}. This is
- * a checked exception because any remote sender can cause it.
+ * Thrown when bytes are not a well-formed message as specified in {@code docs/spec/encoding.md}.
+ * This is a checked exception because any remote sender can cause it.
  */
 public final class MalformedMessageException extends Exception {
   private static final long serialVersionUID = 1L;

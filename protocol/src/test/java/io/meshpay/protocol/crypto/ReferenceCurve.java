@@ -80,7 +80,7 @@ final class ReferenceCurve {
 
   private ReferenceCurve() {}
 
-  /** Applies the acceptance rule of docs/protocol.md, "Signatures". */
+  /** Applies the acceptance rule of docs/spec/encoding.md, "Signatures". */
   static boolean accepts(byte[] key, byte[] message, byte[] signature) {
     byte[] r = Arrays.copyOf(signature, 32);
     BigInteger s = littleEndian(Arrays.copyOfRange(signature, 32, 64));

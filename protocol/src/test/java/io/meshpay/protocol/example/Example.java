@@ -33,7 +33,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Test fixture with the committee, orders and certificates of the worked examples in
- * docs/protocol.md.
+ * docs/spec/examples.md.
  */
 public final class Example {
   public static final long EPOCH = 1;

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The signing keys of the worked examples in docs/protocol.md. Each seed is one byte repeated 32
- * times.
+ * The signing keys of the worked examples in docs/spec/examples.md. Each seed is one byte repeated
+ * 32 times.
  */
 public final class ExampleKeys {
   /** The four authorities: seeds 01, 02, 03, 04. */

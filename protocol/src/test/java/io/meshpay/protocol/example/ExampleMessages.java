@@ -88,7 +88,7 @@ public final class ExampleMessages {
 
   private ExampleMessages() {}
 
-  /** Returns the messages in the order of docs/protocol.md. */
+  /** Returns the messages in the order of docs/spec/examples.md. */
   public static Map<String, Message> all() {
     Map<String, Message> messages = new LinkedHashMap<>();
     messages.put("transfer-request", new TransferRequest(REQUEST_ID, EPOCH, TRANSFER));

@@ -21,8 +21,8 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * The intermediate values (keys, digests, signatures) of the worked examples in docs/protocol.md,
- * by name.
+ * The intermediate values (keys, digests, signatures) of the worked examples in
+ * docs/spec/examples.md, by name.
  */
 public final class ExampleValues {
   private ExampleValues() {}

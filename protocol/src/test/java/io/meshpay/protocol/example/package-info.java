@@ -1,4 +1,4 @@
-/** Test fixtures that are also the worked examples in docs/protocol.md. */
+/** Test fixtures that are also the worked examples in docs/spec/examples.md. */
 @NullMarked
 package io.meshpay.protocol.example;
 

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A phone that pays by showing its orders to tills, and is online only now and then. It follows
- * "Paying without a connection" in docs/protocol.md. The real wallet is written in TypeScript, so
- * this class models the rule; its fields are what that wallet stores.
+ * "Paying without a connection" in docs/spec/client-rules.md. The real wallet is written in
+ * TypeScript, so this class models the rule; its fields are what that wallet stores.
  */
 final class OfflinePayer extends OfflineDevice {
   private static final int TOKEN = 1;

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>There is one exception. A payee whose certificate of an earlier epoch is refused with
  * SEQUENCE_ALREADY_USED must find out whether that payment was executed ("Carried orders" in
- * docs/protocol.md), and may read what spent this one sequence number.
+ * docs/spec/epochs.md), and may read what spent this one sequence number.
  */
 final class OwnerOnlyFilter {
   /** A wallet recertifies at most eight credits at a time. */

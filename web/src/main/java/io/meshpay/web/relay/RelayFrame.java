@@ -69,7 +69,7 @@ final class RelayFrame {
         : Buffers.of(message).getLong(MessageShape.REQUEST_ID_OFFSET, ByteOrder.LITTLE_ENDIAN);
   }
 
-  /** Builds the ERROR for any bytes; see "Fields echoed in an ERROR" in docs/protocol.md. */
+  /** Builds the ERROR for any bytes; see "Fields echoed in an ERROR" in docs/spec/errors.md. */
   static ErrorMessage error(byte[] message, ErrorCode code, long detail) {
     int template =
         message.length < Layout.HEADER_BYTES

@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A node as docs/protocol.md describes it, which fails the test if its limits are exceeded. */
+/** A node as docs/spec/ describes it, which fails the test if its limits are exceeded. */
 final class ModelNode {
   private static final int LONG_POLLS_PER_ADDRESS = 256;
   private static final int REQUESTS_PER_CONNECTION = 1_024;

@@ -69,7 +69,10 @@ final class PrivateReadsTest {
     assertEquals(List.of(new ProofResponse(9)), phone.takeReadMessages());
   }
 
-  /** Builds a proof as docs/protocol.md describes it, with a read key that a grantor has signed. */
+  /**
+   * Builds a proof as docs/spec/transport.md describes it, with a read key that a grantor has
+   * signed.
+   */
   private ProofRequest delegated(PublicKey account, SigningKey grantor, SigningKey reader) {
     byte[] origin = ORIGIN.getBytes(StandardCharsets.US_ASCII);
     ByteBuffer body = ByteBuffer.allocate(64 + origin.length);
