@@ -78,7 +78,7 @@ test.describe('the client in Node.js', { tag: '@https' }, () => {
       return (await run('node', ['pay.mjs', ...args], { cwd: project, env })).stdout;
     };
     const pay = (): Promise<string> =>
-      runExample('../docs/client-typescript.md', site.relayUrl, payee.address);
+      runExample('../docs/build/typescript.md', site.relayUrl, payee.address);
 
     expect(await pay()).toBe(`paid from ${formatAddress(key.publicKey)}\n`);
     expect(await runExample('client/README.md', payee.address)).toBe('paid\n');

@@ -101,6 +101,6 @@ final class PayingProgramTest {
             .resolve(PayingProgram.class.getName().replace('.', '/') + ".java");
     String program = Files.readString(source);
     String shown = program.substring(program.indexOf("import "));
-    assertTrue(Files.readString(root.resolve("docs/client.md")).contains(shown));
+    assertTrue(Files.readString(root.resolve("docs/build/java.md")).contains(shown));
   }
 }

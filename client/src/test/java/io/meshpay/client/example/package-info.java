@@ -1,4 +1,4 @@
-/** The example programs for the client library that docs/client.md shows. */
+/** The example programs for the client library that docs/build/java.md shows. */
 @NullMarked
 package io.meshpay.client.example;
 

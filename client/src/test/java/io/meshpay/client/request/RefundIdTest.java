@@ -32,16 +32,16 @@ final class RefundIdTest {
 
   @Test
   void matchesExampleInProtocolDocument() throws Exception {
-    String document =
-        Files.readString(
-            Path.of(System.getProperty("meshpay.root", "..")).resolve("docs/protocol.md"));
+    Path pages = Path.of(System.getProperty("meshpay.root", "..")).resolve("docs/spec");
+    String examples = Files.readString(pages.resolve("examples.md"));
+    String rules = Files.readString(pages.resolve("orders.md"));
     Matcher example =
-        Pattern.compile("\nbody +([0-9a-f\\s]+)signature +([0-9a-f\\s]+)```").matcher(document);
+        Pattern.compile("\nbody +([0-9a-f\\s]+)signature +([0-9a-f\\s]+)```").matcher(examples);
     assertTrue(example.find());
     byte[] order =
         HexFormat.of().parseHex((example.group(1) + example.group(2)).replaceAll("\\s", ""));
     UUID first = RefundId.of(TransferOrder.read(new UnsafeBuffer(order), 0), 1);
-    assertTrue(document.contains("`" + first + "`"), first::toString);
+    assertTrue(rules.contains("`" + first + "`"), first::toString);
   }
 
   @Test

@@ -21,30 +21,40 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Checks that the layouts, tables and examples in docs/protocol.md match the code. */
+/** Checks that the layouts, tables and examples in docs/spec/ match the code. */
 final class ProtocolDocumentTest {
-  private static final Pattern SECTION = Pattern.compile("(?m)^### (\\w+)(?: \\((\\d+)\\))?$");
+  private static final Pattern SECTION = Pattern.compile("(?m)^#{2,3} (\\w+)(?: \\((\\d+)\\))?$");
   private static final Pattern FIELD =
       Pattern.compile("(?m)^\\| (\\d+) \\| (\\d+)\\+? \\| (\\w+) \\|");
   private static final Pattern BLOCK = Pattern.compile("(?s)```\\n([0-9a-f\\n]+)```");
   private static final String CODECS = "io.meshpay.protocol.sbe.";
   private static final int DOCUMENTED_LAYOUTS = 54;
   private static final int HEADER_BYTES = 8;
+  private static final Path PAGES =
+      Path.of(System.getProperty("meshpay.root", "..")).resolve("docs/spec");
 
   private final String document;
   private final String packed;
 
   ProtocolDocumentTest() throws IOException {
-    Path root = Path.of(System.getProperty("meshpay.root", ".."));
-    document = Files.readString(root.resolve("docs/protocol.md"));
+    StringBuilder text = new StringBuilder();
+    try (Stream<Path> pages = Files.list(PAGES)) {
+      for (Path page : pages.sorted().toList()) {
+        text.append(Files.readString(page));
+      }
+    }
+    // The final heading ends the last section.
+    document = text.append("\n#").toString();
     packed = pack(document);
   }
 
@@ -88,17 +98,16 @@ final class ProtocolDocumentTest {
   }
 
   @Test
-  void listsEveryErrorCode() {
+  void listsEveryErrorCode() throws IOException {
+    String errors = Files.readString(PAGES.resolve("errors.md"));
     for (ErrorCode code : ErrorCode.values()) {
-      assertTrue(document.contains("| " + code.number() + " | " + code + " |"), code.name());
+      assertTrue(errors.contains("| " + code.number() + " | " + code + " |"), code.name());
     }
     assertEquals(
         ErrorCode.values().length,
         Pattern.compile("(?m)^\\| \\d+ \\| [A-Z_]+ \\| [^|]*\\| [A-Z]")
-            .matcher(document)
+            .matcher(errors)
             .results()
-            .filter(row -> row.start() > document.indexOf("## 11. Errors"))
-            .filter(row -> row.start() < document.indexOf("## 12."))
             .count());
   }
 
@@ -126,6 +135,20 @@ final class ProtocolDocumentTest {
       layouts++;
     }
     assertEquals(DOCUMENTED_LAYOUTS, layouts, () -> starts.toString());
+  }
+
+  @Test
+  void indexLinksEveryMessageUnderItsNumber() throws IOException {
+    String index = Files.readString(PAGES.resolve("README.md"));
+    Matcher section = SECTION.matcher(document);
+    while (section.find()) {
+      String id = section.group(2);
+      if (id != null) {
+        String anchor = section.group(1).toLowerCase(Locale.ROOT) + "-" + id;
+        String row = "(?m)^\\| " + id + " \\| \\[\\w+]\\([\\w-]+\\.md#" + anchor + "\\)";
+        assertTrue(Pattern.compile(row).matcher(index).find(), anchor);
+      }
+    }
   }
 
   private static boolean codecExists(String name) {
