@@ -208,7 +208,7 @@ public final class HttpApi implements AutoCloseable {
           request,
           ApiResponse.error(
               ApiResponse.NOT_FOUND,
-              "unknown path: expected /credits, /withdrawals, /status, /metrics, /ready"
+              "unknown path: expected /credits, /withdrawals, /docs/, /status, /metrics, /ready"
                   + " or /health, or with [site] in gateway.toml, POST /till/NAME, /desk/NAME or /console/NAME"));
     } else if (isPost) {
       readBody(request, body -> resource.post(rest, body));

@@ -386,6 +386,8 @@ final class HttpApiTest {
         HttpClient other = pinning(PinnedTls.create())) {
       assertEquals(200, pinned.send(credits, HttpResponse.BodyHandlers.discarding()).statusCode());
       assertEquals(401, pinned.send(metrics, HttpResponse.BodyHandlers.discarding()).statusCode());
+      HttpRequest manual = HttpRequest.newBuilder(URI.create(origin + "/docs")).build();
+      assertEquals(401, pinned.send(manual, HttpResponse.BodyHandlers.discarding()).statusCode());
       assertThrows(
           SSLHandshakeException.class,
           () -> other.send(credits, HttpResponse.BodyHandlers.discarding()));
@@ -417,6 +419,8 @@ final class HttpApiTest {
           HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path)).build();
       assertEquals(200, send(bare).statusCode(), path);
     }
+    URI manual = URI.create("http://127.0.0.1:" + port + "/docs");
+    assertEquals(302, send(HttpRequest.newBuilder(manual).build()).statusCode());
     String shown = "";
     while (!shown.contains("meshpay_gateway_paid_out_total 1.0")) {
       shown = send(to("/metrics").build()).body();

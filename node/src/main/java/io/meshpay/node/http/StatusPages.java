@@ -22,7 +22,8 @@ import tools.jackson.databind.node.ObjectNode;
  *   <li>{@code /health}: 200 while the process is alive and has not failed;
  *   <li>{@code /ready}: 200 while the node is serving, otherwise 503 with the reason;
  *   <li>{@code /status}: one JSON object;
- *   <li>{@code /metrics}: Prometheus metrics.
+ *   <li>{@code /metrics}: Prometheus metrics;
+ *   <li>{@code /docs/}: the {@link Manual}.
  * </ul>
  */
 public final class StatusPages {
@@ -35,6 +36,7 @@ public final class StatusPages {
       DateTimeFormatter.ofPattern("EEE, dd MMM uuuu HH:mm:ss 'GMT'", Locale.US)
           .withZone(ZoneOffset.UTC);
 
+  private final Manual manual = Manual.installed();
   private final Supplier<NodeHealth> health;
   private final Supplier<Future<ObjectNode>> status;
   private final Function<@Nullable String, Future<PrometheusExposition>> metrics;
@@ -55,11 +57,15 @@ public final class StatusPages {
 
   /** Returns whether the path is one of the monitoring endpoints. */
   public static boolean has(String path) {
-    return PATHS.contains(path);
+    return PATHS.contains(path) || Manual.has(path);
   }
 
   /** Responds to a request, with 404 for unknown paths. Runs on an event loop. */
   public void serve(HttpServerRequest request) {
+    if (Manual.has(request.path())) {
+      manual.serve(request);
+      return;
+    }
     if (!SERVED.contains(request.method())) {
       request.response().putHeader("Allow", "GET, HEAD").putHeader("Connection", "close");
       answer(request, 405, error("method not allowed: use GET or HEAD"));
@@ -82,7 +88,7 @@ public final class StatusPages {
           answer(
               request,
               404,
-              error("not found: the endpoints are /metrics, /health, /ready and /status"));
+              error("not found: the endpoints are /metrics, /health, /ready, /status and /docs/"));
     }
   }
 

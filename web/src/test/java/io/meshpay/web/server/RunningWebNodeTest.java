@@ -75,6 +75,20 @@ final class RunningWebNodeTest {
     }
   }
 
+  /** A script in the manual must never share an origin with the wallets' keys or a login. */
+  @Test
+  void onlyTheStatusPortServesTheManual() throws Exception {
+    try (TestSite site = TestSite.start(folder, TestSite.desk(folder))) {
+      assertEquals(302, site.statusPage("/docs").statusCode());
+      for (String path : List.of("/docs", "/docs/", "/docs/index.html")) {
+        assertTrue(site.text(path).contains("The wallet is at /."), path);
+        for (String proxied : List.of("/api/desk/../..", "/api/console/../..")) {
+          assertEquals(404, site.send("GET", proxied + path).statusCode(), proxied + path);
+        }
+      }
+    }
+  }
+
   @Test
   void everyResponseHasTheSecurityHeaders() throws Exception {
     try (TestSite site = TestSite.start(folder, TestSite.desk(folder))) {
