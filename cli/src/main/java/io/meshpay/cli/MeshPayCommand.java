@@ -38,6 +38,7 @@ import picocli.CommandLine.ScopeType;
       "  meshpay demo                                run a local committee and make" + " payments",
       "  meshpay site init                           set up an event for visitors' phones",
       "  meshpay committee create --dir my-committee create the files for your own" + " committee",
+      "  meshpay docs                                open the manual",
       "",
       "Exit codes: 0 success, 1 refused or a check failed, 2 usage error, 3 no quorum"
           + " or unreachable."
@@ -62,6 +63,7 @@ public final class MeshPayCommand implements CommandFactory {
           MonitorCommand.class,
           SimulateCommand.class,
           CrowdCommand.class,
+          DocsCommand.class,
           CompletionCommand.class,
           HelpCommand.class);
 

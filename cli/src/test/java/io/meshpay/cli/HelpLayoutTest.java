@@ -57,7 +57,7 @@ final class HelpLayoutTest {
     for (String name : MeshPayCommand.commandLine().getSubcommands().keySet()) {
       boolean isOther = help.indexOf("\n  " + name + " ") > help.indexOf("Other:");
       assertTrue(help.contains("\n  " + name + " "), name);
-      assertEquals(name.equals("help") || name.equals("completion"), isOther, name);
+      assertEquals(List.of("docs", "completion", "help").contains(name), isOther, name);
     }
   }
 }

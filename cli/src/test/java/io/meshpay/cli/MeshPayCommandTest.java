@@ -116,7 +116,8 @@ final class MeshPayCommandTest {
         "demo --duration soon",
         "demo --duration 0",
         "demo --duration 1 --json /nowhere/result.json",
-        "demo too much"
+        "demo too much",
+        "docs --port 65536"
       })
   void usageErrorExitsWithTwoAndPointsToHelp(String command) {
     CommandRun run = CommandRun.of(command.split(" "));
