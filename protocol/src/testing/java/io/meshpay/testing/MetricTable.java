@@ -59,7 +59,8 @@ public final class MetricTable {
     return labels.entrySet().stream()
         .map(
             label ->
-                OPEN_LABEL.matcher(label.getKey()).matches() || label.getValue().size() > LISTED_VALUES_MAX
+                OPEN_LABEL.matcher(label.getKey()).matches()
+                        || label.getValue().size() > LISTED_VALUES_MAX
                     ? "`%s`".formatted(label.getKey())
                     : "`%s`: %s".formatted(label.getKey(), String.join(", ", label.getValue())))
         .collect(Collectors.joining("; "));

@@ -104,7 +104,8 @@ final class CommandsDocumentTest {
   }
 
   private static String row(ArgSpec argument, Help help) {
-    String name = argument instanceof OptionSpec option ? label(option, help) : argument.paramLabel();
+    String name =
+        argument instanceof OptionSpec option ? label(option, help) : argument.paramLabel();
     String description = prose(String.join(" ", argument.description()));
     // Unlike defaultValueString(), this is the annotation's value, which no machine can change.
     String fallback = argument.defaultValue();
