@@ -31,8 +31,6 @@ services:
       MESHPAY_DASHBOARDS: /etc/meshpay/dashboards
     volumes:
       - .:/etc/meshpay:ro
-      # Grafana serves the documentation that the panels link to.
-      - ../docs:/usr/share/grafana/public/meshpay:ro
       - grafana:/var/lib/grafana
 volumes:
   prometheus:

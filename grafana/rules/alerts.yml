@@ -1,5 +1,7 @@
-# Severity critical: act now; warning: act today. The `runbook` annotation links to the alert's section in
-# docs/operations.md. grafana/test/ has firing and non-firing cases for every alert.
+# Severity critical: act now; warning: act today. grafana/test/ has firing and non-firing cases for every alert.
+#
+# `runbook` is the alert's section in the source of the manual. `runbook_url` is that section on a server that is up, which
+# need not be the subject of the alert, or else on `meshpay docs --port 7390`. See the group `manual` in recording.yml.
 groups:
   - name: meshpay-committee
     rules:
@@ -11,7 +13,8 @@ groups:
         annotations:
           summary: "{{ $labels.committee }} has lost its quorum"
           description: "Only voting power {{ $value }} is available, so no payment can be certified."
-          runbook: docs/operations.md#meshpayquorumlost
+          runbook: docs/reference/alerts.md#meshpayquorumlost
+          runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpayquorumlost
       - alert: MeshPayQuorumAtRisk
         expr: >-
           (committee:meshpay_voting_power:voting - on (committee) max by (committee) (authority:meshpay_voting_power:voting)
@@ -23,7 +26,8 @@ groups:
         annotations:
           summary: "{{ $labels.committee }} is one failure away from losing its quorum"
           description: "If one more authority fails, voting power {{ $value }} may remain, which is less than a quorum."
-          runbook: docs/operations.md#meshpayquorumatrisk
+          runbook: docs/reference/alerts.md#meshpayquorumatrisk
+          runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpayquorumatrisk
       - alert: MeshPayChangeStuck
         expr: >-
           count by (committee) (sum by (committee, authority) (meshpay_change_phase{phase=~"stopped|locked|following"}) > 0)
@@ -32,7 +36,8 @@ groups:
         annotations:
           summary: "A committee change of {{ $labels.committee }} is stuck"
           description: "Authorities that have stopped voting and have not started the next epoch: {{ $value }}."
-          runbook: docs/operations.md#meshpaychangestuck
+          runbook: docs/reference/alerts.md#meshpaychangestuck
+          runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpaychangestuck
       - alert: MeshPayStateDigestsDiffer
         expr: >-
           committee:meshpay_state_digest:agreeing < count by (committee) (count by (committee, authority) (meshpay_state_digest_prefix))
@@ -42,7 +47,8 @@ groups:
         annotations:
           summary: "Authorities of {{ $labels.committee }} have different states while idle"
           description: "Only {{ $value }} of them agree, although no payment has been executed for minutes."
-          runbook: docs/operations.md#meshpaystatedigestsdiffer
+          runbook: docs/reference/alerts.md#meshpaystatedigestsdiffer
+          runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpaystatedigestsdiffer
       - alert: MeshPayClocksDiffer
         expr: >-
           abs(authority:meshpay_clock:offset_seconds
@@ -52,7 +58,8 @@ groups:
         annotations:
           summary: "The clock of {{ $labels.authority }} of {{ $labels.committee }} differs from its peers' clocks"
           description: "The offset is {{ $value | humanizeDuration }}. Payments do not depend on the clock, but log timestamps do."
-          runbook: docs/operations.md#meshpayclocksdiffer
+          runbook: docs/reference/alerts.md#meshpayclocksdiffer
+          runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpayclocksdiffer
       - alert: MeshPayNothingScraped
         expr: >-
           absent(up{job="meshpay-authority"})
@@ -61,7 +68,8 @@ groups:
         annotations:
           summary: "No authority is being monitored"
           description: "Prometheus has no target for the job meshpay-authority."
-          runbook: docs/operations.md#meshpaynothingscraped
+          runbook: docs/reference/alerts.md#meshpaynothingscraped
+          runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpaynothingscraped
 
   - name: meshpay-authority
     rules:
@@ -73,7 +81,8 @@ groups:
         annotations:
           summary: "{{ $labels.authority }} of {{ $labels.committee }} is down"
           description: "Prometheus cannot scrape /metrics at {{ $labels.instance }}."
-          runbook: docs/operations.md#meshpayauthoritydown
+          runbook: docs/reference/alerts.md#meshpayauthoritydown
+          runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpayauthoritydown
       - alert: MeshPayAuthorityReadOnly
         expr: >-
           meshpay_state{state=~"read_only|failed"} == 1
@@ -81,7 +90,8 @@ groups:
         annotations:
           summary: "{{ $labels.authority }} of {{ $labels.committee }} has stopped voting: {{ $labels.state }}"
           description: "Its disk or host has failed. It will not vote until it is restarted."
-          runbook: docs/operations.md#meshpayauthorityreadonly
+          runbook: docs/reference/alerts.md#meshpayauthorityreadonly
+          runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpayauthorityreadonly
       - alert: MeshPayJournalDamaged
         expr: >-
           meshpay_journal_damaged == 1
@@ -89,7 +99,8 @@ groups:
         annotations:
           summary: "The journal of {{ $labels.authority }} of {{ $labels.committee }} is corrupt"
           description: "The disk has lost or changed written data. Payments continue, but the authority may refuse to restart."
-          runbook: docs/operations.md#meshpayjournaldamaged
+          runbook: docs/reference/alerts.md#meshpayjournaldamaged
+          runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpayjournaldamaged
       - alert: MeshPayAuthorityDiskFull
         expr: >-
           meshpay_state{state="disk_full"} == 1
@@ -97,7 +108,8 @@ groups:
         annotations:
           summary: "{{ $labels.authority }} of {{ $labels.committee }} has stopped voting: its disk is full"
           description: "It resumes voting automatically when disk space is available."
-          runbook: docs/operations.md#meshpayauthoritydiskfull
+          runbook: docs/reference/alerts.md#meshpayauthoritydiskfull
+          runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpayauthoritydiskfull
       - alert: MeshPayAuthorityRecovering
         expr: >-
           meshpay_state{state="recovering"} == 1
@@ -106,7 +118,8 @@ groups:
         annotations:
           summary: "{{ $labels.authority }} of {{ $labels.committee }} serves reads only"
           description: "It was started with --read-only."
-          runbook: docs/operations.md#meshpayauthorityrecovering
+          runbook: docs/reference/alerts.md#meshpayauthorityrecovering
+          runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpayauthorityrecovering
       - alert: MeshPayAuthorityStarting
         expr: >-
           meshpay_state{state="starting"} == 1
@@ -115,7 +128,8 @@ groups:
         annotations:
           summary: "{{ $labels.authority }} of {{ $labels.committee }} is still starting"
           description: "It has been loading its data for 15 minutes."
-          runbook: docs/operations.md#meshpayauthoritystarting
+          runbook: docs/reference/alerts.md#meshpayauthoritystarting
+          runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpayauthoritystarting
       - alert: MeshPayAuthorityUnreached
         expr: >-
           meshpay_endpoint{answers=~"nobody|another"} == 1
@@ -124,7 +138,8 @@ groups:
         annotations:
           summary: "Clients may be unable to reach {{ $labels.authority }} of {{ $labels.committee }}"
           description: "The endpoint listed in the committee file is answered by: {{ $labels.answers }}."
-          runbook: docs/operations.md#meshpayauthorityunreached
+          runbook: docs/reference/alerts.md#meshpayauthorityunreached
+          runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpayauthorityunreached
       - alert: MeshPayAuthorityPartitioned
         expr: >-
           meshpay_contact{contact="partitioned"} == 1
@@ -133,7 +148,8 @@ groups:
         annotations:
           summary: "{{ $labels.authority }} of {{ $labels.committee }} is partitioned from a quorum of its peers"
           description: "It keeps voting, but cannot fetch the payments that it misses from its peers."
-          runbook: docs/operations.md#meshpayauthoritypartitioned
+          runbook: docs/reference/alerts.md#meshpayauthoritypartitioned
+          runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpayauthoritypartitioned
       - alert: MeshPayAuthorityDegraded
         expr: >-
           meshpay_contact{contact="degraded"} == 1
@@ -142,7 +158,8 @@ groups:
         annotations:
           summary: "{{ $labels.authority }} of {{ $labels.committee }} is not in sync with every member"
           description: "It serves all requests, but the committee may not tolerate another fault."
-          runbook: docs/operations.md#meshpayauthoritydegraded
+          runbook: docs/reference/alerts.md#meshpayauthoritydegraded
+          runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpayauthoritydegraded
       - alert: MeshPayAuthorityCatchingUp
         expr: >-
           meshpay_contact{contact="recovering"} == 1
@@ -151,7 +168,8 @@ groups:
         annotations:
           summary: "{{ $labels.authority }} of {{ $labels.committee }} is still catching up"
           description: "It refuses withdrawals until it is in sync."
-          runbook: docs/operations.md#meshpayauthoritycatchingup
+          runbook: docs/reference/alerts.md#meshpayauthoritycatchingup
+          runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpayauthoritycatchingup
       - alert: MeshPayPeerUnreachable
         expr: >-
           meshpay_peers_unreachable > 0
@@ -160,7 +178,8 @@ groups:
         annotations:
           summary: "{{ $labels.authority }} of {{ $labels.committee }} receives from a peer but cannot connect to it"
           description: "The connection works in one direction only."
-          runbook: docs/operations.md#meshpaypeerunreachable
+          runbook: docs/reference/alerts.md#meshpaypeerunreachable
+          runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpaypeerunreachable
       - alert: MeshPayPeerLostData
         expr: >-
           meshpay_peers_rolled_back > 0
@@ -169,7 +188,8 @@ groups:
         annotations:
           summary: "{{ $labels.authority }} of {{ $labels.committee }} reports that a member has lost data"
           description: "That member's journal is shorter than it once reported."
-          runbook: docs/operations.md#meshpaypeerlostdata
+          runbook: docs/reference/alerts.md#meshpaypeerlostdata
+          runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpaypeerlostdata
       - alert: MeshPayHistoryGap
         expr: >-
           meshpay_history_gap == 1
@@ -178,7 +198,8 @@ groups:
         annotations:
           summary: "{{ $labels.authority }} of {{ $labels.committee }} is missing payments that its peers no longer serve"
           description: "Some of its balances are wrong."
-          runbook: docs/operations.md#meshpayhistorygap
+          runbook: docs/reference/alerts.md#meshpayhistorygap
+          runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpayhistorygap
       - alert: MeshPayDeletionHeldBack
         expr: >-
           meshpay_deletion_held_by > 0
@@ -187,7 +208,8 @@ groups:
         annotations:
           summary: "{{ $labels.authority }} of {{ $labels.committee }} keeps old segments for an absent member"
           description: "Its journal grows until that member has caught up."
-          runbook: docs/operations.md#meshpaydeletionheldback
+          runbook: docs/reference/alerts.md#meshpaydeletionheldback
+          runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpaydeletionheldback
       - alert: MeshPayContradictingReceipts
         expr: >-
           delta(meshpay_receipt_conflicts[1h]) > 0
@@ -196,7 +218,8 @@ groups:
         annotations:
           summary: "{{ $labels.authority }} of {{ $labels.committee }} has contradicting receipts for a withdrawal"
           description: "The withdrawal may have been both paid out and cancelled."
-          runbook: docs/operations.md#meshpaycontradictingreceipts
+          runbook: docs/reference/alerts.md#meshpaycontradictingreceipts
+          runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpaycontradictingreceipts
       - alert: MeshPayPipelineStuck
         expr: >-
           min_over_time(meshpay_ring_depth[1m]) > 0 and increase(meshpay_batches_total[1m]) == 0
@@ -205,7 +228,8 @@ groups:
         annotations:
           summary: "The pipeline of {{ $labels.authority }} of {{ $labels.committee }} is stalled"
           description: "{{ $value }} messages are queued and none is being processed."
-          runbook: docs/operations.md#meshpaypipelinestuck
+          runbook: docs/reference/alerts.md#meshpaypipelinestuck
+          runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpaypipelinestuck
       - alert: MeshPayOverloaded
         expr: >-
           sum by (committee, authority) (rate(meshpay_refusals_total{code="OVERLOADED"}[5m])) > 1
@@ -214,7 +238,8 @@ groups:
         annotations:
           summary: "{{ $labels.authority }} of {{ $labels.committee }} is overloaded"
           description: "It refuses {{ $value | humanize }} messages per second because its queue is full."
-          runbook: docs/operations.md#meshpayoverloaded
+          runbook: docs/reference/alerts.md#meshpayoverloaded
+          runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpayoverloaded
       - alert: MeshPayQueueFlooded
         expr: >-
           rate(meshpay_queue_refused_total[5m]) > 10
@@ -223,7 +248,8 @@ groups:
         annotations:
           summary: "A sender exceeds its share of a queue at {{ $labels.authority }} of {{ $labels.committee }}"
           description: "Its messages are dropped; other senders keep their shares."
-          runbook: docs/operations.md#meshpayqueueflooded
+          runbook: docs/reference/alerts.md#meshpayqueueflooded
+          runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpayqueueflooded
       - alert: MeshPayEventLoopLagging
         expr: >-
           authority:meshpay_event_loop_lag_seconds:p99_rate5m > 0.1
@@ -232,7 +258,8 @@ groups:
         annotations:
           summary: "The event loops of {{ $labels.authority }} of {{ $labels.committee }} are lagging"
           description: "The p99 event loop lag is {{ $value | humanizeDuration }}."
-          runbook: docs/operations.md#meshpayeventlooplagging
+          runbook: docs/reference/alerts.md#meshpayeventlooplagging
+          runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpayeventlooplagging
       - alert: MeshPayRefusalsRising
         expr: >-
           (authority:meshpay_refusals:rate5m > 1)
@@ -242,7 +269,8 @@ groups:
         annotations:
           summary: "The refusal rate of {{ $labels.authority }} of {{ $labels.committee }} is rising"
           description: "It refuses {{ $value | humanize }} messages per second, more than three times the rate of an hour ago."
-          runbook: docs/operations.md#meshpayrefusalsrising
+          runbook: docs/reference/alerts.md#meshpayrefusalsrising
+          runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpayrefusalsrising
 
   # The error budget is 1 % of the requests. A month's budget lasts two days at a burn rate of 14.4, and five days at 6.
   - name: meshpay-latency
@@ -257,7 +285,8 @@ groups:
         annotations:
           summary: "{{ $labels.authority }} of {{ $labels.committee }} is burning its latency error budget fast"
           description: "{{ $value | humanizePercentage }} of the last hour's requests took more than 50 ms."
-          runbook: docs/operations.md#meshpaylatencybudgetburningfast
+          runbook: docs/reference/alerts.md#meshpaylatencybudgetburningfast
+          runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpaylatencybudgetburningfast
       - alert: MeshPayLatencyBudgetBurningSlowly
         expr: >-
           authority:meshpay_request_slow:ratio_rate6h > 6 * 0.01
@@ -268,7 +297,8 @@ groups:
         annotations:
           summary: "{{ $labels.authority }} of {{ $labels.committee }} is burning its latency error budget steadily"
           description: "{{ $value | humanizePercentage }} of the last six hours' requests took more than 50 ms."
-          runbook: docs/operations.md#meshpaylatencybudgetburningslowly
+          runbook: docs/reference/alerts.md#meshpaylatencybudgetburningslowly
+          runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpaylatencybudgetburningslowly
 
   - name: meshpay-storage
     rules:
@@ -280,7 +310,8 @@ groups:
         annotations:
           summary: "The journal of {{ $labels.authority }} of {{ $labels.committee }} is slow"
           description: "The p99 time to fsync a batch is {{ $value | humanizeDuration }}."
-          runbook: docs/operations.md#meshpayjournalslow
+          runbook: docs/reference/alerts.md#meshpayjournalslow
+          runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpayjournalslow
       - alert: MeshPayDiskFilling
         expr: >-
           predict_linear(meshpay_disk_free_bytes[6h], 3 * 86400) < 0
@@ -291,7 +322,8 @@ groups:
         annotations:
           summary: "The disk of {{ $labels.authority }} of {{ $labels.committee }} will be full within three days"
           description: "The forecast is based on the last six hours."
-          runbook: docs/operations.md#meshpaydiskfilling
+          runbook: docs/reference/alerts.md#meshpaydiskfilling
+          runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpaydiskfilling
       - alert: MeshPayDiskNearlyFull
         expr: >-
           authority:meshpay_disk_free:ratio < 0.05
@@ -300,7 +332,8 @@ groups:
         annotations:
           summary: "The disk of {{ $labels.authority }} of {{ $labels.committee }} is nearly full"
           description: "Only {{ $value | humanizePercentage }} of the disk is free."
-          runbook: docs/operations.md#meshpaydisknearlyfull
+          runbook: docs/reference/alerts.md#meshpaydisknearlyfull
+          runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpaydisknearlyfull
       - alert: MeshPayAccountRoomLow
         expr: >-
           meshpay_account_map_usage_ratio > 0.8
@@ -309,7 +342,8 @@ groups:
         annotations:
           summary: "{{ $labels.authority }} of {{ $labels.committee }} is running out of capacity for new accounts"
           description: "Transfers to new accounts will be refused first."
-          runbook: docs/operations.md#meshpayaccountroomlow
+          runbook: docs/reference/alerts.md#meshpayaccountroomlow
+          runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpayaccountroomlow
       - alert: MeshPayAccountsFilling
         expr: >-
           authority:meshpay_entries:ratio > 0.9
@@ -318,7 +352,8 @@ groups:
         annotations:
           summary: "The account map of {{ $labels.authority }} of {{ $labels.committee }} is nearly full"
           description: "{{ $value | humanizePercentage }} of its entries are used or reserved."
-          runbook: docs/operations.md#meshpayaccountsfilling
+          runbook: docs/reference/alerts.md#meshpayaccountsfilling
+          runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpayaccountsfilling
       - alert: MeshPaySnapshotTooOld
         expr: >-
           meshpay_snapshot_age_seconds > 2 * 3600
@@ -327,7 +362,8 @@ groups:
         annotations:
           summary: "The newest snapshot of {{ $labels.authority }} of {{ $labels.committee }} is too old"
           description: "It was created {{ $value | humanizeDuration }} ago. Recovery after a crash takes longer as the snapshot ages."
-          runbook: docs/operations.md#meshpaysnapshottooold
+          runbook: docs/reference/alerts.md#meshpaysnapshottooold
+          runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpaysnapshottooold
       - alert: MeshPaySnapshotsFailing
         expr: >-
           increase(meshpay_snapshots_failed_total[15m]) > 0
@@ -335,7 +371,8 @@ groups:
         annotations:
           summary: "{{ $labels.authority }} of {{ $labels.committee }} failed to create a snapshot"
           description: "It retries automatically, at least every five minutes."
-          runbook: docs/operations.md#meshpaysnapshotsfailing
+          runbook: docs/reference/alerts.md#meshpaysnapshotsfailing
+          runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpaysnapshotsfailing
       - alert: MeshPayHistoryLagging
         expr: >-
           (meshpay_journal_durable_position - meshpay_history_position > 100000)
@@ -345,7 +382,8 @@ groups:
         annotations:
           summary: "The history index of {{ $labels.authority }} of {{ $labels.committee }} is lagging"
           description: "It is {{ $value | humanize }} journal records behind."
-          runbook: docs/operations.md#meshpayhistorylagging
+          runbook: docs/reference/alerts.md#meshpayhistorylagging
+          runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpayhistorylagging
       - alert: MeshPayArchiveFailing
         expr: >-
           increase(meshpay_archive_failures_total[15m]) > 0
@@ -353,7 +391,8 @@ groups:
         annotations:
           summary: "{{ $labels.authority }} of {{ $labels.committee }} cannot archive or delete old journal segments"
           description: "They remain in its data directory, which keeps growing."
-          runbook: docs/operations.md#meshpayarchivefailing
+          runbook: docs/reference/alerts.md#meshpayarchivefailing
+          runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpayarchivefailing
 
   - name: meshpay-cluster
     rules:
@@ -365,7 +404,8 @@ groups:
         annotations:
           summary: "Shard {{ $labels.shard }} of {{ $labels.authority }} of {{ $labels.committee }} has no leader"
           description: "This member cannot serve the accounts of the shard."
-          runbook: docs/operations.md#meshpayshardunavailable
+          runbook: docs/reference/alerts.md#meshpayshardunavailable
+          runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpayshardunavailable
       - alert: MeshPayShardDegraded
         expr: >-
           max by (committee, authority, shard) (meshpay_cluster_replicas_in_service) == 2
@@ -374,7 +414,8 @@ groups:
         annotations:
           summary: "Shard {{ $labels.shard }} of {{ $labels.authority }} of {{ $labels.committee }} has lost a replica"
           description: "One more failure stops the shard."
-          runbook: docs/operations.md#meshpaysharddegraded
+          runbook: docs/reference/alerts.md#meshpaysharddegraded
+          runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpaysharddegraded
       - alert: MeshPayReplicaLagging
         expr: >-
           meshpay_cluster_replica_lag_changes > 100000
@@ -383,7 +424,8 @@ groups:
         annotations:
           summary: "A replica of shard {{ $labels.shard }} of {{ $labels.authority }} of {{ $labels.committee }} is lagging"
           description: "The replica at {{ $labels.instance }} is {{ $value | humanize }} changes behind its leader."
-          runbook: docs/operations.md#meshpayreplicalagging
+          runbook: docs/reference/alerts.md#meshpayreplicalagging
+          runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpayreplicalagging
       - alert: MeshPayLeaderFlapping
         expr: >-
           max by (committee, authority, shard) (increase(meshpay_cluster_leader_changes_total[15m])) > 6
@@ -392,7 +434,8 @@ groups:
         annotations:
           summary: "The leader of shard {{ $labels.shard }} of {{ $labels.authority }} of {{ $labels.committee }} keeps changing"
           description: "Each failover pauses the shard."
-          runbook: docs/operations.md#meshpayleaderflapping
+          runbook: docs/reference/alerts.md#meshpayleaderflapping
+          runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpayleaderflapping
       - alert: MeshPayMachineUnreachable
         expr: >-
           meshpay_cluster_machine_reachable == 0
@@ -401,7 +444,8 @@ groups:
         annotations:
           summary: "{{ $labels.machine }} of {{ $labels.authority }} of {{ $labels.committee }} is unreachable within its cluster"
           description: "The machine at {{ $labels.instance }} cannot call it."
-          runbook: docs/operations.md#meshpaymachineunreachable
+          runbook: docs/reference/alerts.md#meshpaymachineunreachable
+          runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpaymachineunreachable
       - alert: MeshPayCreditsStuck
         expr: >-
           max by (committee, authority, shard) (min_over_time(meshpay_cluster_credits_backlog_changes[5m]) > 0
@@ -411,7 +455,8 @@ groups:
         annotations:
           summary: "Shard {{ $labels.shard }} of {{ $labels.authority }} of {{ $labels.committee }} cannot deliver its cross-shard credits"
           description: "This member does not acknowledge those payments until it does."
-          runbook: docs/operations.md#meshpaycreditsstuck
+          runbook: docs/reference/alerts.md#meshpaycreditsstuck
+          runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpaycreditsstuck
 
   - name: meshpay-gateway
     rules:
@@ -423,7 +468,8 @@ groups:
         annotations:
           summary: "{{ $labels.gateway }} of {{ $labels.committee }} is down"
           description: "Prometheus cannot scrape /metrics at {{ $labels.instance }}."
-          runbook: docs/operations.md#meshpaygatewaydown
+          runbook: docs/reference/alerts.md#meshpaygatewaydown
+          runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpaygatewaydown
       - alert: MeshPayGatewayBooksAway
         expr: >-
           meshpay_gateway_state{state="books_away"} == 1
@@ -432,7 +478,8 @@ groups:
         annotations:
           summary: "{{ $labels.gateway }} of {{ $labels.committee }} cannot reach its ledger database"
           description: "It processes no credits or withdrawals, and resumes automatically when the database is available."
-          runbook: docs/operations.md#meshpaygatewaybooksaway
+          runbook: docs/reference/alerts.md#meshpaygatewaybooksaway
+          runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpaygatewaybooksaway
       - alert: MeshPayGatewayLedgerBehind
         expr: >-
           meshpay_gateway_state{state="ledger_behind"} == 1
@@ -441,7 +488,8 @@ groups:
         annotations:
           summary: "The ledger of {{ $labels.gateway }} of {{ $labels.committee }} has lost entries"
           description: "The gateway pays no credits until its ledger is restored."
-          runbook: docs/operations.md#meshpaygatewayledgerbehind
+          runbook: docs/reference/alerts.md#meshpaygatewayledgerbehind
+          runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpaygatewayledgerbehind
       - alert: MeshPayGatewayNoQuorum
         expr: >-
           meshpay_gateway_state{state="no_quorum"} == 1
@@ -450,7 +498,8 @@ groups:
         annotations:
           summary: "{{ $labels.gateway }} of {{ $labels.committee }} cannot reach a quorum of authorities"
           description: "It cannot pay credits or complete withdrawals."
-          runbook: docs/operations.md#meshpaygatewaynoquorum
+          runbook: docs/reference/alerts.md#meshpaygatewaynoquorum
+          runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpaygatewaynoquorum
       - alert: MeshPayWithdrawalContradicted
         expr: >-
           meshpay_gateway_withdrawals_contradicted > 0
@@ -459,7 +508,8 @@ groups:
         annotations:
           summary: "{{ $labels.gateway }} of {{ $labels.committee }} has a withdrawal with contradicting receipts"
           description: "It is not payable until an operator resolves it."
-          runbook: docs/operations.md#meshpaywithdrawalcontradicted
+          runbook: docs/reference/alerts.md#meshpaywithdrawalcontradicted
+          runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpaywithdrawalcontradicted
       - alert: MeshPayWithdrawalsHeld
         expr: >-
           meshpay_gateway_withdrawals_held > 0
@@ -468,7 +518,8 @@ groups:
         annotations:
           summary: "{{ $labels.gateway }} of {{ $labels.committee }} has withdrawals on hold"
           description: "Their recipients may be waiting for their money."
-          runbook: docs/operations.md#meshpaywithdrawalsheld
+          runbook: docs/reference/alerts.md#meshpaywithdrawalsheld
+          runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpaywithdrawalsheld
       # Any gateway that shares a ledger can pay its credits, so this fires only if none of them does.
       - alert: MeshPayGatewayNotPayingOut
         expr: >-
@@ -479,7 +530,8 @@ groups:
         annotations:
           summary: "Credits for {{ $labels.committee }} are not being paid"
           description: "The oldest credit has been pending for {{ $value | humanizeDuration }}, and none has been paid for ten minutes."
-          runbook: docs/operations.md#meshpaygatewaynotpayingout
+          runbook: docs/reference/alerts.md#meshpaygatewaynotpayingout
+          runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpaygatewaynotpayingout
       - alert: MeshPayWithdrawalsUntold
         expr: >-
           max by (committee) (meshpay_gateway_withdrawals_untold_age_seconds) > 900
@@ -488,7 +540,8 @@ groups:
         annotations:
           summary: "Withdrawal receipts are not reaching the authorities of {{ $labels.committee }}"
           description: "No quorum has acknowledged the oldest receipt for {{ $value | humanizeDuration }}, so the amounts remain locked."
-          runbook: docs/operations.md#meshpaywithdrawalsuntold
+          runbook: docs/reference/alerts.md#meshpaywithdrawalsuntold
+          runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpaywithdrawalsuntold
   - name: meshpay-web
     rules:
       - alert: MeshPayWebNodeDown
@@ -499,7 +552,8 @@ groups:
         annotations:
           summary: "{{ $labels.web }} of {{ $labels.committee }} is down"
           description: "Phones that use this web node cannot pay."
-          runbook: docs/operations.md#meshpaywebnodedown
+          runbook: docs/reference/alerts.md#meshpaywebnodedown
+          runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpaywebnodedown
       - alert: MeshPayWebNoQuorum
         expr: >-
           meshpay_web_state{state=~"no_quorum|excluded"} == 1
@@ -508,7 +562,8 @@ groups:
         annotations:
           summary: "{{ $labels.web }} of {{ $labels.committee }} cannot reach a quorum of authorities"
           description: "Its pages open, but payments stay pending."
-          runbook: docs/operations.md#meshpaywebnoquorum
+          runbook: docs/reference/alerts.md#meshpaywebnoquorum
+          runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpaywebnoquorum
       - alert: MeshPayWebCertificateExpiring
         expr: >-
           meshpay_web_certificate_expiry_timestamp_seconds - time() < 14 * 86400 > 2 * 86400
@@ -517,7 +572,8 @@ groups:
         annotations:
           summary: "The certificate of {{ $labels.web }} of {{ $labels.committee }} expires within 14 days"
           description: "Renew it while you have internet access."
-          runbook: docs/operations.md#meshpaywebcertificateexpiring
+          runbook: docs/reference/alerts.md#meshpaywebcertificateexpiring
+          runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpaywebcertificateexpiring
       - alert: MeshPayWebCertificateExpiryImminent
         expr: >-
           meshpay_web_certificate_expiry_timestamp_seconds - time() <= 2 * 86400
@@ -526,7 +582,8 @@ groups:
         annotations:
           summary: "The certificate of {{ $labels.web }} of {{ $labels.committee }} expires within two days, or has expired"
           description: "Phones refuse to connect to a node with an expired certificate."
-          runbook: docs/operations.md#meshpaywebcertificateexpiryimminent
+          runbook: docs/reference/alerts.md#meshpaywebcertificateexpiryimminent
+          runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpaywebcertificateexpiryimminent
       - alert: MeshPayWebCertificateNotReloaded
         expr: >-
           meshpay_web_certificate_reload_failing == 1
@@ -535,7 +592,8 @@ groups:
         annotations:
           summary: "{{ $labels.web }} of {{ $labels.committee }} cannot use its certificate files"
           description: "It still serves the previous certificate, but a restart would lose it."
-          runbook: docs/operations.md#meshpaywebcertificatenotreloaded
+          runbook: docs/reference/alerts.md#meshpaywebcertificatenotreloaded
+          runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpaywebcertificatenotreloaded
       - alert: MeshPayWebOverloaded
         expr: >-
           sum by (committee, web) (rate(meshpay_web_http_connections_refused_total[1m])) > 0
@@ -547,7 +605,8 @@ groups:
         annotations:
           summary: "{{ $labels.web }} of {{ $labels.committee }} is turning phones away"
           description: "A connection limit is reached, or an authority responds too slowly."
-          runbook: docs/operations.md#meshpayweboverloaded
+          runbook: docs/reference/alerts.md#meshpayweboverloaded
+          runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpayweboverloaded
       - alert: MeshPayWebDeskUnavailable
         expr: >-
           sum by (committee, web) (increase(meshpay_web_desk_requests_total{result="unavailable"}[5m])) > 2
@@ -556,4 +615,5 @@ groups:
         annotations:
           summary: "The cash desk of {{ $labels.web }} of {{ $labels.committee }} is failing"
           description: "It cannot use its gateway or its journal."
-          runbook: docs/operations.md#meshpaywebdeskunavailable
+          runbook: docs/reference/alerts.md#meshpaywebdeskunavailable
+          runbook_url: http://{{ with query "instance:meshpay_manual:preferred" }}{{ sortByLabel "instance" . | first | label "instance" }}{{ else }}127.0.0.1:7390{{ end }}/docs/reference/alerts.html#meshpaywebdeskunavailable

@@ -1,4 +1,4 @@
-# Rules are named level:metric:operation. The level is the labels that remain: authority (with committee), or committee.
+# Rules are named level:metric:operation. The level is the labels that remain: authority (with committee), committee, or instance.
 groups:
   - name: authority
     rules:
@@ -98,3 +98,18 @@ groups:
         expr: >-
           max by (committee) (count by (committee, digest)
           (count_values by (committee, authority) ("digest", meshpay_state_digest_prefix)))
+
+  # The servers to which alerts and dashboards link for the manual. To use one fixed server, replace the last expression with
+  #   label_replace(vector(1), "instance", "HOST:PORT", "", "")
+  - name: manual
+    rules:
+      # Versions before 1.0.0 do not serve the manual.
+      - record: instance:meshpay_manual:up
+        expr: >-
+          max by (instance) (up{job=~"meshpay-(authority|gateway|web)"} == 1)
+          unless on (instance) (meshpay_build_info{version=~"0[.].*"}
+          or meshpay_gateway_info{version=~"0[.].*"} or meshpay_web_info{version=~"0[.].*"})
+      # A link to a loopback address opens only on the machine of Prometheus, so it is the last choice.
+      - record: instance:meshpay_manual:preferred
+        expr: >-
+          instance:meshpay_manual:up{instance!~"(127[.].*|localhost|.::1.):[0-9]+"} or on () instance:meshpay_manual:up

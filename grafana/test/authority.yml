@@ -18,7 +18,8 @@ tests:
             exp_annotations:
               summary: "a1 of c is down"
               description: "Prometheus cannot scrape /metrics at host:1."
-              runbook: "docs/operations.md#meshpayauthoritydown"
+              runbook: "docs/reference/alerts.md#meshpayauthoritydown"
+              runbook_url: "http://127.0.0.1:7390/docs/reference/alerts.html#meshpayauthoritydown"
   - name: "MeshPayAuthorityDown: the authority restarts within a minute"
     interval: 15s
     input_series:
@@ -41,7 +42,8 @@ tests:
             exp_annotations:
               summary: "Clients may be unable to reach a1 of c"
               description: "The endpoint listed in the committee file is answered by: another."
-              runbook: "docs/operations.md#meshpayauthorityunreached"
+              runbook: "docs/reference/alerts.md#meshpayauthorityunreached"
+              runbook_url: "http://127.0.0.1:7390/docs/reference/alerts.html#meshpayauthorityunreached"
   - name: "MeshPayAuthorityUnreached: the network comes up ten minutes after the authority"
     interval: 15s
     input_series:
@@ -63,7 +65,8 @@ tests:
             exp_annotations:
               summary: "a1 of c is partitioned from a quorum of its peers"
               description: "It keeps voting, but cannot fetch the payments that it misses from its peers."
-              runbook: "docs/operations.md#meshpayauthoritypartitioned"
+              runbook: "docs/reference/alerts.md#meshpayauthoritypartitioned"
+              runbook_url: "http://127.0.0.1:7390/docs/reference/alerts.html#meshpayauthoritypartitioned"
   - name: "MeshPayAuthorityPartitioned: the partition lasts 30 seconds"
     interval: 15s
     input_series:
@@ -85,7 +88,8 @@ tests:
             exp_annotations:
               summary: "a1 of c has stopped voting: read_only"
               description: "Its disk or host has failed. It will not vote until it is restarted."
-              runbook: "docs/operations.md#meshpayauthorityreadonly"
+              runbook: "docs/reference/alerts.md#meshpayauthorityreadonly"
+              runbook_url: "http://127.0.0.1:7390/docs/reference/alerts.html#meshpayauthorityreadonly"
   - name: "MeshPayAuthorityReadOnly: the authority is voting"
     interval: 15s
     input_series:
@@ -109,7 +113,8 @@ tests:
             exp_annotations:
               summary: "a1 of c has stopped voting: its disk is full"
               description: "It resumes voting automatically when disk space is available."
-              runbook: "docs/operations.md#meshpayauthoritydiskfull"
+              runbook: "docs/reference/alerts.md#meshpayauthoritydiskfull"
+              runbook_url: "http://127.0.0.1:7390/docs/reference/alerts.html#meshpayauthoritydiskfull"
   - name: "MeshPayAuthorityDiskFull: space has been freed"
     interval: 15s
     input_series:
@@ -131,7 +136,8 @@ tests:
             exp_annotations:
               summary: "a1 of c serves reads only"
               description: "It was started with --read-only."
-              runbook: "docs/operations.md#meshpayauthorityrecovering"
+              runbook: "docs/reference/alerts.md#meshpayauthorityrecovering"
+              runbook_url: "http://127.0.0.1:7390/docs/reference/alerts.html#meshpayauthorityrecovering"
   - name: "MeshPayAuthorityRecovering: read-only for only a few minutes"
     interval: 15s
     input_series:
@@ -152,7 +158,8 @@ tests:
             exp_annotations:
               summary: "a1 of c is still starting"
               description: "It has been loading its data for 15 minutes."
-              runbook: "docs/operations.md#meshpayauthoritystarting"
+              runbook: "docs/reference/alerts.md#meshpayauthoritystarting"
+              runbook_url: "http://127.0.0.1:7390/docs/reference/alerts.html#meshpayauthoritystarting"
   - name: "MeshPayAuthorityStarting: loading takes ten minutes"
     interval: 1m
     input_series:
@@ -174,7 +181,8 @@ tests:
             exp_annotations:
               summary: "The pipeline of a1 of c is stalled"
               description: "5 messages are queued and none is being processed."
-              runbook: "docs/operations.md#meshpaypipelinestuck"
+              runbook: "docs/reference/alerts.md#meshpaypipelinestuck"
+              runbook_url: "http://127.0.0.1:7390/docs/reference/alerts.html#meshpaypipelinestuck"
   - name: "MeshPayPipelineStuck: messages are queued and batches complete"
     interval: 15s
     input_series:
@@ -205,7 +213,8 @@ tests:
             exp_annotations:
               summary: "a1 of c is overloaded"
               description: "It refuses 2 messages per second because its queue is full."
-              runbook: "docs/operations.md#meshpayoverloaded"
+              runbook: "docs/reference/alerts.md#meshpayoverloaded"
+              runbook_url: "http://127.0.0.1:7390/docs/reference/alerts.html#meshpayoverloaded"
   - name: "MeshPayOverloaded: one message is refused every two seconds"
     interval: 15s
     input_series:
@@ -236,7 +245,8 @@ tests:
             exp_annotations:
               summary: "The event loops of a1 of c are lagging"
               description: "The p99 event loop lag is 190ms."
-              runbook: "docs/operations.md#meshpayeventlooplagging"
+              runbook: "docs/reference/alerts.md#meshpayeventlooplagging"
+              runbook_url: "http://127.0.0.1:7390/docs/reference/alerts.html#meshpayeventlooplagging"
   - name: "MeshPayEventLoopLagging: 0.1 % of the timers lag"
     interval: 15s
     input_series:
@@ -246,41 +256,4 @@ tests:
     alert_rule_test:
       - alertname: MeshPayEventLoopLagging
         eval_time: 16m
-        exp_alerts: []
-  - name: "MeshPayRefusalsRising: the rate rises from 0.5/s to 5/s"
-    interval: 1m
-    input_series:
-      - {series: 'meshpay_refusals_total{committee="c", authority="a1", code="BAD_SIGNATURE"}', values: '0+30x120 3600+300x60'}
-    alert_rule_test:
-      - alertname: MeshPayRefusalsRising
-        eval_time: 2h20m
-        exp_alerts:
-          - exp_labels: {severity: "warning", committee: "c", authority: "a1"}
-            exp_annotations:
-              summary: "The refusal rate of a1 of c is rising"
-              description: "It refuses 5 messages per second, more than three times the rate of an hour ago."
-              runbook: "docs/operations.md#meshpayrefusalsrising"
-  - name: "MeshPayRefusalsRising: the rate is a constant 5/s"
-    interval: 1m
-    input_series:
-      - {series: 'meshpay_refusals_total{committee="c", authority="a1", code="BAD_SIGNATURE"}', values: '0+300x240'}
-    alert_rule_test:
-      - alertname: MeshPayRefusalsRising
-        eval_time: 3h
-        exp_alerts: []
-  - name: "MeshPayRefusalsRising: the rate rises only to 0.5/s"
-    interval: 1m
-    input_series:
-      - {series: 'meshpay_refusals_total{committee="c", authority="a1", code="BAD_SIGNATURE"}', values: '0x120 0+30x60'}
-    alert_rule_test:
-      - alertname: MeshPayRefusalsRising
-        eval_time: 2h20m
-        exp_alerts: []
-  - name: "MeshPayRefusalsRising: a burst of five minutes"
-    interval: 1m
-    input_series:
-      - {series: 'meshpay_refusals_total{committee="c", authority="a1", code="BAD_SIGNATURE"}', values: '0+30x120 3600+300x5 5100+30x60'}
-    alert_rule_test:
-      - alertname: MeshPayRefusalsRising
-        eval_time: 2h20m
         exp_alerts: []

@@ -23,7 +23,8 @@ tests:
             exp_annotations:
               summary: "A committee change of c is stuck"
               description: "Authorities that have stopped voting and have not started the next epoch: 2."
-              runbook: "docs/operations.md#meshpaychangestuck"
+              runbook: "docs/reference/alerts.md#meshpaychangestuck"
+              runbook_url: "http://127.0.0.1:7390/docs/reference/alerts.html#meshpaychangestuck"
   - name: "MeshPayChangeStuck: a member cannot fetch the opening"
     interval: 15s
     input_series:
@@ -37,7 +38,8 @@ tests:
             exp_annotations:
               summary: "A committee change of c is stuck"
               description: "Authorities that have stopped voting and have not started the next epoch: 1."
-              runbook: "docs/operations.md#meshpaychangestuck"
+              runbook: "docs/reference/alerts.md#meshpaychangestuck"
+              runbook_url: "http://127.0.0.1:7390/docs/reference/alerts.html#meshpaychangestuck"
   - name: "MeshPayChangeStuck: a change that takes a minute, and a standby that waits for longer"
     interval: 15s
     input_series:
@@ -127,7 +129,8 @@ tests:
             exp_annotations:
               summary: "c has lost its quorum"
               description: "Only voting power 2 is available, so no payment can be certified."
-              runbook: "docs/operations.md#meshpayquorumlost"
+              runbook: "docs/reference/alerts.md#meshpayquorumlost"
+              runbook_url: "http://127.0.0.1:7390/docs/reference/alerts.html#meshpayquorumlost"
   - name: "MeshPayQuorumAtRisk: a standby does not replace a dead member yet"
     interval: 15s
     input_series:
@@ -159,4 +162,5 @@ tests:
             exp_annotations:
               summary: "c is one failure away from losing its quorum"
               description: "If one more authority fails, voting power 2 may remain, which is less than a quorum."
-              runbook: "docs/operations.md#meshpayquorumatrisk"
+              runbook: "docs/reference/alerts.md#meshpayquorumatrisk"
+              runbook_url: "http://127.0.0.1:7390/docs/reference/alerts.html#meshpayquorumatrisk"

@@ -24,7 +24,8 @@ tests:
             exp_annotations:
               summary: "Shard 0 of a1 of c has no leader"
               description: "This member cannot serve the accounts of the shard."
-              runbook: "docs/operations.md#meshpayshardunavailable"
+              runbook: "docs/reference/alerts.md#meshpayshardunavailable"
+              runbook_url: "http://127.0.0.1:7390/docs/reference/alerts.html#meshpayshardunavailable"
   - name: "MeshPayShardDegraded: a lasting loss, a restart, and a shard that has one replica by design"
     interval: 15s
     input_series:
@@ -42,7 +43,8 @@ tests:
             exp_annotations:
               summary: "Shard 0 of a1 of c has lost a replica"
               description: "One more failure stops the shard."
-              runbook: "docs/operations.md#meshpaysharddegraded"
+              runbook: "docs/reference/alerts.md#meshpaysharddegraded"
+              runbook_url: "http://127.0.0.1:7390/docs/reference/alerts.html#meshpaysharddegraded"
   - name: "MeshPayReplicaLagging: one follower stays behind, and the other catches up"
     interval: 15s
     input_series:
@@ -59,7 +61,8 @@ tests:
             exp_annotations:
               summary: "A replica of shard 0 of a1 of c is lagging"
               description: "The replica at m2 is 200k changes behind its leader."
-              runbook: "docs/operations.md#meshpayreplicalagging"
+              runbook: "docs/reference/alerts.md#meshpayreplicalagging"
+              runbook_url: "http://127.0.0.1:7390/docs/reference/alerts.html#meshpayreplicalagging"
   - name: "MeshPayLeaderFlapping: shard 0 changes all the time; shard 1 goes through a rolling upgrade"
     interval: 15s
     input_series:
@@ -76,7 +79,8 @@ tests:
             exp_annotations:
               summary: "The leader of shard 0 of a1 of c keeps changing"
               description: "Each failover pauses the shard."
-              runbook: "docs/operations.md#meshpayleaderflapping"
+              runbook: "docs/reference/alerts.md#meshpayleaderflapping"
+              runbook_url: "http://127.0.0.1:7390/docs/reference/alerts.html#meshpayleaderflapping"
   - name: "MeshPayMachineUnreachable: a blocked port, and a restart"
     interval: 15s
     input_series:
@@ -93,7 +97,8 @@ tests:
             exp_annotations:
               summary: "machine-2 of a1 of c is unreachable within its cluster"
               description: "The machine at m1 cannot call it."
-              runbook: "docs/operations.md#meshpaymachineunreachable"
+              runbook: "docs/reference/alerts.md#meshpaymachineunreachable"
+              runbook_url: "http://127.0.0.1:7390/docs/reference/alerts.html#meshpaymachineunreachable"
   - name: "MeshPayCreditsStuck: one backlog only grows, and another is busy but moving"
     interval: 15s
     input_series:
@@ -110,7 +115,8 @@ tests:
             exp_annotations:
               summary: "Shard 0 of a1 of c cannot deliver its cross-shard credits"
               description: "This member does not acknowledge those payments until it does."
-              runbook: "docs/operations.md#meshpaycreditsstuck"
+              runbook: "docs/reference/alerts.md#meshpaycreditsstuck"
+              runbook_url: "http://127.0.0.1:7390/docs/reference/alerts.html#meshpaycreditsstuck"
   - name: "A cluster counts as one member"
     interval: 15s
     input_series:

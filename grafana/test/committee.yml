@@ -33,7 +33,8 @@ tests:
             exp_annotations:
               summary: "c has lost its quorum"
               description: "Only voting power 2 is available, so no payment can be certified."
-              runbook: "docs/operations.md#meshpayquorumlost"
+              runbook: "docs/reference/alerts.md#meshpayquorumlost"
+              runbook_url: "http://127.0.0.1:7390/docs/reference/alerts.html#meshpayquorumlost"
   - name: "MeshPayQuorumLost: all authorities are down"
     interval: 15s
     input_series:
@@ -65,7 +66,8 @@ tests:
             exp_annotations:
               summary: "c has lost its quorum"
               description: "Only voting power 0 is available, so no payment can be certified."
-              runbook: "docs/operations.md#meshpayquorumlost"
+              runbook: "docs/reference/alerts.md#meshpayquorumlost"
+              runbook_url: "http://127.0.0.1:7390/docs/reference/alerts.html#meshpayquorumlost"
   - name: "MeshPayQuorumLost: three of four are a quorum"
     interval: 15s
     input_series:
@@ -116,7 +118,8 @@ tests:
             exp_annotations:
               summary: "c is one failure away from losing its quorum"
               description: "If one more authority fails, voting power 2 may remain, which is less than a quorum."
-              runbook: "docs/operations.md#meshpayquorumatrisk"
+              runbook: "docs/reference/alerts.md#meshpayquorumatrisk"
+              runbook_url: "http://127.0.0.1:7390/docs/reference/alerts.html#meshpayquorumatrisk"
   - name: "MeshPayQuorumAtRisk: an authority with half the voting power is essential, and a small one is down"
     interval: 15s
     input_series:
@@ -144,7 +147,8 @@ tests:
             exp_annotations:
               summary: "c is one failure away from losing its quorum"
               description: "If one more authority fails, voting power 2 may remain, which is less than a quorum."
-              runbook: "docs/operations.md#meshpayquorumatrisk"
+              runbook: "docs/reference/alerts.md#meshpayquorumatrisk"
+              runbook_url: "http://127.0.0.1:7390/docs/reference/alerts.html#meshpayquorumatrisk"
   - name: "MeshPayQuorumAtRisk: all four vote"
     interval: 15s
     input_series:
@@ -221,7 +225,8 @@ tests:
             exp_annotations:
               summary: "Authorities of c have different states while idle"
               description: "Only 3 of them agree, although no payment has been executed for minutes."
-              runbook: "docs/operations.md#meshpaystatedigestsdiffer"
+              runbook: "docs/reference/alerts.md#meshpaystatedigestsdiffer"
+              runbook_url: "http://127.0.0.1:7390/docs/reference/alerts.html#meshpaystatedigestsdiffer"
   - name: "MeshPayStateDigestsDiffer: digests differ under load, because scrapes are not simultaneous"
     interval: 15s
     input_series:
@@ -282,7 +287,8 @@ tests:
             exp_annotations:
               summary: "The clock of a4 of c differs from its peers' clocks"
               description: "The offset is 1d 2h 59m 59s. Payments do not depend on the clock, but log timestamps do."
-              runbook: "docs/operations.md#meshpayclocksdiffer"
+              runbook: "docs/reference/alerts.md#meshpayclocksdiffer"
+              runbook_url: "http://127.0.0.1:7390/docs/reference/alerts.html#meshpayclocksdiffer"
   - name: "MeshPayClocksDiffer: all have the same offset from Prometheus"
     interval: 15s
     input_series:
@@ -304,7 +310,8 @@ tests:
             exp_annotations:
               summary: "No authority is being monitored"
               description: "Prometheus has no target for the job meshpay-authority."
-              runbook: "docs/operations.md#meshpaynothingscraped"
+              runbook: "docs/reference/alerts.md#meshpaynothingscraped"
+              runbook_url: "http://127.0.0.1:7390/docs/reference/alerts.html#meshpaynothingscraped"
   - name: "MeshPayNothingScraped: a target exists but is down"
     interval: 1m
     input_series:

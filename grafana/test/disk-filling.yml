@@ -20,7 +20,8 @@ tests:
             exp_annotations:
               summary: "The disk of a1 of c will be full within three days"
               description: "The forecast is based on the last six hours."
-              runbook: "docs/operations.md#meshpaydiskfilling"
+              runbook: "docs/reference/alerts.md#meshpaydiskfilling"
+              runbook_url: "http://127.0.0.1:7390/docs/reference/alerts.html#meshpaydiskfilling"
   - name: "MeshPayDiskFilling: the free space lasts for a month"
     interval: 1m
     input_series:

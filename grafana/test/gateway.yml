@@ -1,6 +1,6 @@
 # Run by `promtool test rules`. Each alert has cases that fire and similar cases that do not.
+# These alerts use no recording rule, and the cases run faster without them.
 rule_files:
-  - ../rules/recording.yml
   - ../rules/alerts.yml
 
 evaluation_interval: 15s
@@ -19,7 +19,8 @@ tests:
             exp_annotations:
               summary: "g1 of c is down"
               description: "Prometheus cannot scrape /metrics at i:7500."
-              runbook: "docs/operations.md#meshpaygatewaydown"
+              runbook: "docs/reference/alerts.md#meshpaygatewaydown"
+              runbook_url: "http://127.0.0.1:7390/docs/reference/alerts.html#meshpaygatewaydown"
       - alertname: MeshPayAuthorityDown
         eval_time: 3m
         exp_alerts: []
@@ -44,7 +45,8 @@ tests:
             exp_annotations:
               summary: "g1 of c cannot reach its ledger database"
               description: "It processes no credits or withdrawals, and resumes automatically when the database is available."
-              runbook: "docs/operations.md#meshpaygatewaybooksaway"
+              runbook: "docs/reference/alerts.md#meshpaygatewaybooksaway"
+              runbook_url: "http://127.0.0.1:7390/docs/reference/alerts.html#meshpaygatewaybooksaway"
   - name: "MeshPayGatewayBooksAway: the database was restarted"
     interval: 15s
     input_series:
@@ -66,7 +68,8 @@ tests:
             exp_annotations:
               summary: "Credits for c are not being paid"
               description: "The oldest credit has been pending for 15m 0s, and none has been paid for ten minutes."
-              runbook: "docs/operations.md#meshpaygatewaynotpayingout"
+              runbook: "docs/reference/alerts.md#meshpaygatewaynotpayingout"
+              runbook_url: "http://127.0.0.1:7390/docs/reference/alerts.html#meshpaygatewaynotpayingout"
   - name: "MeshPayGatewayNotPayingOut: another gateway is paying a long backlog"
     interval: 1m
     input_series:
@@ -89,7 +92,8 @@ tests:
             exp_annotations:
               summary: "Withdrawal receipts are not reaching the authorities of c"
               description: "No quorum has acknowledged the oldest receipt for 25m 0s, so the amounts remain locked."
-              runbook: "docs/operations.md#meshpaywithdrawalsuntold"
+              runbook: "docs/reference/alerts.md#meshpaywithdrawalsuntold"
+              runbook_url: "http://127.0.0.1:7390/docs/reference/alerts.html#meshpaywithdrawalsuntold"
   - name: "MeshPayWithdrawalsUntold: each receipt is acknowledged within minutes"
     interval: 1m
     input_series:
@@ -110,7 +114,8 @@ tests:
             exp_annotations:
               summary: "The ledger of g1 of c has lost entries"
               description: "The gateway pays no credits until its ledger is restored."
-              runbook: "docs/operations.md#meshpaygatewayledgerbehind"
+              runbook: "docs/reference/alerts.md#meshpaygatewayledgerbehind"
+              runbook_url: "http://127.0.0.1:7390/docs/reference/alerts.html#meshpaygatewayledgerbehind"
   - name: "MeshPayGatewayLedgerBehind: the condition does not occur"
     interval: 1m
     input_series:
@@ -131,7 +136,8 @@ tests:
             exp_annotations:
               summary: "g1 of c cannot reach a quorum of authorities"
               description: "It cannot pay credits or complete withdrawals."
-              runbook: "docs/operations.md#meshpaygatewaynoquorum"
+              runbook: "docs/reference/alerts.md#meshpaygatewaynoquorum"
+              runbook_url: "http://127.0.0.1:7390/docs/reference/alerts.html#meshpaygatewaynoquorum"
   - name: "MeshPayGatewayNoQuorum: the condition clears within a few minutes"
     interval: 1m
     input_series:
@@ -152,7 +158,8 @@ tests:
             exp_annotations:
               summary: "g1 of c has a withdrawal with contradicting receipts"
               description: "It is not payable until an operator resolves it."
-              runbook: "docs/operations.md#meshpaywithdrawalcontradicted"
+              runbook: "docs/reference/alerts.md#meshpaywithdrawalcontradicted"
+              runbook_url: "http://127.0.0.1:7390/docs/reference/alerts.html#meshpaywithdrawalcontradicted"
   - name: "MeshPayWithdrawalContradicted: the condition does not occur"
     interval: 1m
     input_series:
@@ -173,7 +180,8 @@ tests:
             exp_annotations:
               summary: "g1 of c has withdrawals on hold"
               description: "Their recipients may be waiting for their money."
-              runbook: "docs/operations.md#meshpaywithdrawalsheld"
+              runbook: "docs/reference/alerts.md#meshpaywithdrawalsheld"
+              runbook_url: "http://127.0.0.1:7390/docs/reference/alerts.html#meshpaywithdrawalsheld"
   - name: "MeshPayWithdrawalsHeld: the condition clears within a few minutes"
     interval: 1m
     input_series:

@@ -20,7 +20,8 @@ tests:
             exp_annotations:
               summary: "a1 of c is burning its latency error budget fast"
               description: "30% of the last hour's requests took more than 50 ms."
-              runbook: "docs/operations.md#meshpaylatencybudgetburningfast"
+              runbook: "docs/reference/alerts.md#meshpaylatencybudgetburningfast"
+              runbook_url: "http://127.0.0.1:7390/docs/reference/alerts.html#meshpaylatencybudgetburningfast"
   - name: "MeshPayLatencyBudgetBurningFast: 30 % were slow, but latency recovered ten minutes ago"
     interval: 1m
     input_series:
@@ -70,7 +71,8 @@ tests:
             exp_annotations:
               summary: "a1 of c is burning its latency error budget steadily"
               description: "10% of the last six hours' requests took more than 50 ms."
-              runbook: "docs/operations.md#meshpaylatencybudgetburningslowly"
+              runbook: "docs/reference/alerts.md#meshpaylatencybudgetburningslowly"
+              runbook_url: "http://127.0.0.1:7390/docs/reference/alerts.html#meshpaylatencybudgetburningslowly"
   - name: "MeshPayLatencyBudgetBurningSlowly: 10 % were slow for an hour"
     interval: 1m
     input_series:

@@ -1,6 +1,6 @@
 # Run by `promtool test rules`. Each alert about an authority's peers has a case that fires and one that does not.
+# These alerts use no recording rule, and the cases run faster without them.
 rule_files:
-  - ../rules/recording.yml
   - ../rules/alerts.yml
 
 evaluation_interval: 1m
@@ -18,7 +18,8 @@ tests:
             exp_annotations:
               summary: "a1 of c is not in sync with every member"
               description: "It serves all requests, but the committee may not tolerate another fault."
-              runbook: "docs/operations.md#meshpayauthoritydegraded"
+              runbook: "docs/reference/alerts.md#meshpayauthoritydegraded"
+              runbook_url: "http://127.0.0.1:7390/docs/reference/alerts.html#meshpayauthoritydegraded"
   - name: "MeshPayAuthorityDegraded: the condition clears within a few minutes"
     interval: 1m
     input_series:
@@ -39,7 +40,8 @@ tests:
             exp_annotations:
               summary: "a1 of c is still catching up"
               description: "It refuses withdrawals until it is in sync."
-              runbook: "docs/operations.md#meshpayauthoritycatchingup"
+              runbook: "docs/reference/alerts.md#meshpayauthoritycatchingup"
+              runbook_url: "http://127.0.0.1:7390/docs/reference/alerts.html#meshpayauthoritycatchingup"
   - name: "MeshPayAuthorityCatchingUp: the condition clears within a few minutes"
     interval: 1m
     input_series:
@@ -60,7 +62,8 @@ tests:
             exp_annotations:
               summary: "a1 of c receives from a peer but cannot connect to it"
               description: "The connection works in one direction only."
-              runbook: "docs/operations.md#meshpaypeerunreachable"
+              runbook: "docs/reference/alerts.md#meshpaypeerunreachable"
+              runbook_url: "http://127.0.0.1:7390/docs/reference/alerts.html#meshpaypeerunreachable"
   - name: "MeshPayPeerUnreachable: the condition clears within a few minutes"
     interval: 1m
     input_series:
@@ -81,7 +84,8 @@ tests:
             exp_annotations:
               summary: "a1 of c reports that a member has lost data"
               description: "That member's journal is shorter than it once reported."
-              runbook: "docs/operations.md#meshpaypeerlostdata"
+              runbook: "docs/reference/alerts.md#meshpaypeerlostdata"
+              runbook_url: "http://127.0.0.1:7390/docs/reference/alerts.html#meshpaypeerlostdata"
   - name: "MeshPayPeerLostData: no member has lost data"
     interval: 1m
     input_series:
@@ -102,7 +106,8 @@ tests:
             exp_annotations:
               summary: "a1 of c is missing payments that its peers no longer serve"
               description: "Some of its balances are wrong."
-              runbook: "docs/operations.md#meshpayhistorygap"
+              runbook: "docs/reference/alerts.md#meshpayhistorygap"
+              runbook_url: "http://127.0.0.1:7390/docs/reference/alerts.html#meshpayhistorygap"
   - name: "MeshPayHistoryGap: the condition clears within a few minutes"
     interval: 1m
     input_series:
@@ -123,7 +128,8 @@ tests:
             exp_annotations:
               summary: "a1 of c keeps old segments for an absent member"
               description: "Its journal grows until that member has caught up."
-              runbook: "docs/operations.md#meshpaydeletionheldback"
+              runbook: "docs/reference/alerts.md#meshpaydeletionheldback"
+              runbook_url: "http://127.0.0.1:7390/docs/reference/alerts.html#meshpaydeletionheldback"
   - name: "MeshPayDeletionHeldBack: the condition clears within a few minutes"
     interval: 1m
     input_series:
@@ -144,7 +150,8 @@ tests:
             exp_annotations:
               summary: "a1 of c has contradicting receipts for a withdrawal"
               description: "The withdrawal may have been both paid out and cancelled."
-              runbook: "docs/operations.md#meshpaycontradictingreceipts"
+              runbook: "docs/reference/alerts.md#meshpaycontradictingreceipts"
+              runbook_url: "http://127.0.0.1:7390/docs/reference/alerts.html#meshpaycontradictingreceipts"
   - name: "MeshPayContradictingReceipts: an old conflict is still counted"
     interval: 1m
     input_series:
@@ -165,7 +172,8 @@ tests:
             exp_annotations:
               summary: "a1 of c is running out of capacity for new accounts"
               description: "Transfers to new accounts will be refused first."
-              runbook: "docs/operations.md#meshpayaccountroomlow"
+              runbook: "docs/reference/alerts.md#meshpayaccountroomlow"
+              runbook_url: "http://127.0.0.1:7390/docs/reference/alerts.html#meshpayaccountroomlow"
   - name: "MeshPayAccountRoomLow: half of the capacity is used"
     interval: 1m
     input_series:
@@ -186,7 +194,8 @@ tests:
             exp_annotations:
               summary: "A sender exceeds its share of a queue at a1 of c"
               description: "Its messages are dropped; other senders keep their shares."
-              runbook: "docs/operations.md#meshpayqueueflooded"
+              runbook: "docs/reference/alerts.md#meshpayqueueflooded"
+              runbook_url: "http://127.0.0.1:7390/docs/reference/alerts.html#meshpayqueueflooded"
   - name: "MeshPayQueueFlooded: a few messages are refused"
     interval: 1m
     input_series:

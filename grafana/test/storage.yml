@@ -20,7 +20,8 @@ tests:
             exp_annotations:
               summary: "The journal of a1 of c is slow"
               description: "The p99 time to fsync a batch is 190ms."
-              runbook: "docs/operations.md#meshpayjournalslow"
+              runbook: "docs/reference/alerts.md#meshpayjournalslow"
+              runbook_url: "http://127.0.0.1:7390/docs/reference/alerts.html#meshpayjournalslow"
   - name: "MeshPayJournalSlow: 0.1 % of the batches are slow"
     interval: 15s
     input_series:
@@ -54,7 +55,8 @@ tests:
             exp_annotations:
               summary: "The disk of a1 of c is nearly full"
               description: "Only 4% of the disk is free."
-              runbook: "docs/operations.md#meshpaydisknearlyfull"
+              runbook: "docs/reference/alerts.md#meshpaydisknearlyfull"
+              runbook_url: "http://127.0.0.1:7390/docs/reference/alerts.html#meshpaydisknearlyfull"
   - name: "MeshPayDiskNearlyFull: 6 % is free"
     interval: 1m
     input_series:
@@ -78,7 +80,8 @@ tests:
             exp_annotations:
               summary: "The account map of a1 of c is nearly full"
               description: "91% of its entries are used or reserved."
-              runbook: "docs/operations.md#meshpayaccountsfilling"
+              runbook: "docs/reference/alerts.md#meshpayaccountsfilling"
+              runbook_url: "http://127.0.0.1:7390/docs/reference/alerts.html#meshpayaccountsfilling"
   - name: "MeshPayAccountsFilling: 89 % are used or reserved"
     interval: 1m
     input_series:
@@ -101,7 +104,8 @@ tests:
             exp_annotations:
               summary: "The newest snapshot of a1 of c is too old"
               description: "It was created 2h 26m 40s ago. Recovery after a crash takes longer as the snapshot ages."
-              runbook: "docs/operations.md#meshpaysnapshottooold"
+              runbook: "docs/reference/alerts.md#meshpaysnapshottooold"
+              runbook_url: "http://127.0.0.1:7390/docs/reference/alerts.html#meshpaysnapshottooold"
   - name: "MeshPaySnapshotTooOld: a snapshot is created every hour"
     interval: 1m
     input_series:
@@ -122,7 +126,8 @@ tests:
             exp_annotations:
               summary: "The journal of a1 of c is corrupt"
               description: "The disk has lost or changed written data. Payments continue, but the authority may refuse to restart."
-              runbook: "docs/operations.md#meshpayjournaldamaged"
+              runbook: "docs/reference/alerts.md#meshpayjournaldamaged"
+              runbook_url: "http://127.0.0.1:7390/docs/reference/alerts.html#meshpayjournaldamaged"
   - name: "MeshPayJournalDamaged: the journal is valid"
     interval: 1m
     input_series:
@@ -143,7 +148,8 @@ tests:
             exp_annotations:
               summary: "a1 of c failed to create a snapshot"
               description: "It retries automatically, at least every five minutes."
-              runbook: "docs/operations.md#meshpaysnapshotsfailing"
+              runbook: "docs/reference/alerts.md#meshpaysnapshotsfailing"
+              runbook_url: "http://127.0.0.1:7390/docs/reference/alerts.html#meshpaysnapshotsfailing"
   - name: "MeshPaySnapshotsFailing: it keeps failing every five minutes"
     interval: 1m
     input_series:
@@ -156,7 +162,8 @@ tests:
             exp_annotations:
               summary: "a1 of c failed to create a snapshot"
               description: "It retries automatically, at least every five minutes."
-              runbook: "docs/operations.md#meshpaysnapshotsfailing"
+              runbook: "docs/reference/alerts.md#meshpaysnapshotsfailing"
+              runbook_url: "http://127.0.0.1:7390/docs/reference/alerts.html#meshpaysnapshotsfailing"
   - name: "MeshPaySnapshotsFailing: two failures, then none for 15 minutes"
     interval: 1m
     input_series:
@@ -186,7 +193,8 @@ tests:
             exp_annotations:
               summary: "The history index of a1 of c is lagging"
               description: "It is 150k journal records behind."
-              runbook: "docs/operations.md#meshpayhistorylagging"
+              runbook: "docs/reference/alerts.md#meshpayhistorylagging"
+              runbook_url: "http://127.0.0.1:7390/docs/reference/alerts.html#meshpayhistorylagging"
   - name: "MeshPayHistoryLagging: the index is stalled one record behind"
     interval: 1m
     input_series:
@@ -200,7 +208,8 @@ tests:
             exp_annotations:
               summary: "The history index of a1 of c is lagging"
               description: "It is 1 journal records behind."
-              runbook: "docs/operations.md#meshpayhistorylagging"
+              runbook: "docs/reference/alerts.md#meshpayhistorylagging"
+              runbook_url: "http://127.0.0.1:7390/docs/reference/alerts.html#meshpayhistorylagging"
   - name: "MeshPayHistoryLagging: the index lags slightly"
     interval: 1m
     input_series:
@@ -231,7 +240,8 @@ tests:
             exp_annotations:
               summary: "a1 of c cannot archive or delete old journal segments"
               description: "They remain in its data directory, which keeps growing."
-              runbook: "docs/operations.md#meshpayarchivefailing"
+              runbook: "docs/reference/alerts.md#meshpayarchivefailing"
+              runbook_url: "http://127.0.0.1:7390/docs/reference/alerts.html#meshpayarchivefailing"
   - name: "MeshPayArchiveFailing: it keeps failing every five minutes"
     interval: 1m
     input_series:
@@ -244,7 +254,8 @@ tests:
             exp_annotations:
               summary: "a1 of c cannot archive or delete old journal segments"
               description: "They remain in its data directory, which keeps growing."
-              runbook: "docs/operations.md#meshpayarchivefailing"
+              runbook: "docs/reference/alerts.md#meshpayarchivefailing"
+              runbook_url: "http://127.0.0.1:7390/docs/reference/alerts.html#meshpayarchivefailing"
   - name: "MeshPayArchiveFailing: the archive came back twenty minutes ago"
     interval: 1m
     input_series:

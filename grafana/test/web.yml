@@ -1,6 +1,6 @@
 # Run by `promtool test rules`. Each alert has cases that fire and similar cases that do not.
+# These alerts use no recording rule, and the cases run faster without them.
 rule_files:
-  - ../rules/recording.yml
   - ../rules/alerts.yml
 
 evaluation_interval: 15s
@@ -18,7 +18,8 @@ tests:
             exp_annotations:
               summary: "w1 of c is down"
               description: "Phones that use this web node cannot pay."
-              runbook: "docs/operations.md#meshpaywebnodedown"
+              runbook: "docs/reference/alerts.md#meshpaywebnodedown"
+              runbook_url: "http://127.0.0.1:7390/docs/reference/alerts.html#meshpaywebnodedown"
   - name: "MeshPayWebNodeDown: a restart of half a minute"
     interval: 15s
     input_series:
@@ -39,7 +40,8 @@ tests:
             exp_annotations:
               summary: "w1 of c cannot reach a quorum of authorities"
               description: "Its pages open, but payments stay pending."
-              runbook: "docs/operations.md#meshpaywebnoquorum"
+              runbook: "docs/reference/alerts.md#meshpaywebnoquorum"
+              runbook_url: "http://127.0.0.1:7390/docs/reference/alerts.html#meshpaywebnoquorum"
   - name: "MeshPayWebNoQuorum: connecting after a start"
     interval: 15s
     input_series:
@@ -60,7 +62,8 @@ tests:
             exp_annotations:
               summary: "The certificate of w1 of c expires within 14 days"
               description: "Renew it while you have internet access."
-              runbook: "docs/operations.md#meshpaywebcertificateexpiring"
+              runbook: "docs/reference/alerts.md#meshpaywebcertificateexpiring"
+              runbook_url: "http://127.0.0.1:7390/docs/reference/alerts.html#meshpaywebcertificateexpiring"
   - name: "MeshPayWebCertificateExpiring: 20 days are left"
     interval: 15s
     input_series:
@@ -81,7 +84,8 @@ tests:
             exp_annotations:
               summary: "The certificate of w1 of c expires within two days, or has expired"
               description: "Phones refuse to connect to a node with an expired certificate."
-              runbook: "docs/operations.md#meshpaywebcertificateexpiryimminent"
+              runbook: "docs/reference/alerts.md#meshpaywebcertificateexpiryimminent"
+              runbook_url: "http://127.0.0.1:7390/docs/reference/alerts.html#meshpaywebcertificateexpiryimminent"
   - name: "MeshPayWebCertificateExpiryImminent: 10 days are left"
     interval: 15s
     input_series:
@@ -102,7 +106,8 @@ tests:
             exp_annotations:
               summary: "w1 of c cannot use its certificate files"
               description: "It still serves the previous certificate, but a restart would lose it."
-              runbook: "docs/operations.md#meshpaywebcertificatenotreloaded"
+              runbook: "docs/reference/alerts.md#meshpaywebcertificatenotreloaded"
+              runbook_url: "http://127.0.0.1:7390/docs/reference/alerts.html#meshpaywebcertificatenotreloaded"
   - name: "MeshPayWebCertificateNotReloaded: a renewal in progress"
     interval: 15s
     input_series:
@@ -123,7 +128,8 @@ tests:
             exp_annotations:
               summary: "w1 of c is turning phones away"
               description: "A connection limit is reached, or an authority responds too slowly."
-              runbook: "docs/operations.md#meshpayweboverloaded"
+              runbook: "docs/reference/alerts.md#meshpayweboverloaded"
+              runbook_url: "http://127.0.0.1:7390/docs/reference/alerts.html#meshpayweboverloaded"
   - name: "MeshPayWebOverloaded: one burst of refusals"
     interval: 15s
     input_series:
@@ -144,7 +150,8 @@ tests:
             exp_annotations:
               summary: "w1 of c is turning phones away"
               description: "A connection limit is reached, or an authority responds too slowly."
-              runbook: "docs/operations.md#meshpayweboverloaded"
+              runbook: "docs/reference/alerts.md#meshpayweboverloaded"
+              runbook_url: "http://127.0.0.1:7390/docs/reference/alerts.html#meshpayweboverloaded"
   - name: "MeshPayWebOverloaded: one phone exceeds its own rate"
     interval: 15s
     input_series:
@@ -165,7 +172,8 @@ tests:
             exp_annotations:
               summary: "The cash desk of w1 of c is failing"
               description: "It cannot use its gateway or its journal."
-              runbook: "docs/operations.md#meshpaywebdeskunavailable"
+              runbook: "docs/reference/alerts.md#meshpaywebdeskunavailable"
+              runbook_url: "http://127.0.0.1:7390/docs/reference/alerts.html#meshpaywebdeskunavailable"
   - name: "MeshPayWebDeskUnavailable: one failed request"
     interval: 15s
     input_series:

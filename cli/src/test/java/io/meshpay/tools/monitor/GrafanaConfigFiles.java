@@ -24,7 +24,7 @@ final class GrafanaConfigFiles {
               + "        expr: (?:>-\\n"
               + "((?:          .*\\n"
               + ")+)|(.*)\\n"
-              + ")");
+              + ")((?:        .*\\n)*)");
 
   /** Matches the parts of PromQL that are not metric names, such as functions and label lists. */
   private static final Pattern NON_METRIC =
@@ -65,10 +65,20 @@ final class GrafanaConfigFiles {
     }
   }
 
-  /** A recording rule or an alert. */
-  record Rule(boolean isAlert, String name, String expression) {
+  /**
+   * A recording rule or an alert.
+   *
+   * @param rest the lines after the expression
+   */
+  record Rule(boolean isAlert, String name, String expression, String rest) {
+    /** Returns the value of a field, label or annotation; empty if the rule has none. */
+    String field(String key) {
+      Matcher value = Pattern.compile("(?m)[ {]" + key + ": \"?(.*?)[\"}]?$").matcher(rest);
+      return value.find() ? value.group(1) : "";
+    }
+
     Query query() {
-      return new Query(name, expression);
+      return new Query(name, expression.replace('\n', ' '));
     }
   }
 
@@ -108,42 +118,20 @@ final class GrafanaConfigFiles {
             new Rule(
                 rule.group(1).equals("alert"),
                 rule.group(2),
-                expression.strip().replaceAll("\\s*\\n\\s*", " ")));
+                expression.strip().replaceAll("\\n +", "\n"),
+                rule.group(5)));
       }
     }
     return rules;
   }
 
-  static String operations() throws IOException {
-    return Files.readString(ROOT.resolve("docs/operations.md"));
+  static List<Rule> alerts() throws IOException {
+    return rules().stream().filter(Rule::isAlert).toList();
   }
 
-  static String reference() throws IOException {
-    return Files.readString(ROOT.resolve("docs/reference.md"));
-  }
-
-  static String loadTesting() throws IOException {
-    return Files.readString(ROOT.resolve("docs/load-testing.md"));
-  }
-
-  static String gatewayService() throws IOException {
-    return Files.readString(ROOT.resolve("docs/gateway-service.md"));
-  }
-
-  static String web() throws IOException {
-    return Files.readString(ROOT.resolve("docs/web.md"));
-  }
-
-  static String mesh() throws IOException {
-    return Files.readString(ROOT.resolve("docs/mesh.md"));
-  }
-
-  /**
-   * Returns the documents with metric tables: for authorities, the load generator, gateways, web
-   * nodes and the mesh.
-   */
-  static String documents() throws IOException {
-    return reference() + loadTesting() + gatewayService() + web() + mesh();
+  /** Returns a page of the manual, by its path below {@code docs/}. */
+  static String page(String path) throws IOException {
+    return Files.readString(ROOT.resolve("docs").resolve(path));
   }
 
   static Set<String> metrics(String expression) {

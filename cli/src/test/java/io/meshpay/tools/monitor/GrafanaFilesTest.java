@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.meshpay.testing.GeneratedPage;
 import io.meshpay.tools.monitor.GrafanaConfigFiles.Dashboard;
 import io.meshpay.tools.monitor.GrafanaConfigFiles.Query;
 import io.meshpay.tools.monitor.GrafanaConfigFiles.Rule;
@@ -14,9 +15,9 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -30,6 +31,10 @@ import tools.jackson.databind.JsonNode;
 final class GrafanaFilesTest {
   private static final Pattern DOCUMENTED =
       Pattern.compile("(?m)^\\| `(meshpay_[a-z_]+)` \\| (.*)");
+  private static final String METRICS = "reference/metrics.md";
+  private static final String RUNBOOK = "reference/alerts.md";
+  private static final Pattern MANUAL_LINK =
+      Pattern.compile("http://\\$\\{manual:raw}/docs/([a-z/-]+)\\.html(?:#(.+))?");
   private static final String DATA_SOURCE = "${datasource}";
   private static final Set<String> PROMETHEUS_OWN = Set.of("up", "ALERTS");
 
@@ -155,7 +160,7 @@ final class GrafanaFilesTest {
     Set<String> used = new TreeSet<>();
     queries().forEach(query -> used.addAll(query.metrics()));
     Set<String> unused = new TreeSet<>();
-    GrafanaConfigFiles.documents()
+    GrafanaConfigFiles.page(METRICS)
         .lines()
         .map(DOCUMENTED::matcher)
         .filter(row -> row.find())
@@ -180,10 +185,14 @@ final class GrafanaFilesTest {
   void everyRecordingRuleIsWellNamedAndUsed() throws IOException {
     Set<String> used = new TreeSet<>();
     queries().forEach(query -> used.addAll(query.metrics()));
+    for (Rule alert : GrafanaConfigFiles.alerts()) {
+      used.add(alert.field("runbook_url").replaceFirst(".* query \"(.*?)\".*", "$1"));
+    }
     for (Rule rule : GrafanaConfigFiles.rules()) {
       if (!rule.isAlert()) {
         assertTrue(
-            rule.name().matches("(authority|committee):meshpay_[a-z_]+:[a-z0-9_]+"), rule.name());
+            rule.name().matches("(authority|committee|instance):meshpay_[a-z_]+:[a-z0-9_]+"),
+            rule.name());
         assertTrue(used.contains(rule.name()), rule.name() + " is used nowhere");
       }
     }
@@ -191,60 +200,50 @@ final class GrafanaFilesTest {
 
   @Test
   void everyAlertHasSeveritySummaryAndRunbookSection() throws IOException {
-    String alerts = Files.readString(GrafanaConfigFiles.GRAFANA.resolve("rules/alerts.yml"));
-    Set<String> anchors = anchors(GrafanaConfigFiles.operations());
-    Set<String> names = new TreeSet<>();
-    for (String part : alerts.split("      - alert: ")) {
-      if (!part.startsWith("MeshPay")) {
-        continue;
-      }
-      String name = part.substring(0, part.indexOf('\n'));
-      assertTrue(names.add(name), name);
-      assertTrue(part.matches("(?s).*severity: (critical|warning)}.*"), name);
-      assertTrue(part.contains("          summary: \""), name);
-      String anchor = name.toLowerCase(Locale.ROOT);
-      assertTrue(part.contains("          runbook: docs/operations.md#" + anchor + "\n"), name);
-      assertTrue(anchors.contains(anchor), "docs/operations.md has no section " + name);
+    List<Rule> alerts = GrafanaConfigFiles.alerts();
+    String server = alerts.getFirst().field("runbook_url").replaceFirst("/docs/.*", "");
+    for (Rule alert : alerts) {
+      String anchor = alert.name().toLowerCase(Locale.ROOT);
+      assertTrue(alert.field("severity").matches("critical|warning"), alert.name());
+      assertFalse(alert.field("summary").isEmpty(), alert.name());
+      assertEquals("docs/" + RUNBOOK + "#" + anchor, alert.field("runbook"));
+      assertEquals(server + "/docs/reference/alerts.html#" + anchor, alert.field("runbook_url"));
     }
-    Set<String> parsed =
-        GrafanaConfigFiles.rules().stream()
-            .filter(Rule::isAlert)
-            .map(Rule::name)
-            .collect(Collectors.toSet());
-    assertEquals(parsed, names);
-    Set<String> sections =
-        Pattern.compile("(?m)^### (MeshPay\\w+)$")
-            .matcher(GrafanaConfigFiles.operations())
-            .results()
-            .map(heading -> heading.group(1))
-            .collect(Collectors.toCollection(TreeSet::new));
-    assertEquals(names, sections);
+    List<String> names = alerts.stream().map(Rule::name).toList();
+    String rules = Files.readString(GrafanaConfigFiles.GRAFANA.resolve("rules/alerts.yml"));
+    assertEquals(found("- alert: (\\S+)", rules), names);
+    assertEquals(names.size(), Set.copyOf(names).size());
+    assertEquals(names, found("(?m)^### (MeshPay\\w+)$", GrafanaConfigFiles.page(RUNBOOK)));
   }
 
   @Test
-  void everyLinkLeadsToASectionOfADocument() throws IOException {
-    Map<String, Set<String>> anchors =
-        Map.of(
-            "${docs}",
-            anchors(GrafanaConfigFiles.operations()),
-            "${reference}",
-            anchors(GrafanaConfigFiles.reference()),
-            "${guide}",
-            anchors(GrafanaConfigFiles.loadTesting()),
-            "${service}",
-            anchors(GrafanaConfigFiles.gatewayService()),
-            "${webNode}",
-            anchors(GrafanaConfigFiles.web()),
-            "${mesh}",
-            anchors(GrafanaConfigFiles.mesh()));
+  void theRunbookStatesEveryRule() throws IOException {
+    for (Rule alert : GrafanaConfigFiles.alerts()) {
+      String duration = alert.field("for");
+      GeneratedPage.check(
+          RUNBOOK,
+          alert.name(),
+          "**%s**, %s: %s.\n\n```\n%s\n```"
+              .formatted(
+                  alert.field("severity").equals("critical") ? "Critical" : "Warning",
+                  duration.matches("|0m") ? "immediately" : "after " + duration,
+                  alert.field("summary").replaceAll("\\{\\{ \\$labels\\.(\\w+) }}", "`<$1>`"),
+                  alert.expression()));
+    }
+  }
+
+  @Test
+  void everyLinkLeadsToAPageOfTheManual() throws IOException {
     for (Dashboard dashboard : GrafanaConfigFiles.dashboards()) {
-      for (JsonNode panel : dashboard.panels()) {
-        String url = panel.at("/links/0/url").asString("");
-        String where = where(dashboard, panel) + ": " + url;
-        int hash = url.indexOf('#');
-        assertTrue(hash > 0, where);
-        Set<String> sections = anchors.get(url.substring(0, hash));
-        assertTrue(sections != null && sections.contains(url.substring(hash + 1)), where);
+      List<JsonNode> owners = new ArrayList<>(dashboard.panels());
+      owners.add(dashboard.json());
+      for (JsonNode owner : owners) {
+        String url = owner.at("/links/0/url").asString("");
+        String where = where(dashboard, owner) + ": " + url;
+        Matcher link = MANUAL_LINK.matcher(url);
+        assertTrue(link.matches(), where);
+        Set<String> sections = anchors(GrafanaConfigFiles.page(link.group(1) + ".md"));
+        assertTrue(link.group(2) == null || sections.contains(link.group(2)), where);
       }
     }
   }
@@ -253,7 +252,7 @@ final class GrafanaFilesTest {
   void everyAlertIsTestedFiringAndNotFiring() throws IOException {
     StringBuilder cases = new StringBuilder();
     try (Stream<Path> files = Files.list(GrafanaConfigFiles.GRAFANA.resolve("test"))) {
-      for (Path file : files.toList()) {
+      for (Path file : files.filter(each -> each.toString().endsWith(".yml")).toList()) {
         cases.append(Files.readString(file));
       }
     }
@@ -269,10 +268,12 @@ final class GrafanaFilesTest {
   @Test
   void dockerImagesArePinned() throws IOException {
     String compose = Files.readString(GrafanaConfigFiles.GRAFANA.resolve("docker-compose.yml"));
-    List<String> images =
-        Pattern.compile("image: (\\S+)").matcher(compose).results().map(i -> i.group(1)).toList();
+    List<String> images = found("image: (\\S+)", compose);
     assertEquals(2, images.size());
     images.forEach(image -> assertTrue(image.matches("[a-z/]+:v?\\d+\\.\\d+\\.\\d+"), image));
+    String packages = Files.readString(GrafanaConfigFiles.GRAFANA.resolve("test/package.json"));
+    assertEquals(
+        found("grafana/grafana:(\\S+)", compose), found("@grafana/schema\": \"(.+)\"", packages));
   }
 
   /** Grafana's default administrator password is publicly known. */
@@ -307,7 +308,7 @@ final class GrafanaFilesTest {
   /** Returns the documented metric names; a histogram contributes three. */
   private static Set<String> documented() throws IOException {
     Set<String> names = new TreeSet<>();
-    for (String line : GrafanaConfigFiles.documents().lines().toList()) {
+    for (String line : GrafanaConfigFiles.page(METRICS).lines().toList()) {
       var row = DOCUMENTED.matcher(line);
       if (row.find()) {
         if (row.group(2).startsWith("histogram")) {
@@ -328,6 +329,11 @@ final class GrafanaFilesTest {
         .map(line -> line.replaceFirst("#+ ", "").toLowerCase(Locale.ROOT))
         .map(heading -> heading.replaceAll("[^a-z0-9 -]", "").replace(' ', '-'))
         .collect(Collectors.toSet());
+  }
+
+  /** Returns the first group of every match. */
+  private static List<String> found(String pattern, String text) {
+    return Pattern.compile(pattern).matcher(text).results().map(each -> each.group(1)).toList();
   }
 
   private static String where(Dashboard dashboard, JsonNode panel) {
