@@ -4,17 +4,22 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.meshpay.cli.cluster.ClusterMemberFixture;
 import io.meshpay.cli.cluster.CommitteeFixture;
 import io.meshpay.client.committee.CommitteeFile;
 import io.meshpay.load.metrics.LoadStatistics;
 import io.meshpay.load.metrics.MetricsServer;
 import io.meshpay.load.report.LoadResult;
 import io.meshpay.mesh.FreePorts;
+import io.meshpay.node.http.Manual;
 import io.meshpay.protocol.committee.Endpoint;
 import io.meshpay.tools.bench.CommitteeBench;
+import io.meshpay.tools.harness.ClusterShape;
 import io.meshpay.tools.harness.GatewayProcess;
+import io.meshpay.tools.harness.LocalAuthority;
 import io.meshpay.tools.harness.LocalCluster;
 import io.meshpay.tools.harness.LocalCommittee;
+import io.meshpay.tools.monitor.GrafanaConfigFiles.Dashboard;
 import io.meshpay.tools.monitor.GrafanaConfigFiles.Query;
 import io.meshpay.tools.monitor.GrafanaConfigFiles.Rule;
 import io.meshpay.tools.setup.CommitteeLayout;
@@ -32,12 +37,19 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
@@ -45,13 +57,17 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.opentest4j.TestAbortedException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Runs every panel and rule query on a real Prometheus that scrapes a real committee after a
- * payment load. Needs Prometheus: on Debian, {@code apt-get install prometheus}.
+ * Runs every query of the dashboards and rules on a real Prometheus that scrapes a real committee,
+ * after a load test and during one in which an authority is killed. With {@code
+ * -Dmeshpay.long=true} the first member is a cluster, and the cluster's panels must have data too.
+ * Needs Prometheus: on Debian, {@code apt-get install prometheus}.
  */
 @TestMethodOrder(OrderAnnotation.class)
 final class PrometheusQueriesIT {
@@ -59,20 +75,21 @@ final class PrometheusQueriesIT {
   private static final long TIMEOUT_MILLIS = 120_000;
   private static final long POLL_MILLIS = 500;
 
-  /** Metrics that may have no data, with the reason. */
-  private static final Map<String, String> MAY_BE_EMPTY =
-      Map.of(
-          "jvm_gc_pause_seconds_sum", "appears with the first collection",
-          "jvm_gc_pause_seconds_max", "appears with the first collection",
-          "jvm_gc_concurrent_phase_time_seconds_sum",
-              "these authorities have the serial collector");
+  private static final boolean HAS_CLUSTER = Boolean.getBoolean("meshpay.long");
+  private static final String CLUSTER = "authority-1";
+  private static final String VICTIM = "authority-3";
+  private static final Pattern LABEL_VALUES = Pattern.compile("label_values\\((.*), (\\w+)\\)");
+  private static final Pattern LEGEND_LABEL = Pattern.compile("\\{\\{(\\w+)}}");
 
+  private static final LoadStatistics STATISTICS = new LoadStatistics();
   private static final HttpClient HTTP = HttpClient.newHttpClient();
 
   @TempDir private static Path folder;
   private static CommitteeFixture committee;
   private static LocalCluster cluster;
+  private static LocalCluster withZgc;
   private static MetricsServer generator;
+  private static ScriptedMesh mesh;
   private static RunningWebNode webNode;
   private static PrometheusProcess prometheus;
 
@@ -83,35 +100,60 @@ final class PrometheusQueriesIT {
       throw new TestAbortedException("Prometheus is not installed: apt-get install prometheus");
     }
     committee = CommitteeFixture.create(folder.resolve("committee"), 20, 1);
-    cluster = committee.start(folder.resolve("logs"));
+    List<LocalAuthority> members =
+        HAS_CLUSTER
+            ? ClusterMemberFixture.convert(committee, ClusterShape.DEMO).all()
+            : committee.members();
+    Path logs = folder.resolve("logs");
+    cluster = ClusterMemberFixture.start(members.subList(0, members.size() - 1), logs);
+    // One authority has the collector of production, whose metrics appear with its first cycle.
+    List<String> zgc = List.of("-XX:+UseZGC", "-XX:ZCollectionInterval=5", "-Xmx512m");
+    withZgc =
+        LocalCluster.start(
+            List.of(members.getLast()), logs, zgc, TIMEOUT_MILLIS, CommitteeFixture.SILENT);
     startGateway();
     webNode = startWebNode();
-    LoadStatistics statistics = new LoadStatistics();
-    generator = MetricsServer.open(InetAddress.getLoopbackAddress(), 0, statistics);
+    generator = MetricsServer.open(InetAddress.getLoopbackAddress(), 0, STATISTICS);
+    System.gc(); // The generator's GC metrics also appear with the first collection.
+    mesh = new ScriptedMesh(committee.committee());
     PrometheusDirectory files =
         PrometheusDirectory.write(
             GrafanaConfigFiles.GRAFANA,
             folder.resolve("prometheus"),
             COMMITTEE,
-            committee.members(),
+            members,
             ScrapeTargets.gateways(committee.files().root()),
             List.of(new ScrapeTarget("web-1", "127.0.0.1", webNode.statusPort())),
             generator.address());
-    String config = Files.readString(files.config());
-    String hurried = config.replaceAll("(scrape|evaluation)_interval: \\d+s", "$1_interval: 1s");
-    assertFalse(hurried.equals(config));
-    Files.writeString(files.config(), hurried);
+    // In the generator's job, because this target is no authority and does not serve the manual.
+    Files.writeString(
+        files.root().resolve("load-targets/mesh.yml"),
+        "- {targets: ['127.0.0.1:%d'], labels: {committee: %s, authority: authority-2}}"
+            .formatted(mesh.port(), COMMITTEE));
+    hurry(files.config(), "(scrape_interval|evaluation_interval): \\d+s");
+    hurry(files.root().resolve("rules/alerts.yml"), "(for): 1m");
     prometheus = PrometheusProcess.start(program, files, FreePorts.onLoopback(1).getFirst());
-    await("all are scraped", "sum(up) == 7");
-    LoadResult load =
-        CommitteeBench.closedLoop(4, 3, 0.5, statistics, CommitteeFixture.SILENT)
-            .run(
-                CommitteeFile.read(committee.files().committee()),
-                LocalCommittee.TOKEN,
-                committee.files().wallets());
+    await("all are scraped", "sum(up) == " + (members.size() + 4));
+    LoadResult load = pay(3);
     assertTrue(load.isValid(), load.failures().toString());
     await("the generator's are seen", "sum(rate(meshpay_load_latency_seconds_count[1m])) > 0");
     await("payments are seen", "min(authority:meshpay_executions:rate1m) > 0");
+  }
+
+  /** Shortens the matching durations in a file to a second. */
+  private static void hurry(Path file, String setting) throws IOException {
+    String text = Files.readString(file);
+    String hurried = text.replaceAll(setting, "$1: 1s");
+    assertFalse(hurried.equals(text));
+    Files.writeString(file, hurried);
+  }
+
+  private static LoadResult pay(double seconds) throws Exception {
+    return CommitteeBench.closedLoop(4, seconds, 0.5, STATISTICS, CommitteeFixture.SILENT)
+        .run(
+            CommitteeFile.read(committee.files().committee()),
+            LocalCommittee.TOKEN,
+            committee.files().wallets());
   }
 
   private static void startGateway() throws Exception {
@@ -161,8 +203,14 @@ final class PrometheusQueriesIT {
     if (prometheus != null) {
       prometheus.close();
     }
+    if (mesh != null) {
+      mesh.close();
+    }
     if (generator != null) {
       generator.close();
+    }
+    if (withZgc != null) {
+      withZgc.close();
     }
     if (cluster != null) {
       cluster.close();
@@ -172,11 +220,7 @@ final class PrometheusQueriesIT {
   @Test
   @Order(1)
   void everyPanelQueryReturnsData() throws Exception {
-    List<Query> queries = new ArrayList<>();
-    for (Query query : GrafanaConfigFiles.panelQueries()) {
-      queries.add(new Query(query.where(), substitute(query.expression())));
-    }
-    assertReturnData(queries);
+    assertDashboardsHaveData(Set.of());
   }
 
   @Test
@@ -238,44 +282,134 @@ final class PrometheusQueriesIT {
 
   @Test
   @Order(5)
-  void alertsWhenAuthorityIsKilled() throws Exception {
-    cluster.authority("authority-4").kill();
-    await("it is missed", "ALERTS{alertname=\"MeshPayAuthorityDown\", authority=\"authority-4\"}");
-    await("the quorum is at risk", "ALERTS{alertname=\"MeshPayQuorumAtRisk\"}");
-    await("three vote", "committee:meshpay_voting_power:voting == 3");
-    awaitNotFiring("QuorumLost");
+  void alertsAndDashboardsWorkWhenAuthorityIsKilledUnderLoad() throws Exception {
+    long paid = query("sum(meshpay_load_payments_started_total)").at("/0/value/1").asLong();
+    try (ExecutorService thread = Executors.newSingleThreadExecutor()) {
+      Future<LoadResult> load = thread.submit(() -> pay(6));
+      await("the load runs", "sum(meshpay_load_payments_started_total) > " + paid);
+      cluster.authority(VICTIM).kill();
+      String firing = "ALERTS{alertstate='firing', alertname='MeshPay";
+      await("it is missed", firing + "AuthorityDown', authority='" + VICTIM + "'}");
+      await("the quorum is at risk", firing + "QuorumAtRisk'}");
+      await("three vote", "committee:meshpay_voting_power:voting == 3");
+      awaitNotFiring("QuorumLost");
+      assertDashboardsHaveData(Set.of(VICTIM));
+      assertTrue(load.get().payments() > 0);
+    }
+    List<Query> annotations = new ArrayList<>();
+    for (Dashboard dashboard : GrafanaConfigFiles.dashboards()) {
+      String expression = dashboard.json().at("/annotations/list/0/expr").asString();
+      annotations.add(new Query(dashboard.name(), expression.replace("$committee", COMMITTEE)));
+    }
+    assertReturnData(annotations);
   }
 
-  /** Substitutes dashboard variables as Grafana does. */
-  private static String substitute(String expression) {
-    return expression
-        .replace("$__rate_interval", "1m")
-        .replace("$committee", COMMITTEE)
-        .replace("$authority", "authority-[1-4]")
-        .replace("$gateway", "gateway-1")
-        .replace("$web", "web-1");
+  /** The instance of the first alert is down, and the second has no instance. */
+  @ParameterizedTest
+  @ValueSource(strings = {"MeshPayAuthorityDown", "MeshPayQuorumAtRisk"})
+  @Order(6)
+  void runbookUrlNamesALiveServer(String name) throws Exception {
+    JsonNode alert =
+        get("/api/v1/alerts")
+            .at("/data/alerts")
+            .valueStream()
+            .filter(each -> each.at("/labels/alertname").asString().equals(name))
+            .findFirst()
+            .orElseThrow();
+    URI url = URI.create(alert.at("/annotations/runbook_url").asString());
+    assertFalse(query("up{instance='" + url.getAuthority() + "'} == 1").isEmpty(), url.toString());
+    String page = HTTP.send(HttpRequest.newBuilder(url).build(), BodyHandlers.ofString()).body();
+    // Only a server with the manual's route says that this checkout has not built the manual.
+    assertTrue(
+        page.contains(" id=\"" + url.getFragment() + "\"") || page.contains(Manual.NOT_BUILT),
+        url + ": " + page);
+  }
+
+  /**
+   * Runs each panel's queries with every choice of the dashboard's variables.
+   *
+   * @param down the authorities that are not chosen on their own
+   */
+  private static void assertDashboardsHaveData(Set<String> down) throws Exception {
+    List<Query> queries = new ArrayList<>();
+    for (Dashboard dashboard : GrafanaConfigFiles.dashboards()) {
+      if (!HAS_CLUSTER && dashboard.name().equals("cluster.json")) {
+        continue;
+      }
+      for (Map<String, String> choice : choices(dashboard, down)) {
+        for (JsonNode panel : dashboard.panels()) {
+          String title = panel.path("title").asString();
+          // A cluster reports the positions per machine and per shard, as this panel's text says.
+          if (HAS_CLUSTER && title.equals("Not yet durable") && choice.containsValue(CLUSTER)) {
+            continue;
+          }
+          for (JsonNode target : panel.path("targets")) {
+            String expression = substitute(target.path("expr").asString(), choice);
+            // A series without a label that its legend names does not count as data.
+            String legend = target.path("legendFormat").asString("");
+            for (MatchResult label : LEGEND_LABEL.matcher(legend).results().toList()) {
+              expression = "(%s) unless on (%s) vector(0)".formatted(expression, label.group(1));
+            }
+            queries.add(new Query(dashboard.name() + ", " + title, expression));
+          }
+        }
+      }
+    }
+    assertReturnData(queries);
+  }
+
+  /** Runs the queries of a dashboard's variables, and returns the combinations of their values. */
+  private static List<Map<String, String>> choices(Dashboard dashboard, Set<String> down)
+      throws Exception {
+    List<Map<String, String>> choices = List.of(Map.of("__rate_interval", "1m"));
+    for (JsonNode variable : dashboard.json().at("/templating/list")) {
+      String name = variable.path("name").asString();
+      if (name.equals("datasource")) {
+        continue;
+      }
+      List<Map<String, String>> extended = new ArrayList<>();
+      for (Map<String, String> choice : choices) {
+        String query = substitute(variable.at("/query/query").asString(), choice);
+        Matcher labelValues = LABEL_VALUES.matcher(query);
+        boolean isLabel = labelValues.matches();
+        String label = isLabel ? labelValues.group(2) : "instance";
+        Set<String> values = new TreeSet<>();
+        query(isLabel ? labelValues.group(1) : query.replaceFirst("^query_result", ""))
+            .forEach(series -> values.add(series.path("metric").required(label).asString()));
+        values.removeAll(down);
+        assertFalse(values.isEmpty(), dashboard.name() + ": " + query);
+        // No query depends on the server of the manual.
+        boolean isOneChoice = variable.has("allValue") || name.equals("manual");
+        for (String value : isOneChoice ? Set.of(variable.path("allValue").asString("")) : values) {
+          Map<String, String> next = new HashMap<>(choice);
+          next.put(name, value);
+          extended.add(next);
+        }
+      }
+      choices = extended;
+    }
+    return choices;
+  }
+
+  private static String substitute(String expression, Map<String, String> variables) {
+    return Pattern.compile("\\$(\\w+)")
+        .matcher(expression)
+        .replaceAll(name -> Objects.requireNonNull(variables.get(name.group(1)), expression));
   }
 
   private static void assertReturnData(List<Query> queries) throws Exception {
     assertFalse(queries.isEmpty());
-    Set<String> unanswered = new TreeSet<>();
+    List<Query> unanswered = new ArrayList<>(queries);
     long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MILLIS);
     do {
-      unanswered.clear();
-      for (Query query : queries) {
-        boolean isNeeded =
-            query.metrics().stream()
-                // This committee is not on a mesh, and has no cluster.
-                .noneMatch(
-                    each ->
-                        MAY_BE_EMPTY.containsKey(each)
-                            || each.matches("meshpay_(mesh|cluster)_.*"));
-        if (query(query.expression()).isEmpty() && isNeeded) {
-          unanswered.add(query.where() + ": " + query.expression());
+      for (Query query : List.copyOf(unanswered)) {
+        boolean needsCluster = query.expression().contains("meshpay_cluster_");
+        if (!query(query.expression()).isEmpty() || (needsCluster && !HAS_CLUSTER)) {
+          unanswered.remove(query);
         }
       }
     } while (!unanswered.isEmpty() && pause(deadline));
-    assertEquals(Set.of(), unanswered);
+    assertEquals(List.of(), unanswered);
   }
 
   /**
