@@ -105,7 +105,7 @@ export default defineConfig({
   },
   // The console is a build of its own, so that it changes neither the wallet's chunks nor what the
   // service worker downloads. With `builder`, "vite build" builds every environment in turn
-  // (docs/guide/api-environment-frameworks.md in Vite's repository).
+  // (guide/api-environment-frameworks.md in Vite's documentation).
   builder: {},
   environments: {
     client: {

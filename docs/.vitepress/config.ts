@@ -1,4 +1,5 @@
 import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import GithubSlugger from 'github-slugger';
 import { defineConfig, type MarkdownEnv, type MarkdownRenderer, type Plugin } from 'vitepress';
 import { miniSearch } from './search';
 import {
@@ -62,6 +63,37 @@ function githubMarkdown(md: MarkdownRenderer): void {
   };
 }
 
+/** Matches a table row that defines a name, after its number if it has one. */
+const DEFINITION =
+  /<tr>(\s*(?:<td>\d+<\/td>\s*)?<td>(?:<code>)?([\w.]+)(?:<\/code>)?<\/td>[^]*?)<\/tr>/g;
+const TABLES_OF_NAMES = /^(reference\/(json|metrics|settings)|spec\/errors)\.md$/;
+
+/** Gives the row of each setting, metric and error code an anchor, so that search can lead to it. */
+function anchorRows(md: MarkdownRenderer): void {
+  const render = md.render.bind(md);
+  md.render = (source, env: MarkdownEnv) => {
+    const html = render(source, env);
+    const slugger = new GithubSlugger();
+    return TABLES_OF_NAMES.test(env.relativePath)
+      ? html.replace(
+          DEFINITION,
+          (_, cells: string, name: string) =>
+            `<tr id="row-${slugger.slug(name)}" data-name="${name}">${cells}</tr>`,
+        )
+      : html;
+  };
+}
+
+/** The index has an entry per heading (splitPageIntoSections in VitePress), so rows become headings. */
+const renderForSearch = (
+  source: string,
+  env: MarkdownEnv,
+  md: Pick<MarkdownRenderer, 'render'>,
+): string =>
+  md
+    .render(source, env)
+    .replace(/<tr id="(.+?)" data-name="(.+?)">/g, '<h6>$2<a href="#$1"></a></h6>');
+
 /** Writes the licence of every npm package that has code in the site. */
 const listLicences: Plugin = {
   name: 'meshpay-licences',
@@ -93,7 +125,10 @@ export default defineConfig({
   // A page can name a server on the reader's machine. "build.sh check" checks the other links.
   ignoreDeadLinks: true,
   head: [['link', { rel: 'icon', href: 'data:,' }]],
-  markdown: { attrs: { disable: true }, config: githubMarkdown },
+  markdown: {
+    attrs: { disable: true },
+    config: (md) => void md.use(githubMarkdown).use(anchorRows),
+  },
   vue: { template: { transformAssetUrls: false } },
   vite: { plugins: [listLicences], build: { chunkSizeWarningLimit: 2000 } },
   // The Content-Security-Policy forbids inline scripts, so they become files.
@@ -112,7 +147,11 @@ export default defineConfig({
       provider: 'local',
       // VitePress sends enumerable functions to the browser as text for eval, which the policy
       // forbids too (serializeFunctions in its source). The theme imports these instead.
-      options: Object.defineProperty({ detailedView: true }, 'miniSearch', { value: miniSearch }),
+      options: Object.defineProperty(
+        { detailedView: true, _render: renderForSearch },
+        'miniSearch',
+        { value: miniSearch },
+      ),
     },
   },
 });
