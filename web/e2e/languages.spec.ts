@@ -14,10 +14,13 @@ function textsOf(tag: string): Text {
   return (section, key) => texts[section]?.[key] ?? `${section}.${key}`;
 }
 
-/** The characters of a line of text, apart from spaces, as they appear from left to right. */
-function visualOrder(line: Locator): Promise<string> {
-  return line.evaluate((element) => {
-    const characters: [number, string][] = [];
+/**
+ * The characters of a text, apart from spaces, as they appear from left to right, line by line.
+ * Where the text wraps depends on the system's fonts.
+ */
+function visualOrder(text: Locator): Promise<string> {
+  return text.evaluate((element) => {
+    const characters: [DOMRect, string][] = [];
     const nodes = document.createTreeWalker(element, NodeFilter.SHOW_TEXT);
     while (nodes.nextNode()) {
       const node = nodes.currentNode;
@@ -25,10 +28,14 @@ function visualOrder(line: Locator): Promise<string> {
         const range = new Range();
         range.setStart(node, match.index);
         range.setEnd(node, match.index + match[0].length);
-        characters.push([range.getBoundingClientRect().left, match[0]]);
+        characters.push([range.getBoundingClientRect(), match[0]]);
       }
     }
-    return characters.sort(([a], [b]) => a - b).reduce((text, [, next]) => text + next, '');
+    const isAbove = (a: DOMRect, b: DOMRect): boolean => a.bottom < b.top + b.height / 2;
+    return characters
+      .sort(([a], [b]) => Number(isAbove(b, a)) - Number(isAbove(a, b)) || a.left - b.left)
+      .map(([, character]) => character)
+      .join('');
   });
 }
 

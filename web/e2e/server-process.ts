@@ -13,6 +13,9 @@ const TIMEOUT_MILLIS = 120_000;
 /** These servers live for minutes and do little, so they should start fast and stay small. */
 const SERVER_JVM = '-XX:-UseZGC -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx256m';
 
+/** The authorities' class archive fits only a JVM without compressed pointers. */
+const AUTHORITY_JVM = `${SERVER_JVM} -XX:-UseCompressedOops`;
+
 /** Runs a `meshpay` command with `--json`, and returns its result. */
 export async function meshpay<T = Record<string, unknown>>(...words: string[]): Promise<T> {
   const { stdout } = await promisify(execFile)(LAUNCHER, [...words, '--json']);
@@ -48,9 +51,10 @@ export class ServerProcess {
     const log = `${this.config}.log`;
     if (!this.isRunning) {
       const output = openSync(log, 'a');
+      const jvm = this.command === 'authority' ? AUTHORITY_JVM : SERVER_JVM;
       this.child = spawn(LAUNCHER, [this.command, 'run', '--config', this.config], {
         stdio: ['ignore', output, output],
-        env: { ...process.env, MESHPAY_OPTS: SERVER_JVM },
+        env: { ...process.env, MESHPAY_OPTS: jvm },
       });
       closeSync(output);
     }
