@@ -21,6 +21,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
@@ -217,6 +218,7 @@ final class GrafanaFilesTest {
   }
 
   @Test
+  @Tag("docs")
   void theRunbookStatesEveryRule() throws IOException {
     for (Rule alert : GrafanaConfigFiles.alerts()) {
       String duration = alert.field("for");
